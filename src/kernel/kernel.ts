@@ -53,8 +53,8 @@ import {
   whoIs,
   whoUploads,
 } from "./run/call.ts";
-import { callForEndpoint, type EndpointCall } from "./run/endpoint-call.ts";
 import { CallQueue } from "./run/call-queue.ts";
+import { callForEndpoint, type EndpointCall } from "./run/endpoint-call.ts";
 import { createFairShare } from "./run/fair-share.ts";
 import type { HeavyReader } from "./run/read.ts";
 import type { GivenFile, StillGiven, TicketedRead } from "./run/read-tickets.ts";

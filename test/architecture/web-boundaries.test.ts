@@ -20,6 +20,7 @@ const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   grades: ["courses", "progress"],
   observers: ["courses", "grades", "progress"],
   identity: ["courses", "skills", "models", "observers", "predictions"],
+  sso: ["identity"],
   cluster: ["search", "system"],
   decks: ["materials", "models"],
   items: ["games", "materials", "models"],

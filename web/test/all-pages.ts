@@ -55,6 +55,7 @@ export async function pagesOf(
   const { items: found } = await demo.call<{ items: { id: string }[] }>("rowan", "identity.listPeople", {
     search: "mira",
   });
+  const { providerId } = await demo.call<{ providerId: string }>("rowan", "sso.addProvider", { preset: "oidc" });
   const personId = found[0]?.id ?? "";
   const { items: others } = await demo.call<{ items: { id: string }[] }>("rowan", "identity.listPeople", {
     search: "jonas",
@@ -67,6 +68,9 @@ export async function pagesOf(
     { name: "sign-in", who: null, path: "/sign-in" },
     { name: "set-up", who: null, path: "/set-up#spent" },
     { name: "invitation", who: null, path: "/invitation#spent" },
+    { name: "sso-start", who: null, path: "/sso/start?provider=removed" },
+    { name: "sso-finish", who: null, path: "/sso/finish#ended" },
+    { name: "authorize-cli", who: null, path: "/oauth/authorize" },
     { name: "forgot-password", who: null, path: "/forgot-password" },
     { name: "reset-password", who: null, path: "/reset-password#spent" },
     { name: "confirm-address", who: null, path: "/confirm-address#spent" },
@@ -197,6 +201,8 @@ export async function pagesOf(
     },
     { name: "access-empty", who: "rowan", path: "/access" },
     { name: "predictions", who: "rowan", path: "/predictions" },
+    { name: "identity-providers", who: "rowan", path: "/integrations/sign-in" },
+    { name: "identity-provider", who: "rowan", path: `/integrations/sign-in/${providerId}` },
     { name: "models", who: "rowan", path: "/models" },
     { name: "cluster", who: "rowan", path: "/cluster" },
     { name: "not-found", who: "mira", path: "/nowhere" },

@@ -14,7 +14,10 @@ import type { Terminal } from "./terminal.ts";
 
 const clientId = "lyceum-cli";
 const waitMsMax = 10 * minuteMs;
-const TokenResponse = z.union([z.object({ access_token: z.string() }), z.object({ error_description: z.string() })]);
+const TokenResponse = z.union([
+  z.object({ access_token: z.string() }),
+  z.object({ error_description: z.string() }),
+]);
 
 /** Saves the session like `operation` would, which signs in with a password. Returns the exit status. */
 export async function signInByBrowser(
@@ -38,7 +41,11 @@ export async function signInByBrowser(
   const answer = TokenResponse.safeParse(await response?.json().catch(() => null)).data;
   if (answer === undefined) throw notSignedIn(`${run.server} didn't answer. Try again.`);
   if ("error_description" in answer) throw notSignedIn(answer.error_description);
-  await keepSession(dependencies, run, operation, { output: { token: answer.access_token }, position: null, nodes: null });
+  await keepSession(dependencies, run, operation, {
+    output: { token: answer.access_token },
+    position: null,
+    nodes: null,
+  });
   terminal.stdout.write(options.json === true ? "{}\n" : `Signed in to ${run.server}.\n`);
   return 0;
 }
@@ -55,8 +62,13 @@ async function askForCode(terminal: Terminal, server: string, codeChallenge: str
   }
   const listener = createServer((request, response) => {
     const isOurs = accept(request.url ?? "");
-    response.writeHead(isOurs ? 200 : 400, { "content-type": "text/plain; charset=utf-8", connection: "close" });
-    response.end(isOurs ? "You can close this tab and return to the terminal." : "This sign-in is no longer open.");
+    response.writeHead(isOurs ? 200 : 400, {
+      "content-type": "text/plain; charset=utf-8",
+      connection: "close",
+    });
+    response.end(
+      isOurs ? "You can close this tab and return to the terminal." : "This sign-in is no longer open.",
+    );
   });
   await once(listener.listen(0, "127.0.0.1"), "listening");
   const redirectUri = `http://127.0.0.1:${(listener.address() as AddressInfo).port}/callback`;
@@ -73,7 +85,9 @@ async function askForCode(terminal: Terminal, server: string, codeChallenge: str
   );
   if (terminal.stdin.isTTY === true) openBrowser(url);
   const pasted = createInterface({ input: terminal.stdin }).on("line", accept);
-  terminal.timeLimit(waitMsMax).addEventListener("abort", () => returned.reject(notSignedIn("This took too long. Try again.")));
+  terminal
+    .timeLimit(waitMsMax)
+    .addEventListener("abort", () => returned.reject(notSignedIn("This took too long. Try again.")));
   try {
     const code = (await returned.promise).get("code");
     if (code === null) throw notSignedIn("The sign-in was canceled.");

@@ -5,8 +5,8 @@
 import { Command, CommanderError, Option } from "commander";
 import { systemOnly } from "#kernel/declare/policy.ts";
 import type { RegisteredOperation, Registry } from "#kernel/run/registry.ts";
-import { completionScript, shells } from "./completion.ts";
 import { signInByBrowser } from "./browser-sign-in.ts";
+import { completionScript, shells } from "./completion.ts";
 import { addComposed, type ComposedCommand } from "./composed-command.ts";
 import { CliFailure, usageExit } from "./failure.ts";
 import { type Flag, flagsOf, helpOf, placeholderOf } from "./flags.ts";
@@ -199,7 +199,8 @@ function addOperation(parts: CliParts, parent: Command, { name, operation, onSta
     .option("--server <address>", "use this server")
     .option("--ca <file>", "also trust this certificate authority (PEM)");
   const canUseBrowser = operation.name === aliases["sign-in"];
-  if (canUseBrowser) command.option("--browser", "sign in through your browser, with single sign-on or a passkey");
+  if (canUseBrowser)
+    command.option("--browser", "sign in through your browser, with single sign-on or a passkey");
   if (isPaged(operation)) command.option("--all", "get all pages in one result");
   if (watchOf(parts.registry, operation) !== null)
     command.option("--wait", "wait until the work in the background is done or needs a decision");

@@ -27,7 +27,9 @@ const standardAttributes = ["entryUUID", "objectGUID", "uid", "cn", "displayName
 export async function checkDirectory(directory: Directory): Promise<void> {
   const { FilterParser } = await import("ldapts");
   FilterParser.parseString(await filterFor(directory, "someone"));
-  await connected(directory, (client) => client.search(directory.baseDn, { scope: "base", attributes: ["1.1"] }));
+  await connected(directory, (client) =>
+    client.search(directory.baseDn, { scope: "base", attributes: ["1.1"] }),
+  );
 }
 
 /**
@@ -71,7 +73,10 @@ async function filterFor({ userFilter }: Directory, username: string): Promise<s
 }
 
 /** Runs `work` as the service account. Passwords only travel without TLS to this machine itself. */
-async function connected<Result>(directory: Directory, work: (client: Client) => Promise<Result>): Promise<Result> {
+async function connected<Result>(
+  directory: Directory,
+  work: (client: Client) => Promise<Result>,
+): Promise<Result> {
   const { Client, InvalidCredentialsError, NoSuchObjectError, ResultCodeError } = await import("ldapts");
   const { protocol, hostname, port } = new URL(directory.url);
   const { address } = await directory.outbound.resolve(hostname);
@@ -89,7 +94,8 @@ async function connected<Result>(directory: Directory, work: (client: Client) =>
   });
   const isLoopback = address === "::1" || address.startsWith("127.");
   try {
-    if (protocol === "ldap:" && (!isLoopback || directory.caCertificate !== "")) await client.startTLS(tlsOptions);
+    if (protocol === "ldap:" && (!isLoopback || directory.caCertificate !== ""))
+      await client.startTLS(tlsOptions);
     if (directory.bindDn !== "") await client.bind(directory.bindDn, directory.bindPassword);
     return await work(client);
   } catch (error) {
@@ -106,11 +112,17 @@ async function connected<Result>(directory: Directory, work: (client: Client) =>
 }
 
 function profileOf({ objectGUID, ...entry }: Entry): Profile {
-  const claims = claimsOf({ ...entry, objectGUID: Buffer.isBuffer(objectGUID) ? objectGUID.toString("hex") : [] });
+  const claims = claimsOf({
+    ...entry,
+    objectGUID: Buffer.isBuffer(objectGUID) ? objectGUID.toString("hex") : [],
+  });
   // Not the DN or the user name, which the next person with that name would inherit.
   const subject = firstValue(claims, "entryUUID", "objectGUID");
   if (subject === null)
-    throw new ProviderFailure("invalid", "The service account can't read the entry's entryUUID or objectGUID.");
+    throw new ProviderFailure(
+      "invalid",
+      "The service account can't read the entry's entryUUID or objectGUID.",
+    );
   const name = firstValue(claims, "displayName", "cn");
   return { subject, name, email: firstValue(claims, "mail"), isEmailVerified: true, claims };
 }

@@ -56,7 +56,9 @@ export function claimsOf(fields: object, path: readonly string[] = []): Claim[] 
       .map(String)
       // Never shortened, because a shortened value could be someone else's.
       .filter((each) => each !== "" && each.length <= valueLengthMax && !each.includes("\0"));
-    return values.length === 0 ? [] : [{ name: [...path, name].join("."), values: values.slice(0, valuesMax) }];
+    return values.length === 0
+      ? []
+      : [{ name: [...path, name].join("."), values: values.slice(0, valuesMax) }];
   });
   return claims.slice(0, claimsMax);
 }

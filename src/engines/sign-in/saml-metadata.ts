@@ -62,5 +62,8 @@ export async function createSamlKey(now: number): Promise<{ privateKey: string; 
     keys,
   });
   const pkcs8 = await crypto.subtle.exportKey("pkcs8", keys.privateKey);
-  return { privateKey: x509.PemConverter.encode(pkcs8, "PRIVATE KEY"), certificate: certificate.toString("pem") };
+  return {
+    privateKey: x509.PemConverter.encode(pkcs8, "PRIVATE KEY"),
+    certificate: certificate.toString("pem"),
+  };
 }

@@ -14,7 +14,8 @@ const attributesMax = 1_200;
 
 /** The root element. Refuses a document type, whose entities could expand without end or read files. */
 export async function parseXml(xml: string): Promise<Element> {
-  if (/<!(DOCTYPE|ENTITY)/i.test(xml)) throw new ProviderFailure("invalid", "The XML must not have a DOCTYPE.");
+  if (/<!(DOCTYPE|ENTITY)/i.test(xml))
+    throw new ProviderFailure("invalid", "The XML must not have a DOCTYPE.");
   if (xml.split("<").length > tagsMax || xml.split("=").length > attributesMax)
     throw new ProviderFailure("invalid", "The XML has too many elements. Send fewer attributes or groups.");
   const { DOMParser, onErrorStopParsing } = await import("@xmldom/xmldom");

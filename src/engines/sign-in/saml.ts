@@ -26,7 +26,12 @@ const subjectAttributes = [
 /** eduPersonUniqueId and eduPersonPrincipalName, for providers whose NameID is new each time. */
 const federationAttributes = ["urn:oid:1.3.6.1.4.1.5923.1.1.1.13", "urn:oid:1.3.6.1.4.1.5923.1.1.1.6"];
 const emailAttributes = ["urn:oid:0.9.2342.19200300.100.1.3", `${soap}/emailaddress`, "email", "mail"];
-const nameAttributes = ["urn:oid:2.16.840.1.113730.3.1.241", `${microsoft}/displayname`, "displayName", "name"];
+const nameAttributes = [
+  "urn:oid:2.16.840.1.113730.3.1.241",
+  `${microsoft}/displayname`,
+  "displayName",
+  "name",
+];
 const givenNameAttributes = ["urn:oid:2.5.4.42", `${soap}/givenname`, "givenName", "firstName"];
 const surnameAttributes = ["urn:oid:2.5.4.4", `${soap}/surname`, "sn", "lastName"];
 
@@ -115,8 +120,15 @@ function profileOf(assertion: Element): Profile {
   const lasting = format === transient ? [] : ["NameID"];
   const subject = firstValue(claims, ...subjectAttributes, ...lasting, ...federationAttributes);
   if (subject === null)
-    throw new ProviderFailure("invalid", "The provider sent no lasting id. Set its NameID format to persistent.");
-  const email = firstValue(claims, ...emailAttributes, ...(format.endsWith(":emailAddress") ? ["NameID"] : []));
+    throw new ProviderFailure(
+      "invalid",
+      "The provider sent no lasting id. Set its NameID format to persistent.",
+    );
+  const email = firstValue(
+    claims,
+    ...emailAttributes,
+    ...(format.endsWith(":emailAddress") ? ["NameID"] : []),
+  );
   // Like a directory, the provider is the school's own record of addresses.
   return { subject, name: fullNameIn(claims), email, isEmailVerified: true, claims };
 }

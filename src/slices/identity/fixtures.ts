@@ -230,8 +230,14 @@ export const matrixInputs = {
   "identity.viewAs": (school) => ({ personId: school.student.id }),
   "identity.endView": () => ({}),
   "identity.listExternalIdentities": (school) => ({ personId: school.student.id }),
-  "identity.unlinkExternalIdentity": ({ student }) => ({ externalIdentityId: student.id, personId: student.id }),
+  "identity.unlinkExternalIdentity": ({ student }) => ({
+    externalIdentityId: student.id,
+    personId: student.id,
+  }),
   "identity.issueClientToken": () => ({ clientId: "any", clientSecret: "any", scopes: [] }),
-  "identity.authorizeCli": () => ({ redirectUri: "http://127.0.0.1:1/callback", codeChallenge: "a".repeat(43) }),
+  "identity.authorizeCli": () => ({
+    redirectUri: "http://127.0.0.1:1/callback",
+    codeChallenge: "a".repeat(43),
+  }),
   "identity.redeemCliCode": () => ({ code: "any", codeVerifier: "a".repeat(43), redirectUri: "any" }),
 } as const satisfies Readonly<Record<string, (school: BuiltSchool) => JsonObject>>;

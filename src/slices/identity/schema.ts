@@ -121,7 +121,9 @@ export const Person = z
     email: z.string(),
     roles: z.array(roleField),
     active: z.boolean(),
-    hasJoined: z.boolean().meta({ description: "False until the person has set a password or linked an account." }),
+    hasJoined: z
+      .boolean()
+      .meta({ description: "False until the person has set a password or linked an account." }),
     addedAt: instant,
     mergedIntoId: z
       .string()

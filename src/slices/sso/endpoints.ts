@@ -37,7 +37,11 @@ export const ssoEndpoints: readonly Endpoint[] = [
 ];
 
 /** Always leads to one of our own pages. The token is in the fragment, which is in no log and no Referer. */
-async function accept(request: EndpointRequest, state: string | null, response: string | null): Promise<EndpointReply> {
+async function accept(
+  request: EndpointRequest,
+  state: string | null,
+  response: string | null,
+): Promise<EndpointReply> {
   const { providerId = "" } = request.params;
   try {
     const input = { providerId, state: state ?? "", response: response ?? "" };
@@ -50,7 +54,10 @@ async function accept(request: EndpointRequest, state: string | null, response: 
   }
 }
 
-function serviceProviderXml({ callbackUrl, metadataUrl }: ReturnType<typeof addressesOf>, pem: string): string {
+function serviceProviderXml(
+  { callbackUrl, metadataUrl }: ReturnType<typeof addressesOf>,
+  pem: string,
+): string {
   const certificate = pem.replaceAll(/-----[^-]+-----|\s/g, "");
   const keyInfo = `<ds:KeyInfo><ds:X509Data><ds:X509Certificate>${certificate}</ds:X509Certificate></ds:X509Data></ds:KeyInfo>`;
   return `<?xml version="1.0" encoding="UTF-8"?>

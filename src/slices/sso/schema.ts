@@ -51,9 +51,13 @@ export const Rules = z
     domains: z.array(domainField).max(domainsMax).default([]).meta({
       description: "The domains of the school's email addresses, without their subdomains. Empty for any.",
     }),
-    createsAccounts: z.boolean().default(false).meta({ description: "Whether the first sign-in creates an account." }),
+    createsAccounts: z
+      .boolean()
+      .default(false)
+      .meta({ description: "Whether the first sign-in creates an account." }),
     linksByEmail: z.boolean().default(false).meta({
-      description: "Trusts the provider for these domains: existing accounts are linked without their password.",
+      description:
+        "Trusts the provider for these domains: existing accounts are linked without their password.",
     }),
     isRequired: z.boolean().default(false).meta({
       description: "People in these domains can't sign in with a password or passkey. Admins always can.",
@@ -62,13 +66,21 @@ export const Rules = z
     roleRules: z
       .array(
         z
-          .strictObject({ value: lineField(500, "A value of that claim. Case doesn't matter."), role: roleField })
+          .strictObject({
+            value: lineField(500, "A value of that claim. Case doesn't matter."),
+            role: roleField,
+          })
           .meta({ id: "RoleRule" }),
       )
       .max(roleRulesMax)
       .default([]),
-    defaultRole: roleField.optional().meta({ description: "If no rule matches. Without it, they are refused." }),
-    syncsRoles: z.boolean().default(false).meta({ description: "Whether every sign-in updates the person's roles." }),
+    defaultRole: roleField
+      .optional()
+      .meta({ description: "If no rule matches. Without it, they are refused." }),
+    syncsRoles: z
+      .boolean()
+      .default(false)
+      .meta({ description: "Whether every sign-in updates the person's roles." }),
   })
   .meta({ id: "ProviderRules" });
 export type Rules = z.output<typeof Rules>;
@@ -84,15 +96,22 @@ export const Provider = z
     testedAt: z.int().nullable().meta({ description: "The last successful test of this connection." }),
     connection: Connection,
     hasSecret: z.boolean(),
-    certificateExpiresAt: z.int().nullable().meta({ description: "SAML: when the provider's certificate expires." }),
+    certificateExpiresAt: z
+      .int()
+      .nullable()
+      .meta({ description: "SAML: when the provider's certificate expires." }),
     rules: Rules,
     callbackUrl: z.string().meta({ description: "The redirect URI, or for SAML the ACS URL." }),
-    metadataUrl: z.string().meta({ description: "SAML: the address of our metadata, which is our entity ID too." }),
+    metadataUrl: z
+      .string()
+      .meta({ description: "SAML: the address of our metadata, which is our entity ID too." }),
   })
   .meta({ id: "IdentityProvider" });
 
 /** Proves that this browser both began an attempt and came back from the provider. */
 export const attemptTokenFields = {
   attemptToken: tokenField.meta({ description: "From beginning the attempt." }),
-  resultToken: tokenField.meta({ description: "From the address that the provider sent the browser back to." }),
+  resultToken: tokenField.meta({
+    description: "From the address that the provider sent the browser back to.",
+  }),
 };

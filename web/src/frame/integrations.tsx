@@ -8,7 +8,8 @@ export function IntegrationsPage() {
   const text = useText();
   const { pathname } = useLocation();
   const [first] = integrationPages;
-  if (first !== undefined && /^\/integrations\/?$/.test(pathname)) return <Navigate to={first.path} replace />;
+  if (first !== undefined && /^\/integrations\/?$/.test(pathname))
+    return <Navigate to={first.path} replace />;
   const path = (
     <nav aria-label={text("path")}>
       <ol className="crumbs">

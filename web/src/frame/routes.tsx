@@ -25,6 +25,7 @@ import { quizzesRoutes } from "../quizzes/routes.ts";
 import { recommendationsRoutes } from "../recommendations/routes.ts";
 import { searchRoutes } from "../search/routes.ts";
 import { skillsRoutes } from "../skills/routes.ts";
+import { ssoRoutes } from "../sso/routes.ts";
 import { systemRoutes } from "../system/routes.ts";
 import { tutorRoutes } from "../tutor/routes.ts";
 import { ErrorNotice } from "../ui/notice.tsx";
@@ -64,6 +65,7 @@ const routes = [
   ...recommendationsRoutes,
   ...searchRoutes,
   ...skillsRoutes,
+  ...ssoRoutes,
   ...systemRoutes,
   ...tutorRoutes,
   ...decksRoutes,

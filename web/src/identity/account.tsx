@@ -15,6 +15,7 @@ import { Avatar, Badge, DateTime, PageHead } from "../ui/pieces.tsx";
 import { chooseScheme, type Scheme, scheme } from "../ui/scheme.ts";
 import { useText } from "../ui/text.ts";
 import { AccessTokensSection } from "./access-tokens/access-tokens.tsx";
+import { LinkedAccountsSection } from "./external/list-external-identities.tsx";
 import { ChangePasswordSection } from "./passwords/change-password.tsx";
 import { OwnDataSection } from "./personal-data/export-person.tsx";
 import "./messages.ts";
@@ -33,6 +34,7 @@ export function AccountPage() {
       <Profile />
       <SessionsSection />
       <UploadsSection />
+      <LinkedAccountsSection />
       <TwoStepSection />
       <PasskeysSection />
       <ChangePasswordSection />

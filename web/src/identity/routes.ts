@@ -31,6 +31,11 @@ export const identityRoutes = [
     component: lazyRouteComponent(() => import("./people/confirm-email.tsx"), "ConfirmEmailPage"),
   }),
   createRoute({
+    getParentRoute: () => root,
+    path: "oauth/authorize",
+    component: lazyRouteComponent(() => import("./oauth/authorize-cli.tsx"), "AuthorizeCliPage"),
+  }),
+  createRoute({
     getParentRoute: () => column,
     path: "account",
     component: lazyRouteComponent(() => import("./account.tsx"), "AccountPage"),

@@ -26,7 +26,10 @@ export function lastFourOf(id: string): string {
 }
 
 /** The token's text. */
-export async function sealAccessToken(tokens: TokenSealer, { id, expiresAt }: Pick<AccessToken, "id" | "expiresAt">): Promise<string> {
+export async function sealAccessToken(
+  tokens: TokenSealer,
+  { id, expiresAt }: Pick<AccessToken, "id" | "expiresAt">,
+): Promise<string> {
   return `${prefix}${await tokens.seal("access-token", { sid: id, until: expiresAt }, expiresAt)}~${lastFourOf(id)}`;
 }
 
@@ -36,7 +39,11 @@ export async function sealClientSecret(tokens: TokenSealer, { id, expiresAt }: A
 }
 
 /** The id of the client that has this secret, or null. */
-export async function clientIdOfSecret(tokens: TokenSealer, secret: string, now: number): Promise<string | null> {
+export async function clientIdOfSecret(
+  tokens: TokenSealer,
+  secret: string,
+  now: number,
+): Promise<string | null> {
   const claims = await tokens.open("client-secret", splitAccessToken(secret).sealed, now);
   return claims === null ? null : String(claims.sid);
 }

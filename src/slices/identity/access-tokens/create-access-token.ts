@@ -13,7 +13,13 @@ import {
   tokenLimitFields,
 } from "../schema.ts";
 import { type AccessTokensTable, operation } from "../tables.ts";
-import { accessTokenOfRow, lastFourOf, limitsColumn, sealAccessToken, sealClientSecret } from "./access-tokens.ts";
+import {
+  accessTokenOfRow,
+  lastFourOf,
+  limitsColumn,
+  sealAccessToken,
+  sealClientSecret,
+} from "./access-tokens.ts";
 import { requireKnownLimits } from "./requested-limits.ts";
 
 /** Creates an access token with the rights of your session. The secret is only shown once. */
@@ -34,7 +40,8 @@ export const createAccessToken = operation({
     areas: tokenLimitFields.areas.default([]),
     courseIds: tokenLimitFields.courseIds.default([]),
     oauthClient: z.boolean().default(false).meta({
-      description: "Creates OAuth 2.0 client credentials instead, which get tokens for an hour from /oauth/token.",
+      description:
+        "Creates OAuth 2.0 client credentials instead, which get tokens for an hour from /oauth/token.",
     }),
   }),
   output: z

@@ -112,7 +112,10 @@ export async function linkExternal(
     const schoolName = (await findSchool(tx))?.name ?? "";
     const mail = accountLinkedMail({ name: person.name, schoolName }, label);
     const key = `account linked ${id}`;
-    await postMail({ ...step, tx }, { personId, key, kind: "message", subject: mail.subject, body: mail.text });
+    await postMail(
+      { ...step, tx },
+      { personId, key, kind: "message", subject: mail.subject, body: mail.text },
+    );
     return;
   }
   await tx.updateTable("people").set({ password_hash: noPassword }).where("id", "=", personId).execute();

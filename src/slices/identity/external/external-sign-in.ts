@@ -90,7 +90,10 @@ export async function beginExternalAttempt(
       .where("place", "=", place)
       .limit(1)
       .executeTakeFirst();
-    return { deviceId: device?.personId === person.id ? device.id : null, placeIsKnown: session !== undefined };
+    return {
+      deviceId: device?.personId === person.id ? device.id : null,
+      placeIsKnown: session !== undefined,
+    };
   });
   const account = `${identity.issuer} ${identity.subject}`;
   return beginAttempt(context.services.limiter, { account, place, ...known }, context.now);

@@ -12,7 +12,8 @@ import { managesLinks } from "./link-policy.ts";
 /** Removes a link and ends the person's other sessions, because someone else may have used it. */
 export const unlinkExternalIdentity = operation({
   name: "identity.unlinkExternalIdentity",
-  summary: "Unlinks an account that you sign in with, and signs you out elsewhere. Admins can unlink anyone's.",
+  summary:
+    "Unlinks an account that you sign in with, and signs you out elsewhere. Admins can unlink anyone's.",
   kind: "command",
   input: z.strictObject({
     externalIdentityId: idField,

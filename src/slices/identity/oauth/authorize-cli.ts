@@ -13,7 +13,8 @@ const codeMs = 5 * minuteMs;
 /** Creates an authorization code for the command line on your own computer (RFC 8252 §7.3). */
 export const authorizeCli = operation({
   name: "identity.authorizeCli",
-  summary: "Lets the command line on this computer sign in as you. For the page that `lyceum sign-in --browser` opens.",
+  summary:
+    "Lets the command line on this computer sign in as you. For the page that `lyceum sign-in --browser` opens.",
   kind: "command",
   input: z.strictObject({
     redirectUri: z

@@ -24,7 +24,8 @@ export const issueClientToken = operation({
   policy: systemOnly,
   refusals: { invalid_client: "unauthenticated", invalid_scope: "unauthenticated" },
   async prepare({ input, services, now }) {
-    if ((await clientIdOfSecret(services.tokens, input.clientSecret, now)) !== input.clientId) throw invalidClient();
+    if ((await clientIdOfSecret(services.tokens, input.clientSecret, now)) !== input.clientId)
+      throw invalidClient();
   },
   async handle({ input, tx, now, identified }) {
     const row = await tx

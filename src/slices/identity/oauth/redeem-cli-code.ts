@@ -28,7 +28,11 @@ export const redeemCliCode = operation({
   },
   async handle(context) {
     const { tx, now, facts } = context;
-    const used = await tx.deleteFrom("sign_in_challenges").where("id", "=", facts.challengeId).returning("id").execute();
+    const used = await tx
+      .deleteFrom("sign_in_challenges")
+      .where("id", "=", facts.challengeId)
+      .returning("id")
+      .execute();
     const browser = await tx
       .selectFrom("sessions")
       .innerJoin("people", "people.id", "sessions.person_id")
@@ -36,7 +40,9 @@ export const redeemCliCode = operation({
       .where("sessions.id", "=", facts.sessionId)
       .executeTakeFirst();
     if (used.length === 0 || browser === undefined || !holds(browser, now)) throw invalidGrant();
-    return { session: await openSession(context, browser.person_id, browser.scope, { by: browser.signed_in_by }) };
+    return {
+      session: await openSession(context, browser.person_id, browser.scope, { by: browser.signed_in_by }),
+    };
   },
   secrets: { token: ({ output, services }) => sealSession(services.tokens, output.session) },
 });

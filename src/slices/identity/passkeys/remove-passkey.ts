@@ -1,7 +1,11 @@
 import { z } from "zod";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import type { CoursesTaughtBy } from "../courses-taught.ts";
-import { confirmPassword, confirmPasswordRefusals, currentPasswordField } from "../passwords/confirm-password.ts";
+import {
+  confirmPassword,
+  confirmPasswordRefusals,
+  currentPasswordField,
+} from "../passwords/confirm-password.ts";
 import { takeOff } from "../people/take-off.ts";
 import { signedInThemselves } from "../policy.ts";
 import { idField } from "../schema.ts";

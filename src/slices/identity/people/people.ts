@@ -90,14 +90,21 @@ export async function isAdmin(db: Db, personId: string): Promise<boolean> {
 
 /** Whether the person can sign in with a password. */
 export async function hasPassword(db: Db, personId: string): Promise<boolean> {
-  const row = await db.selectFrom("people").select("password_hash").where("id", "=", personId).executeTakeFirst();
+  const row = await db
+    .selectFrom("people")
+    .select("password_hash")
+    .where("id", "=", personId)
+    .executeTakeFirst();
   return (row?.password_hash ?? noPassword) !== noPassword;
 }
 
 /** Refuses with `last_admin` if the school would have no admin without this person. */
 export async function requireAnotherAdmin(db: Db, person: Pick<Person, "id" | "roles">): Promise<void> {
   if (await isLastAdmin(db, person))
-    throw new Refusal("last_admin", "This is the only admin with a password. Make someone else an admin first.");
+    throw new Refusal(
+      "last_admin",
+      "This is the only admin with a password. Make someone else an admin first.",
+    );
 }
 
 /** Only admins with a password count, so that one can get in while the identity provider is down. */

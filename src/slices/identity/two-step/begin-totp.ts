@@ -1,7 +1,11 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { confirmPassword, confirmPasswordRefusals, currentPasswordField } from "../passwords/confirm-password.ts";
+import {
+  confirmPassword,
+  confirmPasswordRefusals,
+  currentPasswordField,
+} from "../passwords/confirm-password.ts";
 import { findPerson } from "../people/people.ts";
 import { signedInThemselves } from "../policy.ts";
 import { findSchool } from "../school/school.ts";

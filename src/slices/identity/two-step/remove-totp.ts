@@ -1,6 +1,10 @@
 import { z } from "zod";
 import type { CoursesTaughtBy } from "../courses-taught.ts";
-import { confirmPassword, confirmPasswordRefusals, currentPasswordField } from "../passwords/confirm-password.ts";
+import {
+  confirmPassword,
+  confirmPasswordRefusals,
+  currentPasswordField,
+} from "../passwords/confirm-password.ts";
 import { takeOff } from "../people/take-off.ts";
 import { signedInThemselves } from "../policy.ts";
 import { operation } from "../tables.ts";

@@ -1,7 +1,11 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { confirmPassword, confirmPasswordRefusals, currentPasswordField } from "../passwords/confirm-password.ts";
+import {
+  confirmPassword,
+  confirmPasswordRefusals,
+  currentPasswordField,
+} from "../passwords/confirm-password.ts";
 import { signedInThemselves } from "../policy.ts";
 import { RecoveryCodes } from "../schema.ts";
 import { operation } from "../tables.ts";

@@ -9,7 +9,12 @@ import { hourMs, minuteMs } from "#base/time-units.ts";
 import type { Profile, ProviderFailure } from "#engines/sign-in/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Services, TokenSealer } from "#kernel/declare/services.ts";
-import { type ExternalIdentity, personByEmail, personOfExternal, subjectOfExternal } from "#slices/identity/api.ts";
+import {
+  type ExternalIdentity,
+  personByEmail,
+  personOfExternal,
+  subjectOfExternal,
+} from "#slices/identity/api.ts";
 import { findProvider, type StoredProvider } from "../providers/providers.ts";
 import { type SignInAttemptsTable, type SsoTables, schedule } from "../tables.ts";
 import { type Decision, decide, emailOf } from "./decision.ts";
@@ -35,16 +40,23 @@ export async function openAttempt(db: Db, id: string, now: number): Promise<Open
   const attempt = await db.selectFrom("sign_in_attempts").selectAll().where("id", "=", id).executeTakeFirst();
   if (attempt === undefined || attempt.expires_at <= now) throw attemptEnded();
   const provider = await findProvider(db, attempt.provider_id);
-  if (provider?.issuer !== attempt.issuer || !(provider.isEnabled || attempt.purpose === "test")) throw attemptEnded();
+  if (provider?.issuer !== attempt.issuer || !(provider.isEnabled || attempt.purpose === "test"))
+    throw attemptEnded();
   return { attempt, provider };
 }
 
 /** Who the provider has vouched for. Refuses if it hasn't. */
-export function vouchedFor({ attempt, provider }: OpenAttempt): { profile: Profile; identity: ExternalIdentity } {
+export function vouchedFor({ attempt, provider }: OpenAttempt): {
+  profile: Profile;
+  identity: ExternalIdentity;
+} {
   if (attempt.failure !== null) throw providerFailed(provider, attempt.failure);
   if (attempt.profile === null) throw attemptEnded();
   const profile = JSON.parse(attempt.profile) as Profile;
-  return { profile, identity: { protocol: provider.protocol, issuer: attempt.issuer, subject: profile.subject } };
+  return {
+    profile,
+    identity: { protocol: provider.protocol, issuer: attempt.issuer, subject: profile.subject },
+  };
 }
 
 /** Looks for the accounts that the profile may belong to, and applies the provider's rules. */
@@ -54,7 +66,10 @@ export async function decisionFor(db: Db, open: OpenAttempt): Promise<Decision> 
   const person = email === null ? null : await personByEmail(db, email);
   return decide(open.provider.rules, profile, {
     linked: await personOfExternal(db, identity),
-    sameEmail: person && { person, isLinkedToOther: (await subjectOfExternal(db, identity, person.id)) !== null },
+    sameEmail: person && {
+      person,
+      isLinkedToOther: (await subjectOfExternal(db, identity, person.id)) !== null,
+    },
   });
 }
 
@@ -62,7 +77,12 @@ export async function decisionFor(db: Db, open: OpenAttempt): Promise<Decision> 
 export type Answer = { readonly profile: Profile } | { readonly failure: ProviderFailure };
 
 /** Stores the answer. An attempt only takes one, so nothing can be replayed. */
-export async function keepAnswer(tx: Db, { attempt }: OpenAttempt, answer: Answer, now: number): Promise<void> {
+export async function keepAnswer(
+  tx: Db,
+  { attempt }: OpenAttempt,
+  answer: Answer,
+  now: number,
+): Promise<void> {
   if (isAnswered(attempt)) throw attemptEnded();
   const columns =
     "profile" in answer
@@ -70,7 +90,11 @@ export async function keepAnswer(tx: Db, { attempt }: OpenAttempt, answer: Answe
       : { failure: answer.failure.kind, failure_detail: cleanLine(answer.failure.message.slice(0, 500)) };
   await tx.updateTable("sign_in_attempts").set(columns).where("id", "=", attempt.id).execute();
   if (attempt.purpose === "test" && "profile" in answer)
-    await tx.updateTable("identity_providers").set({ tested_at: now }).where("id", "=", attempt.provider_id).execute();
+    await tx
+      .updateTable("identity_providers")
+      .set({ tested_at: now })
+      .where("id", "=", attempt.provider_id)
+      .execute();
 }
 
 export function isAnswered({ profile, failure }: SignInAttemptsTable): boolean {
@@ -84,8 +108,11 @@ export async function spendAttempt(tx: Db, id: string): Promise<void> {
 
 /** Creates one of the two tokens, for `secrets`. */
 export function sealFor(which: "attempt" | "result") {
-  return (mint: { readonly output: { readonly state: string }; readonly services: Services; readonly now: number }) =>
-    mint.services.tokens.seal(`sso-${which}`, { id: mint.output.state }, mint.now + attemptMs.sign_in);
+  return (mint: {
+    readonly output: { readonly state: string };
+    readonly services: Services;
+    readonly now: number;
+  }) => mint.services.tokens.seal(`sso-${which}`, { id: mint.output.state }, mint.now + attemptMs.sign_in);
 }
 
 /** The attempt that both tokens are for. Refuses if they differ. */
@@ -121,10 +148,16 @@ export const forgetAttempts = schedule({
   everyMs: 5 * minuteMs,
   async run({ read, write, now }) {
     const expired = await read((db) =>
-      db.selectFrom("sign_in_attempts").select("id").where("expires_at", "<=", now).limit(forgottenAtOnceMax).execute(),
+      db
+        .selectFrom("sign_in_attempts")
+        .select("id")
+        .where("expires_at", "<=", now)
+        .limit(forgottenAtOnceMax)
+        .execute(),
     );
     const ids = expired.map(({ id }) => id);
-    if (ids.length > 0) await write(({ tx }) => tx.deleteFrom("sign_in_attempts").where("id", "in", ids).execute());
+    if (ids.length > 0)
+      await write(({ tx }) => tx.deleteFrom("sign_in_attempts").where("id", "in", ids).execute());
     return ids.length === forgottenAtOnceMax;
   },
 });

@@ -34,7 +34,10 @@ const BegunAttempt = z
     state: z.string(),
     url: z.string().nullable().meta({ description: "Where to send the browser. Null for LDAP." }),
     attemptToken: z.string().meta({ description: "Keep this in the browser until it's back." }),
-    resultToken: z.string().nullable().meta({ description: "Only for LDAP, where the browser doesn't leave." }),
+    resultToken: z
+      .string()
+      .nullable()
+      .meta({ description: "Only for LDAP, where the browser doesn't leave." }),
   })
   .meta({ id: "BegunAttempt" });
 
@@ -46,7 +49,8 @@ export const beginSignIn = beginning("sign_in", {
 
 export const beginLink = beginning("link", {
   name: "sso.beginLink",
-  summary: "Starts to link your account at an identity provider, soon after you sign in. Continue with linkAccount.",
+  summary:
+    "Starts to link your account at an identity provider, soon after you sign in. Continue with linkAccount.",
   policy: signedInThemselves,
 });
 
@@ -85,7 +89,8 @@ function beginning<const Name extends string>(
         if (provider.protocol !== "ldap")
           return { ...begun, url: await signInUrl(services, provider, begun.state), answer: null };
         const profile = await askDirectory(context, provider, begun.issuer);
-        if (profile === null) throw new Refusal("wrong_credentials", "Wrong user name or password.", { kind });
+        if (profile === null)
+          throw new Refusal("wrong_credentials", "Wrong user name or password.", { kind });
         return { ...begun, url: null, answer: { profile } };
       } catch (error) {
         if (error instanceof Refusal) throw error;
@@ -130,11 +135,19 @@ async function askDirectory(
   if (username === undefined) throw invalidField("username", "Enter your user name.");
   if (password === undefined) throw invalidField("password", "Enter your password.");
   let succeeded = () => {};
-  const profile = await bindAs(directoryOf(context.services, provider), { username, password }, async (subject) => {
-    // Unknown names are counted too, so that the limit doesn't reveal which exist.
-    const identity = { protocol: "ldap", issuer, subject: subject ?? `unknown ${foldText(username)}` } as const;
-    succeeded = await beginExternalAttempt(context, identity, deviceToken);
-  });
+  const profile = await bindAs(
+    directoryOf(context.services, provider),
+    { username, password },
+    async (subject) => {
+      // Unknown names are counted too, so that the limit doesn't reveal which exist.
+      const identity = {
+        protocol: "ldap",
+        issuer,
+        subject: subject ?? `unknown ${foldText(username)}`,
+      } as const;
+      succeeded = await beginExternalAttempt(context, identity, deviceToken);
+    },
+  );
   if (profile !== null) succeeded();
   return profile;
 }

@@ -55,7 +55,10 @@ export function decide(rules: Rules, profile: Profile, { linked, sameEmail }: Ca
 }
 
 /** The roles of all rules that match, or else the default role. */
-export function rolesOf({ roleClaim, roleRules, defaultRole }: Rules, claims: readonly Claim[]): SchoolRole[] {
+export function rolesOf(
+  { roleClaim, roleRules, defaultRole }: Rules,
+  claims: readonly Claim[],
+): SchoolRole[] {
   const values = new Set(valuesOf(claims, roleClaim).map((value) => value.toLowerCase()));
   const roles = roleRules.filter(({ value }) => values.has(value.toLowerCase())).map(({ role }) => role);
   return roles.length > 0 || defaultRole === undefined ? [...new Set(roles)] : [defaultRole];

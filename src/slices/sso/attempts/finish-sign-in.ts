@@ -18,7 +18,15 @@ import {
 } from "#slices/identity/api.ts";
 import { attemptTokenFields } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { attemptEnded, attemptIdOf, attemptRefusals, decisionFor, openAttempt, spendAttempt, vouchedFor } from "./attempts.ts";
+import {
+  attemptEnded,
+  attemptIdOf,
+  attemptRefusals,
+  decisionFor,
+  openAttempt,
+  spendAttempt,
+  vouchedFor,
+} from "./attempts.ts";
 import { emailOf, type RefusalReason, refusalReasons, rolesOf } from "./decision.ts";
 
 /** Opens a session for whom the provider has vouched, after creating or linking their account if the rules say so. */

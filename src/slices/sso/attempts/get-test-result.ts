@@ -25,12 +25,15 @@ const TestedSignIn = z
 /** Applies the current rules to the claims of your last test, so a change of the rules needs no new one. */
 export const getTestResult = operation({
   name: "sso.getTestResult",
-  summary: "Returns the claims from your last test of an identity provider, and what a real sign-in would do.",
+  summary:
+    "Returns the claims from your last test of an identity provider, and what a real sign-in would do.",
   kind: "read",
   input: z.strictObject({ providerId: providerIdField }),
   output: z
     .object({
-      signIn: TestedSignIn.nullable().meta({ description: "Null without a successful test in the last hour." }),
+      signIn: TestedSignIn.nullable().meta({
+        description: "Null without a successful test in the last hour.",
+      }),
       failure: z.string().nullable().meta({ description: "Why the test failed." }),
     })
     .meta({ id: "ProviderTestResult" }),
@@ -50,7 +53,8 @@ export const getTestResult = operation({
     const { subject, name, email, claims } = vouchedFor({ attempt, provider }).profile;
     const decision = await decisionFor(db, { attempt, provider });
     const account = "person" in decision ? decision.person : null;
-    const roles = account === null || provider.rules.syncsRoles ? rolesOf(provider.rules, claims) : account.roles;
+    const roles =
+      account === null || provider.rules.syncsRoles ? rolesOf(provider.rules, claims) : account.roles;
     const signIn = {
       subject,
       name,

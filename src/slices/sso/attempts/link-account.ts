@@ -10,7 +10,14 @@ import {
 } from "#slices/identity/api.ts";
 import { attemptTokenFields } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { attemptIdOf, attemptRefusals, decisionFor, openAttempt, spendAttempt, vouchedFor } from "./attempts.ts";
+import {
+  attemptIdOf,
+  attemptRefusals,
+  decisionFor,
+  openAttempt,
+  spendAttempt,
+  vouchedFor,
+} from "./attempts.ts";
 
 /** Links with proof of both: the tokens prove the account at the provider, and a recent sign-in proves the one here. */
 export const linkAccount = operation({

@@ -28,7 +28,9 @@ export async function verifyResponse(
   const client = oauthClient(services, provider);
   const handshake = handshakeOf(services, state);
   if (provider.protocol === "github")
-    return acceptGithub(client, { ...handshake, query: response }, (email) => isInDomains(provider.rules, email));
+    return acceptGithub(client, { ...handshake, query: response }, (email) =>
+      isInDomains(provider.rules, email),
+    );
   const profile = await acceptOidc(client, handshake, response);
   const isEmailVerified = presets[provider.preset].isEmailVerified?.(profile) ?? profile.isEmailVerified;
   return { ...profile, isEmailVerified };
@@ -37,7 +39,12 @@ export async function verifyResponse(
 export function directoryOf(services: Services, provider: StoredProvider): Directory {
   const { connection, rules } = provider;
   const attributes = rules.roleClaim === "" ? [] : [rules.roleClaim];
-  return { ...connection, outbound: services.outbound, bindPassword: secretOf(services, provider), attributes };
+  return {
+    ...connection,
+    outbound: services.outbound,
+    bindPassword: secretOf(services, provider),
+    attributes,
+  };
 }
 
 /** Derived from the master key, so every node knows them and no row has them. */

@@ -21,14 +21,21 @@ export const addProvider = operation({
   async prepare({ input, services, now, random }) {
     if (input.preset !== "saml") return { certificate: null, sealed_secret: null };
     const { certificate, privateKey } = await createSamlKey(now);
-    return { certificate, sealed_secret: sealSecret(services.tokens, { ...samlKeyPlace, secret: privateKey }, random) };
+    return {
+      certificate,
+      sealed_secret: sealSecret(services.tokens, { ...samlKeyPlace, secret: privateKey }, random),
+    };
   },
   async handle({ input, facts, tx, newId, emit }) {
     if ((await allProviders(tx)).length >= providersMax)
-      throw new Refusal("too_many_providers", `You have ${providersMax} providers. Remove one you no longer use.`);
+      throw new Refusal(
+        "too_many_providers",
+        `You have ${providersMax} providers. Remove one you no longer use.`,
+      );
     const { preset } = input;
     const { name, roleClaim } = presets[preset];
-    const userFilter = preset === "ldap" ? "(|(uid={username})(sAMAccountName={username})(mail={username}))" : "";
+    const userFilter =
+      preset === "ldap" ? "(|(uid={username})(sAMAccountName={username})(mail={username}))" : "";
     const providerId = newId();
     await tx
       .insertInto("identity_providers")

@@ -44,7 +44,10 @@ function requireComplete({ protocol }: StoredProvider, connection: Connection, s
   const { url, clientId, metadataXml, bindDn, baseDn, userFilter } = connection;
   if (protocol === "saml") {
     if ((url === "") === (metadataXml === ""))
-      throw invalidField("connection.url", "Enter either the address of the metadata or the metadata itself.");
+      throw invalidField(
+        "connection.url",
+        "Enter either the address of the metadata or the metadata itself.",
+      );
     return;
   }
   if (protocol === "ldap") {

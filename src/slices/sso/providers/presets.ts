@@ -32,9 +32,11 @@ export const presets: Readonly<Record<Preset, PresetSpec>> = {
     protocol: "oidc",
     name: "Microsoft",
     roleClaim: "roles",
-    urlOf: (tenant) => (/^[\w.-]+$/.test(tenant) ? `https://login.microsoftonline.com/${tenant}/v2.0` : tenant),
+    urlOf: (tenant) =>
+      /^[\w.-]+$/.test(tenant) ? `https://login.microsoftonline.com/${tenant}/v2.0` : tenant,
     // Entra ID passes on any address. `xms_edov` says that the tenant owns its domain.
-    isEmailVerified: ({ claims }) => ["true", "1"].includes(firstValue(claims, "xms_edov")?.toLowerCase() ?? ""),
+    isEmailVerified: ({ claims }) =>
+      ["true", "1"].includes(firstValue(claims, "xms_edov")?.toLowerCase() ?? ""),
   },
   github: {
     protocol: "github",

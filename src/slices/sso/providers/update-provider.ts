@@ -21,7 +21,8 @@ export const updateProvider = operation({
     name: providerNameField.optional(),
     connection: Connection.optional(),
     secret: z.string().min(1).max(2_000).optional().meta({
-      description: "The client secret or the bind password, with `connection`. Leave it out to keep the saved one.",
+      description:
+        "The client secret or the bind password, with `connection`. Leave it out to keep the saved one.",
     }),
     rules: Rules.optional(),
     isEnabled: z.boolean().optional(),
@@ -71,9 +72,15 @@ function requireSafe({ preset, name }: StoredProvider, rules: Rules): void {
   if (rules.linksByEmail && !hasDomains)
     throw invalidField("rules.domains", "Enter the domains that you trust this provider for.");
   if (rules.createsAccounts && !hasDomains && presets[preset].isPublic)
-    throw invalidField("rules.domains", `Enter your domains. Otherwise anyone with a ${name} account could join.`);
+    throw invalidField(
+      "rules.domains",
+      `Enter your domains. Otherwise anyone with a ${name} account could join.`,
+    );
   if (rules.isRequired && !rules.linksByEmail)
-    throw invalidField("rules.isRequired", "To require this provider, also link existing accounts automatically.");
+    throw invalidField(
+      "rules.isRequired",
+      "To require this provider, also link existing accounts automatically.",
+    );
   if (rules.roleRules.length > 0 && rules.roleClaim === "")
     throw invalidField("rules.roleClaim", "Enter the claim that your rules are about.");
 }

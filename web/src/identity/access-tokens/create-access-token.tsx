@@ -1,10 +1,11 @@
 /** Creates an access token. The secret is only shown once. */
 import { useState } from "react";
+import type { CommandOutput } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { Select } from "../../ui/forms/choices.tsx";
+import { Checkbox, Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { Notice } from "../../ui/notice.tsx";
@@ -14,6 +15,7 @@ import { type ChosenLimits, TokenLimitsFields } from "./token-limits.tsx";
 const daysOffered = ["7", "30", "90", "365"] as const;
 type End = (typeof daysOffered)[number] | "date";
 type Rights = "all" | "read";
+type Created = Pick<CommandOutput<"identity.createAccessToken">, "secret" | "clientId">;
 
 export interface CreateAccessTokenDialogProps {
   readonly isOpen: boolean;
@@ -22,27 +24,35 @@ export interface CreateAccessTokenDialogProps {
 
 export function CreateAccessTokenDialog({ isOpen, onClose }: CreateAccessTokenDialogProps) {
   const text = useText();
-  const [secret, setSecret] = useState<string | null>(null);
+  const [created, setCreated] = useState<Created | null>(null);
 
   function close() {
-    setSecret(null);
+    setCreated(null);
     onClose();
   }
 
   return (
     <Dialog
-      title={text(secret === null ? "tokens.createTitle" : "tokens.secretTitle")}
+      title={text(created === null ? "tokens.createTitle" : "tokens.secretTitle")}
       isOpen={isOpen}
       onClose={close}
     >
-      {secret === null ? (
-        <CreateForm onSecret={setSecret} onCancel={close} />
+      {created === null ? (
+        <CreateForm onCreated={setCreated} onCancel={close} />
       ) : (
         <>
           <Notice tone="warm">
             <p>{text("tokens.secretOnce")}</p>
           </Notice>
-          <CopyField label={text("tokens.secret")} value={secret} action={text("tokens.copy")} />
+          {created.clientId === null ? (
+            <CopyField label={text("tokens.secret")} value={created.secret} action={text("tokens.copy")} />
+          ) : (
+            <>
+              <CopyField label={text("tokens.clientId")} value={created.clientId} action={text("tokens.copyClientId")} />
+              <CopyField label={text("tokens.clientSecret")} value={created.secret} action={text("tokens.copyClientSecret")} />
+              <p>{text("tokens.tokenUrl", { url: `${location.origin}/oauth/token` })}</p>
+            </>
+          )}
           <p className="faint">{text("tokens.secretUse")}</p>
           <div className="dialog-actions">
             <Button look="primary" onPress={close}>
@@ -56,11 +66,11 @@ export function CreateAccessTokenDialog({ isOpen, onClose }: CreateAccessTokenDi
 }
 
 interface CreateFormProps {
-  readonly onSecret: (secret: string) => void;
+  readonly onCreated: (created: Created) => void;
   readonly onCancel: () => void;
 }
 
-function CreateForm({ onSecret, onCancel }: CreateFormProps) {
+function CreateForm({ onCreated, onCancel }: CreateFormProps) {
   const text = useText();
   const create = useCommand("identity.createAccessToken");
   const [end, setEnd] = useState<End>("90");
@@ -76,10 +86,11 @@ function CreateForm({ onSecret, onCancel }: CreateFormProps) {
         ? { expiresAt: new Date(`${lastDay}T23:59:59`).getTime() }
         : { expiresInDays: Number(end) }),
       readOnly: rights === "read",
+      oauthClient: "oauthClient" in fields,
       areas: [...limits.areas],
       courseIds: [...limits.courseIds],
     });
-    onSecret(made.secret);
+    onCreated(made);
   }
 
   return (
@@ -125,6 +136,7 @@ function CreateForm({ onSecret, onCancel }: CreateFormProps) {
               isRequired
             />
           )}
+          <Checkbox name="oauthClient">{text("tokens.oauthClient")}</Checkbox>
           <div className="dialog-actions">
             <Button onPress={onCancel}>{text("cancel")}</Button>
             <Button type="submit" look="primary" isPending={isPending}>

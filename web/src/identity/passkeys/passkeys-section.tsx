@@ -11,6 +11,7 @@ import { Badge, DateTime } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { besideField } from "../field-problems.ts";
+import { CurrentPassword } from "../passwords/current-password.tsx";
 import { deviceName } from "../sessions/device-name.ts";
 import { RecoveryCodes } from "../two-step/recovery-codes.tsx";
 import { rememberPasskey } from "./passkey-sign-in.ts";
@@ -131,7 +132,7 @@ function AddDialog({ onClose }: { readonly onClose: () => void }) {
                 }
                 isRequired
               />
-              <PasswordField />
+              <CurrentPassword label={text("signIn.password")} name="password" />
               <Actions
                 isPending={isPending}
                 onClose={onClose}
@@ -167,25 +168,12 @@ function RemoveDialog({ passkey, onClose }: { readonly passkey: Passkey; readonl
         {({ isPending }) => (
           <>
             <p>{text("passkey.removeLead")}</p>
-            <PasswordField />
+            <CurrentPassword label={text("signIn.password")} name="password" />
             <Actions isPending={isPending} onClose={onClose} look="danger" action={text("remove")} />
           </>
         )}
       </Form>
     </Dialog>
-  );
-}
-
-function PasswordField() {
-  const text = useText();
-  return (
-    <TextField
-      label={text("signIn.password")}
-      name="password"
-      type="password"
-      autoComplete="current-password"
-      isRequired
-    />
   );
 }
 

@@ -3,17 +3,18 @@ import { useState } from "react";
 import { useCommand } from "../../data.ts";
 import { useMe } from "../../frame/me.ts";
 import { Button } from "../../ui/button.tsx";
-import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { besideField } from "../field-problems.ts";
+import { CurrentPassword, useHasPassword } from "./current-password.tsx";
 import { NewPassword } from "./new-password.tsx";
 
 export function ChangePasswordSection() {
   const text = useText();
   const { person } = useMe();
   const change = useCommand("identity.changePassword");
+  const hasPassword = useHasPassword();
   const [timesChanged, setTimesChanged] = useState(0);
 
   async function submit(fields: Readonly<Record<string, string>>, key: string) {
@@ -28,7 +29,7 @@ export function ChangePasswordSection() {
 
   return (
     <section className="section" aria-labelledby="change-password">
-      <h2 id="change-password">{text("changePassword.title")}</h2>
+      <h2 id="change-password">{text(hasPassword ? "changePassword.title" : "changePassword.set")}</h2>
       <p className="soft prose">{text("changePassword.lead")}</p>
       <div className="card prose">
         {/* The key resets the form, so that no password stays on the page. */}
@@ -37,17 +38,11 @@ export function ChangePasswordSection() {
             <>
               {/* Password managers need to know the account. */}
               <input type="hidden" name="username" autoComplete="username" value={person.email} />
-              <TextField
-                label={text("changePassword.current")}
-                name="currentPassword"
-                type="password"
-                autoComplete="current-password"
-                isRequired
-              />
+              <CurrentPassword label={text("changePassword.current")} name="currentPassword" />
               <NewPassword label={text("password.new")} name="newPassword" email={person.email} />
               <div>
                 <Button type="submit" look="primary" isPending={isPending}>
-                  {text("changePassword.submit")}
+                  {text(hasPassword ? "changePassword.submit" : "changePassword.set")}
                 </Button>
               </div>
             </>

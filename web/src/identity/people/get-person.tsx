@@ -8,6 +8,7 @@ import { PersonLinks } from "../../observers/person-links.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Badge, DateTime, PageHead } from "../../ui/pieces.tsx";
 import { type MessageKey, useText } from "../../ui/text.ts";
+import { LinkedAccountsSection } from "../external/list-external-identities.tsx";
 import { PersonDataSection } from "../personal-data/erase-person.tsx";
 import "../messages.ts";
 import "./people.css";
@@ -85,6 +86,7 @@ function PersonView({ person }: { readonly person: PersonDetails }) {
           </Link>
         </p>
         <Mails person={person} />
+        <LinkedAccountsSection personId={person.id} />
         <PersonDataSection person={person} isMe={person.id === me.person.id} />
       </div>
     </>

@@ -1,7 +1,7 @@
 /** The sign-in form. In a demo school, people can choose an account to fill it in. */
 import { useEffect, useRef, useState } from "react";
 import { command, nextAddress, read } from "../../client.ts";
-import type { School } from "../../contract.ts";
+import type { ReadOutput, School } from "../../contract.ts";
 import { lazyPart } from "../../lazy-part.ts";
 import { Gate } from "../../shared/gate/gate.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -25,13 +25,18 @@ export interface SignInProps {
   readonly lead?: string;
   /** What happens next. By default, people go to the page in the address. */
   readonly onSignedIn?: () => void;
+  /** Asks for this account's own password or passkey, without single sign-on. */
+  readonly onlyEmail?: string;
 }
 
-export function SignIn({ lead, onSignedIn }: SignInProps) {
+type SignInOption = ReadOutput<"sso.listSignInOptions">["items"][number];
+
+export function SignIn({ lead, onSignedIn, onlyEmail }: SignInProps) {
   const text = useText();
   const [school, setSchool] = useState<School | null>(null);
   const [error, setError] = useState<unknown>(null);
-  const [email, setEmail] = useState("");
+  const [email, setEmail] = useState(onlyEmail ?? "");
+  const [options, setOptions] = useState<readonly SignInOption[]>([]);
   const [due, setDue] = useState<Pick<SecondStepProps, "step" | "challengeToken"> | null>(null);
   const [isByPasskey, setByPasskey] = useState(false);
   const title = text("signIn.title");
@@ -44,6 +49,10 @@ export function SignIn({ lead, onSignedIn }: SignInProps) {
   useEffect(() => {
     read("identity.getSchool", {}).then(setSchool, setError);
   }, []);
+  useEffect(() => {
+    // Passwords must work even if this fails, such as on the node of an older release.
+    if (onlyEmail === undefined) read("sso.listSignInOptions", {}).then(({ items }) => setOptions(items), () => {});
+  }, [onlyEmail]);
   useEffect(() => {
     document.title = school?.name ? `${title} · ${school.name}` : `${title} · Lyceum`;
   }, [school, title]);
@@ -86,6 +95,7 @@ export function SignIn({ lead, onSignedIn }: SignInProps) {
     document.querySelector<HTMLInputElement>("input[type=password]")?.focus();
   }
 
+  const next = onSignedIn ? `${location.pathname}${location.search}` : nextAddress(location.search);
   if (due !== null)
     return (
       <Gate school={school}>
@@ -99,6 +109,17 @@ export function SignIn({ lead, onSignedIn }: SignInProps) {
       <ErrorNotice error={error} />
       {school !== null && !school.isSetUp && <Notice tone="warm">{text("signIn.notSetUp")}</Notice>}
       {school !== null && school.closedSince !== null && <Notice tone="warm">{text("signIn.closed")}</Notice>}
+      {options.map(({ providerId: provider, name }, index) => (
+        <a
+          key={provider}
+          className="button"
+          data-look={index === 0 ? "primary" : "plain"}
+          href={`/sso/start?${new URLSearchParams({ provider, next })}`}
+        >
+          {text("signIn.with", { name })}
+        </a>
+      ))}
+      {options.length > 0 && <p className="soft">{text("signIn.orPassword")}</p>}
       <PlainForm onSubmit={signIn}>
         {({ isPending }) => (
           <>
@@ -118,7 +139,7 @@ export function SignIn({ lead, onSignedIn }: SignInProps) {
               autoComplete="current-password"
               isRequired
             />
-            <Button type="submit" look="primary" isPending={isPending}>
+            <Button type="submit" look={options.length === 0 ? "primary" : "plain"} isPending={isPending}>
               {text("signIn.title")}
             </Button>
           </>
@@ -150,7 +171,7 @@ export function SignIn({ lead, onSignedIn }: SignInProps) {
           </ul>
         </section>
       ) : (
-        <p className="soft">{text("signIn.noAccount")}</p>
+        options.length === 0 && onlyEmail === undefined && <p className="soft">{text("signIn.noAccount")}</p>
       )}
     </Gate>
   );

@@ -11,6 +11,7 @@ import { DateTime } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { besideField } from "../field-problems.ts";
+import { CurrentPassword } from "../passwords/current-password.tsx";
 import { RecoveryCodes } from "./recovery-codes.tsx";
 import { TotpSecret } from "./second-step.tsx";
 import "./second-step-messages.ts";
@@ -165,13 +166,7 @@ function PasswordForm({ lead, action, onPassword }: PasswordFormProps) {
       {({ isPending }) => (
         <>
           <p>{lead}</p>
-          <TextField
-            label={text("signIn.password")}
-            name="password"
-            type="password"
-            autoComplete="current-password"
-            isRequired
-          />
+          <CurrentPassword label={text("signIn.password")} name="password" />
           <Button type="submit" look="primary" isPending={isPending}>
             {action}
           </Button>

@@ -1,0 +1,82 @@
+/** A test run: which claims arrive, and what a real sign-in would do with them. */
+import type { ReadOutput } from "../../contract.ts";
+import { useCommand, useRead } from "../../data.ts";
+import { Button } from "../../ui/button.tsx";
+import { Form } from "../../ui/forms/form.tsx";
+import { Notice } from "../../ui/notice.tsx";
+import { Table } from "../../ui/table.tsx";
+import { useText } from "../../ui/text.ts";
+import { DirectoryFields } from "../attempts/directory-fields.tsx";
+import type { ProviderProps } from "./provider.tsx";
+import "./test-section.css";
+
+type TestedSignIn = NonNullable<ReadOutput<"sso.getTestResult">["signIn"]>;
+
+export function TestSection({ provider }: ProviderProps) {
+  const text = useText();
+  const { providerId, preset, issuer, testedAt, isEnabled } = provider;
+  const begin = useCommand("sso.beginTest");
+  const result = useRead("sso.getTestResult", { providerId }).data;
+  const isNext = issuer !== null && testedAt === null && !isEnabled;
+
+  async function run(fields: Readonly<Record<string, string>>) {
+    const { url } = await begin.run({ providerId, ...fields });
+    if (url !== null) location.assign(url);
+  }
+
+  return (
+    <section className="section" aria-labelledby="test" ref={scrollHereAfterTest}>
+      <h3 id="test">{text("sso.step.test")}</h3>
+      <div className="card stack prose">
+        <p>{text("sso.testLead")}</p>
+        <Form draft={null} onSubmit={run}>
+          {({ isPending }) => (
+            <>
+              {preset === "ldap" && <DirectoryFields />}
+              <div>
+                <Button type="submit" look={isNext ? "primary" : "plain"} isDisabled={issuer === null} isPending={isPending}>
+                  {text("sso.runTest")}
+                </Button>
+              </div>
+            </>
+          )}
+        </Form>
+        {result?.failure && (
+          <Notice tone="danger" title={text("sso.testFailed")}>
+            <p>{result.failure}</p>
+          </Notice>
+        )}
+        {result?.signIn && <TestResult signIn={result.signIn} />}
+      </div>
+    </section>
+  );
+}
+
+/** The page loads its data first, so the browser can't jump here by itself. */
+function scrollHereAfterTest(section: Element | null): void {
+  if (location.hash === "#test") section?.scrollIntoView();
+}
+
+function TestResult({ signIn }: { readonly signIn: TestedSignIn }) {
+  const text = useText();
+  const { outcome, subject, name, email, accountName, roles, claims } = signIn;
+  const getsIn = ["sign_in", "link", "prove", "create"].includes(outcome);
+  const missing = text("sso.notSent");
+  return (
+    <>
+      <Notice tone={getsIn ? "good" : "warm"} title={text(`sso.outcome.${outcome}`, { name: accountName ?? "" })}>
+        {getsIn && <p>{text("sso.testRoles", { roles: roles.map((role) => text(`role.${role}`)).join(", ") })}</p>}
+        <p className="sso-value">{text("sso.testPerson", { name: name ?? missing, email: email ?? missing, subject })}</p>
+      </Notice>
+      <Table
+        caption={text("sso.claims")}
+        rows={claims}
+        keyOf={(claim) => claim.name}
+        columns={[
+          { title: text("sso.claim"), isLead: true, cell: (claim) => <span className="sso-value">{claim.name}</span> },
+          { title: text("sso.claimValues"), cell: ({ values }) => <span className="sso-value">{values.join("\n")}</span> },
+        ]}
+      />
+    </>
+  );
+}
