@@ -192,6 +192,9 @@ test("nobody without a session does anything but what says so", async () => {
     "identity.signIn",
     "identity.studentLogin",
     "notices.unsubscribe",
+    "sso.beginSignIn",
+    "sso.finishSignIn",
+    "sso.listSignInOptions",
   ]);
 });
 

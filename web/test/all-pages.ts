@@ -55,7 +55,9 @@ export async function pagesOf(
   const { items: found } = await demo.call<{ items: { id: string }[] }>("rowan", "identity.listPeople", {
     search: "mira",
   });
-  const { providerId } = await demo.call<{ providerId: string }>("rowan", "sso.addProvider", { preset: "oidc" });
+  const { providerId } = await demo.call<{ providerId: string }>("rowan", "sso.addProvider", {
+    preset: "oidc",
+  });
   const personId = found[0]?.id ?? "";
   const { items: others } = await demo.call<{ items: { id: string }[] }>("rowan", "identity.listPeople", {
     search: "jonas",

@@ -48,8 +48,16 @@ export function CreateAccessTokenDialog({ isOpen, onClose }: CreateAccessTokenDi
             <CopyField label={text("tokens.secret")} value={created.secret} action={text("tokens.copy")} />
           ) : (
             <>
-              <CopyField label={text("tokens.clientId")} value={created.clientId} action={text("tokens.copyClientId")} />
-              <CopyField label={text("tokens.clientSecret")} value={created.secret} action={text("tokens.copyClientSecret")} />
+              <CopyField
+                label={text("tokens.clientId")}
+                value={created.clientId}
+                action={text("tokens.copyClientId")}
+              />
+              <CopyField
+                label={text("tokens.clientSecret")}
+                value={created.secret}
+                action={text("tokens.copyClientSecret")}
+              />
               <p>{text("tokens.tokenUrl", { url: `${location.origin}/oauth/token` })}</p>
             </>
           )}

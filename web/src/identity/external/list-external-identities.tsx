@@ -32,10 +32,14 @@ export function LinkedAccountsSection(whose: { readonly personId?: string }) {
             <div className="grow">
               <p className="item-title">{link.label}</p>
               <p className="faint">
-                {text(link.usedAt === null ? "linked.since" : "linked.used")} <DateTime at={link.usedAt ?? link.linkedAt} />
+                {text(link.usedAt === null ? "linked.since" : "linked.used")}{" "}
+                <DateTime at={link.usedAt ?? link.linkedAt} />
               </p>
             </div>
-            <Button aria-label={text("linked.unlinkOf", { name: link.label })} onPress={() => setChosen(link)}>
+            <Button
+              aria-label={text("linked.unlinkOf", { name: link.label })}
+              onPress={() => setChosen(link)}
+            >
               {text("linked.unlink")}
             </Button>
           </li>
@@ -46,7 +50,12 @@ export function LinkedAccountsSection(whose: { readonly personId?: string }) {
               <p className="item-title">{name}</p>
               <p className="faint">{text("linked.not")}</p>
             </div>
-            <a className="button" data-look="plain" aria-label={text("linked.linkOf", { name })} href={`/sso/start?provider=${providerId}&link`}>
+            <a
+              className="button"
+              data-look="plain"
+              aria-label={text("linked.linkOf", { name })}
+              href={`/sso/start?provider=${providerId}&link`}
+            >
               {text("linked.link")}
             </a>
           </li>

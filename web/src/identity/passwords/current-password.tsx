@@ -15,7 +15,8 @@ export function CurrentPassword({ label, name }: { readonly label: string; reado
     return <TextField label={label} name={name} type="password" autoComplete="current-password" isRequired />;
   return (
     <p className="soft">
-      {text("changePassword.recentSignIn")} <a href="/sign-in?next=%2Faccount">{text("changePassword.signInAgain")}</a>
+      {text("changePassword.recentSignIn")}{" "}
+      <a href="/sign-in?next=%2Faccount">{text("changePassword.signInAgain")}</a>
     </p>
   );
 }

@@ -51,7 +51,11 @@ export function SignIn({ lead, onSignedIn, onlyEmail }: SignInProps) {
   }, []);
   useEffect(() => {
     // Passwords must work even if this fails, such as on the node of an older release.
-    if (onlyEmail === undefined) read("sso.listSignInOptions", {}).then(({ items }) => setOptions(items), () => {});
+    if (onlyEmail === undefined)
+      read("sso.listSignInOptions", {}).then(
+        ({ items }) => setOptions(items),
+        () => {},
+      );
   }, [onlyEmail]);
   useEffect(() => {
     document.title = school?.name ? `${title} · ${school.name}` : `${title} · Lyceum`;

@@ -36,7 +36,8 @@ export function BeginAttemptPage() {
     try {
       await begin(chosen, isLink, fields);
     } catch (failure) {
-      const isStale = failure instanceof CallError && ["sign_in_again", "unauthenticated"].includes(failure.code);
+      const isStale =
+        failure instanceof CallError && ["sign_in_again", "unauthenticated"].includes(failure.code);
       if (isLink && isStale) setMustSignIn(true);
       else throw failure;
     }
@@ -47,7 +48,9 @@ export function BeginAttemptPage() {
   return (
     <Gate>
       <PageTitle
-        title={name === undefined ? text("signIn.title") : text(isLink ? "sso.linkTitle" : "signIn.with", { name })}
+        title={
+          name === undefined ? text("signIn.title") : text(isLink ? "sso.linkTitle" : "signIn.with", { name })
+        }
       />
       <ErrorNotice error={error} onRetry={() => location.reload()} />
       {option === null && <Notice tone="warm">{text("sso.unavailable")}</Notice>}
@@ -67,16 +70,29 @@ export function BeginAttemptPage() {
         option !== null && error === null && <p role="status">{text("sso.opening")}</p>
       )}
       <p>
-        <a href={isLink ? "/account" : `/sign-in${location.search}`}>{text(isLink ? "cancel" : "sso.otherWay")}</a>
+        <a href={isLink ? "/account" : `/sign-in${location.search}`}>
+          {text(isLink ? "cancel" : "sso.otherWay")}
+        </a>
       </p>
     </Gate>
   );
 }
 
-async function begin(option: Option, isLink: boolean, fields: Readonly<Record<string, string>>): Promise<void> {
+async function begin(
+  option: Option,
+  isLink: boolean,
+  fields: Readonly<Record<string, string>>,
+): Promise<void> {
   const deviceToken = localStorage.getItem(deviceKey);
-  const input = { providerId: option.providerId, ...fields, ...(deviceToken === null ? {} : { deviceToken }) };
-  const { url, attemptToken, resultToken } = await command(isLink ? "sso.beginLink" : "sso.beginSignIn", input);
+  const input = {
+    providerId: option.providerId,
+    ...fields,
+    ...(deviceToken === null ? {} : { deviceToken }),
+  };
+  const { url, attemptToken, resultToken } = await command(
+    isLink ? "sso.beginLink" : "sso.beginSignIn",
+    input,
+  );
   const next = isLink ? "/account" : nextAddress(location.search);
   keepAttempt({ attemptToken, providerName: option.name, isLink, next });
   // Replaces this page, or the Back button would only lead to the provider again.

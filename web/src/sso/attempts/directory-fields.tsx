@@ -6,7 +6,13 @@ export function DirectoryFields() {
   const text = useText();
   return (
     <>
-      <TextField label={text("sso.username")} name="username" autoComplete="username" isKept={false} isRequired />
+      <TextField
+        label={text("sso.username")}
+        name="username"
+        autoComplete="username"
+        isKept={false}
+        isRequired
+      />
       <TextField
         label={text("signIn.password")}
         name="password"

@@ -14,7 +14,10 @@ import "../messages.ts";
 export function FinishSignInPage() {
   const text = useText();
   const [attempt] = useState(keptAttempt);
-  const [tokens] = useState({ attemptToken: attempt?.attemptToken ?? "", resultToken: location.hash.slice(1) });
+  const [tokens] = useState({
+    attemptToken: attempt?.attemptToken ?? "",
+    resultToken: location.hash.slice(1),
+  });
   const [answer, setAnswer] = useState<CommandOutput<"sso.finishSignIn"> | null>(null);
   const [error, setError] = useState<unknown>(null);
   const isComplete = attempt !== null && tokens.resultToken !== "";
@@ -34,7 +37,10 @@ export function FinishSignInPage() {
 
   async function signIn() {
     const deviceToken = localStorage.getItem(deviceKey);
-    const finished = await command("sso.finishSignIn", { ...tokens, ...(deviceToken === null ? {} : { deviceToken }) });
+    const finished = await command("sso.finishSignIn", {
+      ...tokens,
+      ...(deviceToken === null ? {} : { deviceToken }),
+    });
     if (finished.session === null) setAnswer(finished);
     else leave(finished.deviceToken);
   }

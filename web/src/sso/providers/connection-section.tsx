@@ -48,7 +48,10 @@ export function ConnectionSection({ provider }: ProviderProps) {
   const { providerId, version, preset, connection, hasSecret, certificateExpiresAt } = provider;
 
   async function save({ name = "", secret = "", ...entered }: Readonly<Record<string, string>>, key: string) {
-    await update.run({ providerId, version, name, connection: entered, ...(secret === "" ? {} : { secret }) }, key);
+    await update.run(
+      { providerId, version, name, connection: entered, ...(secret === "" ? {} : { secret }) },
+      key,
+    );
     toast(text("sso.connected"));
   }
 
@@ -58,7 +61,11 @@ export function ConnectionSection({ provider }: ProviderProps) {
       <div className="card stack prose">
         <p>{text(`sso.howTo.${preset}`)}</p>
         {preset === "saml" && (
-          <CopyField label={text("sso.ourMetadata")} value={provider.metadataUrl} action={text("sso.copyMetadata")} />
+          <CopyField
+            label={text("sso.ourMetadata")}
+            value={provider.metadataUrl}
+            action={text("sso.copyMetadata")}
+          />
         )}
         {preset !== "ldap" && (
           <CopyField
@@ -70,7 +77,13 @@ export function ConnectionSection({ provider }: ProviderProps) {
         <Form draft={`provider-connection ${providerId}`} version={version} onSubmit={save}>
           {({ isPending }) => (
             <>
-              <TextField label={text("sso.field.name")} name="name" defaultValue={provider.name} maxLength={60} isRequired />
+              <TextField
+                label={text("sso.field.name")}
+                name="name"
+                defaultValue={provider.name}
+                maxLength={60}
+                isRequired
+              />
               {fieldsByPreset[preset].map(({ name, label, hint, rows }) =>
                 name === "secret" ? (
                   <TextField
@@ -94,10 +107,16 @@ export function ConnectionSection({ provider }: ProviderProps) {
                 ),
               )}
               {certificateExpiresAt !== null && (
-                <p className="soft">{text("sso.certificateExpires", { date: dateTimeText(certificateExpiresAt, true) })}</p>
+                <p className="soft">
+                  {text("sso.certificateExpires", { date: dateTimeText(certificateExpiresAt, true) })}
+                </p>
               )}
               <div>
-                <Button type="submit" look={provider.issuer === null ? "primary" : "plain"} isPending={isPending}>
+                <Button
+                  type="submit"
+                  look={provider.issuer === null ? "primary" : "plain"}
+                  isPending={isPending}
+                >
                   {text("sso.saveConnection")}
                 </Button>
               </div>

@@ -45,7 +45,12 @@ export function ProvidersPage() {
         <ErrorNotice error={add.error} />
         <div className="row">
           {presets.map((preset) => (
-            <Button key={preset} icon="plus" isDisabled={add.isPending} onPress={() => void choose(preset).catch(() => {})}>
+            <Button
+              key={preset}
+              icon="plus"
+              isDisabled={add.isPending}
+              onPress={() => void choose(preset).catch(() => {})}
+            >
               {text(`sso.preset.${preset}`)}
             </Button>
           ))}

@@ -11,7 +11,12 @@ export interface ProviderProps {
 
 export function StatusBadge({ provider: { isEnabled, issuer, testedAt, rules } }: ProviderProps) {
   const text = useText();
-  if (isEnabled) return <Badge tone="good">{text(rules.isRequired ? "sso.status.required" : "sso.status.on")}</Badge>;
+  if (isEnabled)
+    return <Badge tone="good">{text(rules.isRequired ? "sso.status.required" : "sso.status.on")}</Badge>;
   if (issuer === null) return <Badge tone="warm">{text("sso.status.notConnected")}</Badge>;
-  return testedAt === null ? <Badge tone="warm">{text("sso.status.notTested")}</Badge> : <Badge>{text("sso.status.off")}</Badge>;
+  return testedAt === null ? (
+    <Badge tone="warm">{text("sso.status.notTested")}</Badge>
+  ) : (
+    <Badge>{text("sso.status.off")}</Badge>
+  );
 }

@@ -15,7 +15,9 @@ const switches = ["createsAccounts", "linksByEmail", "isRequired"] as const;
 export function RulesSection({ provider: { providerId, version, rules } }: ProviderProps) {
   const text = useText();
   const update = useCommand("sso.updateProvider");
-  const [defaultRole, setDefaultRole] = useState<(typeof roles)[number] | "none">(rules.defaultRole ?? "none");
+  const [defaultRole, setDefaultRole] = useState<(typeof roles)[number] | "none">(
+    rules.defaultRole ?? "none",
+  );
 
   async function save(fields: Readonly<Record<string, string>>, key: string) {
     const entries = (name: string, separator: RegExp) =>
@@ -69,7 +71,9 @@ export function RulesSection({ provider: { providerId, version, rules } }: Provi
                   label={text(`sso.groups.${role}`)}
                   name={role}
                   rows={2}
-                  defaultValue={rules.roleRules.flatMap((rule) => (rule.role === role ? [rule.value] : [])).join("\n")}
+                  defaultValue={rules.roleRules
+                    .flatMap((rule) => (rule.role === role ? [rule.value] : []))
+                    .join("\n")}
                 />
               ))}
               <Select

@@ -34,7 +34,12 @@ export function TestSection({ provider }: ProviderProps) {
             <>
               {preset === "ldap" && <DirectoryFields />}
               <div>
-                <Button type="submit" look={isNext ? "primary" : "plain"} isDisabled={issuer === null} isPending={isPending}>
+                <Button
+                  type="submit"
+                  look={isNext ? "primary" : "plain"}
+                  isDisabled={issuer === null}
+                  isPending={isPending}
+                >
                   {text("sso.runTest")}
                 </Button>
               </div>
@@ -64,17 +69,31 @@ function TestResult({ signIn }: { readonly signIn: TestedSignIn }) {
   const missing = text("sso.notSent");
   return (
     <>
-      <Notice tone={getsIn ? "good" : "warm"} title={text(`sso.outcome.${outcome}`, { name: accountName ?? "" })}>
-        {getsIn && <p>{text("sso.testRoles", { roles: roles.map((role) => text(`role.${role}`)).join(", ") })}</p>}
-        <p className="sso-value">{text("sso.testPerson", { name: name ?? missing, email: email ?? missing, subject })}</p>
+      <Notice
+        tone={getsIn ? "good" : "warm"}
+        title={text(`sso.outcome.${outcome}`, { name: accountName ?? "" })}
+      >
+        {getsIn && (
+          <p>{text("sso.testRoles", { roles: roles.map((role) => text(`role.${role}`)).join(", ") })}</p>
+        )}
+        <p className="sso-value">
+          {text("sso.testPerson", { name: name ?? missing, email: email ?? missing, subject })}
+        </p>
       </Notice>
       <Table
         caption={text("sso.claims")}
         rows={claims}
         keyOf={(claim) => claim.name}
         columns={[
-          { title: text("sso.claim"), isLead: true, cell: (claim) => <span className="sso-value">{claim.name}</span> },
-          { title: text("sso.claimValues"), cell: ({ values }) => <span className="sso-value">{values.join("\n")}</span> },
+          {
+            title: text("sso.claim"),
+            isLead: true,
+            cell: (claim) => <span className="sso-value">{claim.name}</span>,
+          },
+          {
+            title: text("sso.claimValues"),
+            cell: ({ values }) => <span className="sso-value">{values.join("\n")}</span>,
+          },
         ]}
       />
     </>
