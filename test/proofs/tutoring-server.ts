@@ -22,17 +22,18 @@ const main = join(import.meta.dirname, "../../src/app/main.ts");
 const token = "t".repeat(32);
 const fact = "A gnomon is the part of a sundial that casts the shadow";
 
+/** A school tests its model before using it. This one passes the first trial only. */
+export function explainsSundials({ text }: SeenRequest): string {
+  const tried = explainTrial.trial.cases.find(({ question }) => text.includes(question));
+  if (tried !== undefined) return `${tried.right[0]}: ${tried.text.split(". ")[0]}.`;
+  return "It's the piece of a sundial whose shadow you read.";
+}
+
 export async function prove({ print }: ProofOptions): Promise<void> {
   await using cleanUp = new AsyncDisposableStack();
   const folder = await mkdtemp(join(tmpdir(), "lyceum-tutor-"));
   cleanUp.defer(() => rm(folder, { recursive: true }));
-  // A school tests its model before using it. This one passes the first trial only.
-  const answers = ({ text }: SeenRequest) => {
-    const tried = explainTrial.trial.cases.find(({ question }) => text.includes(question));
-    if (tried !== undefined) return `${tried.right[0]}: ${tried.text.split(". ")[0]}.`;
-    return "It's the piece of a sundial whose shadow you read.";
-  };
-  const model = await startModelServer(answers);
+  const model = await startModelServer(explainsSundials);
   cleanUp.defer(model.close);
   const hub = cleanUp.adopt(await startHubMirror(), (each) => each.close());
   await hub.add("maker/tiny/tiny.gguf", tinyModel());
@@ -90,7 +91,7 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   };
   await expect("quoted", "killed during a call");
   await expect("quoted", "while it's down");
-  model.reply = answers;
+  model.reply = explainsSundials;
   const { child } = await startTutor(first.port);
   // An admin's test ends the pause after a failure.
   assert.match((await helper.post("models/test-server", {})).text, /"firstWordMs"/);

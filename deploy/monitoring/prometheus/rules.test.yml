@@ -1,0 +1,132 @@
+# For `promtool test rules`: the rules whose arithmetic could be wrong without anyone noticing.
+rule_files: [rules/alerts.yml, rules/objectives.yml]
+evaluation_interval: 1m
+
+tests:
+  - name: 5% of quiz answers fail in one school. Refusals and other schools don't count.
+    interval: 1m
+    input_series:
+      - series: lyceum_http_requests_total{namespace="a",operation="quizzes.saveAnswer",status="200"}
+        values: 0+950x60
+      - series: lyceum_http_requests_total{namespace="a",operation="quizzes.saveAnswer",status="503"}
+        values: 0+50x60
+      - series: lyceum_http_requests_total{namespace="a",operation="identity.signIn",status="401"}
+        values: 0+500x60
+      - series: lyceum_http_requests_total{namespace="b",operation="quizzes.saveAnswer",status="200"}
+        values: 0+90000x60
+    promql_expr_test:
+      - expr: round(journey:burn_rate:1h{namespace="a",journey="quiz"})
+        eval_time: 30m
+        exp_samples: [{ labels: '{namespace="a",journey="quiz",objective="availability"}', value: 50 }]
+    alert_rule_test:
+      - alertname: LyceumJourneyFailing
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: { namespace: a, journey: quiz, objective: availability, severity: critical }
+            exp_annotations:
+              summary: Requests of the journey "quiz" are failing
+              runbook: docs/operate/alerts.md#lyceumjourneyfailing
+      - alertname: LyceumErrorBudgetBurning
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: { namespace: a, journey: quiz, objective: availability, severity: warning }
+            exp_annotations:
+              summary: At this rate, the journey "quiz" will miss its availability objective
+              runbook: docs/operate/alerts.md#lyceumerrorbudgetburning
+
+  - name: Two failures in a quiet night wake no one.
+    interval: 1m
+    input_series:
+      - series: lyceum_http_requests_total{operation="identity.signIn",status="200"}
+        values: 0+1x20
+      - series: lyceum_http_requests_total{operation="identity.signIn",status="500"}
+        values: 0x5 2x15
+    alert_rule_test:
+      - { alertname: LyceumJourneyFailing, eval_time: 9m, exp_alerts: [] }
+
+  - name: The tutor's answers break off after status 200.
+    interval: 1m
+    input_series:
+      - series: lyceum_http_requests_total{operation="tutor.askLlm",status="200"}
+        values: 0+100x20
+      - series: lyceum_stream_duration_seconds_count{operation="tutor.askLlm",outcome="bug"}
+        values: 0+10x20
+      - series: lyceum_stream_duration_seconds_count{operation="tutor.askLlm",outcome="canceled"}
+        values: 0+30x20
+    promql_expr_test:
+      - expr: round(journey:burn_rate:5m)
+        eval_time: 10m
+        exp_samples: [{ labels: '{journey="tutor",objective="availability"}', value: 100 }]
+
+  - name: A second is too slow for a quiz answer, but not for a submission.
+    interval: 1m
+    input_series:
+      - series: lyceum_http_requests_total{operation="quizzes.saveAnswer",status="200"}
+        values: 0+100x20
+      - series: lyceum_http_request_duration_seconds_count{operation="quizzes.saveAnswer"}
+        values: 0+100x20
+      - series: lyceum_http_request_duration_seconds_bucket{operation="quizzes.saveAnswer",le="0.5"}
+        values: 0+70x20
+      - series: lyceum_http_request_duration_seconds_bucket{operation="quizzes.saveAnswer",le="2.5"}
+        values: 0+100x20
+      - series: lyceum_http_requests_total{operation="assignments.submitDraft",status="200"}
+        values: 0+100x20
+      - series: lyceum_http_request_duration_seconds_count{operation="assignments.submitDraft"}
+        values: 0+100x20
+      - series: lyceum_http_request_duration_seconds_bucket{operation="assignments.submitDraft",le="0.5"}
+        values: 0+70x20
+      - series: lyceum_http_request_duration_seconds_bucket{operation="assignments.submitDraft",le="2.5"}
+        values: 0+100x20
+    alert_rule_test:
+      - alertname: LyceumJourneySlow
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: { journey: quiz, objective: latency, severity: critical }
+            exp_annotations:
+              summary: The journey "quiz" is slow
+              runbook: docs/operate/alerts.md#lyceumjourneyslow
+
+  - name: Jobs are stuck in a school without a worker, but not in one whose worker is busy.
+    interval: 1m
+    input_series:
+      - series: lyceum_jobs_due{namespace="a"}
+        values: 7x40
+      - series: lyceum_jobs_due{namespace="b"}
+        values: 500x40
+      - series: lyceum_job_duration_seconds_count{namespace="b",name="search.readFiles",outcome="ok"}
+        values: 0+3x40
+    alert_rule_test:
+      - alertname: LyceumJobsStuck
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: { namespace: a, severity: warning }
+            exp_annotations:
+              summary: 7 jobs are due, but none has finished for a long time
+              runbook: docs/operate/alerts.md#lyceumjobsstuck
+
+  - name: Half of the calls to the chat model fail, and two nodes report the drift of one model.
+    interval: 1m
+    input_series:
+      - series: lyceum_model_call_duration_seconds_count{outcome="ok"}
+        values: 0+5x70
+      - series: lyceum_model_call_duration_seconds_count{outcome="slow"}
+        values: 0+5x70
+      - series: lyceum_prediction_drifting{instance="one",model="passing"}
+        values: 1x70
+      - series: lyceum_prediction_drifting{instance="two",model="passing"}
+        values: 1x70
+    alert_rule_test:
+      - alertname: LyceumChatModelFailing
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: 50% of the calls to the chat model fail
+              runbook: docs/operate/alerts.md#lyceumchatmodelfailing
+      - alertname: LyceumModelDrifting
+        eval_time: 65m
+        exp_alerts:
+          - exp_labels: { model: passing, severity: info }
+            exp_annotations:
+              summary: The last 30 days differ from what the model "passing" was trained on
+              runbook: docs/operate/alerts.md#lyceummodeldrifting

@@ -1,0 +1,162 @@
+# Alerts on causes. Those on what people experience are in objectives.yml. Each has a section in docs/operate/alerts.md.
+# critical: wake someone. warning: look today. info: look this week.
+groups:
+  - name: lyceum-nodes
+    rules:
+      - alert: LyceumDown
+        expr: max by (namespace) (up{job="lyceum"}) == 0 or absent(up{job="lyceum"})
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: No node of Lyceum answers
+          runbook: docs/operate/alerts.md#lyceumdown
+      - alert: LyceumNodeDown
+        expr: up{job="lyceum"} == 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: The node {{ $labels.instance }} doesn't answer
+          runbook: docs/operate/alerts.md#lyceumnodedown
+      - alert: LyceumOverloaded
+        expr: rate(lyceum_calls_shed_total[5m]) > 0 or rate(lyceum_helper_calls_shed_total[5m]) > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} is overloaded and refuses requests"
+          runbook: docs/operate/alerts.md#lyceumoverloaded
+      - alert: LyceumSocketsAlmostFull
+        expr: lyceum_sockets / lyceum_sockets_max > 0.8
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its live connections"
+          runbook: docs/operate/alerts.md#lyceumsocketsalmostfull
+      - alert: LyceumCertificateExpiring
+        expr: lyceum_tls_certificate_days_left < 14
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: The TLS certificate of {{ $labels.instance }} expires in {{ $value }} days
+          runbook: docs/operate/alerts.md#lyceumcertificateexpiring
+      - alert: LyceumClockWrong
+        expr: |
+          abs(lyceum_cluster_clock_ahead_seconds) > 2
+          or lyceum_cluster_clocks_apart_seconds > 2
+          or abs(lyceum_store_clock_ahead_ms) > 2000
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} finds that clocks differ by more than 2 seconds"
+          runbook: docs/operate/alerts.md#lyceumclockwrong
+      - alert: LyceumBusDisconnected
+        expr: lyceum_bus_connected == 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} can't reach the other nodes over the bus"
+          runbook: docs/operate/alerts.md#lyceumbusdisconnected
+
+  - name: lyceum-store
+    rules:
+      - alert: LyceumNoLeader
+        expr: max by (namespace) (lyceum_store_raft_is_leader) == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: The cluster has no leader, so nothing can be saved
+          runbook: docs/operate/alerts.md#lyceumnoleader
+      - alert: LyceumReadOnly
+        expr: lyceum_store_read_only == 1
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} can't save changes"
+          runbook: docs/operate/alerts.md#lyceumreadonly
+      - alert: LyceumDiskAlmostFull
+        expr: lyceum_disk_free_bytes < 1e9 or lyceum_disk_free_bytes < 2 * lyceum_store_database_bytes
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has only {{ $value | humanize }}B of disk space left"
+          runbook: docs/operate/alerts.md#lyceumdiskalmostfull
+      - alert: LyceumFollowerBehind
+        expr: max by (namespace) (lyceum_cluster_follower_behind_seconds_max) > 10
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: A node is {{ $value | humanizeDuration }} behind the leader
+          runbook: docs/operate/alerts.md#lyceumfollowerbehind
+      - alert: LyceumCopyDiffered
+        expr: |
+          max_over_time(lyceum_store_is_rebuilding[1h]) == 1
+          or increase(lyceum_store_state_hash_rounds_differing_total[1h]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} found that a copy of the data differed from the others"
+          runbook: docs/operate/alerts.md#lyceumcopydiffered
+      - alert: LyceumDatabaseSlow
+        expr: lyceum_store_queued_commands > 20 or lyceum_store_reads_queued > 20
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $value }} requests on {{ $labels.instance }} are waiting for the database"
+          runbook: docs/operate/alerts.md#lyceumdatabaseslow
+      - alert: LyceumLogArchiveFailing
+        expr: lyceum_store_log_archive_failing == 1
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} can't write its log archive"
+          runbook: docs/operate/alerts.md#lyceumlogarchivefailing
+
+  - name: lyceum-work
+    rules:
+      - alert: LyceumJobsStuck
+        expr: |
+          max by (namespace) (lyceum_jobs_due) > 0
+          unless sum by (namespace) (rate(lyceum_job_duration_seconds_count{outcome="ok"}[10m])) > 0
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $value }} jobs are due, but none has finished for a long time"
+          runbook: docs/operate/alerts.md#lyceumjobsstuck
+      - alert: LyceumJobsParked
+        expr: max by (namespace) (lyceum_jobs_parked) > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $value }} jobs have failed and wait for an admin"
+          runbook: docs/operate/alerts.md#lyceumjobsparked
+      - alert: LyceumDeliveryFailing
+        expr: max by (namespace, destination) (lyceum_delivery_failing) == 1
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: Lyceum can't send to {{ $labels.destination }}
+          runbook: docs/operate/alerts.md#lyceumdeliveryfailing
+      - alert: LyceumTracesLost
+        expr: rate(lyceum_spans_sent_total[10m]) < 0.9 * rate(lyceum_spans_ended_total[10m])
+        for: 30m
+        labels: { severity: info }
+        annotations:
+          summary: The collector doesn't get all traces of {{ $labels.instance }}
+          runbook: docs/operate/alerts.md#lyceumtraceslost
+
+  - name: lyceum-models
+    rules:
+      - alert: LyceumChatModelFailing
+        expr: |
+          sum by (namespace) (rate(lyceum_model_call_duration_seconds_count{outcome!~"ok|canceled"}[15m]))
+          / sum by (namespace) (rate(lyceum_model_call_duration_seconds_count[15m])) > 0.25
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the calls to the chat model fail"
+          runbook: docs/operate/alerts.md#lyceumchatmodelfailing
+      - alert: LyceumModelDrifting
+        expr: max by (namespace, model) (lyceum_prediction_drifting) == 1
+        for: 1h
+        labels: { severity: info }
+        annotations:
+          summary: The last 30 days differ from what the model "{{ $labels.model }}" was trained on
+          runbook: docs/operate/alerts.md#lyceummodeldrifting
