@@ -10,7 +10,9 @@ import { filesUnder, root } from "./imports.ts";
 
 const read = (file: string) => readFileSync(join(root, file), "utf8");
 const allRules = rules();
-const queries = [...allRules.map(({ expr }) => expr), ...dashboardQueries().map(({ query }) => query)].join("\n");
+const queries = [...allRules.map(({ expr }) => expr), ...dashboardQueries().map(({ query }) => query)].join(
+  "\n",
+);
 const code = filesUnder("src")
   .filter((file) => !file.endsWith(".test.ts") && !file.endsWith("metric-help.ts"))
   .map(read)
@@ -18,10 +20,14 @@ const code = filesUnder("src")
 
 test("rules and dashboards only use metrics that the code has", () => {
   const words = new Set(code.match(/\b[a-z_]+(?=[":])/g));
-  const names = [...queries.matchAll(/\blyceum_(\w+?)(?:_bucket|_count|_sum)?\b/g)].map(([, name = ""]) => name);
+  const names = [...queries.matchAll(/\blyceum_(\w+?)(?:_bucket|_count|_sum)?\b/g)].map(
+    ([, name = ""]) => name,
+  );
   assert(names.length > 50);
   // The figures of the store and of the helper processes get these prefixes later.
-  const unknown = names.filter((name) => !words.has(name) && !words.has(name.replace(/^(store|helper)_/, "")));
+  const unknown = names.filter(
+    (name) => !words.has(name) && !words.has(name.replace(/^(store|helper)_/, "")),
+  );
   assert.deepEqual(unknown, []);
   const recorded = allRules.map(({ record }) => record);
   assert.deepEqual(
@@ -42,8 +48,12 @@ test("the journeys name operations and buckets that exist", () => {
     operations.filter((name) => !code.includes(`name: "${name}"`)),
     [],
   );
-  const bounds = [...journeys.flatMap(({ labels }) => labels?.le ?? []), ...(queries.match(/(?<=\ble=")[\d.]+/g) ?? [])];
-  for (const bound of bounds) assert(bucketsFor.requests.map(String).includes(bound), `no bucket ends at ${bound}`);
+  const bounds = [
+    ...journeys.flatMap(({ labels }) => labels?.le ?? []),
+    ...(queries.match(/(?<=\ble=")[\d.]+/g) ?? []),
+  ];
+  for (const bound of bounds)
+    assert(bucketsFor.requests.map(String).includes(bound), `no bucket ends at ${bound}`);
 });
 
 test("each alert has a runbook, and each runbook an alert", () => {

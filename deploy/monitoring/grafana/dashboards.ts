@@ -8,7 +8,10 @@ const rate = (name: string, filter = "") => `rate(${metric(name, filter)}[$__rat
 const sumBy = (labels: string, expression: string) => `sum by (${labels}) (${expression})`;
 const quantile = (share: number, name: string, by = "") =>
   `histogram_quantile(${share}, ${sumBy(by === "" ? "le" : `le, ${by}`, rate(`${name}_bucket`))})`;
-const percentiles = (name: string) => ({ Median: quantile(0.5, name), "99th percentile": quantile(0.99, name) });
+const percentiles = (name: string) => ({
+  Median: quantile(0.5, name),
+  "99th percentile": quantile(0.99, name),
+});
 const byNode = (expression: string) => ({ "{{instance}}": expression });
 /** Every node reports the figures of the whole school, so they must not be added up. */
 const ofSchool = (name: string) => `max(${metric(name)})`;
@@ -33,7 +36,9 @@ const overview = dashboard("overview", {
     ),
   ],
   Objectives: [
-    tiles("Requests that succeeded, last 30 days", "percentunit", shareMet("availability"), { atLeast: 0.999 }),
+    tiles("Requests that succeeded, last 30 days", "percentunit", shareMet("availability"), {
+      atLeast: 0.999,
+    }),
     tiles("Requests that were fast, last 30 days", "percentunit", shareMet("latency"), { atLeast: 0.99 }),
     chart("Requests by journey", "ops", byJourney("events:rate5m", "availability")),
     chart("Burn rate: failures", "short", byJourney("burn_rate:1h", "availability"), burnRate),

@@ -36,7 +36,8 @@ export function tiles(
   queries: Queries,
   good: { readonly atLeast: number } | { readonly below: number },
 ): Stat {
-  const [low, high, value] = "atLeast" in good ? ["red", "green", good.atLeast] : ["green", "red", good.below];
+  const [low, high, value] =
+    "atLeast" in good ? ["red", "green", good.atLeast] : ["green", "red", good.below];
   const steps = [
     { color: low, value: null },
     { color: high, value },
@@ -88,6 +89,9 @@ export function dashboard(
 
 function targets(queries: Queries): DataqueryBuilder[] {
   return Object.entries(queries).map(([legend, expression], index) =>
-    new DataqueryBuilder().refId(String.fromCharCode(65 + index)).expr(expression).legendFormat(legend),
+    new DataqueryBuilder()
+      .refId(String.fromCharCode(65 + index))
+      .expr(expression)
+      .legendFormat(legend),
   );
 }

@@ -42,7 +42,9 @@ export async function prove({ print }: ProofOptions): Promise<void> {
     const since = performance.now();
     const waits = names.map(async (name) => {
       expected.add(name);
-      const { payload } = await waitFor(name, () => triggered().find((event) => event.payload.class === name));
+      const { payload } = await waitFor(name, () =>
+        triggered().find((event) => event.payload.class === name),
+      );
       const seconds = Math.round((performance.now() - since) / 1_000);
       print(`${fault}: ${name} after ${seconds} s, ${payload.severity}, "${payload.summary}"`);
     });

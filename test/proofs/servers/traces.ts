@@ -49,7 +49,9 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   const { text, requestId } = await askTutor(nodes[1]);
   assert.match(text, /"outcome":"written"/);
   const { spans } = collector;
-  const root = await eventually(() => spans.find(({ attributes }) => attributes["lyceum.request.id"] === requestId));
+  const root = await eventually(() =>
+    spans.find(({ attributes }) => attributes["lyceum.request.id"] === requestId),
+  );
   const trace = () => spans.filter(({ traceId }) => traceId === root.traceId);
   for (const [node, ending] of [
     ["node-2", "stage retrieve"],
@@ -72,7 +74,8 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   assert.equal(ofRequest?.trace_id, root.traceId);
   const found = await logs.search<LogLine>(`trace_id:${root.traceId}`);
   print(`OpenSearch found ${found.length} of ${documents.length} log lines by the trace's id:`);
-  for (const { host, msg, name, durationMs } of found) print(`  ${host.name}: ${msg}: ${name}, ${durationMs} ms`);
+  for (const { host, msg, name, durationMs } of found)
+    print(`  ${host.name}: ${msg}: ${name}, ${durationMs} ms`);
   assert.deepEqual(new Set(found.map(({ host }) => host.name)), new Set(["node-1", "node-2", "tutor"]));
 }
 
@@ -85,7 +88,16 @@ async function startTutoringServer(
   const model = cleanUp.adopt(await startModelServer(explainsSundials), (each) => each.close());
   const [port = 0] = await freePorts(1);
   const token = { LYCEUM_TUTOR_TOKEN: "t".repeat(32) };
-  const flags = ["--roles", "tutor", "--node-name", "tutor", "--grpc-port", String(port), "--model-url", model.url];
+  const flags = [
+    "--roles",
+    "tutor",
+    "--node-name",
+    "tutor",
+    "--grpc-port",
+    String(port),
+    "--model-url",
+    model.url,
+  ];
   const server = startChildServer({
     name: "the tutoring server",
     command: [process.execPath, launcher, "serve", ...flags],
@@ -99,7 +111,9 @@ async function startTutoringServer(
 }
 
 async function shippedLines(folder: string, name: string): Promise<object[]> {
-  const filebeat = readMonitoringFile<{ "filebeat.inputs": [{ include_lines: [string] }] }>("logs/filebeat.yml");
+  const filebeat = readMonitoringFile<{ "filebeat.inputs": [{ include_lines: [string] }] }>(
+    "logs/filebeat.yml",
+  );
   const wanted = new RegExp(filebeat["filebeat.inputs"][0].include_lines[0]);
   const lines = (await readFile(join(folder, `${name}.log`), "utf8")).split("\n");
   return lines.filter((line) => wanted.test(line)).map((line) => ({ ...JSON.parse(line), host: { name } }));

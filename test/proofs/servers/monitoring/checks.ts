@@ -14,7 +14,13 @@ export const monitoringChecks: Readonly<Record<string, (workbench: Workbench) =>
   "Alertmanager's routes"({ run }) {
     const file = join(monitoringFolder, "alertmanager/alertmanager.yml");
     run("amtool", ["check-config", file]);
-    const receiver = run("amtool", ["config", "routes", "test", `--config.file=${file}`, "severity=critical"]);
+    const receiver = run("amtool", [
+      "config",
+      "routes",
+      "test",
+      `--config.file=${file}`,
+      "severity=critical",
+    ]);
     assert.equal(receiver.trim(), "pagerduty");
   },
   "the queries of the dashboards"({ run, scratch }) {

@@ -11,7 +11,7 @@ import { eventually } from "#app/testing/two-processes.ts";
 
 export type ThreeNodes = Awaited<ReturnType<typeof startThreeNodes>>;
 
-/** The first node leads. The course has one page, which answers `question`. */
+/** The first node leads. The course has one page, which answers what `askTutor` asks. */
 export async function startThreeNodes(
   cleanUp: AsyncDisposableStack,
   parent: string,
@@ -23,14 +23,17 @@ export async function startThreeNodes(
     return node;
   }
   // A busy machine must not cause elections.
-  const folderOf = (number: number) => nodeFolder(parent, number, { "election-ms": "3000", "heartbeat-ms": "300" });
+  const folderOf = (number: number) =>
+    nodeFolder(parent, number, { "election-ms": "3000", "heartbeat-ms": "300" });
   const firstFolder = await folderOf(1);
   await initCluster(firstFolder.config);
   const first = start(firstFolder);
   await first.ready();
   const [, setUpToken = ""] = await eventually(async () => /set-up#(\S+)/.exec(await logOf(first)));
   const school = { setUpToken, schoolName: "A school", name: "Rowan", email: adminEmail, password };
-  const { token } = (await schoolClient([first.url], null)("identity.setUpSchool", school)) as { token: string };
+  const { token } = (await schoolClient([first.url], null)("identity.setUpSchool", school)) as {
+    token: string;
+  };
   const admin = schoolClient([first.url], token);
 
   async function add(number: number): Promise<ChildNode> {
@@ -42,13 +45,20 @@ export async function startThreeNodes(
     return node;
   }
   const nodes = [first, await add(2), await add(3)] as const;
-  await eventually(async () => JSON.stringify(await admin("cluster.getCluster", {})).split('"voter"').length > 3);
+  await eventually(
+    async () => JSON.stringify(await admin("cluster.getCluster", {})).split('"voter"').length > 3,
+  );
 
   const { courseId } = (await admin("courses.createCourse", { code: "A", term: "Now", title: "Time" })) as {
     courseId: string;
   };
   const text = "A gnomon is the part of a sundial that casts the shadow.";
   await admin("materials.createPage", { courseId, title: "Sundials", text, published: true });
+  for (const { url } of nodes) {
+    const ask = schoolClient([url], token);
+    const search = () => ask("search.search", { courseId, text: "gnomon" }).catch(() => null);
+    await eventually(async () => JSON.stringify(await search()).includes("Sundials"));
+  }
   const question = "What is a gnomon?";
 
   /** Asks the tutor on a node, and returns the events of the answer. */

@@ -55,7 +55,11 @@ export async function startOpenSearch(cleanUp: AsyncDisposableStack, parent: str
 
   async function send<Answer>(path: string, lines: readonly unknown[]): Promise<Answer> {
     const body = lines.map((line) => `${JSON.stringify(line)}\n`).join("");
-    const response = await fetch(url + path, { method: "POST", headers: { "content-type": "application/json" }, body });
+    const response = await fetch(url + path, {
+      method: "POST",
+      headers: { "content-type": "application/json" },
+      body,
+    });
     const text = await response.text();
     assert(response.ok && !text.includes('"errors":true'), text);
     return JSON.parse(text) as Answer;
@@ -69,7 +73,9 @@ export async function startOpenSearch(cleanUp: AsyncDisposableStack, parent: str
       ),
     async search<Found>(query: string) {
       const request = { query: { query_string: { query } }, sort: "time", size: 100 };
-      const { hits } = await send<{ hits: { hits: { _source: Found }[] } }>("/lyceum-logs-*/_search", [request]);
+      const { hits } = await send<{ hits: { hits: { _source: Found }[] } }>("/lyceum-logs-*/_search", [
+        request,
+      ]);
       return hits.hits.map(({ _source }) => _source);
     },
   };

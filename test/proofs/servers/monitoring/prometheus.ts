@@ -56,7 +56,10 @@ export async function startMonitoring(
   const write = (name: string, content: string) => writeFile(join(folder, name), content);
   const ours = (path: string) => stringify(readMonitoringFile(path));
   await cp(join(monitoringFolder, "prometheus/rules"), join(folder, "rules"), { recursive: true });
-  await write("prometheus.yml", ours("prometheus/prometheus.yml").replace("alertmanager:9093", `${alertmanager}`));
+  await write(
+    "prometheus.yml",
+    ours("prometheus/prometheus.yml").replace("alertmanager:9093", `${alertmanager}`),
+  );
   await write("targets.yml", stringify([{ targets: nodeUrls.map((url) => new URL(url).host) }]));
   await write("pagerduty_key", routingKey);
   await write(
@@ -67,11 +70,21 @@ export async function startMonitoring(
 
   for (const [name, address, ...command] of [
     ["prometheus", prometheus, programs.prometheus, "--storage.tsdb.path=prometheus-data"],
-    ["alertmanager", alertmanager, programs["prometheus-alertmanager"], "--storage.path=alertmanager-data", "--cluster.listen-address="],
+    [
+      "alertmanager",
+      alertmanager,
+      programs["prometheus-alertmanager"],
+      "--storage.path=alertmanager-data",
+      "--cluster.listen-address=",
+    ],
   ] as const) {
     const server = startChildServer({
       name,
-      command: [...command, `--config.file=${join(folder, `${name}.yml`)}`, `--web.listen-address=${address}`],
+      command: [
+        ...command,
+        `--config.file=${join(folder, `${name}.yml`)}`,
+        `--web.listen-address=${address}`,
+      ],
       logFile: join(folder, `${name}.log`),
       spawnOptions: { cwd: folder },
       isReady: () => answers(`http://${address}/-/ready`),
