@@ -1,6 +1,5 @@
 /** What search can find of materials: titles, descriptions, and the text of pages and files. */
 
-import { setImmediate } from "node:timers/promises";
 import { passagesOf } from "#engines/inspector/passages/markdown.ts";
 import { readingTypeOf } from "#engines/inspector/port.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
@@ -43,15 +42,12 @@ export const indexedMaterials = searchable({
       rows.filter((row) => isRecording(row.media_type)).map(({ id }) => id),
     );
     const found = new Map(rows.map((row) => [row.id, row]));
-    const changes: SourceChange[] = [];
-    for (const sourceId of sourceIds) {
+    return sourceIds.flatMap((sourceId): SourceChange[] => {
       const row = found.get(sourceId);
-      // Splitting the largest page into passages takes 30 ms, and a batch can have many.
-      if (row?.page_text) await setImmediate();
-      if (row === undefined) changes.push({ kind, sourceId, change: "remove" });
-      else changes.push(...changesOf(row, captions.get(sourceId)));
-    }
-    return changes;
+      return row === undefined
+        ? [{ kind, sourceId, change: "remove" }]
+        : changesOf(row, captions.get(sourceId));
+    });
   },
   idsAfter: idsOf<MaterialsTables>()("materials", { kept: true }),
   async readable({ database, actor, now }, sourceIds) {
