@@ -95,7 +95,7 @@ async function moveToSmallDisk(cleanUp: AsyncDisposableStack, node: ChildNode): 
   assert(words !== null, `This machine doesn't allow a small disk: ${reason}`);
   await node.stop();
   const script = `cp -a "$1" "$1.copy" && mount -t tmpfs -o size=256m,mode=700 none "$1" && cp -a "$1.copy/." "$1" &&
-    exec "$2" "$3" serve --data "$1"`;
+    exec env -u LYCEUM_NEMESIS_MOUNTS "$2" "$3" serve --data "$1"`;
   const [program = "", ...options] = words;
   const server = startChildServer({
     name: node.name,
