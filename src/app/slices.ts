@@ -14,6 +14,7 @@ import { identitySlice } from "#slices/identity/slice.ts";
 import { itemsSlice } from "#slices/items/slice.ts";
 import { materialsSlice } from "#slices/materials/slice.ts";
 import { modelsSlice } from "#slices/models/slice.ts";
+import { moderationSlice } from "#slices/moderation/slice.ts";
 import { noticesSlice } from "#slices/notices/slice.ts";
 import { observersSlice } from "#slices/observers/slice.ts";
 import { practiceSlice } from "#slices/practice/slice.ts";
@@ -39,6 +40,7 @@ const owners = [
   observersSlice,
   materialsSlice,
   assignmentsSlice,
+  moderationSlice,
   queriesSlice,
   gradesSlice,
   noticesSlice,

@@ -11,7 +11,6 @@ import { slices } from "#app/slices.ts";
 import { hourMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
-import { searchable } from "#kernel/declare/indexed-source.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { createRegistry } from "#kernel/run/registry.ts";
 import {
@@ -24,6 +23,7 @@ import {
 } from "#slices/courses/api.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
+import { kindNames as searchKinds } from "#slices/search/kinds.ts";
 import { talk, talksWith } from "./talks/contributions.ts";
 import { talkAdded } from "./talks/events.ts";
 import { talksSlice } from "./talks/slice.ts";
@@ -194,7 +194,7 @@ test("the web app has a label for every kind and tab, and declares the same kind
   assert.deepEqual(inWeb("notifications"), new Set(notification.of(product).map(({ kind }) => kind)));
   assert.deepEqual(
     inWeb("things", (thing) => "searchOrder" in thing),
-    new Set(searchable.of(product).map(({ kind }) => kind)),
+    new Set(searchKinds(product)),
   );
   for (const wanted of [true, false]) {
     const fits = ({ isDefault }: Entry) => isDefault === wanted;
@@ -213,7 +213,7 @@ test("the web app has a label for every kind and tab, and declares the same kind
     ...[...inWeb("tabs")].map((name) => `course.${name}`),
     ...[...inWeb("pages")].map((name) => `page.${name}`),
     ...notification.of(product).flatMap(({ kind }) => [`notices.kind.${kind}`, `notices.reason.${kind}`]),
-    ...searchable.of(product).flatMap(({ kind }) => [`kind.${kind}`, `search.kind.${kind}`]),
+    ...searchKinds(product).flatMap((kind) => [`kind.${kind}`, `search.kind.${kind}`]),
     ...courseContents.of(product).map(({ about }) => `kind.${about.kind}`),
     ...groupSetUses.of(product).map(({ kind }) => `kind.${kind}`),
     ...news.of(product).map(({ kind }) => `today.kind.${kind}`),

@@ -13,7 +13,7 @@ interface Shape {
   readonly required?: readonly string[];
 }
 
-/** Values to try for a field, by its name, if its type alone does not tell. */
+/** Values to try for a field, by its name or as `slice.operation.field`, if its type alone does not tell. */
 export type Values = Readonly<Record<string, readonly (JsonValue | undefined)[]>>;
 
 /** Operations with more inputs than this need their own values. */
@@ -28,7 +28,7 @@ export function inputsOf(
   let inputs: JsonObject[] = [{}];
   for (const [field, of] of Object.entries(shape.properties ?? {})) {
     const isRequired = shape.required?.includes(field) === true;
-    const options = values[field] ?? optionsOf(field, of, isRequired, known);
+    const options = values[`${name}.${field}`] ?? values[field] ?? optionsOf(field, of, isRequired, known);
     inputs = inputs.flatMap((each) =>
       options.map((value) => (value === undefined ? each : { ...each, [field]: value })),
     );

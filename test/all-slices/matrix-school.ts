@@ -14,6 +14,7 @@ import {
   fixturePassword,
   matrixInputs as identityInputs,
 } from "#slices/identity/fixtures.ts";
+import { forumInputs } from "#slices/queries/forum/fixtures.ts";
 import { bankInputs } from "./matrix-bank.ts";
 import { deckInputs } from "./matrix-decks.ts";
 import { gameInputs } from "./matrix-games.ts";
@@ -276,6 +277,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     return (await kernel.kernel.store.read(async (database) => authenticator.actorOf(database, claims, now)))
       .value;
   };
+  const forum = await forumInputs(kernel, school, { courseId, answerId });
   const owned = {
     courses: {
       createCourse: course("NEW-1"),
@@ -488,7 +490,9 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       announceAnswering: { queryId },
       addAttachment: { courseId, uploadId: "any" },
       getAttachment: { attachmentId },
+      ...forum.queries,
     },
+    moderation: forum.moderation,
     grades: {
       getGradebook: { courseId },
       listGradebookRows: { courseId },

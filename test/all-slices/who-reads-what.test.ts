@@ -136,6 +136,10 @@ before(async () => {
     // Without these filters, a list has all items.
     type: [undefined],
     difficulty: [undefined],
+    "queries.getQueries.kind": [undefined],
+    "queries.getQueries.pinned": [undefined],
+    "queries.getQueries.order": [undefined],
+    "tutor.askLlm.preview": [undefined],
     ...{ studentId: students, personId: students, asPersonId: [undefined, ...students] },
     ...{ text: [commonWord], from: [now - 50 * dayMs], to: [now + 49 * dayMs] },
     ...{ revision: [undefined, 1, 2], version: [undefined, 1], courseId: [undefined, courseId] },

@@ -12,6 +12,7 @@ import { assertNoCycles, filesUnder, importsOf, root } from "./imports.ts";
 const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   tutor: ["models"],
   proposals: ["models"],
+  queries: ["tutor"],
   courses: ["tutor", "notices", "progress"],
   calendar: ["courses"],
   materials: ["courses", "queries", "tutor"],

@@ -12,6 +12,8 @@ import { refuseIfUpdating } from "#kernel/run/during-update.ts";
 import { migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { buildCourse } from "#slices/courses/fixtures.ts";
+import { buildQuery } from "#slices/queries/fixtures.ts";
+import { forum } from "#slices/queries/migrations/0003-forum.ts";
 import { slices } from "../slices.ts";
 import { keptFolder, openSchool, storedNames, unpack } from "./kept-school.ts";
 
@@ -43,9 +45,9 @@ test("until the last node is updated, old features work, new ones say so, and no
   const store = await openSqliteStore({ folder });
   const firstNew = slices.findIndex(({ name }) => name === "models");
   const old: readonly Slice[] = slices.filter(
-    ({ migrations }, at) => at < firstNew || migrations.length === 0,
+    ({ name, migrations }, at) => (at < firstNew && name !== "moderation") || migrations.length === 0,
   );
-  await store.migrate(migrationsOf(old));
+  await store.migrate(migrationsOf(old).filter(({ name }) => name !== forum.name));
   t.mock.method(store, "migrate", async () => {});
   const school = await openTestKernel({ slices, store });
   t.after(async () => {
@@ -53,7 +55,8 @@ test("until the last node is updated, old features work, new ones say so, and no
     await store.close();
     await rm(folder, { recursive: true, force: true });
   });
-  const { people, course } = await buildCourse(school);
+  const built = await buildCourse(school);
+  const { people, course } = built;
   const { token } = people.instructor;
   const { courseId } = course;
   for (const [name, input] of [
@@ -77,8 +80,10 @@ test("until the last node is updated, old features work, new ones say so, and no
     { text: "week" },
     { kind: "course", id: courseId },
   ];
+  const { queryId } = await buildQuery(built);
+  await school.must(token, "queries.answerQuery", { queryId, body: "For the angle." });
   for (const { name, kind } of old.flatMap(({ operations }) => operations))
-    for (const input of kind === "read" ? inputs : [])
+    for (const input of kind === "read" && name !== "queries.getForumHealth" ? inputs : [])
       for (const person of [people.instructor, people.student])
         assert.doesNotMatch(
           JSON.stringify(await school.call(person.token, name, input)),

@@ -33,6 +33,8 @@ export function editionOf(...texts: readonly (string | number)[]): string {
 export interface IndexedKind {
   /** The name in results: `material`. */
   readonly kind: string;
+  /** Only for the tutor: search leaves it out, because another kind has the same text. */
+  readonly isUnlisted?: true;
   /** The page of a result in the web app. */
   path(thing: { readonly courseId: string; readonly id: string }): string;
   /** The events after which to index a thing again, and its id. */

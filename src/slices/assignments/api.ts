@@ -1,6 +1,8 @@
 /** What other slices may use from assignments. Everything else in this folder is private. */
 
 export { assignmentsSeenBy } from "./assignment/seen-assignments.ts";
+export { dueAtField, pointsMaxField } from "./assignment/settings-schema.ts";
+export { createTextAssignment, submitText, type TextSubmitting } from "./assignment/text-work.ts";
 export {
   ChosenLevel,
   ChosenLevelInput,
@@ -11,4 +13,5 @@ export {
 export { fromHundredths, hasTwoDecimals, toHundredths } from "./grading/points.ts";
 export { gradeByRubric } from "./rubrics/grade-by-rubric.ts";
 export { assignmentIdField } from "./schema.ts";
+export { signerOf } from "./submissions/signing.ts";
 export { feedbackField, feedbackLengthMax, pointsField } from "./submissions/submission-schema.ts";

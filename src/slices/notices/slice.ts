@@ -11,7 +11,7 @@ import { remindOfDueDates, remindStudents } from "./remind.ts";
 import { sendNotices } from "./send-notices.ts";
 import { noticesTables } from "./tables.ts";
 import { mailNotices } from "./take-up.ts";
-import { spreadNotice, tellOfEvents } from "./tell.ts";
+import { notifyPeople, spreadNotice, tellOfEvents } from "./tell.ts";
 import { trimNotices } from "./trim-notices.ts";
 import { unsubscribe } from "./unsubscribe.ts";
 import { updateNoticePreferences } from "./update-notice-preferences.ts";
@@ -29,7 +29,7 @@ export const noticesSlice = {
     unsubscribe,
   ],
   subscribers: [tellOfEvents],
-  jobs: [spreadNotice, remindStudents, sendNotices, trimNotices],
+  jobs: [spreadNotice, notifyPeople, remindStudents, sendNotices, trimNotices],
   schedules: [mailNotices, remindOfDueDates],
   migrations: [notices],
   tables: noticesTables,

@@ -97,6 +97,17 @@ export const spreadNotice = job({
   },
 });
 
+/** Notifies some of a long list of people, such as the followers of a thread. */
+export const notifyPeople = job({
+  name: "notices.notifyPeople",
+  title: "Notify a group of people",
+  inputSchema: SpreadInput.omit({ roles: true, except: true }).extend({ personIds: z.array(z.string()) }),
+  async run(run) {
+    const { personIds, ...news } = run.input;
+    return { told: await tellFromJob(run, news, personIds) };
+  },
+});
+
 /** The kinds that events trigger. */
 function rulesOf(slices: Contributors) {
   return notification.of(slices).flatMap(({ kind, when }) => ("events" in when ? [{ kind, when }] : []));
@@ -118,7 +129,10 @@ export const tellOfEvents: ClusterSubscriber = {
         continue;
       }
       const meant = "personId" in to ? [to.personId] : await to.people(step.database);
-      await tell(step, news, await whoToTell(step, news, meant));
+      if (meant.length <= peoplePerStep) await tell(step, news, await whoToTell(step, news, meant));
+      else
+        for (let from = 0; from < meant.length; from += peoplePerStep)
+          await step.enqueue(notifyPeople, { ...news, personIds: meant.slice(from, from + peoplePerStep) });
     }
   },
 };

@@ -139,7 +139,7 @@ eachCourse("queries of the class", slices, (built) => {
       run(built(), "instructor", "answerQuery", { queryId: second.queryId, body: "Behind the stairs." }),
     );
     assert.deepEqual(
-      answered.map((event) => ("askerId" in event ? event.askerId : "")).sort(),
+      answered.flatMap((event) => ("askerId" in event ? event.askerId : [])).sort(),
       [people.student.id, people.classmate.id].sort(),
     );
     const toFirst = await run(built(), "student", "getQuery", { queryId: first.queryId });
@@ -222,7 +222,7 @@ eachCourse("queries of the class", slices, (built) => {
       run(built(), "instructor", "answerQuery", { queryId, body: "So." }),
     );
     assert.deepEqual(
-      events.map((event) => ("askerId" in event ? event.askerId : "")).sort(),
+      events.flatMap((event) => ("askerId" in event ? event.askerId : [])).sort(),
       [people.student.id, people.classmate.id].sort(),
     );
     await run(built(), "classmate", "askSameQuery", { queryId, same: false });

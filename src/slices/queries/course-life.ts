@@ -1,29 +1,38 @@
-/** Deletes questions and their files with a course. They are never copied, because they belong to people. */
+/** Deletes threads and their files with a course. What students wrote is never copied. */
 import { courseLifeFor } from "#kernel/declare/course-life.ts";
+import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
 import { queryFiles } from "./attachments/attachments.ts";
+import { forumParts } from "./forum/course-parts.ts";
+import { hasForum } from "./migrations/0003-forum.ts";
 import type { QueriesTables } from "./tables.ts";
 
 const rowsAtOnce = 300;
 const queriesAtOnce = 100;
 
 export const queriesLife = courseLifeFor<QueriesTables>()({
+  parts: forumParts,
   async purge({ tx, blobs }, courseId) {
+    if (await hasForum(tx)) {
+      if (await dropRowsOfCourse(tx, ["forum_votes", "forum_follows", "forum_ballots"], courseId))
+        return true;
+      await tx.deleteFrom("forum_settings").where("course_id", "=", courseId).execute();
+    }
     if ((await queryFiles.drop({ tx, blobs }, { course_id: courseId })) > 0) return true;
-    const revisions = await tx
-      .selectFrom("query_revisions")
-      .innerJoin("queries", "queries.id", "query_revisions.query_id")
-      .select("query_revisions.id as id")
-      .where("queries.course_id", "=", courseId)
-      .limit(rowsAtOnce)
-      .execute();
-    if (revisions.length > 0) {
-      const ids = revisions.map(({ id }) => id);
-      await tx.deleteFrom("query_revisions").where("id", "in", ids).execute();
+    for (const table of ["query_revisions", "answers"] as const) {
+      const rows = await tx
+        .selectFrom(table)
+        .select("id")
+        .where("query_id", "in", tx.selectFrom("queries").select("id").where("course_id", "=", courseId))
+        .limit(rowsAtOnce)
+        .execute();
+      if (rows.length === 0) continue;
+      const ids = rows.map(({ id }) => id);
+      await tx.deleteFrom(table).where("id", "in", ids).execute();
       return true;
     }
     const queries = await tx
       .selectFrom("queries")
-      .select(["id", "answer_count", "same_count"])
+      .select(["id", "same_count"])
       .where("course_id", "=", courseId)
       .limit(queriesAtOnce)
       .execute();
@@ -31,12 +40,12 @@ export const queriesLife = courseLifeFor<QueriesTables>()({
     // Always does the first one, because a single question fits into one step.
     let rows = 0;
     const ids = queries
-      .filter(({ answer_count, same_count }, index) => {
-        rows += 2 + answer_count + same_count;
+      .filter(({ same_count }, index) => {
+        rows += 2 + same_count;
         return index === 0 || rows <= rowsAtOnce;
       })
       .map(({ id }) => id);
-    for (const table of ["answers", "query_sames", "query_answering"] as const)
+    for (const table of ["query_sames", "query_answering"] as const)
       await tx.deleteFrom(table).where("query_id", "in", ids).execute();
     await tx.deleteFrom("queries").where("id", "in", ids).execute();
     return true;

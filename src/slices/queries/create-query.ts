@@ -9,13 +9,16 @@ import { courseIdField } from "#slices/courses/api.ts";
 import { materialIdField, openMaterials } from "#slices/materials/api.ts";
 import { queryFiles } from "./attachments/attachments.ts";
 import { queryCreated } from "./events.ts";
+import { requireAllowed } from "./forum/settings.ts";
 import { asksInCourse } from "./policy.ts";
-import { queryOf } from "./queries.ts";
-import { ask, orderOf } from "./query.ts";
+import { countPost, notifyMentioned } from "./posting.ts";
+import { askerFacts, newThreadRow, queryOf } from "./queries.ts";
+import { ask } from "./query.ts";
 import {
   anonymousField,
   attachmentIdsField,
   bodyField,
+  categoryIdField,
   openQueriesMax,
   Query,
   titleField,
@@ -43,44 +46,35 @@ export const createQuery = operation({
     visibility: Visibility.default("staff"),
     anonymous: anonymousField.default(false),
     attachmentIds: attachmentIdsField,
+    categoryId: categoryIdField.optional(),
   }),
   output: Query,
   policy: asksInCourse,
   refusals: { too_many_open_queries: "failed_precondition" },
-  async handle({ input, actor, tx, now, newId, emit }) {
+  async prepare(context) {
+    if (context.input.visibility === "class") countPost(context);
+  },
+  async handle(context) {
+    const { input, actor, tx, now, newId, emit } = context;
     const { courseId, materialId, page, assignmentId } = input;
     const askerId = personOf(actor).personId;
     await requireSubject(tx, input, { actor, now });
+    await requireAllowed(tx, courseId, input);
     await requireRoom(tx, courseId, askerId);
-    const life = ask(now);
     const row = {
-      id: newId(),
-      course_id: courseId,
-      asker_id: askerId,
+      ...newThreadRow({ id: newId(), courseId, personId: askerId, life: ask(now), now }),
       material_id: materialId ?? null,
       page: page ?? null,
       assignment_id: assignmentId ?? null,
       title: cleanLine(input.title),
       body: input.body,
-      state: life.state,
-      waiting_since: life.waitingSince,
-      ...orderOf(life, now),
-      answer_count: 0,
-      created_at: now,
-      updated_at: now,
       visibility: input.visibility,
       anonymous: input.anonymous ? 1 : 0,
-      same_count: 0,
-      version: 1,
-      edited_at: null,
-      merged_into: null,
-      state_before_merge: null,
-      waiting_before_merge: null,
-      shared_from: null,
-      shared_until: null,
+      category_id: input.categoryId,
     } as const;
     await tx.insertInto("queries").values(row).execute();
-    emit(queryCreated, { queryId: row.id, courseId, askerId });
+    emit(queryCreated, { ...askerFacts(row), courseId });
+    await notifyMentioned(context, row, { id: row.id, authorId: askerId, body: row.body });
     await queryFiles.send(tx, input.attachmentIds, {
       courseId,
       personId: askerId,

@@ -2,17 +2,18 @@ import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { versionField } from "#slices/courses/api.ts";
-import { editRefusals, keepRevision, requireEditable } from "./edits.ts";
+import { editRefusals, keepRevision, requireEditable, requireNotHidden } from "./edits.ts";
 import { queryChanged } from "./events.ts";
 import { asksOn } from "./policy.ts";
+import { notifyMentioned } from "./posting.ts";
 import { bodyField, QueryThread, queryIdField, titleField } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { threadOf } from "./thread.ts";
 
-/** Changes a question's title and text, unless someone has answered it. */
+/** Changes the title and text of a discussion, or of a question that no one has answered. */
 export const editQuery = operation({
   name: "queries.editQuery",
-  summary: "Edits your own question, until someone answers it.",
+  summary: "Edits your own discussion, or your own question until someone answers it.",
   kind: "command",
   input: z.strictObject({
     queryId: queryIdField,
@@ -25,7 +26,8 @@ export const editQuery = operation({
   refusals: { ...editRefusals, answered_already: "failed_precondition" },
   async handle({ input, found: { row }, actor, tx, now, newId, emit }) {
     requireEditable(row.version, input.version);
-    if (row.answer_count > 0 || row.merged_into !== null)
+    requireNotHidden(row.visibility_before_hiding != null);
+    if (row.kind !== "discussion" && (row.answer_count > 0 || row.merged_into !== null))
       throw new Refusal("answered_already", "This question already has answers. Add a follow-up instead.");
     const changes = {
       title: input.title === undefined ? row.title : cleanLine(input.title),
@@ -45,6 +47,12 @@ export const editQuery = operation({
     });
     await tx.updateTable("queries").set(changes).where("id", "=", row.id).execute();
     emit(queryChanged, { queryId: row.id, courseId: row.course_id });
+    await notifyMentioned({ tx, emit }, row, {
+      id: row.id,
+      authorId: row.asker_id,
+      body: changes.body,
+      before: row.body,
+    });
     return threadOf(tx, { ...row, ...changes }, actor, now);
   },
 });

@@ -21,8 +21,17 @@ export function requireEditable(version: number, seen: number): void {
     );
 }
 
+/** What a moderator hid stays as they saw it, so that showing it again holds no surprise. */
+export function requireNotHidden(isHidden: boolean): void {
+  if (isHidden) throw new Refusal("query_hidden", "A moderator hid this post, so it can't be changed.");
+}
+
 /** Reasons to refuse an edit, apart from its policy. */
-export const editRefusals = { edited_meanwhile: "conflict", too_many_edits: "failed_precondition" } as const;
+export const editRefusals = {
+  edited_meanwhile: "conflict",
+  too_many_edits: "failed_precondition",
+  query_hidden: "failed_precondition",
+} as const;
 
 /** Keeps the current text as an earlier version. */
 export async function keepRevision(tx: Db, revision: QueryRevisionsTable): Promise<void> {

@@ -1,12 +1,10 @@
 import { z } from "zod";
-import { Refusal } from "#kernel/declare/errors.ts";
-import { personOf } from "#kernel/declare/policy.ts";
-import { queryFiles } from "./attachments/attachments.ts";
 import { queryFollowedUp } from "./events.ts";
-import { asksOn } from "./policy.ts";
-import { lifeOf, moveQuery } from "./queries.ts";
+import { followsUp } from "./policy.ts";
+import { countPost, insertReply } from "./posting.ts";
+import { askerFacts, lifeOf, moveQuery } from "./queries.ts";
 import { followUp } from "./query.ts";
-import { answersMax, attachmentIdsField, bodyField, QueryThread, queryIdField } from "./schema.ts";
+import { answerIdField, attachmentIdsField, bodyField, QueryThread, queryIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { threadOf } from "./thread.ts";
 
@@ -18,40 +16,27 @@ export const followUpQuery = operation({
   name: "queries.followUpQuery",
   summary: "Adds a follow-up to your own question and reopens it.",
   kind: "command",
-  input: z.strictObject({ queryId: queryIdField, body: bodyField, attachmentIds: attachmentIdsField }),
+  input: z.strictObject({
+    queryId: queryIdField,
+    body: bodyField,
+    attachmentIds: attachmentIdsField,
+    replyTo: answerIdField.optional().meta({ description: "The answer that you're responding to." }),
+  }),
   output: QueryThread,
-  policy: asksOn,
+  policy: followsUp,
   refusals: { too_many_answers: "failed_precondition" },
-  async handle({ input, found: { row }, actor, tx, now, newId, emit }) {
-    const { personId } = personOf(actor);
-    if (row.answer_count >= answersMax)
-      throw new Refusal(
-        "too_many_answers",
-        `A question can have at most ${answersMax} answers and follow-ups. Ask a new one.`,
-      );
-    const answerId = newId();
-    await tx
-      .insertInto("answers")
-      .values({
-        id: answerId,
-        query_id: row.id,
-        author_id: personId,
-        body: input.body,
-        created_at: now,
-        kind: "follow_up",
-        author_role: "asker",
-        endorsed_by: null,
-        endorsed_at: null,
-        version: 1,
-        edited_at: null,
-      })
-      .execute();
-    const { course_id: courseId } = row;
-    await queryFiles.send(tx, input.attachmentIds, {
-      courseId,
-      personId,
-      to: { query_id: row.id, answer_id: answerId },
-    });
+  prepare: async (context) => countPost(context),
+  async handle(context) {
+    const { input, actor, tx, now, emit } = context;
+    const { row, courseId } = context.found;
+    const reply = {
+      author_id: row.asker_id,
+      author_role: "asker",
+      kind: "follow_up",
+      body: input.body,
+      reply_to: input.replyTo,
+    } as const;
+    const answerId = await insertReply(context, row, reply, input.attachmentIds);
     const parted =
       row.merged_into === null
         ? {}
@@ -69,7 +54,7 @@ export const followUpQuery = operation({
       { ...row, ...parted },
       { life: followUp(lifeOf(row), now), now, answers: 1 },
     );
-    emit(queryFollowedUp, { queryId: row.id, courseId, answerId, askerId: row.asker_id });
-    return threadOf(tx, moved, actor, now);
+    emit(queryFollowedUp, { ...askerFacts(row), courseId, answerId });
+    return threadOf(tx, moved, actor, now, { answerId });
   },
 });

@@ -1,13 +1,14 @@
-import type { Kysely } from "kysely";
+import type { Kysely, Selectable, SelectQueryBuilder } from "kysely";
 import { z } from "zod";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { assignmentIdField } from "#slices/assignments/api.ts";
 import { courseIdField, coursesOf, loadCourseAccess, teaches } from "#slices/courses/api.ts";
 import { materialIdField } from "#slices/materials/api.ts";
+import { hasForum } from "./migrations/0003-forum.ts";
 import { listsQueries } from "./policy.ts";
 import { queriesOf, viewerIn } from "./queries.ts";
-import { Query, QueryState } from "./schema.ts";
+import { categoryIdField, Query, QueryState, ThreadKind } from "./schema.ts";
 import { operation, type QueriesTable, type QueriesTables } from "./tables.ts";
 
 /**
@@ -16,7 +17,7 @@ import { operation, type QueriesTable, type QueriesTables } from "./tables.ts";
  */
 export const getQueries = operation({
   name: "queries.getQueries",
-  summary: "Lists the questions in your courses, or your own, longest waiting first.",
+  summary: "Lists the questions and discussions in your courses, or your own.",
   kind: "read",
   input: z.strictObject({
     courseId: courseIdField.optional(),
@@ -30,6 +31,13 @@ export const getQueries = operation({
     assignmentId: assignmentIdField
       .optional()
       .meta({ description: "Return only questions about this assignment." }),
+    kind: ThreadKind.optional(),
+    categoryId: categoryIdField.optional(),
+    pinned: z.boolean().optional().meta({ description: "Return only pinned threads, or only the others." }),
+    order: z.enum(["waiting", "recent"]).default("waiting").meta({
+      description:
+        "`waiting`: unanswered questions first, longest waiting on top. `recent`: latest activity first.",
+    }),
     ...pageFields,
   }),
   output: pageOf(Query),
@@ -54,10 +62,7 @@ export const getQueries = operation({
               ]
             : []),
         ]),
-      )
-      .orderBy("state_rank")
-      .orderBy("order_key")
-      .orderBy("id");
+      );
     // Merged questions only appear in the lists of the students who asked them.
     select = select.where((each) =>
       each.or([each("merged_into", "is", null), each("asker_id", "=", personId)]),
@@ -67,27 +72,15 @@ export const getQueries = operation({
     if (input.materialId !== undefined) select = select.where("material_id", "=", input.materialId);
     if (input.assignmentId !== undefined) select = select.where("assignment_id", "=", input.assignmentId);
     if (input.state !== undefined) select = select.where("state", "=", input.state);
-    if (input.cursor !== undefined) {
-      const [rank, afterKey, id] = decodeCursor(input.cursor, ["integer", "integer", "text"]);
-      const afterRank = rank as QueriesTable["state_rank"];
-      select = select.where((each) =>
-        each.or([
-          each("state_rank", ">", afterRank),
-          each.and([each("state_rank", "=", afterRank), each("order_key", ">", afterKey)]),
-          each.and([
-            each("state_rank", "=", afterRank),
-            each("order_key", "=", afterKey),
-            each("id", ">", id),
-          ]),
-        ]),
-      );
-    }
-    const page = cutPage(
-      await select.limit(input.limit + 1).execute(),
-      input.limit,
-      (row) => [row.state_rank, row.order_key, row.id],
-      (row) => row,
-    );
+    if (await hasForum(db)) {
+      if (input.kind !== undefined)
+        select = select.where("kind", input.kind === "question" ? "is" : "is not", null);
+      if (input.categoryId !== undefined) select = select.where("category_id", "=", input.categoryId);
+      if (input.pinned !== undefined)
+        select = select.where("pinned_at", input.pinned ? "is not" : "is", null);
+    } else if (input.kind === "discussion" || input.categoryId !== undefined || input.pinned)
+      return { items: [], nextCursor: null };
+    const page = await (input.order === "recent" ? latestFirst : longestWaitingFirst)(select, input);
     const viewer = await viewerIn(
       db,
       actor,
@@ -96,6 +89,41 @@ export const getQueries = operation({
     return { items: await queriesOf(db, page.items, viewer), nextCursor: page.nextCursor };
   },
 });
+
+type Threads = SelectQueryBuilder<QueriesTables, "queries", Selectable<QueriesTable>>;
+type Range = { readonly limit: number; readonly cursor?: string | undefined };
+
+async function longestWaitingFirst(threads: Threads, { limit, cursor }: Range) {
+  let select = threads.orderBy("state_rank").orderBy("order_key").orderBy("id");
+  if (cursor !== undefined) {
+    const [rank, key, id] = decodeCursor(cursor, ["integer", "integer", "text"]);
+    select = select.where(({ eb, refTuple, tuple }) =>
+      eb(refTuple("state_rank", "order_key", "id"), ">", tuple(rank as QueriesTable["state_rank"], key, id)),
+    );
+  }
+  const rows = await select.limit(limit + 1).execute();
+  return cutPage(
+    rows,
+    limit,
+    (row) => [row.state_rank, row.order_key, row.id],
+    (row) => row,
+  );
+}
+
+async function latestFirst(threads: Threads, { limit, cursor }: Range) {
+  let select = threads.orderBy("updated_at", "desc").orderBy("id", "desc");
+  if (cursor !== undefined) {
+    const [at, id] = decodeCursor(cursor, ["integer", "text"]);
+    select = select.where(({ eb, refTuple, tuple }) => eb(refTuple("updated_at", "id"), "<", tuple(at, id)));
+  }
+  const rows = await select.limit(limit + 1).execute();
+  return cutPage(
+    rows,
+    limit,
+    (row) => [row.updated_at, row.id],
+    (row) => row,
+  );
+}
 
 /** The courses where the actor sees all questions, and those where only their own. */
 async function visibleCourses(

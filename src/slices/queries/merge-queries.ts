@@ -2,7 +2,7 @@ import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { queryMerged } from "./events.ts";
 import { teachesQuery } from "./policy.ts";
-import { lifeOf, moveQuery } from "./queries.ts";
+import { askerFacts, lifeOf, moveQuery } from "./queries.ts";
 import { merge } from "./query.ts";
 import { mergedMax, QueryThread, queryIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -35,6 +35,8 @@ export const mergeQueries = operation({
       .execute();
     if (rows.length !== ids.length)
       throw invalidField("duplicateIds", "One of these questions isn't in the same course.");
+    if ([into, ...rows].some(({ kind }) => kind === "discussion"))
+      throw invalidField("duplicateIds", "Only questions can be merged, not discussions.");
     if (into.merged_into !== null)
       throw new Refusal(
         "already_merged",
@@ -61,12 +63,7 @@ export const mergeQueries = operation({
         })
         .where("id", "=", row.id)
         .execute();
-      emit(queryMerged, {
-        queryId: row.id,
-        intoQueryId: into.id,
-        courseId: row.course_id,
-        askerId: row.asker_id,
-      });
+      emit(queryMerged, { ...askerFacts(row), intoQueryId: into.id, courseId: row.course_id });
     }
     await tx.updateTable("queries").set({ merged_into: into.id }).where("merged_into", "in", ids).execute();
     const moved = await moveQuery(tx, into, { life: merge(lifeOf(into), rows.map(lifeOf)), now });

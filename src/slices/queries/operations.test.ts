@@ -101,6 +101,14 @@ const scenarios: readonly Row[] = [
         anonymous: false,
         sameCount: 0,
         isSameAsMine: false,
+        kind: "question",
+        isByStaff: false,
+        categoryId: null,
+        isPinned: false,
+        hasPoll: false,
+        isHidden: false,
+        voteCount: 0,
+        hasVoted: false,
         isMerged: false,
         mergedInto: null,
         version: 1,
@@ -194,7 +202,18 @@ const scenarios: readonly Row[] = [
     given: asked,
     outcome: "done",
     output: (output, _built, { query }) =>
-      assert.deepEqual(output, { query, attachments: [], answers: [], merged: [], answering: [] }),
+      assert.deepEqual(output, {
+        query,
+        attachments: [],
+        answers: [],
+        merged: [],
+        answering: [],
+        page: 1,
+        pageCount: 1,
+        endorsedElsewhere: [],
+        poll: null,
+        isFollowing: false,
+      }),
   },
 
   ...away("queries.answerQuery", [...staff, "student"], "not_found"),
@@ -210,7 +229,7 @@ const scenarios: readonly Row[] = [
       assert.deepEqual([state, waitingSince, answerCount], ["answered", null, 1]);
       assert.deepEqual(answer?.author, { personId: people.assistant.id, name: people.assistant.name });
     },
-    events: ["query.answered"],
+    events: ["query.replied", "query.answered"],
   },
   {
     ...input("queries.answerQuery"),
@@ -264,7 +283,7 @@ const scenarios: readonly Row[] = [
       assert.equal((query as unknown as Query).state, "open");
       assert.equal((answers as unknown as Answer[])[0]?.kind, "follow_up");
     },
-    events: ["query.followed_up"],
+    events: ["query.replied", "query.followed_up"],
   },
   ...away("queries.askSameQuery", [...staff, "student"], "not_found"),
   { ...input("queries.askSameQuery"), as: "student", given: asked, outcome: "forbidden" },

@@ -21,6 +21,7 @@ import type { QueriesTables } from "./tables.ts";
 export interface QueryFacts {
   readonly isOwn: boolean;
   readonly visibility: Visibility;
+  readonly isDiscussion?: boolean;
 }
 
 const unseen = denyNotFound("query");
@@ -34,22 +35,25 @@ export function decideSee(access: CourseAccess, { isOwn, visibility }: QueryFact
 export function decideAnswer(access: CourseAccess, facts: QueryFacts): Decision {
   const seen = decideSee(access, facts);
   if (!seen.allowed || teaches(access)) return seen;
-  return facts.isOwn ? denyForbidden("This is your own question. Add a follow-up instead.") : allow;
+  return facts.isOwn && !facts.isDiscussion
+    ? denyForbidden("This is your own question. Add a follow-up instead.")
+    : allow;
 }
 
-/** Whether someone may add a follow-up, and edit and close their own question. */
+/** Whether someone may edit a thread as its author. */
 export function decideOwn(access: CourseAccess, facts: QueryFacts): Decision {
   const seen = decideSee(access, facts);
   if (!seen.allowed) return seen;
-  return facts.isOwn && studies(access)
+  return facts.isOwn && (studies(access) || facts.isDiscussion)
     ? allow
     : denyForbidden("Only the person who asked the question can do this.");
 }
 
-/** Whether someone may close, reopen and hide a question: the student who asked, and instructors. */
+/** Whether someone may close, reopen and hide a question: the student who asked, and instructors. In a discussion, only instructors. */
 export function decideSettle(access: CourseAccess, facts: QueryFacts): Decision {
   const seen = decideSee(access, facts);
   if (!seen.allowed) return seen;
+  if (facts.isDiscussion) return decideTeach(access, facts);
   return facts.isOwn || teaches(access)
     ? allow
     : denyForbidden("Only the person who asked the question and people who teach the course can do this.");
@@ -101,8 +105,19 @@ function ofQuery(claim: string, decide: (access: CourseAccess, facts: QueryFacts
   return queryRows.policy(claim, ({ row, access }, { actor }) => {
     const { visibility } = row;
     const isOwn = isPerson(actor, row.asker_id);
-    return withFact(decide(access, { isOwn, visibility }), "query", row.id, { own: isOwn, visibility });
+    const decision = decide(access, { isOwn, visibility, isDiscussion: row.kind === "discussion" });
+    return withFact(decision, "query", row.id, { own: isOwn, visibility });
   });
+}
+
+/** The same decision for what discussions don't have, such as follow-ups. */
+function onlyInQuestions(decide: (access: CourseAccess, facts: QueryFacts) => Decision): typeof decide {
+  return (access, facts) => {
+    const decision = decide(access, facts);
+    return decision.allowed && facts.isDiscussion
+      ? denyForbidden("This only works for questions, not discussions.")
+      : decision;
+  };
 }
 
 function ofAnswer(
@@ -131,16 +146,22 @@ export const answersQuery = ofQuery(
   decideAnswer,
 );
 
-/** The student who asked. */
+/** The author of the thread. */
 export const asksOn = ofQuery("asked the question", decideOwn);
+
+/** The student who asked. */
+export const followsUp = ofQuery(asksOn.claim, onlyInQuestions(decideOwn));
 
 /** The student who asked, and instructors. */
 export const settlesQuery = ofQuery("asked the question, or teaches its course", decideSettle);
 
+/** The same people, for who can see a question. */
+export const sharesQuery = ofQuery(settlesQuery.claim, onlyInQuestions(decideSettle));
+
 /** Students of the course who see it and didn't ask it. */
 export const asksTheSame = ofQuery(
   "is a student of the question's course, and the class can see it",
-  decideAskSame,
+  onlyInQuestions(decideAskSame),
 );
 
 /** Instructors of the course. */

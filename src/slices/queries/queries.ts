@@ -4,6 +4,7 @@ import { present } from "#base/assert.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { loadAccessByCourse, teaches } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
+import { loadVotes } from "./forum/marks.ts";
 import { decideSee } from "./policy.ts";
 import { orderOf, type QueryLife } from "./query.ts";
 import type { Query } from "./schema.ts";
@@ -33,7 +34,7 @@ export async function viewerIn(db: Db, actor: Actor, courseIds: Iterable<string>
 }
 
 /** Whether the viewer may know who asked. Classmates don't if it is anonymous. */
-export function isAskerKnown(row: QueriesTable, viewer: Viewer): boolean {
+function isAskerKnown(row: QueriesTable, viewer: Viewer): boolean {
   return row.anonymous === 0 || row.asker_id === viewer.personId || viewer.teaches(row.course_id);
 }
 
@@ -52,6 +53,8 @@ export async function queriesOf(db: Db, rows: readonly QueriesTable[], viewer: V
     .where("person_id", "=", viewer.personId)
     .execute();
   const targets = await targetsOf(db, rows);
+  const discussions = rows.filter(({ kind }) => kind === "discussion");
+  const votesFor = await loadVotes(db, discussions, viewer.personId);
   return rows.map((row) => {
     const target = row.merged_into === null ? undefined : targets.get(row.merged_into);
     return {
@@ -79,6 +82,13 @@ export async function queriesOf(db: Db, rows: readonly QueriesTable[], viewer: V
       editedAt: row.edited_at,
       createdAt: row.created_at,
       updatedAt: row.updated_at,
+      kind: row.kind ?? "question",
+      isByStaff: row.by_staff === 1,
+      categoryId: row.category_id ?? null,
+      isPinned: row.pinned_at != null,
+      hasPoll: row.poll != null,
+      isHidden: row.visibility_before_hiding != null,
+      ...votesFor(row.id),
     };
   });
 }
@@ -99,6 +109,53 @@ export async function queryOf(db: Db, row: QueriesTable, actor: Actor): Promise<
   const viewer = await viewerIn(db, actor, [row.course_id]);
   const [query] = await queriesOf(db, [row], viewer);
   return present(query, "one row makes one query");
+}
+
+interface NewThread {
+  readonly id: string;
+  readonly courseId: string;
+  readonly personId: string;
+  readonly life: QueryLife;
+  readonly now: number;
+}
+
+/** The columns of a new private thread that is about nothing in particular, without its text. */
+export function newThreadRow({
+  id,
+  courseId,
+  personId,
+  life,
+  now,
+}: NewThread): Omit<QueriesTable, "title" | "body"> {
+  return {
+    id,
+    course_id: courseId,
+    asker_id: personId,
+    material_id: null,
+    page: null,
+    assignment_id: null,
+    state: life.state,
+    waiting_since: life.waitingSince,
+    ...orderOf(life, now),
+    answer_count: 0,
+    created_at: now,
+    updated_at: now,
+    visibility: "staff",
+    anonymous: 0,
+    same_count: 0,
+    version: 1,
+    edited_at: null,
+    merged_into: null,
+    state_before_merge: null,
+    waiting_before_merge: null,
+    shared_from: null,
+    shared_until: null,
+  };
+}
+
+/** A question and its asker for events, which can leave the school and so never name an anonymous one. */
+export function askerFacts(row: Pick<QueriesTable, "id" | "asker_id" | "anonymous">) {
+  return { queryId: row.id, askerId: row.anonymous === 1 ? null : row.asker_id };
 }
 
 export function lifeOf(row: Pick<QueriesTable, "state" | "waiting_since">): QueryLife {
@@ -127,13 +184,10 @@ export async function moveQuery(
  * Everyone with this question, and the question under which they know it: the student who asked, students with merged
  * questions, and all who said "me too".
  */
-export async function askersOf(
-  tx: Db,
-  row: QueriesTable,
-): Promise<readonly { readonly queryId: string; readonly askerId: string }[]> {
+export async function askersOf(tx: Db, row: QueriesTable): Promise<readonly ReturnType<typeof askerFacts>[]> {
   const merged = await tx
     .selectFrom("queries")
-    .select(["id", "asker_id"])
+    .select(["id", "asker_id", "anonymous"])
     .where("merged_into", "=", row.id)
     .orderBy("id")
     .execute();
@@ -142,10 +196,12 @@ export async function askersOf(
       ? await tx.selectFrom("query_sames").select("person_id").where("query_id", "=", row.id).execute()
       : [];
   const found = [
-    { queryId: row.id, askerId: row.asker_id },
-    ...merged.map(({ id, asker_id }) => ({ queryId: id, askerId: asker_id })),
-    ...sames.map(({ person_id }) => ({ queryId: row.id, askerId: person_id })),
+    row,
+    ...merged,
+    ...sames.map(({ person_id }) => ({ id: row.id, asker_id: person_id, anonymous: 0 as const })),
   ];
   // People who asked twice are notified once.
-  return found.filter(({ askerId }, index) => found.findIndex((each) => each.askerId === askerId) === index);
+  return found
+    .filter(({ asker_id }, index) => found.findIndex((each) => each.asker_id === asker_id) === index)
+    .map(askerFacts);
 }

@@ -16,6 +16,11 @@ export function ask(now: number): QueryLife {
   return { state: "open", waitingSince: now };
 }
 
+/** A discussion waits for no one. */
+export function discuss(): QueryLife {
+  return { state: "answered", waitingSince: null };
+}
+
 /** Marks the question as answered. Answered questions accept further answers, closed ones don't. */
 export function answer(life: QueryLife): QueryLife {
   if (life.state === "closed")

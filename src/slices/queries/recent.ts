@@ -1,6 +1,7 @@
 /** Recent answers and questions, for the home page and progress reports. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { NewsQuestion, NewThing, UnansweredQuestion } from "#slices/courses/api.ts";
+import { hasForum } from "./migrations/0003-forum.ts";
 import type { QueriesTables } from "./tables.ts";
 
 /** Answers by others since `since` to the person's questions in these courses, latest first. */
@@ -35,6 +36,7 @@ export async function answersSince({
     .where("answers.kind", "=", "answer")
     .where("answers.author_id", "<>", personId)
     .where("answers.created_at", ">", since)
+    .$if(await hasForum(database), (select) => select.where("answers.hidden_at", "is", null))
     .groupBy(["queries.id", "queries.course_id", "queries.title"])
     .orderBy("answeredAt", "desc")
     .limit(limit)

@@ -3,7 +3,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { queryReopened } from "./events.ts";
 import { settlesQuery } from "./policy.ts";
 import { lifeOf, moveQuery } from "./queries.ts";
-import { reopen } from "./query.ts";
+import { discuss, reopen } from "./query.ts";
 import { QueryThread, queryIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { threadOf } from "./thread.ts";
@@ -23,7 +23,7 @@ export const reopenQuery = operation({
         "query_merged",
         "This question was merged into another one. Add a follow-up, or ask someone who teaches the course to undo the merge.",
       );
-    const life = reopen(lifeOf(row), now);
+    const life = row.kind === "discussion" ? discuss() : reopen(lifeOf(row), now);
     if (life.state === row.state) return threadOf(tx, row, actor, now);
     const moved = await moveQuery(tx, row, { life, now });
     emit(queryReopened, { queryId: row.id, courseId: row.course_id });

@@ -6,8 +6,19 @@ import { idField, PersonName } from "#slices/courses/api.ts";
 
 export const titleLengthMax = 200;
 export const bodyLengthMax = 10_000;
-/** Answers and follow-ups per question. */
-export const answersMax = 100;
+/** Replies per thread. */
+export const answersMax = 10_000;
+export const answersPerPage = 100;
+/** Endorsed answers per question. */
+export const endorsedMax = 5;
+/** People mentioned in one post. */
+export const mentionsMax = 10;
+/** Pinned threads per course. */
+export const pinsMax = 10;
+export const categoriesMax = 20;
+export const categoryNameLengthMax = 40;
+export const pollOptionsMax = 10;
+const pollOptionLengthMax = 120;
 /** Edits per text. */
 export const editsMax = 20;
 /** Questions merged into one. All of them change with it. */
@@ -24,6 +35,7 @@ export const openQueriesMax = 50;
 
 export const queryIdField = idField("the question");
 export const answerIdField = idField("the answer");
+export const categoryIdField = idField("a category of the forum");
 export const attachmentIdsField = z
   .array(idField("a file you added"))
   .max(attachmentsMax)
@@ -47,11 +59,69 @@ export const bodyField = z
   .min(1, { abort: true })
   .max(bodyLengthMax)
   .regex(/\S/, "Write something first.")
-  .meta({ description: "Plain text or Markdown." });
+  .meta({ description: "Plain text or Markdown. To mention someone, write `[@Name](#person=ID)`." });
 
 export const queryStates = ["open", "answered", "closed"] as const;
 export const QueryState = z.enum(queryStates).meta({ id: "QueryState" });
 export type QueryState = z.output<typeof QueryState>;
+
+export const ThreadKind = z.enum(["question", "discussion"]).meta({
+  id: "ThreadKind",
+  description: "A discussion waits for no answer. Its state is `answered` until it's closed.",
+});
+
+export const Category = z.object({ categoryId: z.string(), name: z.string() }).meta({ id: "ForumCategory" });
+export type Category = z.output<typeof Category>;
+
+export const ForumSettings = z
+  .object({
+    allowsAnonymous: z
+      .boolean()
+      .meta({ description: "Whether students can hide their name from classmates." }),
+    categories: z.array(Category),
+    version: z.int(),
+  })
+  .meta({ id: "ForumSettings" });
+export type ForumSettings = z.output<typeof ForumSettings>;
+
+export const PollInput = z
+  .strictObject({
+    options: z
+      .array(lineField(pollOptionLengthMax, "An option."))
+      .min(2, "Add at least 2 options.")
+      .max(pollOptionsMax),
+    isMultiple: z
+      .boolean()
+      .default(false)
+      .meta({ description: "Whether people can choose several options." }),
+  })
+  .meta({ id: "ForumPollInput" });
+export type PollInput = z.output<typeof PollInput>;
+
+export const Poll = z
+  .object({
+    options: z.array(
+      z
+        .object({
+          text: z.string(),
+          isChosen: z.boolean().meta({ description: "Whether you chose it." }),
+          count: z
+            .int()
+            .nullable()
+            .meta({ description: "Null for students, until they vote or it's closed." }),
+        })
+        .meta({ id: "ForumPollOption" }),
+    ),
+    isMultiple: z.boolean(),
+    voterCount: z.int(),
+  })
+  .meta({ id: "ForumPoll" });
+export type Poll = z.output<typeof Poll>;
+
+const voteFields = {
+  voteCount: z.int().meta({ description: "The number of people who found it helpful." }),
+  hasVoted: z.boolean().meta({ description: "Whether you're one of them." }),
+};
 
 export const Attachment = z
   .object({ attachmentId: z.string(), file: FileReference })
@@ -91,6 +161,13 @@ export const Query = z
     editedAt: z.int().nullable().meta({ description: "Milliseconds UTC. Null unless it was edited." }),
     createdAt: z.int().meta({ description: "Milliseconds UTC." }),
     updatedAt: z.int().meta({ description: "Milliseconds UTC." }),
+    kind: ThreadKind,
+    isByStaff: z.boolean().meta({ description: "Whether someone who teaches the course started it." }),
+    categoryId: z.string().nullable(),
+    isPinned: z.boolean(),
+    hasPoll: z.boolean(),
+    isHidden: z.boolean().meta({ description: "Whether a moderator hid it from the class." }),
+    ...voteFields,
   })
   .meta({ id: "Query" });
 export type Query = z.output<typeof Query>;
@@ -109,17 +186,26 @@ export const Answer = z
       .meta({ description: "Whether the answer is from another question that this one was merged into." }),
     body: z.string(),
     endorsedBy: PersonName.nullable().meta({
-      description: "The person who marked a student's answer as correct.",
+      description: "The person who marked the answer as correct.",
     }),
     version: z.int(),
     editedAt: z.int().nullable().meta({ description: "Milliseconds UTC. Null unless it was edited." }),
     attachments: z.array(Attachment),
     createdAt: z.int().meta({ description: "Milliseconds UTC." }),
+    anonymous: anonymousField,
+    isHidden: z.boolean().meta({
+      description: "Whether a moderator hid it. Other students then get neither its text nor its author.",
+    }),
+    replyTo: z
+      .object({ answerId: z.string(), author: PersonName.nullable(), excerpt: z.string() })
+      .meta({ id: "QuotedAnswer" })
+      .nullable(),
+    ...voteFields,
   })
   .meta({ id: "Answer" });
 export type Answer = z.output<typeof Answer>;
 
-/** A question with all its answers, earliest first. */
+/** A thread with one page of its replies, earliest first. */
 export const QueryThread = z
   .object({
     query: Query,
@@ -133,6 +219,11 @@ export const QueryThread = z
     answering: z
       .array(PersonName)
       .meta({ description: "Others who are writing an answer now. Only for people who teach the course." }),
+    page: z.int().meta({ description: `From 1. Each page has ${answersPerPage} replies.` }),
+    pageCount: z.int(),
+    endorsedElsewhere: z.array(Answer).meta({ description: "Endorsed answers from other pages." }),
+    poll: Poll.nullable(),
+    isFollowing: z.boolean(),
   })
   .meta({ id: "QueryThread" });
 export type QueryThread = z.output<typeof QueryThread>;

@@ -1,7 +1,9 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { requireNotHidden } from "./edits.ts";
 import { queryChanged } from "./events.ts";
-import { settlesQuery } from "./policy.ts";
+import { requireAllowed } from "./forum/settings.ts";
+import { sharesQuery } from "./policy.ts";
 import { anonymousField, QueryThread, queryIdField, Visibility } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { threadOf } from "./thread.ts";
@@ -21,13 +23,17 @@ export const setQueryVisibility = operation({
     anonymous: anonymousField.optional(),
   }),
   output: QueryThread,
-  policy: settlesQuery,
-  refusals: { asker_decides: "failed_precondition" },
+  policy: sharesQuery,
+  refusals: { asker_decides: "failed_precondition", query_hidden: "failed_precondition" },
   async handle({ input, found: { row }, actor, tx, now, emit }) {
     const isOwn = actor.kind === "person" && actor.personId === row.asker_id;
     if (!isOwn && (input.visibility === "class" || input.anonymous !== undefined))
       throw new Refusal("asker_decides", "Only the person who asked a question can show it to the class.");
     const anonymous = input.anonymous === undefined ? row.anonymous : input.anonymous ? 1 : 0;
+    requireNotHidden(row.visibility_before_hiding != null);
+    const wasAnonymousToClass = row.visibility === "class" && row.anonymous === 1;
+    if (input.visibility === "class" && !wasAnonymousToClass)
+      await requireAllowed(tx, row.course_id, { anonymous: anonymous === 1 });
     const changes = { visibility: input.visibility, anonymous, updated_at: now } as const;
     await tx.updateTable("queries").set(changes).where("id", "=", row.id).execute();
     emit(queryChanged, { queryId: row.id, courseId: row.course_id });

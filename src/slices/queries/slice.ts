@@ -6,6 +6,7 @@ import { answerQuery } from "./answers/answer-query.ts";
 import { approvedQueryAnswers } from "./answers/approved.ts";
 import { editAnswer } from "./answers/edit-answer.ts";
 import { endorseAnswer } from "./answers/endorse-answer.ts";
+import { indexedEndorsedAnswers } from "./answers/endorsed.ts";
 import { askSameQuery } from "./ask-same-query.ts";
 import { addAttachment } from "./attachments/add-attachment.ts";
 import { dropUnsent } from "./attachments/drop-unsent.ts";
@@ -15,6 +16,16 @@ import { queriesLife } from "./course-life.ts";
 import { createQuery } from "./create-query.ts";
 import { editQuery } from "./edit-query.ts";
 import { followUpQuery } from "./follow-up-query.ts";
+import { discussionsChoice } from "./forum/course-parts.ts";
+import { followQuery } from "./forum/follow-query.ts";
+import { getForumHealth } from "./forum/get-forum-health.ts";
+import { getForumSettings } from "./forum/get-forum-settings.ts";
+import { moderatedPosts } from "./forum/moderated.ts";
+import { organizeQuery } from "./forum/organize-query.ts";
+import { startDiscussion } from "./forum/start-discussion.ts";
+import { updateForumSettings } from "./forum/update-forum-settings.ts";
+import { voteForPost } from "./forum/vote-for-post.ts";
+import { voteInPoll } from "./forum/vote-in-poll.ts";
 import { getQueries } from "./get-queries.ts";
 import { getQuery } from "./get-query.ts";
 import { indexedQueries } from "./indexed.ts";
@@ -22,6 +33,7 @@ import { listRevisions } from "./list-revisions.ts";
 import { mergeQueries } from "./merge-queries.ts";
 import { queries } from "./migrations/0001-queries.ts";
 import { forTheClass } from "./migrations/0002-for-the-class.ts";
+import { forum } from "./migrations/0003-forum.ts";
 import { queriesNotifications } from "./notifications.ts";
 import { queriesPerson } from "./personal-data/person-life.ts";
 import { answersSince, lastAsked, waitingQueries } from "./recent.ts";
@@ -36,7 +48,7 @@ import { unmergeQuery } from "./unmerge-query.ts";
 export const queriesSlice = {
   name: "queries",
   grpcService: "QueriesService",
-  summary: "Students' questions and the answers.",
+  summary: "The forum: questions, discussions and their replies.",
   operations: [
     createQuery,
     getQueries,
@@ -56,8 +68,16 @@ export const queriesSlice = {
     announceAnswering,
     addAttachment,
     getAttachment,
+    getForumSettings,
+    updateForumSettings,
+    startDiscussion,
+    voteForPost,
+    voteInPoll,
+    followQuery,
+    organizeQuery,
+    getForumHealth,
   ],
-  migrations: [queries, forTheClass],
+  migrations: [queries, forTheClass, forum],
   schedules: [dropUnsent],
   tables: queriesTables,
   things: queriesThings,
@@ -67,6 +87,9 @@ export const queriesSlice = {
     ...queriesActs,
     ...queriesNotifications,
     indexedQueries,
+    indexedEndorsedAnswers,
+    ...moderatedPosts,
+    discussionsChoice,
     news({ kind: "answer", about: querySubject, since: answersSince }),
     unansweredQuestions(waitingQueries),
     lastActive(lastAsked),

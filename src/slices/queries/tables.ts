@@ -2,8 +2,13 @@
 import type { TextAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import type { TableFacts } from "#kernel/declare/slice.ts";
+import type { Versioned } from "#slices/courses/api.ts";
 import type { AuthorRole, PostKind, QueryState, Visibility } from "./schema.ts";
 
+/** A column that is missing during an upgrade, until `0003-forum.ts` has run. Inserts leave out what is undefined. */
+type Added<Value> = Value | null | undefined;
+
+/** A thread. In a discussion, `assignment_id` is the assignment that grades it, and `state` is never `open`. */
 export interface QueriesTable {
   id: string;
   course_id: string;
@@ -38,6 +43,17 @@ export interface QueriesTable {
   /** The question that it was merged into before a follow-up. Answers from that time stay visible here. */
   shared_from: string | null;
   shared_until: number | null;
+  /** Null for a question. */
+  kind?: Added<"discussion">;
+  /** Whether someone who teaches started it. */
+  by_staff?: Added<0 | 1>;
+  /** One of the `categories` in the settings, or one that was removed since. */
+  category_id?: Added<string>;
+  pinned_at?: Added<number>;
+  /** A `PollInput` as JSON. */
+  poll?: Added<string>;
+  /** Set while a moderator hides it. Its `visibility` is then `staff`. */
+  visibility_before_hiding?: Added<Visibility>;
 }
 
 export interface AnswersTable {
@@ -53,6 +69,33 @@ export interface AnswersTable {
   endorsed_at: number | null;
   version: number;
   edited_at: number | null;
+  /** The reply that it responds to. */
+  reply_to?: Added<string>;
+  anonymous?: Added<1>;
+  /** When a moderator hid it. */
+  hidden_at?: Added<number>;
+}
+
+/** Courses without a row have the defaults. */
+export interface ForumSettingsTable extends Versioned {
+  course_id: string;
+  allows_anonymous: 0 | 1;
+  /** A list of `Category` as JSON. */
+  categories: string;
+}
+
+/** Someone's vote for a thread or reply, or that they follow a thread. */
+export interface MarksTable {
+  id: string;
+  course_id: string;
+  post_id: string;
+  person_id: string;
+}
+
+/** Someone's vote in the poll of a thread. */
+export interface BallotsTable extends MarksTable {
+  /** The positions of the chosen options as JSON, in order. */
+  choices: string;
 }
 
 /** A classmate who said "me too". */
@@ -93,16 +136,24 @@ export interface QueriesTables {
   query_revisions: QueryRevisionsTable;
   query_answering: QueryAnsweringTable;
   query_attachments: QueryAttachmentsTable;
+  forum_settings: ForumSettingsTable;
+  forum_votes: MarksTable;
+  forum_follows: MarksTable;
+  forum_ballots: BallotsTable;
 }
 
 /** All tables, with the columns that contain personal data. */
 export const queriesTables: Readonly<Record<keyof QueriesTables, TableFacts>> = {
-  queries: { personal: ["asker_id", "title", "body"] },
+  queries: { personal: ["asker_id", "title", "body", "poll"] },
   answers: { personal: ["author_id", "body", "endorsed_by"] },
   query_sames: { personal: ["person_id"] },
   query_revisions: { personal: ["title", "body", "written_by"] },
   query_answering: { personal: ["person_id"] },
   query_attachments: { personal: ["added_by", "file_name"] },
+  forum_settings: { personal: ["updated_by"] },
+  forum_votes: { personal: ["person_id"], distributedBy: "course_id" },
+  forum_follows: { personal: ["person_id"], distributedBy: "course_id" },
+  forum_ballots: { personal: ["person_id", "choices"], distributedBy: "course_id" },
 };
 
 /** Declares an operation with these tables. */

@@ -1,61 +1,102 @@
-/** A question with everything below it that the viewer may read. */
+/** A thread with one page of its replies, as far as the viewer may read them. */
+import { present } from "#base/assert.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
-import { peopleByIds } from "#slices/identity/api.ts";
+import { namesOf } from "#slices/identity/api.ts";
+import { describeAnswers } from "./answers/describe-answers.ts";
 import { attachmentOf, queryFiles } from "./attachments/attachments.ts";
-import { type Db, isAskerKnown, queriesOf, type Viewer, viewerIn } from "./queries.ts";
-import { type Answer, answeringMsMax, type QueryThread } from "./schema.ts";
+import { isFollowing } from "./forum/marks.ts";
+import { loadPoll } from "./forum/polls.ts";
+import { type Db, queriesOf, type Viewer, viewerIn } from "./queries.ts";
+import { answeringMsMax, answersPerPage, endorsedMax, type QueryThread } from "./schema.ts";
 import type { AnswersTable, QueriesTable } from "./tables.ts";
 
-/** A question with its answers as `actor` sees it. */
-export async function threadOf(db: Db, row: QueriesTable, actor: Actor, now: number): Promise<QueryThread> {
+/** Which replies to show: a page from 1, or the page with a reply. By default, the first page. */
+export interface PageChoice {
+  readonly page?: number | undefined;
+  readonly answerId?: string | undefined;
+}
+
+/** A thread as `actor` sees it. */
+export async function threadOf(
+  db: Db,
+  row: QueriesTable,
+  actor: Actor,
+  now: number,
+  choice: PageChoice = {},
+): Promise<QueryThread> {
   const viewer = await viewerIn(db, actor, [row.course_id]);
-  const [query] = await queriesOf(db, [row], viewer);
-  if (query === undefined) throw new Error("one row makes one query");
-  const answers = [
-    ...(await answerRows(db, row.id)).map((answer) => ({ answer, isShared: false })),
-    ...(await sharedAnswers(db, row)).map((answer) => ({ answer, isShared: true })),
-  ].sort((a, b) => (a.answer.id < b.answer.id ? -1 : 1));
+  const query = present((await queriesOf(db, [row], viewer))[0], "one row makes one query");
+  const pageCount = Math.max(1, Math.ceil(row.answer_count / answersPerPage));
+  const page = pageCount === 1 ? 1 : Math.min(await pageNumber(db, row.id, choice), pageCount);
+  const shown = [
+    ...(await answerRows(db, row.id, page)),
+    ...(page === 1 ? await sharedAnswers(db, row) : []),
+  ];
+  const endorsed =
+    pageCount === 1
+      ? []
+      : (await endorsedRows(db, row.id)).filter(({ id }) => !shown.some((each) => each.id === id));
+  const answers = await describeAnswers(db, row, [...shown, ...endorsed], viewer);
   const isStaff = viewer.teaches(row.course_id);
   const merged = isStaff ? await mergedRows(db, row.id) : [];
   const answering = isStaff ? await othersAnswering(db, row.id, viewer, now) : [];
-  const people = await peopleByIds(db, [
-    ...answers.flatMap(({ answer }) => [answer.author_id, answer.endorsed_by ?? answer.author_id]),
-    ...merged.map(({ asker_id }) => asker_id),
-    ...answering,
-  ]);
-  const nameOf = (personId: string) => ({ personId, name: people.get(personId)?.name ?? "" });
-  const files = await queryFiles.list(db, {
-    query_id: [row.id, ...new Set(answers.map(({ answer }) => answer.query_id))],
-  });
+  const nameOf = await namesOf(db, [...merged.map(({ asker_id }) => asker_id), ...answering]);
+  const person = (personId: string) => ({ personId, name: nameOf(personId) });
   return {
     query,
-    attachments: files
-      .filter((file) => file.query_id === row.id && file.answer_id === null)
-      .map(attachmentOf),
-    answers: answers.map(({ answer, isShared }): Answer => {
-      const isAnonymous = answer.author_role === "asker" && !isAskerKnown(row, viewer);
-      return {
-        answerId: answer.id,
-        author: isAnonymous ? null : nameOf(answer.author_id),
-        authorRole: answer.author_role,
-        kind: answer.kind,
-        isOwn: answer.author_id === viewer.personId,
-        isShared,
-        body: answer.body,
-        endorsedBy: answer.endorsed_by === null ? null : nameOf(answer.endorsed_by),
-        version: answer.version,
-        editedAt: answer.edited_at,
-        attachments: files.filter((file) => file.answer_id === answer.id).map(attachmentOf),
-        createdAt: answer.created_at,
-      };
+    attachments: (await queryFiles.list(db, { query_id: row.id, answer_id: null })).map(attachmentOf),
+    answers: answers.slice(0, shown.length).sort((one, other) => (one.answerId < other.answerId ? -1 : 1)),
+    endorsedElsewhere: answers.slice(shown.length),
+    page,
+    pageCount,
+    poll: await loadPoll(db, row, viewer),
+    isFollowing: await isFollowing(db, {
+      course_id: row.course_id,
+      post_id: row.id,
+      person_id: viewer.personId,
     }),
-    merged: merged.map(({ id, title, asker_id }) => ({ queryId: id, title, asker: nameOf(asker_id) })),
-    answering: answering.map(nameOf),
+    merged: merged.map(({ id, title, asker_id }) => ({ queryId: id, title, asker: person(asker_id) })),
+    answering: answering.map(person),
   };
 }
 
-function answerRows(db: Db, queryId: string): Promise<AnswersTable[]> {
-  return db.selectFrom("answers").selectAll().where("query_id", "=", queryId).orderBy("id").execute();
+/** The page of a reply, from 1. */
+export async function pageOfAnswer(db: Db, queryId: string, answerId: string): Promise<number> {
+  const { count } = await db
+    .selectFrom("answers")
+    .select((each) => each.fn.countAll<number>().as("count"))
+    .where("query_id", "=", queryId)
+    .where("id", "<", answerId)
+    .executeTakeFirstOrThrow();
+  return Math.floor(Number(count) / answersPerPage) + 1;
+}
+
+async function pageNumber(db: Db, queryId: string, { page, answerId }: PageChoice): Promise<number> {
+  return page ?? (answerId === undefined ? 1 : pageOfAnswer(db, queryId, answerId));
+}
+
+/** The replies on one page, earliest first. */
+export function answerRows(db: Db, queryId: string, page: number): Promise<AnswersTable[]> {
+  return db
+    .selectFrom("answers")
+    .selectAll()
+    .where("query_id", "=", queryId)
+    .orderBy("id")
+    .limit(answersPerPage)
+    .offset((page - 1) * answersPerPage)
+    .execute();
+}
+
+/** The endorsed answers to a question. */
+export function endorsedRows(db: Db, queryId: string): Promise<AnswersTable[]> {
+  return db
+    .selectFrom("answers")
+    .selectAll()
+    .where("query_id", "=", queryId)
+    .where("endorsed_by", "is not", null)
+    .orderBy("id")
+    .limit(endorsedMax)
+    .execute();
 }
 
 /**
@@ -71,7 +112,8 @@ async function sharedAnswers(db: Db, row: QueriesTable): Promise<AnswersTable[]>
     .selectAll()
     .where("query_id", "=", from)
     .where("author_role", "=", "staff")
-    .orderBy("id");
+    .orderBy("id")
+    .limit(answersPerPage);
   if (until !== null) select = select.where("created_at", "<=", until);
   return select.execute();
 }

@@ -6,6 +6,7 @@ import { eventLogEnd } from "#kernel/events/event-log-ends.ts";
 import { courseNames } from "#slices/courses/api.ts";
 import { allowedOf, audiencesOf, type Readable, readableOf, type Search, versionsOf } from "./access.ts";
 import { fusedHits } from "./fused-hits.ts";
+import { kindNames } from "./kinds.ts";
 import {
   type HitLocation,
   hitsMax,
@@ -66,11 +67,12 @@ export async function find(
       : await fusedHits(search, { ...question, sources: checked.sources });
   const bySource = Map.groupBy(hits, ({ kind, sourceId }) => `${kind} ${sourceId}`);
   const readable = checked?.readable ?? (await search.read((database) => readableOf(database, search, hits)));
+  const listed = kindNames(search.slices);
   const found: Found[] = [];
   for (const group of bySource.values()) {
     const [{ kind, sourceId }] = group as [IndexHit];
     const source = readable.get(kind)?.get(sourceId);
-    if (source === undefined) continue;
+    if (source === undefined || !listed.includes(kind)) continue;
     const current = group.filter(({ sha256 }) => versionsOf(source).includes(sha256));
     if (current.length > 0) found.push({ kind, sourceId, source, hits: current });
   }

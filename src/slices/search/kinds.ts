@@ -6,10 +6,10 @@ import { searchable } from "#kernel/declare/indexed-source.ts";
 const formatChanges = 0;
 
 export function kindNames(slices: Contributors): string[] {
-  return searchable.of(slices).map(({ kind }) => kind);
+  return searchable.of(slices).flatMap(({ kind, isUnlisted }) => (isUnlisted ? [] : [kind]));
 }
 
 /** A new kind rebuilds the index, because a node skips its events until it is upgraded. */
 export function indexVersion(slices: Contributors): number {
-  return formatChanges + kindNames(slices).length;
+  return formatChanges + searchable.of(slices).length;
 }

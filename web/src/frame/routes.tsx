@@ -14,6 +14,7 @@ import { itemFileRoutes } from "../items/files/routes.ts";
 import { generationRoutes } from "../items/generation/routes.ts";
 import { materialsRoutes } from "../materials/routes.ts";
 import { modelsRoutes } from "../models/routes.ts";
+import { moderationRoutes } from "../moderation/routes.ts";
 import { noticesRoutes } from "../notices/routes.ts";
 import { observersRoutes } from "../observers/routes.ts";
 import { practiceRoutes } from "../practice/routes.ts";
@@ -60,6 +61,7 @@ const routes = [
   ...observersRoutes,
   ...progressRoutes,
   ...proposalsRoutes,
+  ...moderationRoutes,
   ...queriesRoutes,
   ...quizzesRoutes,
   ...recommendationsRoutes,

@@ -11,5 +11,8 @@ export const feature: Feature = {
     query_answered: { icon: "query", role: "student" },
     query_followed_up: { icon: "query", role: "teacher" },
     query_merged: { icon: "query", role: "student" },
+    query_replied: { icon: "query", role: "anybody" },
+    query_mentioned: { icon: "query", role: "anybody" },
   },
+  copyChoices: { discussions: { order: 36, isDefault: true } },
 };

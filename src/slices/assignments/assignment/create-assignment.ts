@@ -1,14 +1,16 @@
 import { z } from "zod";
+import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import type { Step } from "#kernel/declare/step.ts";
 import { changedBy, courseIdField, courseTimeZone, teachesCourse } from "#slices/courses/api.ts";
 import { assignmentCreated, assignmentPublished } from "../events.ts";
 import { hideNames } from "../grading/grading-settings.ts";
 import { Assignment, assignmentsMax } from "../schema.ts";
 import { requireGroupSet } from "../submissions/group-work.ts";
-import { operation } from "../tables.ts";
+import { type AssignmentsTable, type AssignmentsTables, operation } from "../tables.ts";
 import { assignmentOf } from "./assignments.ts";
 import { columnsOf } from "./settings.ts";
-import { newSettingsFields, publishedField } from "./settings-schema.ts";
+import { newSettingsFields, publishedField, type SettingsInput } from "./settings-schema.ts";
 
 /** Adds an assignment to a course. It is a draft unless you publish it. */
 export const createAssignment = operation({
@@ -23,36 +25,49 @@ export const createAssignment = operation({
   output: Assignment,
   policy: teachesCourse,
   refusals: { course_assignments_full: "failed_precondition" },
-  async handle({ input, actor, tx, now, newId, random, emit }) {
-    const { courseId, published, ...settings } = input;
-    const { count } = await tx
-      .selectFrom("assignments")
-      .select((each) => each.fn.countAll<number>().as("count"))
-      .where("course_id", "=", courseId)
-      .executeTakeFirstOrThrow();
-    if (Number(count) >= assignmentsMax)
-      throw new Refusal(
-        "course_assignments_full",
-        `A course can have at most ${assignmentsMax} assignments.`,
-      );
-    await requireGroupSet(tx, courseId, settings.groupSetId);
-    const by = changedBy(actor);
-    const row = {
-      id: newId(),
-      course_id: courseId,
-      ...columnsOf(settings),
-      published: published ? 1 : 0,
-      version: 1,
-      created_by: by,
-      created_at: now,
-      updated_by: by,
-      updated_at: now,
-    } as const;
-    await tx.insertInto("assignments").values(row).execute();
-    if (row.anonymous === 1) await hideNames(tx, row, { by, now, random });
-    emit(assignmentCreated, { assignmentId: row.id, courseId });
-    if (published) emit(assignmentPublished, { assignmentId: row.id, courseId });
-    const timeZone = await courseTimeZone(tx, courseId);
-    return assignmentOf(row, { now, timeZone, sight: "everything" });
+  async handle(context) {
+    const { input, tx, now } = context;
+    const row = await insertAssignment(context, input);
+    return assignmentOf(row, {
+      now,
+      timeZone: await courseTimeZone(tx, input.courseId),
+      sight: "everything",
+    });
   },
 });
+
+/** Stores a new assignment, and returns its row. */
+export async function insertAssignment(
+  { actor, tx, now, newId, random, emit }: Step<AssignmentsTables> & { readonly actor: Actor },
+  {
+    courseId,
+    published,
+    ...settings
+  }: SettingsInput & { readonly courseId: string; readonly published: boolean },
+): Promise<AssignmentsTable> {
+  const { count } = await tx
+    .selectFrom("assignments")
+    .select((each) => each.fn.countAll<number>().as("count"))
+    .where("course_id", "=", courseId)
+    .executeTakeFirstOrThrow();
+  if (Number(count) >= assignmentsMax)
+    throw new Refusal("course_assignments_full", `A course can have at most ${assignmentsMax} assignments.`);
+  await requireGroupSet(tx, courseId, settings.groupSetId);
+  const by = changedBy(actor);
+  const row = {
+    id: newId(),
+    course_id: courseId,
+    ...columnsOf(settings),
+    published: published ? 1 : 0,
+    version: 1,
+    created_by: by,
+    created_at: now,
+    updated_by: by,
+    updated_at: now,
+  } as const;
+  await tx.insertInto("assignments").values(row).execute();
+  if (row.anonymous === 1) await hideNames(tx, row, { by, now, random });
+  emit(assignmentCreated, { assignmentId: row.id, courseId });
+  if (published) emit(assignmentPublished, { assignmentId: row.id, courseId });
+  return row;
+}

@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { migratedSlices } from "#kernel/declare/has-migration.ts";
 import { chosenOf } from "../contributions/course-setup.ts";
 import { freshLife, withTimeZone } from "../course/courses.ts";
 import { codeTaken } from "../course/create-course.ts";
@@ -80,7 +79,7 @@ export const copyCourse = operation({
       course_id: course.id,
       asked_by: by,
       asked_at: now,
-      choices: JSON.stringify(chosenOf(await migratedSlices(tx, slices), input.choices)),
+      choices: JSON.stringify(await chosenOf(tx, slices, input.choices)),
       shift_days: input.keepWeekdays ? wholeWeeks(input.shiftDays) : input.shiftDays,
       state: "waiting",
       done: 0,

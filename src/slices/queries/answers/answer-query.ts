@@ -1,22 +1,32 @@
 import { z } from "zod";
-import { Refusal } from "#kernel/declare/errors.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { signerOf } from "#slices/assignments/api.ts";
 import { changedBy, teaches } from "#slices/courses/api.ts";
-import { queryFiles } from "../attachments/attachments.ts";
 import { queryAnswered } from "../events.ts";
+import { submitReplies } from "../forum/graded-replies.ts";
+import { requireAllowed } from "../forum/settings.ts";
 import { answersQuery } from "../policy.ts";
-import { askersOf, lifeOf, moveQuery } from "../queries.ts";
+import { countPost, insertReply } from "../posting.ts";
+import { askerFacts, askersOf, lifeOf, moveQuery } from "../queries.ts";
 import { answer, answerAsClassmate } from "../query.ts";
-import { answersMax, attachmentIdsField, bodyField, QueryThread, queryIdField } from "../schema.ts";
+import {
+  anonymousField,
+  answerIdField,
+  attachmentIdsField,
+  bodyField,
+  QueryThread,
+  queryIdField,
+} from "../schema.ts";
 import { operation } from "../tables.ts";
 import { threadOf } from "../thread.ts";
 
 /**
- * Adds an answer. An instructor's marks the question as answered, with all questions merged into it. A classmate's only
- * does once an instructor endorses it.
+ * Adds an answer or reply, and returns the page that it's on. An instructor's marks a question as answered, with all
+ * questions merged into it. A classmate's only does once an instructor endorses it.
  */
 export const answerQuery = operation({
   name: "queries.answerQuery",
-  summary: "Answers a question.",
+  summary: "Answers a question, or replies in a discussion.",
   kind: "command",
   input: z.strictObject({
     queryId: queryIdField,
@@ -26,6 +36,8 @@ export const answerQuery = operation({
       description:
         "The number of answers you've seen. If there are more by now, the request fails, so that no one answers twice.",
     }),
+    replyTo: answerIdField.optional().meta({ description: "The reply that you're responding to." }),
+    anonymous: anonymousField.default(false),
   }),
   output: QueryThread,
   policy: answersQuery,
@@ -35,53 +47,48 @@ export const answerQuery = operation({
     too_many_answers: "failed_precondition",
     answered_meanwhile: "conflict",
   },
-  async handle({ input, found: { row, access }, actor, tx, now, newId, emit }) {
-    const isStaff = teaches(access);
-    const life = (isStaff ? answer : answerAsClassmate)(lifeOf(row));
+  async prepare(context) {
+    countPost(context);
+    return { sign: signerOf(context.services) };
+  },
+  async handle(context) {
+    const { input, actor, tx, now, emit } = context;
+    const { row, access, courseId } = context.found;
+    const personId = changedBy(actor);
+    const role = teaches(access) ? "staff" : personId === row.asker_id ? "asker" : "classmate";
+    const life = (role === "staff" ? answer : answerAsClassmate)(lifeOf(row));
     if (row.merged_into !== null)
       throw new Refusal(
         "query_merged",
         "This question was merged into another one. Answer that one instead.",
       );
-    if (row.answer_count >= answersMax)
-      throw new Refusal("too_many_answers", `A question can have at most ${answersMax} answers.`);
     if (input.answersSeen !== undefined && row.answer_count > input.answersSeen)
       throw new Refusal(
         "answered_meanwhile",
         "Someone else answered while you were writing. Read their answer, then decide whether to send yours.",
       );
-    const answerId = newId();
-    const personId = changedBy(actor);
-    await tx
-      .insertInto("answers")
-      .values({
-        id: answerId,
-        query_id: row.id,
-        author_id: personId,
-        body: input.body,
-        created_at: now,
-        kind: "answer",
-        author_role: isStaff ? "staff" : "classmate",
-        endorsed_by: null,
-        endorsed_at: null,
-        version: 1,
-        edited_at: null,
-      })
-      .execute();
-    const { course_id: courseId } = row;
-    await queryFiles.send(tx, input.attachmentIds, {
-      courseId,
-      personId,
-      to: { query_id: row.id, answer_id: answerId },
-    });
+    if (input.anonymous && (role === "staff" || (role === "asker" && row.anonymous === 0)))
+      throw invalidField("anonymous", "You can't reply anonymously here.");
+    if (role === "classmate") await requireAllowed(tx, courseId, input);
+    const reply = {
+      author_id: personId,
+      author_role: role,
+      kind: "answer",
+      body: input.body,
+      reply_to: input.replyTo,
+      anonymous: input.anonymous ? 1 : undefined,
+    } as const;
+    const answerId = await insertReply(context, row, reply, input.attachmentIds);
     await tx
       .deleteFrom("query_answering")
       .where("query_id", "=", row.id)
       .where("person_id", "=", personId)
       .execute();
     const moved = await moveQuery(tx, row, { life, now, answers: 1 });
-    const askers = isStaff ? await askersOf(tx, row) : [{ queryId: row.id, askerId: row.asker_id }];
-    for (const asker of askers) emit(queryAnswered, { ...asker, courseId, answerId });
-    return threadOf(tx, moved, actor, now);
+    if (row.kind === "discussion") await submitReplies(context, row);
+    else
+      for (const asker of role === "staff" ? await askersOf(tx, row) : [askerFacts(row)])
+        emit(queryAnswered, { ...asker, courseId, answerId });
+    return threadOf(tx, moved, actor, now, { answerId });
   },
 });

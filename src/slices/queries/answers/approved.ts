@@ -1,6 +1,7 @@
 /** Answered questions for the training set. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { ApprovedAnswer } from "#slices/courses/api.ts";
+import { hasForum } from "../migrations/0003-forum.ts";
 import type { QueriesTables } from "../tables.ts";
 
 /** The latest, so that one course can't fill the memory. */
@@ -15,7 +16,10 @@ export async function approvedQueryAnswers(database: Database, courseId: string)
     .selectFrom("queries")
     .innerJoin("answers", "answers.query_id", "queries.id")
     .select(["queries.id", "title", "queries.body as question", "asker_id"])
-    .select(["answers.body as answer", "author_id", "author_role", "kind", "endorsed_by"])
+    .select(["answers.body as answer", "author_id", "author_role", "answers.kind", "endorsed_by"])
+    .$if(await hasForum(database), (select) =>
+      select.where("queries.kind", "is", null).where("hidden_at", "is", null),
+    )
     .where("course_id", "=", courseId)
     .where("visibility", "=", "class")
     .where("assignment_id", "is", null)

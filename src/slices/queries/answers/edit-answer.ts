@@ -1,9 +1,12 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { signerOf } from "#slices/assignments/api.ts";
 import { versionField } from "#slices/courses/api.ts";
-import { editRefusals, keepRevision, requireEditable } from "../edits.ts";
+import { editRefusals, keepRevision, requireEditable, requireNotHidden } from "../edits.ts";
 import { queryChanged } from "../events.ts";
+import { submitReplies } from "../forum/graded-replies.ts";
 import { wroteAnswer } from "../policy.ts";
+import { notifyMentioned } from "../posting.ts";
 import { answerIdField, bodyField, QueryThread } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { threadOf } from "../thread.ts";
@@ -17,7 +20,11 @@ export const editAnswer = operation({
   output: QueryThread,
   policy: wroteAnswer,
   refusals: { ...editRefusals, query_closed: "failed_precondition" },
-  async handle({ input, found: { row: answer, parent: row }, actor, tx, now, newId, emit }) {
+  prepare: async ({ services }) => ({ sign: signerOf(services) }),
+  async handle(context) {
+    const { input, actor, tx, now, newId, emit } = context;
+    const { row: answer, parent: row } = context.found;
+    requireNotHidden(answer.hidden_at != null);
     requireEditable(answer.version, input.version);
     if (row.state === "closed")
       throw new Refusal("query_closed", "This question is closed. Reopen it first.");
@@ -41,7 +48,14 @@ export const editAnswer = operation({
       })
       .where("id", "=", answer.id)
       .execute();
-    emit(queryChanged, { queryId: row.id, courseId: row.course_id });
-    return threadOf(tx, row, actor, now);
+    emit(queryChanged, { queryId: row.id, courseId: row.course_id, answerId: answer.id });
+    await notifyMentioned(context, row, {
+      id: answer.id,
+      authorId: answer.author_id,
+      body: input.body,
+      before: answer.body,
+    });
+    await submitReplies(context, row);
+    return threadOf(tx, row, actor, now, { answerId: answer.id });
   },
 });

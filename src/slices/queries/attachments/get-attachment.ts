@@ -4,7 +4,7 @@ import { withFact, withReasons } from "#kernel/access/explain-policy.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { allow, type Decision, denyNotFound, isPerson, type Question } from "#kernel/declare/policy.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
-import { belongs, courseRow, idField } from "#slices/courses/api.ts";
+import { belongs, courseRow, idField, teaches } from "#slices/courses/api.ts";
 import { seesQuery } from "../policy.ts";
 import { operation, type QueriesTables } from "../tables.ts";
 
@@ -25,10 +25,22 @@ const seesAttachment = attachmentRows.policy(
     const unseen = denyNotFound("file");
     const ifUnsent = own && belongs(access) ? allow : unseen;
     const seen = row.query_id === null ? ifUnsent : await decideSent(question, row.query_id, row.answer_id);
+    if (seen.allowed && !own && !teaches(access) && (await isOfHiddenReply(question, row.answer_id)))
+      return unseen;
     const decision = seen.allowed ? seen : withReasons(unseen, seen);
     return withFact(decision, "attachment", row.id, { own, sent: row.query_id !== null });
   },
 );
+
+async function isOfHiddenReply({ database }: Question<unknown>, answerId: string | null): Promise<boolean> {
+  if (answerId === null) return false;
+  const answer = await tablesOf<QueriesTables>(database)
+    .selectFrom("answers")
+    .selectAll()
+    .where("id", "=", answerId)
+    .executeTakeFirst();
+  return answer?.hidden_at != null;
+}
 
 async function decideSent(
   question: Question<unknown>,

@@ -1,10 +1,11 @@
 /**
  * Deletes the questions of someone who is being erased. If others have answered, an empty question stays above the
- * answers. Comments by students are deleted. Answers by instructors stay, without a name.
+ * answers. Comments by students are deleted. Answers and discussions by instructors stay, without a name.
  */
 import { type EraseStep, erasedPersonId, rowErasureFor } from "#kernel/declare/person-life.ts";
 import { queryFiles } from "../attachments/attachments.ts";
 import { queryChanged } from "../events.ts";
+import { dropMarks } from "../forum/marks.ts";
 import type { AnswersTable, QueriesTables } from "../tables.ts";
 
 /** The title of a question whose author was erased. */
@@ -23,6 +24,12 @@ export const eraseQuery = rowErasure(async (step, [id = ""], personId) => {
     .where("asker_id", "=", personId)
     .executeTakeFirst();
   if (query === undefined) return false;
+  if (query.by_staff === 1) {
+    await tx.updateTable("queries").set({ asker_id: erasedPersonId }).where("id", "=", id).execute();
+    count({ rows: 1 });
+    return false;
+  }
+  if (await dropMarks(tx, query.course_id, id)) return true;
   if (await dropFiles(step, id, null, personId)) return true;
   if (await dropRevisions(step, id, null)) return true;
   const own = await tx
@@ -41,6 +48,7 @@ export const eraseQuery = rowErasure(async (step, [id = ""], personId) => {
     body: "",
     anonymous: 1,
     edited_at: null,
+    ...(query.poll != null && { poll: null }),
   } as const;
   count({ rows: 1 });
   if (await isNeededByOthers(tx, id)) {
@@ -75,13 +83,15 @@ export const eraseAttachment = rowErasure(async (step, [id = ""], personId) => {
   const row = await tx
     .selectFrom("query_attachments")
     .leftJoin("answers", "answers.id", "query_attachments.answer_id")
+    .leftJoin("queries", "queries.id", "query_attachments.query_id")
+    .selectAll("queries")
     .select("author_role")
     .where("query_attachments.id", "=", id)
     .where("added_by", "=", personId)
     .executeTakeFirst();
   if (row === undefined) return false;
   count({ rows: 1 });
-  if (row.author_role === "staff")
+  if (row.author_role === "staff" || (row.author_role === null && row.by_staff === 1))
     await tx
       .updateTable("query_attachments")
       .set({ added_by: erasedPersonId })
@@ -127,6 +137,12 @@ async function dropAnswer(
   const { tx, emit, count } = step;
   if (await dropFiles(step, answer.query_id, answer.id, personId)) return true;
   if (await dropRevisions(step, answer.query_id, answer.id)) return true;
+  const query = await tx
+    .selectFrom("queries")
+    .select("course_id")
+    .where("id", "=", answer.query_id)
+    .executeTakeFirst();
+  if (query !== undefined && (await dropMarks(tx, query.course_id, answer.id))) return true;
   await tx.deleteFrom("answers").where("id", "=", answer.id).execute();
   await tx
     .updateTable("queries")
@@ -135,12 +151,8 @@ async function dropAnswer(
     .where("answer_count", ">", 0)
     .execute();
   count({ rows: 1 });
-  const query = await tx
-    .selectFrom("queries")
-    .select("course_id")
-    .where("id", "=", answer.query_id)
-    .executeTakeFirst();
-  if (query !== undefined) emit(queryChanged, { queryId: answer.query_id, courseId: query.course_id });
+  if (query !== undefined)
+    emit(queryChanged, { queryId: answer.query_id, courseId: query.course_id, answerId: answer.id });
   return false;
 }
 

@@ -5,6 +5,12 @@ import { eraseAnswer, eraseAttachment, eraseQuery, eraseSame } from "./erase-per
 import { askedQueries, attachedFiles, writtenAnswers } from "./export-person.ts";
 import { mergeInQueries } from "./merge-person.ts";
 
+const marks = {
+  key: ["id"],
+  theirs: ["person_id"],
+  unique: [["course_id", "post_id", "person_id"]],
+} as const;
+
 export const queriesPerson = personLifeFor<QueriesTables>()({
   merge: mergeInQueries,
   tables: {
@@ -34,6 +40,10 @@ export const queriesPerson = personLifeFor<QueriesTables>()({
       shown: { by: attachedFiles.name },
       erase: eraseAttachment,
     },
+    forum_settings: { key: ["course_id"], authored: ["updated_by"] },
+    forum_votes: { ...marks, shown: "Posts marked as helpful" },
+    forum_follows: { ...marks, shown: "Followed threads" },
+    forum_ballots: { ...marks, shown: "Votes in polls", isPrivate: true },
   },
   sections: [askedQueries, writtenAnswers, attachedFiles],
 });

@@ -59,12 +59,14 @@ export const askLlm = operation({
     countQuestion(context);
     const options = await optionsFor(context);
     const asker = { courseId: input.courseId, personId: personOf(context.actor).personId };
-    const { reason, ...models } = input.quoteOnly
-      ? { reason: null, chat: null }
-      : await modelsFor(context, { ...asker, purpose: "tutor", ability: "explain" });
+    const { reason, ...models } =
+      input.quoteOnly || input.preview
+        ? { reason: null, chat: null }
+        : await modelsFor(context, { ...asker, purpose: "tutor", ability: "explain" });
     const attachment = await readAttachment(context, models.chat);
     const attached = { attachmentText: attachment?.text, photo: attachment?.photo };
     const { tools, sources } = bindTools(context, models);
+    if (input.preview) return yield* answer(input.question, tools, { ...options, ...attached });
     const turn = { conversationId: input.conversationId ?? newId(), turnId: newId() };
     const pieces: Piece[] = [];
     let saved = false;
@@ -100,8 +102,9 @@ export const askLlm = operation({
   },
 });
 
-function countQuestion({ actor, now, services: { limiter } }: AskContext): void {
-  const key = `tutor:${personOf(actor).personId}`;
+function countQuestion({ input, actor, now, services: { limiter } }: AskContext): void {
+  // Typing must not use up the limit for real questions.
+  const key = `${input.preview ? "tutor-preview" : "tutor"}:${personOf(actor).personId}`;
   const retryAfterMs = limiter.wait(key, questionLimit, now);
   if (retryAfterMs !== null)
     throw new Refusal(

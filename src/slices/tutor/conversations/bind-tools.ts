@@ -7,7 +7,7 @@ import type { StreamContext } from "#kernel/declare/stream.ts";
 import { type InCourse, outlineOf, practiceOffers } from "#slices/courses/api.ts";
 import { materialSubject, openMaterials } from "#slices/materials/api.ts";
 import { readablePassages, retrieve, stillReadable } from "#slices/search/api.ts";
-import { courseAnswerKind, type OutlineEntry, type Tools } from "../pipeline/tools.ts";
+import { courseAnswerKind, endorsedAnswerKind, type OutlineEntry, type Tools } from "../pipeline/tools.ts";
 import type { TutorTables } from "../tables.ts";
 import type { AskInput, SourceVersion } from "./schema.ts";
 import { schoolFacts } from "./school-facts.ts";
@@ -15,8 +15,8 @@ import type { Reading } from "./turns.ts";
 
 export type AskContext = StreamContext<TutorTables, AskInput, InCourse>;
 
-/** Only what instructors wrote. Questions of other students are never quoted. */
-const kinds = [materialSubject.kind, courseAnswerKind, "announcement"];
+/** Only what instructors wrote or endorsed. */
+const kinds = [materialSubject.kind, courseAnswerKind, endorsedAnswerKind, "announcement"];
 const topicsMax = 6;
 /** Enough to get past drafts and locked materials. */
 const topicCandidates = 50;

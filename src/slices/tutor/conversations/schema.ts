@@ -34,6 +34,10 @@ export const AskInput = z.strictObject({
     .meta({ description: "A text that the question is about." }),
   attachmentId: idField("a file from `attachFile`").optional(),
   quoteOnly: z.boolean().default(false).meta({ description: "Don't wait for a chat model's explanation." }),
+  preview: z.boolean().default(false).meta({
+    description:
+      "For a question that you're still writing: only quote, and keep nothing in your conversations.",
+  }),
 });
 export type AskInput = z.output<typeof AskInput>;
 

@@ -11,6 +11,8 @@ import { type Ability, defaultSwitches, type StageSwitches } from "./stage-names
 
 /** The kind of the passages that instructors wrote as answers. Their title is the question. */
 export const courseAnswerKind = "course_answer";
+/** The kind of an answer in the forum that an instructor has endorsed. */
+export const endorsedAnswerKind = "endorsed_answer";
 
 /** Questions about the course itself, which the school's data answers. */
 export const schoolTopics = [

@@ -6,7 +6,7 @@
 import { fillerIn } from "#engines/prose/filler.ts";
 import { type Part, partsOf } from "#engines/prose/parts.ts";
 import { type Passage, searchTerms } from "#slices/search/api.ts";
-import { courseAnswerKind } from "../pipeline/tools.ts";
+import { courseAnswerKind, endorsedAnswerKind } from "../pipeline/tools.ts";
 import { defines } from "./definitions.ts";
 import { askedNames, asksHow, asksNumber, namedErrors, needsReasoning, subjectTerms } from "./question.ts";
 
@@ -80,7 +80,7 @@ export function excerptsOf(passages: readonly Passage[], wanted: Wanted): Excerp
 function excerptOf(passage: Passage, wanted: Wanted): Excerpt | null {
   // Outside its material, a picture must say where it is from.
   const all = partsOf(passage.markdown.replaceAll(/\]\(image:(?=[\w-]+\))/g, `$&${passage.sourceId}/`));
-  const isCourseAnswer = passage.kind === courseAnswerKind;
+  const isCourseAnswer = passage.kind === courseAnswerKind || passage.kind === endorsedAnswerKind;
   const filler = isCourseAnswer ? new Set<Part>() : fillerIn(all, passage.heading);
   // Tables of errors have code in their cells, and are still the best place to look.
   const errors = namedErrors(wanted.question);

@@ -8,7 +8,13 @@ import { blockQuote, type Part, partsOf } from "#engines/prose/parts.ts";
 import { searchTerms } from "#slices/search/api.ts";
 import { type CitationDraft, checkedCitations, hasQuote } from "../pipeline/citations.ts";
 import type { Choice, Citation, Outcome, Pieces, Verdict } from "../pipeline/pieces.ts";
-import { type AnswerOptions, canExplain, courseAnswerKind, type Tools } from "../pipeline/tools.ts";
+import {
+  type AnswerOptions,
+  canExplain,
+  courseAnswerKind,
+  endorsedAnswerKind,
+  type Tools,
+} from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import { defines } from "./definitions.ts";
 import type { Evidence } from "./evidence.ts";
@@ -260,6 +266,7 @@ function introduction(
     return `${doubt}. This is the closest I found`;
   }
   if (passage.kind === courseAnswerKind) return "Your instructor answered a similar question";
+  if (passage.kind === endorsedAnswerKind) return "Your instructor endorsed this answer in the forum";
   if ((evidence.isSameTopic || evidence.wish === "example") && parts.some(({ kind }) => kind === "code"))
     return "Here's an example from the course";
   return isGuess ? "This may be what you're looking for" : "This is what the course says";

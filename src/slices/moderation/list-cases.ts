@@ -1,0 +1,39 @@
+import { z } from "zod";
+import { changedBy } from "#kernel/declare/actor.ts";
+import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { describeCases } from "./cases.ts";
+import { concernsSeenBy } from "./policy.ts";
+import { Case, Concern, casesPerPageMax } from "./schema.ts";
+import { operation } from "./tables.ts";
+
+/** Lists the queue for one concern: open cases oldest first, or decided ones newest first. */
+export const listCases = operation({
+  name: "moderation.listCases",
+  summary: `Lists reported and flagged posts, up to ${casesPerPageMax} at a time.`,
+  kind: "read",
+  input: z.strictObject({
+    courseId: courseIdField,
+    concern: Concern.default("abuse"),
+    decided: z.boolean().default(false).meta({ description: "Return decided cases instead of open ones." }),
+    ...pageFields,
+  }),
+  output: pageOf(Case),
+  policy: teachesCourse,
+  async handle({ input, found, actor, db, slices }) {
+    if (!(await concernsSeenBy(db, actor, found)).includes(input.concern))
+      return { items: [], nextCursor: null };
+    const page = await pageById(
+      db
+        .selectFrom("moderation_cases")
+        .selectAll()
+        .where("course_id", "=", input.courseId)
+        .where("concern", "=", input.concern)
+        .where("state", input.decided ? "!=" : "=", "open")
+        .where("author_id", "!=", changedBy(actor)),
+      { cursor: input.cursor, limit: Math.min(input.limit, casesPerPageMax) },
+      input.decided ? "newest first" : "oldest first",
+    );
+    return { ...page, items: await describeCases(db, slices, page.items) };
+  },
+});

@@ -1,0 +1,44 @@
+/** Cases are erased with their author, and reports with their reporter. */
+import { personLifeFor, rowErasureFor } from "#kernel/declare/person-life.ts";
+import type { ModerationTables } from "./tables.ts";
+
+/** The notes of its reports are about the author too. */
+const eraseCase = rowErasureFor<ModerationTables>()(async ({ tx, count }, [id = ""], personId) => {
+  const row = await tx
+    .selectFrom("moderation_cases")
+    .select("course_id")
+    .where("id", "=", id)
+    .where("author_id", "=", personId)
+    .executeTakeFirst();
+  if (row === undefined) return false;
+  await tx
+    .deleteFrom("moderation_reports")
+    .where("course_id", "=", row.course_id)
+    .where("case_id", "=", id)
+    .execute();
+  await tx
+    .deleteFrom("moderation_cases")
+    .where("course_id", "=", row.course_id)
+    .where("id", "=", id)
+    .execute();
+  count({ rows: 1 });
+  return false;
+});
+
+/** Both are private, because they can say that someone was in distress. */
+export const moderationPerson = personLifeFor<ModerationTables>()({
+  tables: {
+    moderation_cases: {
+      key: ["id"],
+      theirs: ["author_id"],
+      authored: ["decided_by"],
+      shown: "Posts that were reported or flagged",
+      leaveOut: ["decided_by", "is_example", "version"],
+      erase: eraseCase,
+      isPrivate: true,
+    },
+    moderation_reports: { key: ["id"], theirs: ["reporter_id"], shown: "Reports", isPrivate: true },
+    moderation_backlog: "nobody",
+    moderation_contacts: { key: ["id"], theirs: ["person_id"], shown: "Courses as support contact" },
+  },
+});

@@ -1,0 +1,35 @@
+/** Everything that belongs to the moderation slice. */
+import { courseLifeFor } from "#kernel/declare/course-life.ts";
+import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
+import { decideCase } from "./decide-case.ts";
+import { getCase } from "./get-case.ts";
+import { hideContent } from "./hide-content.ts";
+import { listCases } from "./list-cases.ts";
+import { moderation } from "./migrations/0001-moderation.ts";
+import { caseNames, moderationNotifications } from "./notifications.ts";
+import { moderationPerson } from "./person-life.ts";
+import { reportContent } from "./report-content.ts";
+import { setSupportContact } from "./set-support-contact.ts";
+import { summarizeQueue } from "./summarize-queue.ts";
+import { type ModerationTables, moderationTables } from "./tables.ts";
+
+export const moderationSlice = {
+  name: "moderation",
+  grpcService: "ModerationService",
+  summary: "Reports, flagged posts and what moderators decide about them.",
+  operations: [reportContent, listCases, getCase, decideCase, hideContent, summarizeQueue, setSupportContact],
+  migrations: [moderation],
+  tables: moderationTables,
+  things: [caseNames],
+  course: courseLifeFor<ModerationTables>()({
+    purge: ({ tx }, courseId) =>
+      dropRowsOfCourse(
+        tx,
+        ["moderation_backlog", "moderation_reports", "moderation_cases", "moderation_contacts"],
+        courseId,
+      ),
+  }),
+  person: moderationPerson,
+  contributes: moderationNotifications,
+} as const satisfies Slice;

@@ -1,0 +1,41 @@
+import { z } from "zod";
+import { changedBy } from "#kernel/declare/actor.ts";
+import { courseIdField, courseStaff, teachesCourse } from "#slices/courses/api.ts";
+import { namesOf } from "#slices/identity/api.ts";
+import { concernsSeenBy } from "./policy.ts";
+import { Overview } from "./schema.ts";
+import { supportContactOf } from "./support-contact.ts";
+import { operation } from "./tables.ts";
+
+/** Counts the open cases that you can see, and names the support contact. */
+export const summarizeQueue = operation({
+  name: "moderation.summarizeQueue",
+  summary: "Counts the open cases of a course, and says who its support contact is.",
+  kind: "read",
+  input: z.strictObject({ courseId: courseIdField }),
+  output: Overview,
+  policy: teachesCourse,
+  async handle({ input: { courseId }, found, actor, db }) {
+    const concerns = await concernsSeenBy(db, actor, found);
+    const open = await db
+      .selectFrom("moderation_cases")
+      .select((each) => ["concern", each.fn.countAll<number>().as("count")])
+      .where("course_id", "=", courseId)
+      .where("concern", "in", concerns)
+      .where("state", "=", "open")
+      .where("author_id", "!=", changedBy(actor))
+      .groupBy("concern")
+      .orderBy("concern")
+      .execute();
+    const staffIds = await courseStaff(db, courseId);
+    const nameOf = await namesOf(db, staffIds);
+    const staff = staffIds.map((personId) => ({ personId, name: nameOf(personId) }));
+    const contactId = await supportContactOf(db, courseId);
+    return {
+      supportContact: staff.find(({ personId }) => personId === contactId) ?? null,
+      isSupportContact: concerns.includes("distress"),
+      staff: staff.sort((one, other) => one.name.localeCompare(other.name)),
+      open: open.map(({ concern, count }) => ({ concern, count: Number(count) })),
+    };
+  },
+});

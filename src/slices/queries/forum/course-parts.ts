@@ -1,0 +1,84 @@
+/** What is copied with a course: the forum's settings, and the discussions that instructors started, without replies. */
+import { coursePartFor } from "#kernel/declare/course-life.ts";
+import { copyChoice } from "#slices/courses/api.ts";
+import { queryFiles } from "../attachments/attachments.ts";
+import { forum, hasForum } from "../migrations/0003-forum.ts";
+import { type Db, newThreadRow } from "../queries.ts";
+import { discuss } from "../query.ts";
+import type { QueriesTables } from "../tables.ts";
+import { settingsRow } from "./settings.ts";
+
+const choice = "discussions";
+const part = coursePartFor<QueriesTables>();
+
+export const discussionsChoice = copyChoice({ name: choice, isDefault: true, migration: forum.name });
+
+const staffDiscussions = (db: Db, courseId: string) =>
+  db
+    .selectFrom("queries")
+    .where("course_id", "=", courseId)
+    .where("by_staff", "=", 1)
+    .where("visibility", "=", "class");
+
+const settings = part({
+  choice,
+  async read({ db, courseId }) {
+    const row = await settingsRow(db, courseId);
+    return row === undefined ? [] : [row];
+  },
+  idOf: () => null,
+  async write({ tx, courseId, by, now }, rows) {
+    for (const row of rows)
+      await tx
+        .insertInto("forum_settings")
+        .values({ ...row, course_id: courseId, version: 1, updated_by: by, updated_at: now })
+        .execute();
+  },
+});
+
+const discussions = part({
+  choice,
+  isItem: true,
+  read: async ({ db, courseId }) =>
+    (await hasForum(db)) ? staffDiscussions(db, courseId).selectAll().orderBy("id").execute() : [],
+  idOf: (row) => row.id,
+  async write({ tx, courseId, by, now, newIdOf, newIdIfCopied, relinked }, rows) {
+    for (const row of rows)
+      await tx
+        .insertInto("queries")
+        .values({
+          ...newThreadRow({ id: newIdOf(row.id), courseId, personId: by, life: discuss(), now }),
+          title: row.title,
+          body: relinked(row.body),
+          visibility: "class",
+          assignment_id: newIdIfCopied(row.assignment_id),
+          kind: row.kind,
+          by_staff: 1,
+          category_id: row.category_id,
+          pinned_at: row.pinned_at,
+          poll: row.poll,
+        })
+        .execute();
+  },
+});
+
+const files = part({
+  choice,
+  read: async ({ db, courseId }) =>
+    (await hasForum(db))
+      ? queryFiles.list(db, { query_id: staffDiscussions(db, courseId).select("id"), answer_id: null })
+      : [],
+  idOf: (row) => row.id,
+  async write(step, rows) {
+    for (const row of rows)
+      await queryFiles.insert(step, {
+        ...row,
+        id: step.newIdOf(row.id),
+        course_id: step.courseId,
+        query_id: step.newIdIfCopied(row.query_id),
+        added_by: step.by,
+      });
+  },
+});
+
+export const forumParts = [settings, discussions, files];

@@ -1,0 +1,120 @@
+/** What happens whenever someone writes in a thread: the limit against floods, mentions, and storing a reply. */
+import { minuteMs } from "#base/time-units.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import type { PrepareContext } from "#kernel/declare/operation.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import { changedBy, type InCourse, rolesIn, teaches } from "#slices/courses/api.ts";
+import { queryFiles } from "./attachments/attachments.ts";
+import { peopleMentioned, queryReplied } from "./events.ts";
+import { decideSee } from "./policy.ts";
+import type { Db } from "./queries.ts";
+import { answersMax, mentionsMax } from "./schema.ts";
+import type { AnswersTable, QueriesTable, QueriesTables } from "./tables.ts";
+
+/** Faster than anyone writes. */
+export const postLimit = { attemptsMax: 15, windowMs: minuteMs };
+
+/** Refuses a student who floods the class with posts. For `prepare`. */
+export function countPost({
+  actor,
+  found,
+  now,
+  services,
+}: PrepareContext<QueriesTables, unknown, InCourse>): void {
+  if (teaches(found.access)) return;
+  const key = `posts ${changedBy(actor)}`;
+  const retryAfterMs = services.limiter.wait(key, postLimit, now);
+  if (retryAfterMs !== null)
+    throw new Refusal("rate_limited", "You're posting very quickly. Wait a minute, then send it again.", {
+      retryAfterMs,
+    });
+  services.limiter.count(key, now);
+}
+
+/** A mention is a Markdown link, so it survives drafts, edits and every editor: `[@Ada](#person=ID)`. */
+const mention = /\]\(#person=([\da-f-]{36})\)/g;
+
+function mentionedIn(body: string): Set<string> {
+  return new Set([...body.matchAll(mention)].map(([, personId = ""]) => personId));
+}
+
+/**
+ * Notifies the people whom a post mentions, except those that it mentioned `before` an edit. Refuses if one of them
+ * can't see the thread, in the same words as for someone who doesn't exist.
+ */
+export async function notifyMentioned(
+  { tx, emit }: Pick<Step<QueriesTables>, "tx" | "emit">,
+  row: QueriesTable,
+  post: { readonly id: string; readonly authorId: string; readonly body: string; readonly before?: string },
+): Promise<void> {
+  const personIds = [...mentionedIn(post.body).difference(mentionedIn(post.before ?? ""))].filter(
+    (personId) => personId !== post.authorId,
+  );
+  if (personIds.length === 0) return;
+  if (personIds.length > mentionsMax)
+    throw invalidField("body", `You can mention up to ${mentionsMax} people.`);
+  const roles = await rolesIn(tx, row.course_id, personIds);
+  for (const personId of personIds) {
+    const role = roles.get(personId);
+    const facts = { isOwn: personId === row.asker_id, visibility: row.visibility };
+    if (role === undefined || !decideSee({ kind: "member", role }, facts).allowed)
+      throw invalidField("body", "You mentioned someone who can't see this thread. Remove the mention.");
+  }
+  emit(peopleMentioned, {
+    queryId: row.id,
+    courseId: row.course_id,
+    postId: post.id,
+    mentionedIds: personIds,
+  });
+}
+
+/** A reply in this thread that isn't hidden. Otherwise refuses `field`. */
+export async function requireReply(
+  db: Db,
+  row: QueriesTable,
+  answerId: string,
+  field: string,
+): Promise<AnswersTable> {
+  const reply = await db
+    .selectFrom("answers")
+    .selectAll()
+    .where("id", "=", answerId)
+    .where("query_id", "=", row.id)
+    .executeTakeFirst();
+  if (reply === undefined || reply.hidden_at != null)
+    throw invalidField(field, "This reply is no longer in the thread.");
+  return reply;
+}
+
+type NewReply = Pick<AnswersTable, "author_id" | "author_role" | "kind" | "body" | "reply_to" | "anonymous">;
+
+/** Stores an answer, follow-up or reply with its files, and returns its id. The caller moves the thread. */
+export async function insertReply(
+  step: Step<QueriesTables>,
+  row: QueriesTable,
+  reply: NewReply,
+  attachmentIds: readonly string[],
+): Promise<string> {
+  const { tx, now, newId, emit } = step;
+  if (row.answer_count >= answersMax)
+    throw new Refusal(
+      "too_many_answers",
+      `A thread can have at most ${answersMax} replies. Start a new one.`,
+    );
+  if (reply.reply_to != null) await requireReply(tx, row, reply.reply_to, "replyTo");
+  const id = newId();
+  const unedited = { endorsed_by: null, endorsed_at: null, version: 1, edited_at: null };
+  await tx
+    .insertInto("answers")
+    .values({ ...reply, ...unedited, id, query_id: row.id, created_at: now })
+    .execute();
+  const { course_id: courseId } = row;
+  await queryFiles.send(tx, attachmentIds, {
+    courseId,
+    personId: reply.author_id,
+    to: { query_id: row.id, answer_id: id },
+  });
+  emit(queryReplied, { queryId: row.id, courseId, answerId: id });
+  await notifyMentioned(step, row, { id, authorId: reply.author_id, body: reply.body });
+  return id;
+}
