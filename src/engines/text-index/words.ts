@@ -89,7 +89,8 @@ export function matchOf(
 
 /** The audience that marks the kind of an entry. */
 export function kindWord(kind: string): string {
-  return `kind${kind}`;
+  // An underscore would split it into a phrase, which the column can't match.
+  return `kind${kind.replaceAll("_", "")}`;
 }
 
 /**
