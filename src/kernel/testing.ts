@@ -76,6 +76,8 @@ export interface TestKernelOptions {
   readonly clock?: ManualClock;
   /** Default: the same bytes in every run. */
   readonly random?: Random;
+  /** For kernels on the same store, which must open each other's tokens. Default: from `random`. */
+  readonly masterKey?: Uint8Array;
   /** The way to other kernels on the same store. */
   readonly bus?: Bus;
   /** An embedding model, which the caller closes. Default: none. */
@@ -105,7 +107,7 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
   const inspector = createFileInspector();
   const mailer = createRecordingMailer();
   const textIndex = openTextIndex({ folder: join(folder, "text-index") });
-  const keyring = createKeyring({ store, masterKey: random.bytes(32), clock, random });
+  const keyring = createKeyring({ store, masterKey: options.masterKey ?? random.bytes(32), clock, random });
   const tokens = createTokenSealer({ keyring, random });
   const languageModels = openTestModels(clock, join(folder, "models"), options.modelHub);
   const parts: KernelParts = {

@@ -16,6 +16,8 @@ const sources = {
   opensearch: "conda install -c conda-forge opensearch, or brew install opensearch",
   mlflow: "pip install mlflow",
   "kafka-server-start.sh": "download Kafka from kafka.apache.org",
+  "kc.sh": "download Keycloak from keycloak.org",
+  slapd: "apt install slapd",
   pgbouncer: "apt install pgbouncer, or brew install pgbouncer",
   patroni: "apt install patroni, or pip install 'patroni[etcd3]' 'psycopg[binary]'",
   etcd: "apt install etcd-server, or brew install etcd",
