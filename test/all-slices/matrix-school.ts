@@ -26,7 +26,7 @@ import { predictionInputs } from "./matrix-predictions.ts";
 import { proposalsInputs } from "./matrix-proposals.ts";
 import { quizInputs } from "./matrix-quizzes.ts";
 import { skillInputs } from "./matrix-skills.ts";
-import { ssoInputs } from "./matrix-sso.ts";
+import { ssoInputs } from "#slices/sso/testing/matrix-inputs.ts";
 
 export interface MatrixSchool {
   /** By the name of the column. */

@@ -25,6 +25,7 @@ const notPersonal: Readonly<Record<string, string>> = {
   "assignment_markers.place": "first or second marker",
   "marks.place": "first or second marker",
   "followers.name": "the name of a subscriber",
+  "identity_providers.name": "the name on a sign-in button",
   "model_servers.name": "the name of a model",
   "model_requests.name": "the name of a model",
   "jobs.name": "the name of a kind of job",

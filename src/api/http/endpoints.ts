@@ -21,6 +21,7 @@ export async function addEndpoints(app: FastifyInstance, dependencies: EndpointD
         method: [...endpoint.methods],
         url: endpoint.path,
         bodyLimit: endpoint.bodyBytesMax ?? bodyBytesDefault,
+        config: { hasOwnCredentials: true },
         // A link checker's HEAD must not use up a code that works once.
         exposeHeadRoute: false,
         async handler(request, reply) {

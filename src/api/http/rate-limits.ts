@@ -16,6 +16,13 @@ export interface RateLimits {
   readonly addressPerMinuteMax: number;
 }
 
+declare module "fastify" {
+  interface FastifyContextConfig {
+    /** The route's protocol says what is in the Authorization header, so it isn't read as one of our tokens. */
+    hasOwnCredentials?: true;
+  }
+}
+
 export const defaultRateLimits: RateLimits = {
   sessionPerMinuteMax: 1_200,
   anonymousPerMinuteMax: 6_000,
@@ -37,7 +44,10 @@ export async function addRateLimits(
       child = (): FastifyRateLimitStore => this;
     },
     timeWindow: windowMs,
-    keyGenerator: (request) => callerOf(cookies.credentialsOf(request).token, request.ip),
+    keyGenerator(request) {
+      const token = request.routeOptions.config.hasOwnCredentials ? null : cookies.credentialsOf(request).token;
+      return callerOf(token, request.ip);
+    },
     max: (_request, caller) => limitOf(caller, limits),
     errorResponseBuilder: (_request, { ttl }) => tooMany(ttl),
   });

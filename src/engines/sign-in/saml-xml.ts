@@ -8,9 +8,9 @@ export const namespaces = {
   signature: "http://www.w3.org/2000/09/xmldsig#",
 } as const;
 
-/** Enough for 300 groups. Checking a signature takes long for many nodes, and nothing else runs meanwhile. */
-const tagsMax = 800;
-const attributesMax = 1_200;
+/** Enough for 700 groups. Checking a signature takes long for many nodes. */
+const tagsMax = 1_600;
+const attributesMax = 4_000;
 
 /** The root element. Refuses a document type, whose entities could expand without end or read files. */
 export async function parseXml(xml: string): Promise<Element> {

@@ -7,7 +7,7 @@ export const providersMax = 10;
 const domainsMax = 20;
 const roleRulesMax = 50;
 /** In base64, as it's posted. */
-export const responseLengthMax = 100_000;
+export const responseLengthMax = 200_000;
 
 export const providerIdField = z.uuid().meta({ description: "The id of an identity provider." });
 export const providerNameField = lineField(60, "The name on the sign-in button.");

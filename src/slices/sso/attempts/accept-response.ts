@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { asProviderFailure } from "#engines/sign-in/port.ts";
+import { Unavailable } from "#kernel/declare/errors.ts";
 import { systemOnly } from "#kernel/declare/policy.ts";
 import { providerIdField, responseLengthMax } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -34,6 +35,7 @@ export const acceptResponse = operation({
     try {
       return { profile: await verifyResponse(services, provider, input) };
     } catch (error) {
+      if (error instanceof Unavailable) throw error;
       return { failure: asProviderFailure(error) };
     }
   },

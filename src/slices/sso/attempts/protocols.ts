@@ -4,7 +4,8 @@ import { acceptGithub, githubSignInUrl } from "#engines/sign-in/github.ts";
 import type { Directory } from "#engines/sign-in/ldap.ts";
 import { acceptOidc, type Handshake, type OauthClient, oidcSignInUrl } from "#engines/sign-in/oidc.ts";
 import type { Profile } from "#engines/sign-in/port.ts";
-import { acceptSaml, type SamlClient, samlSignInUrl } from "#engines/sign-in/saml.ts";
+import { type SamlClient, samlSignInUrl } from "#engines/sign-in/saml.ts";
+import { acceptSamlInThread } from "#engines/sign-in/saml-in-thread.ts";
 import { openSecret } from "#kernel/access/stored-secrets.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import { presets } from "../providers/presets.ts";
@@ -24,7 +25,7 @@ export async function verifyResponse(
   provider: StoredProvider,
   { state, response }: { readonly state: string; readonly response: string },
 ): Promise<Profile> {
-  if (provider.protocol === "saml") return acceptSaml(samlClient(services, provider), state, response);
+  if (provider.protocol === "saml") return acceptSamlInThread(samlClient(services, provider), state, response);
   const client = oauthClient(services, provider);
   const handshake = handshakeOf(services, state);
   if (provider.protocol === "github")

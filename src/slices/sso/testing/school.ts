@@ -44,14 +44,15 @@ export function codeOf(result: Result): string {
   return "failure" in result ? result.failure.code : "done";
 }
 
-/** Two nodes share the store. One runs the operations and the other gets the callbacks, as behind a load balancer. */
+/** On PostgreSQL, one node runs the operations and another gets the callbacks, as behind a load balancer. */
 export async function openSsoSchool(t: Pick<TestContext, "after">, engine?: TestEngine) {
   const clock = new ManualClock();
   const shared = { slices, clock, authenticator: createAuthenticator, masterKey: seededRandom(3).bytes(32) };
   const store = await engine?.open(t, { clock, migrations: migrationsOf(slices) });
   const kernel = await openTestKernel({ ...shared, ...(store && { store }) });
   const school = await buildSchool(kernel);
-  const other = await openTestKernel({ ...shared, store: kernel.kernel.store, random: seededRandom(2) });
+  const other =
+ store?.engine === "postgres" ? await openTestKernel({ ...shared, store, random: seededRandom(2) }) : kernel;
   const door = await createHttpDoor({
     kernel: other.kernel,
     settings: { host: "127.0.0.1", port: 0, publicUrl, tls: null, trustedProxies: [] },
@@ -65,7 +66,7 @@ export async function openSsoSchool(t: Pick<TestContext, "after">, engine?: Test
   const { url: doorUrl } = await door.listen();
   t.after(async () => {
     await door.close();
-    await other.close();
+    if (other !== kernel) await other.close();
     await kernel.close();
   });
   const send = (url: string, init?: RequestInit) =>
