@@ -43,6 +43,8 @@ export async function bench({ sample, players, print }: BenchOptions): Promise<v
       const cpuMs = cpuMsOf(pids);
       await sleep(durationMs);
       const { durations, refused, failures, finished } = await crowd.take();
+      if (!sample && durations.length + refused.length + failures.length === 0)
+        throw new Error("The users sent nothing.");
       const errors = refused.length + failures.filter((failure) => !failure.includes("503")).length;
       const times = durations.map(({ ms }) => ms);
       const answerTimes = durations.filter(({ action }) => action === "answer").map(({ ms }) => ms);

@@ -20,6 +20,7 @@ import type { CoursesTables } from "#slices/courses/tables.ts";
 import { openSession, sealSession } from "#slices/identity/sessions/sessions.ts";
 import type { IdentityTables } from "#slices/identity/tables.ts";
 import type { MaterialsTables } from "#slices/materials/tables.ts";
+import { cpuMsOfTree } from "../cluster/figures.ts";
 import { untilAllProcessesRun } from "../game/school.ts";
 import { type MadeSchool, seedSchool } from "../school/seed.ts";
 import { type Course, questionCount, type User } from "./actions.ts";
@@ -40,7 +41,10 @@ export interface CrowdSchoolOptions {
 }
 
 const coursesPerStudent = 3;
-const studentsPerCourse = 100;
+/** Large courses, because a new node takes seconds to index each course and to make its practice questions. */
+const studentsPerCourseMax = 500;
+/** A node is idle if it uses less CPU than this in that time. */
+const [idleCpuMsMax, idleMs] = [200, 3_000];
 const sessionsPerStep = 200;
 const origin = { door: "internal", address: null, agent: "crowd" } as const;
 
@@ -53,6 +57,7 @@ export async function withCrowdSchool<Result>(
   let node: ChildNode | undefined;
   try {
     const folder = await nodeFolder(parent, 1, {});
+    const studentsPerCourse = Math.min(studentsPerCourseMax, count);
     const courses = Math.ceil((count * coursesPerStudent) / studentsPerCourse);
     // Some people teach, and a few are in no course.
     const people = Math.ceil(count * 1.15);
@@ -66,6 +71,8 @@ export async function withCrowdSchool<Result>(
     });
     await untilAllProcessesRun(node, processes);
     await untilIndexed(node, made);
+    await untilIdle(node);
+    print("the node has caught up");
     return await work({ node, made, users });
   } finally {
     await node?.stop();
@@ -182,4 +189,10 @@ async function untilIndexed({ url }: ChildNode, { admin: email, password }: Made
     if (state.position === state.feedPosition && state.queuedFiles === 0 && state.entriesWithoutVector === 0)
       return;
   }
+}
+
+/** Jobs go on after the index is done, and would count as the cost of whatever is measured next. */
+async function untilIdle({ pid }: ChildNode): Promise<void> {
+  for (let before = -Infinity; cpuMsOfTree(pid) - before > idleCpuMsMax; await sleep(idleMs))
+    before = cpuMsOfTree(pid);
 }

@@ -82,12 +82,15 @@ export class Users {
   async setActive(isActive: boolean): Promise<void> {
     clearInterval(this.#timer);
     if (!isActive) return;
-    let dueAt = performance.now();
+    let checkedAt = performance.now();
+    // Arrivals of a Poisson process. They are counted in actions, not in time, because the number of users changes.
+    let due = 0;
     this.#timer = setInterval(() => {
-      if (this.#members.length === 0) dueAt = performance.now();
-      while (dueAt < performance.now()) {
-        // Arrivals of a Poisson process.
-        dueAt += (-Math.log(1 - Math.random()) * meanPauseMs) / this.#members.length;
+      const now = performance.now();
+      due += ((now - checkedAt) * this.#members.length) / meanPauseMs;
+      checkedAt = now;
+      while (due > 0) {
+        due += Math.log(1 - Math.random());
         const member = this.#members[Math.floor(Math.random() * this.#members.length)];
         if (member?.isBusy === false) void this.#act(member, randomAction());
       }
