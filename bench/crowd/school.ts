@@ -59,8 +59,8 @@ export async function withCrowdSchool<Result>(
     const folder = await nodeFolder(parent, 1, {});
     const studentsPerCourse = Math.min(studentsPerCourseMax, count);
     const courses = Math.ceil((count * coursesPerStudent) / studentsPerCourse);
-    // Some people teach, and a few are in no course.
-    const people = Math.ceil(count * 1.15);
+    // One in twenty teaches.
+    const people = Math.ceil(count * 1.06);
     const size = { people, courses, studentsPerCourse, assignments: 3, materials: 10, queries: 4 };
     const made = await seedSchool({ data: folder.path, databaseUrl, size, seed: 1, print() {} });
     print(`${people} people in ${courses} courses, ${made.rows} rows`);

@@ -149,8 +149,8 @@ async function addCourse(
 ): Promise<KnownCourse> {
   const teacher = nth % people.teachers.length;
   // Neighboring courses overlap, so that everyone is in several courses with different people.
-  const stride = Math.max(1, Math.floor((people.students.length * 5) / size.courses / 5));
-  const member = (place: number) => (nth * stride * 7 + place * 13) % people.students.length;
+  const first = Math.floor((nth * people.students.length) / size.courses);
+  const member = (place: number) => (first + place) % people.students.length;
   const nths = [...new Set(Array.from({ length: size.studentsPerCourse }, (_, place) => member(place)))];
   const ids = withFresh(
     new Map([
