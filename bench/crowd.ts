@@ -7,7 +7,7 @@ import { once } from "node:events";
 import { availableParallelism } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { openChannel } from "#app/processes/channel.ts";
-import { cpuMsOf, memoryOf, quantile } from "./cluster/figures.ts";
+import { cpuMsOfTree, memoryOf, quantile } from "./cluster/figures.ts";
 import type { User } from "./crowd/actions.ts";
 import { withCrowdSchool } from "./crowd/school.ts";
 import type { Tally, Users } from "./crowd/users.ts";
@@ -34,13 +34,12 @@ export async function bench({ sample, players, print }: BenchOptions): Promise<v
   const processes = Math.max(Math.ceil(usersMax / socketsPerProcessMax), Math.min(availableParallelism(), 8));
   await withCrowdSchool({ users: usersMax, processes, databaseUrl: null, print }, async ({ node, users }) => {
     using crowd = await startCrowd(node.url, users);
-    const pids = await processIds(node);
     const steps: Step[] = [];
 
     async function measure(count: number, durationMs: number): Promise<Step> {
       await crowd.resize(count);
       await crowd.take();
-      const cpuMs = cpuMsOf(pids);
+      const cpuMs = cpuMsOfTree(node.pid);
       await sleep(durationMs);
       const { durations, refused, failures, finished } = await crowd.take();
       if (!sample && durations.length + refused.length + failures.length === 0)
@@ -48,6 +47,8 @@ export async function bench({ sample, players, print }: BenchOptions): Promise<v
       const errors = refused.length + failures.filter((failure) => !failure.includes("503")).length;
       const times = durations.map(({ ms }) => ms);
       const answerTimes = durations.filter(({ action }) => action === "answer").map(({ ms }) => ms);
+      // The embedding model has a process only while it is used.
+      const memory = memoryOf(await processIds(node));
       const step = {
         users: count,
         errorShare: errors / (errors + times.length || 1),
@@ -57,7 +58,7 @@ export async function bench({ sample, players, print }: BenchOptions): Promise<v
         `${count} users: ${Math.round(finished / (durationMs / 1_000))} actions a second, ` +
           `p50 ${quantile(times, 0.5).toFixed(0)} ms, p99 ${step.p99Ms.toFixed(0)} ms ` +
           `(quiz answers ${quantile(answerTimes, 0.99).toFixed(0)} ms), ` +
-          `${((cpuMsOf(pids) - cpuMs) / durationMs).toFixed(2)} cores, ${Math.round(memoryOf(pids) / 1e6)} MB`,
+          `${((cpuMsOfTree(node.pid) - cpuMs) / durationMs).toFixed(2)} cores, ${Math.round(memory / 1e6)} MB`,
       );
       if (refused.length > 0) print(`  refused: ${counted(refused)}`);
       if (failures.length > 0) print(`  gave up: ${counted(failures)}`);

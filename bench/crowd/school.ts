@@ -42,7 +42,7 @@ export interface CrowdSchoolOptions {
 
 const coursesPerStudent = 3;
 /** Large courses, because a new node takes seconds to index each course and to make its practice questions. */
-const studentsPerCourseMax = 500;
+const studentsPerCourseMax = 1_000;
 /** A node is idle if it uses less CPU than this in that time. */
 const [idleCpuMsMax, idleMs] = [200, 3_000];
 const sessionsPerStep = 200;
