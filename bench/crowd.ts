@@ -66,8 +66,12 @@ export async function bench({ sample, players, print }: BenchOptions): Promise<v
       return step;
     }
 
-    // It goes one step past the first that fails, to show how the node breaks.
-    for (let at = 1; at <= stepCount && steps.filter((step) => !holds(step)).length < 2; at++)
+    // The first requests also pay for compiling code and loading the embedding model.
+    await crowd.resize(Math.round(usersMax / stepCount));
+    await sleep(stepMs);
+    // It goes on until two steps in a row fail, to show how the node breaks.
+    const isBroken = () => steps.length >= 2 && !steps.slice(-2).some(holds);
+    for (let at = 1; at <= stepCount && !isBroken(); at++)
       await measure(Math.round((usersMax * at) / stepCount), stepMs);
     const held = steps.filter(holds).at(-1)?.users ?? 0;
     if (!steps.every(holds)) for (let at = 0; at < 3; at++) await measure(Math.ceil(held / 2), stepMs / 4);
