@@ -4,6 +4,7 @@ import { migrationsOf } from "#kernel/tables.ts";
 import { accessSlice } from "#slices/access/slice.ts";
 import { assignmentsSlice } from "#slices/assignments/slice.ts";
 import { calendarSlice } from "#slices/calendar/slice.ts";
+import { chatSlice } from "#slices/chat/slice.ts";
 import { clusterSlice } from "#slices/cluster/slice.ts";
 import { coursesTaughtBy } from "#slices/courses/api.ts";
 import { coursesSlice } from "#slices/courses/slice.ts";
@@ -58,6 +59,7 @@ const owners = [
   skillsSlice,
   practiceSlice,
   recommendationsSlice,
+  chatSlice,
 ] as const satisfies readonly Slice[];
 
 export const slices = [

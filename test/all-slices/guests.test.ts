@@ -50,7 +50,7 @@ test("a guest's token is refused by every operation, and everywhere else that a 
 test("who enters which room, and as what", async () => {
   assert.deepEqual(
     kernel.kernel.registry.slices.flatMap(({ rooms = [] }) => rooms.map(({ name }) => name)),
-    [room],
+    [room, "chat.presence"],
     "Add the new room to this test.",
   );
   const closed = await createGame({ allowsGuests: false });
@@ -77,6 +77,23 @@ test("who enters which room, and as what", async () => {
     observer: "forbidden, guest, forbidden",
     colleague: "not_found, guest, not_found",
     outsider: "not_found, guest, not_found",
+  });
+});
+
+test("only the people in a chat room see who else has it open", async () => {
+  const hello = { room: "chat.presence", id: String(school.inputs["chat.getRoom"]?.().roomId) };
+  const endings: Record<string, string> = {};
+  for (const name of ["nobody", "teacher", "student", "observer", "outsider"]) {
+    const member = await connectMember(kernel.kernel, hello, school.people[name]?.token ?? null);
+    endings[name] = member.ended?.code ?? "in";
+    member.close();
+  }
+  assert.deepEqual(endings, {
+    nobody: "unauthenticated",
+    teacher: "in",
+    student: "in",
+    observer: "not_found",
+    outsider: "not_found",
   });
 });
 

@@ -16,6 +16,7 @@ import {
 } from "#slices/identity/fixtures.ts";
 import { forumInputs } from "#slices/queries/forum/fixtures.ts";
 import { bankInputs } from "./matrix-bank.ts";
+import { chatInputs } from "./matrix-chat.ts";
 import { deckInputs } from "./matrix-decks.ts";
 import { gameInputs } from "./matrix-games.ts";
 import { generationInputs } from "./matrix-generation.ts";
@@ -278,6 +279,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       .value;
   };
   const forum = await forumInputs(kernel, school, { courseId, answerId });
+  const chat = await chatInputs(kernel, school, courseId);
   const owned = {
     courses: {
       createCourse: course("NEW-1"),
@@ -661,6 +663,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     },
     sso: await ssoInputs(kernel, school.admin.token),
     quizzes: await quizInputs(kernel, school, courseId),
+    chat: chat.inputs,
     games: await gameInputs(kernel, school, courseId),
     practice: await practiceInputs(kernel, school, { courseId, materialId }),
     skills: await skillInputs(kernel, school, courseId),
@@ -691,6 +694,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     inputs,
     setCourseState: (operation) => make(operation, instructor, { courseId }),
     furtherRows: [
+      ...chat.furtherRows,
       {
         operation: "progress.getCourseProgress",
         about: "of the student",

@@ -49,6 +49,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   practice: ["courses", "materials", "search", "items", "skills"],
   progress: ["identity", "courses", "observers", "predictions", "skills", "practice"],
   recommendations: ["identity", "courses", "search", "skills", "practice"],
+  chat: ["identity", "courses", "moderation", "tutor"],
   access: ["identity", "courses"],
 };
 

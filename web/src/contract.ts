@@ -59,6 +59,7 @@ export type Grade = GradeEntry["grade"];
 export type Query = ItemOf<"queries.getQueries">;
 export type SearchResult = ItemOf<"search.search">;
 export type SearchPlace = SearchResult["places"][number];
+export type ChatMessage = OutputOf<"chat.listMessages">["messages"][number];
 export type QueryThread = OutputOf<"queries.getQuery">;
 
 /** Reads that return a list page by page. */

@@ -24,6 +24,7 @@ import type { Reader } from "./head-start/head-start.ts";
 import { takeAnswer } from "./head-start/run.ts";
 import { isHeld } from "./live/editing.ts";
 import { LiveQueries, unknownDigest } from "./live/live-queries.ts";
+import type { TopicListener } from "./live/topics.ts";
 import { askIfSignedOut } from "./session.ts";
 
 const freshMs = 15_000;
@@ -55,6 +56,11 @@ const liveQueries = new LiveQueries(queryClient);
  */
 export function refresh(): Promise<void> {
   return liveQueries.refresh();
+}
+
+/** Follows a topic such as `chat.room/ID`, until the returned function is called. */
+export function listenTo(topic: string, listener: TopicListener): () => void {
+  return liveQueries.listen(topic, listener);
 }
 
 /** Loads everything again with a new session. */

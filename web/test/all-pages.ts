@@ -30,6 +30,7 @@ export async function pagesOf(
   const decks = await demo.call<{ items: { deckId: string }[] }>("ines", "decks.listDecks", { courseId });
   const [deck, outline] = decks.items.map(({ deckId }) => deckId);
   const { games } = await demo.call<{ games: { gameId: string }[] }>("ines", "games.listGames", { courseId });
+  const { roomId } = await demo.call<{ roomId: string }>("mira", "chat.openRoom", { courseId });
   const { roundId } = await demo.call<{ roundId: string }>("mira", "practice.startRound", { courseId });
   const [liveGame, homeworkGame] = games.map(({ gameId }) => gameId);
   const unsubmittedId =
@@ -163,6 +164,8 @@ export async function pagesOf(
     { name: "tutor-answers", who: "ines", path: `${at}/tutor/answers` },
     { name: "tutor-answer", who: "ines", path: `${at}/tutor/answers/${answers.items[0]?.courseAnswerId}` },
     { name: "tutor-course-rules", who: "ines", path: `${at}/tutor/rules` },
+    { name: "chat", who: "mira", path: `${at}/chat/${roomId}` },
+    { name: "chat-settings", who: "rowan", path: "/chat-settings" },
     { name: "tutor-school-rules", who: "rowan", path: "/tutor-rules" },
     { name: "tutor", who: "mira", path: `${at}/tutor` },
     { name: "calendar-student", who: "mira", path: "/calendar" },

@@ -12,6 +12,7 @@ import type { Kernel } from "#kernel/kernel.ts";
 import { startDemoEnrolmentsAt } from "#slices/courses/api.ts";
 import { markAsDemo, setUpToken } from "#slices/identity/api.ts";
 import { courses, type DemoCourse, type PersonKey, people, schoolName, shownAccounts } from "./school.ts";
+import { seedChat } from "./seed-chat.ts";
 import { seedDecks } from "./seed-decks.ts";
 import { seedGames } from "./seed-games.ts";
 import { seedQuiz } from "./seed-quiz.ts";
@@ -136,6 +137,7 @@ class Seeding {
     const idOf = (who: PersonKey) => this.#member(who).personId;
     await seedQuiz({ ...this.calls, idOf }, code, courseId);
     await seedGames(this.calls, code, courseId);
+    await seedChat({ ...this.calls, idOf }, code, courseId);
     await seedTutor({ ...this.calls, kernel: this.#kernel, idOf }, course, { courseId, materialIds });
   }
 

@@ -7,6 +7,7 @@ import { createHash } from "node:crypto";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
+import { makeMarkedChat } from "./marked-chat.ts";
 import { makeMarkedGames } from "./marked-games.ts";
 import { makeMarkedPractice } from "./marked-practice.ts";
 import { makeMarkedQuizzes } from "./marked-quizzes.ts";
@@ -363,6 +364,7 @@ export async function makeMarkedCourse(
   await addSkill("open", learners);
   await addSkill("in a draft module", staff, { moduleId: draftModuleId });
   await addSkill("of a hidden page", staff, { materialIds: [inDraftModule] });
+  await makeMarkedChat(school, { courseId, groupId, mark, file, staff });
   await makeMarkedGames(school, { courseId, later, mark, staff });
   await makeMarkedPractice(school, { courseId, mark, staff });
   return { courseId, markers };

@@ -3,6 +3,7 @@
  * same order. So a client can continue on any node, from the last one that it got.
  */
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { LRUCache } from "lru-cache";
 import type { Database, Store } from "#engines/store/port.ts";
 import type { LoggedEvent } from "../declare/event.ts";
 import type { Topic } from "../declare/topic.ts";
@@ -17,6 +18,8 @@ const resumeEventsMax = 20_000;
 const eventsPerRead = 256;
 /** Requests get a turn after this many listeners. */
 const listenersPerTurn = 512;
+/** When a node fails, its clients all arrive here and have missed the same messages. Those are only expanded once. */
+const recentMessages = { max: 1_000, ttl: 15_000 };
 
 /** Someone in a channel. As a check, it ends when they lose the right to listen. */
 export interface Listener extends Check {
@@ -33,6 +36,8 @@ export class Topics {
   readonly #checks: Checks;
   readonly #topics: readonly Topic[];
   readonly #channels = new Map<string, Set<Listener>>();
+  /** As JSON, by channel and position. */
+  readonly #recent = new LRUCache<string, Promise<string>>(recentMessages);
   /** Events up to here were sent, or are being sent to everyone who was in the channel when that began. */
   #cursor = 0;
   #wakes = 0;
@@ -58,11 +63,13 @@ export class Topics {
     if (this.#channels.size === 0) this.#cursor = Math.max(this.#cursor, end);
     await this.#checks.catchUp(listener);
     while (!listener.isEnded && listener.seq < this.#cursor) {
-      const { events, through } = await this.#eventsAfter(listener.seq, [listener.topic]);
-      await this.#checks.catchUp(listener);
-      for (const event of events)
-        if (channelOf(listener.topic, event) === listener.id)
-          deliver(listener, event, this.#encode(listener.id, event));
+      const { events, through, readAt } = await this.#eventsAfter(listener.seq, [listener.topic]);
+      for (const event of events) {
+        if (channelOf(listener.topic, event) !== listener.id) continue;
+        const json = await this.#encode(listener.topic, event, readAt);
+        await this.#checks.catchUp(listener);
+        deliver(listener, event, json);
+      }
       listener.seq = through;
       await nextTurn();
     }
@@ -104,8 +111,8 @@ export class Topics {
     try {
       for (let isMore = true; isMore && this.#channels.size > 0; ) {
         const wakes = this.#wakes;
-        const { events, through } = await this.#eventsAfter(this.#cursor, this.#topics);
-        for (const event of events) await this.#send(event);
+        const { events, through, readAt } = await this.#eventsAfter(this.#cursor, this.#topics);
+        for (const event of events) await this.#send(event, readAt);
         this.#cursor = Math.max(this.#cursor, through);
         isMore = events.length === eventsPerRead || wakes !== this.#wakes;
       }
@@ -115,10 +122,12 @@ export class Topics {
     this.#sending = null;
   }
 
-  async #send(event: LoggedEvent): Promise<void> {
+  async #send(event: LoggedEvent, readAt: number): Promise<void> {
     this.#cursor = Math.max(this.#cursor, event.position);
-    for (const channel of this.#topics.flatMap((topic) => channelOf(topic, event) ?? [])) {
-      const json = this.#encode(channel, event);
+    for (const topic of this.#topics) {
+      const channel = channelOf(topic, event);
+      if (channel === null || !this.#channels.has(channel)) continue;
+      const json = await this.#encode(topic, event, readAt);
       let count = 0;
       for (const listener of this.#channels.get(channel) ?? []) {
         // A commit may have taken away the right to listen.
@@ -129,19 +138,37 @@ export class Topics {
     }
   }
 
-  /** The next events of these topics, and how far the event log was searched for them. */
+  /** The next events of these topics, how far the event log was searched for them, and the store's position. */
   async #eventsAfter(after: number, topics: readonly Topic[]) {
     const types = topics.flatMap(({ events }) => events.map(({ type }) => type));
-    const { value } = await this.#store.read(async (database) => {
+    const { value, position } = await this.#store.read(async (database) => {
       const events = await readEvents(database, { after, limit: eventsPerRead, types });
       return { events, through: events[eventsPerRead - 1]?.position ?? (await eventLogEnd(database)) };
     });
-    return value;
+    return { ...value, readAt: position };
   }
 
-  #encode(topic: string, { position, type: event, data }: LoggedEvent): string {
-    const seq = positionText(position, this.#store);
-    return JSON.stringify({ type: "message", topic, seq, event, data } satisfies LiveMessage);
+  #encode(topic: Topic, event: LoggedEvent, readAt: number): Promise<string> {
+    const key = `${topic.name} ${event.position}`;
+    const known = this.#recent.get(key);
+    if (known !== undefined) return known;
+    const encoding = this.#messageOf(topic, event, readAt).then((message) => JSON.stringify(message));
+    this.#recent.set(key, encoding);
+    encoding.catch(() => this.#recent.delete(key));
+    return encoding;
+  }
+
+  async #messageOf({ name, key, expand }: Topic, event: LoggedEvent, readAt: number): Promise<LiveMessage> {
+    // Another read replica may not have the event's rows yet.
+    const expanded =
+      expand && (await this.#store.read((database) => expand(database, event.data), { atLeast: readAt }));
+    return {
+      type: "message",
+      topic: `${name}/${event.data[key]}`,
+      seq: positionText(event.position, this.#store),
+      event: event.type,
+      data: { ...event.data, ...expanded?.value },
+    };
   }
 }
 

@@ -41,7 +41,7 @@ export { unlessAllowed } from "./imports/still-allowed.ts";
 export { mailsInvitation } from "./invitations/invitations-by-mail.ts";
 export { inviteAgain, inviteNewcomer } from "./invitations/newcomers.ts";
 export { type FoundPerson, peopleByEmails, peoplePageOf } from "./people/found-people.ts";
-export { foldEmail, inOrderOfName } from "./people/names.ts";
+export { foldEmail, inOrderOfName, nameKey } from "./people/names.ts";
 export { signedInThemselves } from "./policy.ts";
 export type { Person, TaughtCourse } from "./schema.ts";
 export { credentialFields, emailField, nameField, roleField, SignedIn, tokenField } from "./schema.ts";

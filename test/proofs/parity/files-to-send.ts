@@ -141,6 +141,7 @@ export function handsOf({ assignmentId, quiz, recordingId }: Things): Readonly<R
     "quizzes.addAnswerFile": { by: "student", file: pdf, input: { attemptId: quiz.attemptId } },
     "decks.addDeckImage": { by: "teacher", file: fromDemo("04-orion.png") },
     "queries.addAttachment": { by: "student", file: fromDemo("04-orion.png") },
+    "chat.addChatFile": { by: "student", file: fromDemo("04-orion.png") },
     "items.addItemImage": { by: "teacher", file: fromDemo("04-orion.png") },
     "tutor.attachFile": { by: "student", file: text("my-work.py", ["print(2)"]) },
   };

@@ -3,6 +3,7 @@ import { type AnyRoute, createRoute, createRouter } from "@tanstack/react-router
 import { accessRoutes } from "../access/routes.ts";
 import { assignmentsRoutes } from "../assignments/routes.ts";
 import { calendarRoutes } from "../calendar/routes.ts";
+import { chatRoutes } from "../chat/routes.ts";
 import { clusterRoutes } from "../cluster/routes.ts";
 import { coursesRoutes } from "../courses/routes.ts";
 import { decksRoutes } from "../decks/routes.ts";
@@ -47,6 +48,7 @@ const routes = [
   ...accessRoutes,
   ...assignmentsRoutes,
   ...calendarRoutes,
+  ...chatRoutes,
   ...clusterRoutes,
   ...coursesRoutes,
   ...gradesRoutes,

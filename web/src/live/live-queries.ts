@@ -7,9 +7,10 @@ import type {
   QueryKey,
 } from "@tanstack/react-query";
 import { isDenied, readFrom } from "../client.ts";
-import type { LiveMessage } from "../contract.ts";
+import type { LiveMessage, LiveRequest } from "../contract.ts";
 import { followEditing, isDialogOpen, isHeld } from "./editing.ts";
 import { Link } from "./link.ts";
+import { type TopicListener, Topics } from "./topics.ts";
 
 /** Reads that arrive together are reported together, after the page has been drawn. */
 const gatherMs = 150;
@@ -46,6 +47,7 @@ export class LiveQueries {
   readonly #stoppable = new WeakSet<Promise<unknown>>();
   /** Queries that are loading because the node reported a change, and so can keep their other pages. */
   readonly #loadingChanges = new WeakSet<Query>();
+  readonly #topics = new Topics((request) => this.#send(request));
   #watches: readonly Watch[] = [];
   #link: Link | null = null;
   #gathering: ReturnType<typeof setTimeout> | undefined;
@@ -103,6 +105,11 @@ export class LiveQueries {
     ]);
   }
 
+  /** Follows a topic over the same connection. Returns a function that stops. */
+  listen(topic: string, listener: TopicListener): () => void {
+    return this.#topics.listen(topic, listener);
+  }
+
   reconnect(): void {
     this.#link?.reconnect();
   }
@@ -157,15 +164,22 @@ export class LiveQueries {
     });
     const drop = this.#watches.filter((watch) => !watches.includes(watch)).map(({ id }) => id);
     this.#watches = watches;
-    if (news.length === 0 && drop.length === 0) return;
+    if (news.length > 0 || drop.length > 0) this.#send({ drop, watch: news.map(requestOf) });
+  }
+
+  #send(request: LiveRequest): void {
     this.#link ??= new Link({
-      everything: () => ({ watch: this.#watches.filter(({ isRefused }) => !isRefused).map(requestOf) }),
+      everything: () => ({
+        watch: this.#watches.filter(({ isRefused }) => !isRefused).map(requestOf),
+        listen: this.#topics.all(),
+      }),
       onMessage: (message) => this.#heard(message),
     });
-    this.#link.send({ drop, watch: news.map(requestOf) });
+    this.#link.send(request);
   }
 
   #heard(message: LiveMessage): void {
+    this.#topics.heard(message);
     const watch = this.#watches.find(({ id }) => "id" in message && id === message.id);
     if (watch === undefined) return;
     if (message.type === "refused") watch.isRefused = true;

@@ -4,6 +4,10 @@ const paths = {
   slides: "M3 4.500h18M4.500 4.500V16h15V4.500M12 16v2m-3.500 2.500L12 18l3.500 2.500",
   lock: "M6 11h12v9H6zM8.500 11V8a3.500 3.500 0 0 1 7 0v3",
   query: "M4 5h16v11H10l-4.5 4v-4H4zM9 9.2h6M9 12h4",
+  chat: "M3.500 4.500h12v9H8l-3 2.800v-2.800H3.500zM18.500 9h2v9H19v2.800L16 18H10v-1.500",
+  reply: "M9.500 6 4 11.500 9.500 17M4 11.500h9.500c4 0 6.500 2.500 6.500 7",
+  smile: "M12 21a9 9 0 1 0 0-18 9 9 0 0 0 0 18zM8.500 14c1.700 2.400 5.300 2.400 7 0M9 9.500v.5M15 9.500v.5",
+  muted: "M6 16.500V11a6 6 0 0 1 12 0v5.500l1.500 1.500h-15zM10 20.500h4M4 4l16 17",
   people:
     "M9 11a3.2 3.2 0 1 0 0-6.4A3.2 3.2 0 0 0 9 11zM3 19.5c.4-3.3 2.8-5 6-5s5.600 1.700 6 5M15.500 5a3 3 0 0 1 0 5.800M17.500 14.900c2 .6 3.200 2.200 3.500 4.600",
   school: "M5 20V11a7 7 0 0 1 14 0v9M9 20v-8a3 3 0 0 1 6 0v8M3 20h18",
@@ -55,7 +59,7 @@ const paths = {
 
 export type IconName = keyof typeof paths;
 /** Mirrored in right-to-left languages. */
-const mirrored: readonly IconName[] = ["next", "back", "out"];
+const mirrored: readonly IconName[] = ["next", "back", "reply", "out"];
 
 export function Icon({ name }: { readonly name: IconName }) {
   return (

@@ -15,6 +15,11 @@ import type { Reading } from "./turns.ts";
 
 export type AskContext = StreamContext<TutorTables, AskInput, InCourse>;
 
+/** What the tools need of a stream. A job can put it together too. */
+export interface ToolContext extends Pick<AskContext, "actor" | "clock" | "read" | "services" | "signal"> {
+  readonly input: { readonly courseId: string };
+}
+
 /** Only what instructors wrote or endorsed. */
 const kinds = [materialSubject.kind, courseAnswerKind, endorsedAnswerKind, "announcement"];
 const topicsMax = 6;
@@ -25,7 +30,7 @@ const outlineMaterialsMax = 500;
 
 /** The tools, and the sources that they have handed out so far. */
 export function bindTools(
-  context: AskContext,
+  context: ToolContext,
   models: Pick<Tools, "chat" | "can" | "webSearch">,
 ): {
   tools: Tools;
@@ -115,7 +120,7 @@ async function outlineFor(
 
 /** Reads as the asker, with the rights that they have at this moment. */
 export function readAs<Result>(
-  { read, clock, services }: AskContext,
+  { read, clock, services }: Pick<ToolContext, "read" | "clock" | "services">,
   work: (reading: Reading) => Promise<Result>,
 ): Promise<Result> {
   return read((database, actor) => work({ database, actor, now: clock.now(), slices: services.slices }));

@@ -29,6 +29,7 @@ const machinery = [
   { to: "/models", title: "school.models", hint: "school.modelsHint" },
   { to: "/predictions", title: "school.predictions", hint: "school.predictionsHint" },
   { to: "/tutor-rules", title: "school.tutor", hint: "school.tutorHint" },
+  { to: "/chat-settings", title: "school.chat", hint: "school.chatHint" },
   { to: "/catalog", title: "courseCatalog", hint: "school.catalogHint" },
   { to: "/terms", title: "terms.title", hint: "storage.termsHint" },
   { to: "/storage", title: "storage.title", hint: "storage.linkHint" },

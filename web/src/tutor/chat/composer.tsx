@@ -8,6 +8,7 @@ import { UploadList } from "../../shared/files/upload-list.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { useKeptState } from "../../ui/forms/draft.tsx";
 import { Icon } from "../../ui/icon.tsx";
+import { hasKeyboard } from "../../ui/media.ts";
 import { useText } from "../../ui/text.ts";
 import type { Opening } from "./opening.ts";
 import type { Question } from "./session.ts";
@@ -82,7 +83,7 @@ export function Composer({ courseId, opening, isRunning, mayAsk, onAsk, onStop }
         queue={files.uploads.queue}
         items={files.uploads.items.filter(({ state }) => state !== "done")}
       />
-      <div className="chat-composer">
+      <div className="composer-box">
         {selection !== "" && (
           <div className="chat-added">
             <q className="chat-selection grow">{selection}</q>
@@ -139,8 +140,4 @@ export function Composer({ courseId, opening, isRunning, mayAsk, onAsk, onStop }
       )}
     </>
   );
-}
-
-function hasKeyboard(): boolean {
-  return !matchMedia("(pointer: coarse)").matches;
 }
