@@ -15,6 +15,7 @@ import {
   matrixInputs as identityInputs,
 } from "#slices/identity/fixtures.ts";
 import { forumInputs } from "#slices/queries/forum/fixtures.ts";
+import { ssoInputs } from "#slices/sso/testing/matrix-inputs.ts";
 import { bankInputs } from "./matrix-bank.ts";
 import { chatInputs } from "./matrix-chat.ts";
 import { deckInputs } from "./matrix-decks.ts";
@@ -27,7 +28,6 @@ import { predictionInputs } from "./matrix-predictions.ts";
 import { proposalsInputs } from "./matrix-proposals.ts";
 import { quizInputs } from "./matrix-quizzes.ts";
 import { skillInputs } from "./matrix-skills.ts";
-import { ssoInputs } from "#slices/sso/testing/matrix-inputs.ts";
 
 export interface MatrixSchool {
   /** By the name of the column. */

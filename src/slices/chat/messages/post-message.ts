@@ -39,11 +39,9 @@ export const postMessage = operation({
   output: z.object({
     messageId: z.string(),
     seq: z.int(),
-    outsiderIds: z
-      .array(z.string())
-      .meta({
-        description: "Those of `mentionIds` who aren't in the room. They learn nothing about the message.",
-      }),
+    outsiderIds: z.array(z.string()).meta({
+      description: "Those of `mentionIds` who aren't in the room. They learn nothing about the message.",
+    }),
   }),
   policy: isInRoom,
   refusals: writingRefusals,

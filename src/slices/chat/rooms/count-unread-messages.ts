@@ -17,11 +17,9 @@ export const countUnreadMessages = operation({
   priority: "low",
   input: z.strictObject({
     courseId: courseIdField,
-    exceptRoomId: roomIdField
-      .optional()
-      .meta({
-        description: "The room that you have open. Its messages then don't cause a watch to run again.",
-      }),
+    exceptRoomId: roomIdField.optional().meta({
+      description: "The room that you have open. Its messages then don't cause a watch to run again.",
+    }),
   }),
   output: z.object({
     rooms: z
