@@ -12,8 +12,8 @@ import { readSources } from "./read-sources.ts";
 
 /** Things to index at a time. */
 const chunkMax = 100;
-/** Things to read before requests get their turn. The longest page takes about 15 ms. */
-const readAtOnce = 5;
+/** Things to read before requests get their turn. The longest page takes up to 60 ms on a slow core. */
+const readAtOnce = 2;
 
 export const indexEvents: LocalSubscriber = {
   where: "every-node",
