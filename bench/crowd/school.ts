@@ -130,7 +130,7 @@ async function signInStudents(config: Config, count: number): Promise<User[]> {
 }
 
 /** Tokens by person. It skips the passwords, because hashing them would take longer than the benchmark. */
-async function openSessions(
+export async function openSessions(
   { store, services }: Kernel,
   personIds: readonly string[],
 ): Promise<Map<string, string>> {

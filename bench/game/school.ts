@@ -47,6 +47,8 @@ export interface SchoolOptions {
   readonly processes?: number;
   readonly games?: number;
   readonly questions: number;
+  /** Adds to the school before its nodes start. `token` is the admin's. */
+  readonly addMore?: (kernel: Kernel, token: string) => Promise<void>;
 }
 
 export interface Game {
@@ -136,7 +138,9 @@ export async function untilAllProcessesRun(node: ChildNode, processes: number): 
 async function createSchool(config: Config, options: SchoolOptions): Promise<[Game, ...Game[]]> {
   const node = await openNode({ config, log: () => {}, webRoot: null });
   try {
-    return (await createGames(node.kernel, options)) as [Game, ...Game[]];
+    const games = (await createGames(node.kernel, options)) as [Game, ...Game[]];
+    await options.addMore?.(node.kernel, games[0].session);
+    return games;
   } finally {
     await node.close();
   }

@@ -40,7 +40,7 @@ import { masterKeyAt, requireSchoolKey } from "./master-key.ts";
 import { answerMove, untilSchoolIsHere, watchForDeparture } from "./move/node-side.ts";
 import { openBlobs, requireSchoolFiles } from "./open-blobs.ts";
 import { openLimiter, openOwnBus, openSharedBus } from "./open-bus.ts";
-import { openDestinations } from "./open-destinations.ts";
+import { openDestinations, openMediaServer } from "./open-destinations.ts";
 import { openDoors } from "./open-doors.ts";
 import { openSchoolEmbedder } from "./open-embedder.ts";
 import { openMailer } from "./open-mailer.ts";
@@ -204,6 +204,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       inspector: createFileInspector(),
       mailer,
       ...destinations,
+      mediaServer: openMediaServer(config),
       textIndex,
       embedder,
       slices: parts.slices ?? slices,

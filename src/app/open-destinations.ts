@@ -1,6 +1,7 @@
 /** Opens the ways to outside servers, from the settings. */
 import { parseKafkaUrl } from "#engines/kafka/address.ts";
 import { createKafkaProducer } from "#engines/kafka/producer.ts";
+import { createLiveKit } from "#engines/media-server/livekit.ts";
 import { createMlflowClient } from "#engines/mlflow/client.ts";
 import { createOutbound } from "#engines/outbound/outbound.ts";
 import type { Services } from "#kernel/declare/services.ts";
@@ -18,4 +19,9 @@ export function openDestinations({
     kafka: address === null ? null : createKafkaProducer(address),
     mlflow: mlflowUrl === null ? null : createMlflowClient(mlflowUrl),
   };
+}
+
+/** The server for the audio and video of live classes, or null. */
+export function openMediaServer({ livekitUrl }: Config): Services["mediaServer"] {
+  return livekitUrl === null ? null : createLiveKit(livekitUrl);
 }

@@ -5,6 +5,7 @@ import { accessSlice } from "#slices/access/slice.ts";
 import { assignmentsSlice } from "#slices/assignments/slice.ts";
 import { calendarSlice } from "#slices/calendar/slice.ts";
 import { chatSlice } from "#slices/chat/slice.ts";
+import { classesSlice } from "#slices/classes/slice.ts";
 import { clusterSlice } from "#slices/cluster/slice.ts";
 import { coursesTaughtBy } from "#slices/courses/api.ts";
 import { coursesSlice } from "#slices/courses/slice.ts";
@@ -60,6 +61,7 @@ const owners = [
   practiceSlice,
   recommendationsSlice,
   chatSlice,
+  classesSlice,
 ] as const satisfies readonly Slice[];
 
 export const slices = [

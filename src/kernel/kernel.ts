@@ -75,6 +75,7 @@ export interface KernelParts {
   readonly outbound?: Services["outbound"];
   readonly kafka?: Services["kafka"] | undefined;
   readonly mlflow?: Services["mlflow"] | undefined;
+  readonly mediaServer?: Services["mediaServer"] | undefined;
   readonly textIndex: TextIndex;
   /** Without one, search only knows words. */
   readonly embedder?: Embedder | undefined;
@@ -194,6 +195,7 @@ export async function openKernel(given: KernelParts): Promise<Kernel> {
     outbound: parts.outbound ?? createOutbound({ networks: [] }),
     kafka: parts.kafka ?? null,
     mlflow: parts.mlflow ?? null,
+    mediaServer: parts.mediaServer ?? null,
     textIndex,
     embedder: parts.embedder ?? noEmbedder,
     publicUrl,

@@ -86,6 +86,7 @@ export interface TestKernelOptions {
   readonly outbound?: KernelParts["outbound"];
   readonly kafka?: KernelParts["kafka"];
   readonly mlflow?: KernelParts["mlflow"];
+  readonly mediaServer?: KernelParts["mediaServer"];
   /** Where models are downloaded from. Default: nowhere. */
   readonly modelHub?: string;
   /** Default: `http://school.test`. */
@@ -121,6 +122,7 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
     outbound: options.outbound ?? createOutbound({ networks: ["127.0.0.1"], addressesOf: async () => [] }),
     kafka: options.kafka,
     mlflow: options.mlflow,
+    mediaServer: options.mediaServer,
     slices: options.slices,
     authenticator: options.authenticator?.(tokens) ?? actorAuthenticator,
     tokens,

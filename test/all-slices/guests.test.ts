@@ -50,7 +50,7 @@ test("a guest's token is refused by every operation, and everywhere else that a 
 test("who enters which room, and as what", async () => {
   assert.deepEqual(
     kernel.kernel.registry.slices.flatMap(({ rooms = [] }) => rooms.map(({ name }) => name)),
-    [room, "chat.presence"],
+    [room, "chat.presence", "classes.class"],
     "Add the new room to this test.",
   );
   const closed = await createGame({ allowsGuests: false });
@@ -95,6 +95,17 @@ test("only the people in a chat room see who else has it open", async () => {
     observer: "not_found",
     outsider: "not_found",
   });
+});
+
+test("a live class has no guests", async () => {
+  const hello = { room: "classes.class", id: String(school.inputs["classes.getClass"]?.().classId) };
+  const cells = [(await connectMember(kernel.kernel, { ...hello, token })).ended?.code];
+  for (const name of ["admin", "teacher", "student", "observer", "colleague"]) {
+    const member = await connectMember<unknown, object>(kernel.kernel, hello, school.people[name]?.token);
+    cells.push(member.ended?.code ?? ("host" in member.me ? "host" : "student"));
+    member.close();
+  }
+  assert.deepEqual(cells, ["unauthenticated", "host", "host", "student", "forbidden", "not_found"]);
 });
 
 test("a person who is removed from the course is put out of its room", async () => {

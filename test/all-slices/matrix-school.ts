@@ -18,6 +18,7 @@ import { forumInputs } from "#slices/queries/forum/fixtures.ts";
 import { ssoInputs } from "#slices/sso/testing/matrix-inputs.ts";
 import { bankInputs } from "./matrix-bank.ts";
 import { chatInputs } from "./matrix-chat.ts";
+import { classInputs } from "./matrix-classes.ts";
 import { deckInputs } from "./matrix-decks.ts";
 import { gameInputs } from "./matrix-games.ts";
 import { generationInputs } from "./matrix-generation.ts";
@@ -665,6 +666,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     quizzes: await quizInputs(kernel, school, courseId),
     chat: chat.inputs,
     games: await gameInputs(kernel, school, courseId),
+    classes: await classInputs(kernel, school, courseId),
     practice: await practiceInputs(kernel, school, { courseId, materialId }),
     skills: await skillInputs(kernel, school, courseId),
   } satisfies Record<string, Record<string, JsonObject>>;

@@ -44,6 +44,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   decks: ["identity", "courses", "materials", "search", "models", "items"],
   quizzes: ["identity", "courses", "materials", "assignments", "items"],
   games: ["identity", "courses", "items", "quizzes"],
+  classes: ["identity", "courses", "materials", "calendar", "chat"],
   predictions: ["identity"],
   skills: ["identity", "courses", "materials", "search", "items", "predictions"],
   practice: ["courses", "materials", "search", "items", "skills"],

@@ -69,6 +69,8 @@ const notPersonal: Readonly<Record<string, string>> = {
   "assignments.title": "course content",
   "skills.title": "course content",
   "practice_extracts.place": "its place in a material",
+  "classes.title": "course content",
+  "classes.description": "course content",
   "games.title": "course content",
   "quizzes.title": "course content",
   "quizzes.instructions": "course content",

@@ -23,6 +23,7 @@ const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   identity: ["courses", "skills", "models", "observers", "predictions"],
   sso: ["identity"],
   cluster: ["search", "system"],
+  classes: ["chat", "games", "materials"],
   decks: ["materials", "models"],
   items: ["games", "materials", "models"],
   practice: ["items", "tutor"],

@@ -32,6 +32,14 @@ export async function pagesOf(
   const { games } = await demo.call<{ games: { gameId: string }[] }>("ines", "games.listGames", { courseId });
   const { roomId } = await demo.call<{ roomId: string }>("mira", "chat.openRoom", { courseId });
   const { roundId } = await demo.call<{ roundId: string }>("mira", "practice.startRound", { courseId });
+  const classPath = async (isPast: boolean) => {
+    const list = await demo.call<{ items: { classId: string }[] }>("ines", "classes.listClasses", {
+      courseId,
+      isPast,
+    });
+    return `/courses/${courseId}/classes/${list.items[0]?.classId}`;
+  };
+  const [liveClass, pastClass] = [await classPath(false), await classPath(true)];
   const [liveGame, homeworkGame] = games.map(({ gameId }) => gameId);
   const unsubmittedId =
     assignments.items.find(({ title }) => title === "How far is the thumb?")?.assignmentId ?? "";
@@ -125,6 +133,9 @@ export async function pagesOf(
     { name: "proposals-mistakes", who: "ines", path: `${at}/proposals/${taskId}/mistakes` },
     { name: "proposals-similarity", who: "ines", path: `${at}/proposals/${taskId}/similarity` },
     ...(await quizPagesOf(demo, courseId)),
+    { name: "classes", who: "ines", path: `${at}/classes` },
+    { name: "class-lobby", who: "mira", path: liveClass },
+    { name: "class-afterward", who: "ines", path: pastClass },
     { name: "games", who: "mira", path: "/games" },
     { name: "course-games", who: "ines", path: `${at}/quizzes/games` },
     { name: "game-lobby", who: "ines", path: `${at}/quizzes/games/${liveGame}` },

@@ -78,6 +78,10 @@ async function start(options: LaunchOptions): Promise<Browser> {
       "--disable-sync",
       "--no-first-run",
       "--font-render-hinting=none",
+      // A camera, microphone and screen for live classes, whose media server is on this machine.
+      "--use-fake-device-for-media-stream",
+      "--use-fake-ui-for-media-stream",
+      "--allow-loopback-in-peer-connection",
     ],
     ...options,
   });

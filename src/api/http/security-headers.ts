@@ -28,6 +28,8 @@ export async function securityHeaders(options: {
   readonly inlineScripts: readonly string[];
   /** The bucket or CDN that recordings are played from, if any. */
   readonly mediaOrigin: string | null;
+  /** The server for live audio and video, if any: `wss://video.school.example`. */
+  readonly mediaServerUrl: string | null;
 }): Promise<SecurityHeaders> {
   const shared: FastifyHelmetOptions = {
     // Without HTTPS, this header would lock people out of the school.
@@ -40,6 +42,11 @@ export async function securityHeaders(options: {
   const upgrade = options.tls ? [] : null;
   const none = "'none'";
   const self = "'self'";
+  // Its client asks over HTTP why a socket was refused.
+  const mediaServer =
+    options.mediaServerUrl === null
+      ? []
+      : [options.mediaServerUrl, options.mediaServerUrl.replace(/^ws/, "http")];
   const page = await headersOf({
     ...shared,
     contentSecurityPolicy: {
@@ -47,10 +54,11 @@ export async function securityHeaders(options: {
       directives: {
         defaultSrc: [none],
         baseUri: [none],
-        connectSrc: [self],
+        connectSrc: [self, ...mediaServer],
         fontSrc: [self, "data:"],
         formAction: [self],
         frameAncestors: [none],
+        frameSrc: [self],
         imgSrc: [self, "data:", "blob:"],
         manifestSrc: [self],
         mediaSrc: [self, "blob:", ...(options.mediaOrigin === null ? [] : [options.mediaOrigin])],
@@ -88,4 +96,11 @@ async function headersOf(options: FastifyHelmetOptions): Promise<Headers> {
   await Promise.all([app.close(), bare.close()]);
   const ours = Object.entries(dressed.headers).filter(([name]) => !(name in plain.headers));
   return Object.fromEntries(ours.map(([name, value]) => [name, String(value)]));
+}
+
+/** The headers of a page that the school's own pages may show in a frame. */
+export function framedBySelf(headers: Headers): Headers {
+  const name = "content-security-policy";
+  const policy = (headers[name] ?? "").replace("frame-ancestors 'none'", "frame-ancestors 'self'");
+  return { ...headers, [name]: policy, "x-frame-options": "SAMEORIGIN" };
 }

@@ -126,6 +126,7 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
     tls,
     inlineScripts: await inlineScriptsOf(options.webRoot),
     mediaOrigin: kernel.services.blobs.shared?.linkOrigin ?? null,
+    mediaServerUrl: kernel.services.mediaServer?.url ?? null,
   });
   const app = openFastify(options, headers.data);
   const silent = silentConnections(app.server, clock);

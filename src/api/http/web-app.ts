@@ -4,10 +4,10 @@
  */
 import { existsSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
-import { join, relative, sep } from "node:path";
+import { basename, join, relative, sep } from "node:path";
 import fastifyStatic from "@fastify/static";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import type { Headers } from "./security-headers.ts";
+import { framedBySelf, type Headers } from "./security-headers.ts";
 
 const forGood = "public, max-age=31536000, immutable";
 const askAgain = "no-cache";
@@ -30,7 +30,9 @@ export async function addWebApp(
     cacheControl: false,
     preCompressed: true,
     setHeaders(reply, path) {
-      reply.headers(headers()).header("cache-control", path.includes("/assets/") ? forGood : askAgain);
+      // A live class shows games in a frame.
+      const own = basename(path).startsWith("play.html") ? framedBySelf(headers()) : headers();
+      reply.headers(own).header("cache-control", path.includes("/assets/") ? forGood : askAgain);
     },
   });
   // One visit loads many files, which cost almost nothing.

@@ -13,6 +13,7 @@ import { startDemoEnrolmentsAt } from "#slices/courses/api.ts";
 import { markAsDemo, setUpToken } from "#slices/identity/api.ts";
 import { courses, type DemoCourse, type PersonKey, people, schoolName, shownAccounts } from "./school.ts";
 import { seedChat } from "./seed-chat.ts";
+import { seedClasses } from "./seed-classes.ts";
 import { seedDecks } from "./seed-decks.ts";
 import { seedGames } from "./seed-games.ts";
 import { seedQuiz } from "./seed-quiz.ts";
@@ -138,6 +139,7 @@ class Seeding {
     await seedQuiz({ ...this.calls, idOf }, code, courseId);
     await seedGames(this.calls, code, courseId);
     await seedChat({ ...this.calls, idOf }, code, courseId);
+    await seedClasses({ ...this.calls, kernel: this.#kernel, idOf }, code, courseId);
     await seedTutor({ ...this.calls, kernel: this.#kernel, idOf }, course, { courseId, materialIds });
   }
 

@@ -15,6 +15,7 @@ import { createAuthenticator } from "#slices/identity/api.ts";
 import { openStoreToRead } from "../heavy-reads/read-store.ts";
 import { createLog } from "../log.ts";
 import { openLimiter } from "../open-bus.ts";
+import { openMediaServer } from "../open-destinations.ts";
 import { openDoors } from "../open-doors.ts";
 import { openMailer } from "../open-mailer.ts";
 import { modelFilesIn, modelsOn } from "../open-models.ts";
@@ -64,6 +65,7 @@ const kernel = await openKernel({
   blobs,
   inspector: createFileInspector(),
   mailer: openMailer(config),
+  mediaServer: openMediaServer(config),
   textIndex: main.remote("textIndex", {
     get knownPosition() {
       return state().indexPosition;

@@ -8,6 +8,7 @@ import { isIP } from "node:net";
 import { parseStorageAddress } from "#engines/blobs/bucket/address.ts";
 import { chatUrl, embeddingsUrl, isPrivateUrl, looksHosted, serverUrl } from "#engines/chat/addresses.ts";
 import { parseKafkaUrl } from "#engines/kafka/address.ts";
+import { isLiveKitUrl } from "#engines/media-server/livekit.ts";
 import { isMlflowUrl } from "#engines/mlflow/client.ts";
 import { defaultHub } from "#engines/model-files/hub.ts";
 
@@ -383,6 +384,15 @@ export const settings = {
     takes: "a whole number from 1 to 64",
     fallback: null,
     parse: wholeNumber(1, 64),
+  }),
+  livekitUrl: setting<string | null>({
+    name: "livekit-url",
+    summary:
+      "A LiveKit server for audio, video and screen sharing in live classes. Must be the same on every node.",
+    takes: "wss://KEY:SECRET@host, or ws:// on this machine. Browsers and all nodes must be able to reach it",
+    fallback: null,
+    parse: (text) => (isLiveKitUrl(text) ? text : null),
+    secret: true,
   }),
   kafkaUrl: setting<string | null>({
     name: "kafka-url",

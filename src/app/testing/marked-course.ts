@@ -8,6 +8,7 @@ import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
 import { makeMarkedChat } from "./marked-chat.ts";
+import { makeMarkedClass } from "./marked-classes.ts";
 import { makeMarkedGames } from "./marked-games.ts";
 import { makeMarkedPractice } from "./marked-practice.ts";
 import { makeMarkedQuizzes } from "./marked-quizzes.ts";
@@ -366,6 +367,7 @@ export async function makeMarkedCourse(
   await addSkill("of a hidden page", staff, { materialIds: [inDraftModule] });
   await makeMarkedChat(school, { courseId, groupId, mark, file, staff });
   await makeMarkedGames(school, { courseId, later, mark, staff });
+  await makeMarkedClass(school, { courseId, later, mark, staff });
   await makeMarkedPractice(school, { courseId, mark, staff });
   return { courseId, markers };
 }

@@ -49,6 +49,8 @@ export interface ReadContext<Tables, Input, Facts = undefined, Found = unknown>
   readonly slices: readonly Slice[];
   /** Whether the school sends email. False if emails are saved in the outbox folder, and in long reads. */
   readonly sendsMail: boolean;
+  /** Whether the school has a server for audio and video. False in long reads. */
+  readonly hasMediaServer: boolean;
   /** When the school was restored, while it's closed. Otherwise null, and always null in long reads. */
   readonly closedSince: number | null;
   /** What `prepare` found before this snapshot. Check again what may have changed. */

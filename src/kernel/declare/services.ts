@@ -7,6 +7,7 @@ import type { Embedder } from "#engines/embedder/port.ts";
 import type { FileInspector } from "#engines/inspector/port.ts";
 import type { KafkaProducer } from "#engines/kafka/producer.ts";
 import type { Mailer } from "#engines/mail/port.ts";
+import type { MediaServer } from "#engines/media-server/port.ts";
 import type { MlflowClient } from "#engines/mlflow/client.ts";
 import type { Outbound } from "#engines/outbound/port.ts";
 import type { Cluster } from "#engines/store/replica/cluster.ts";
@@ -79,6 +80,7 @@ export interface Services {
   /** Null unless the settings of this node name one. */
   readonly kafka: KafkaProducer | null;
   readonly mlflow: MlflowClient | null;
+  readonly mediaServer: MediaServer | null;
   /** This node's search index. It's derived from the store and can be a moment behind. */
   readonly textIndex: TextIndex;
   /** This node's embedding model. */

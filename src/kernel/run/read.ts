@@ -8,6 +8,7 @@ import type { BlobStore } from "#engines/blobs/port.ts";
 import type { Models } from "#engines/chat/models.ts";
 import { type Embedder, noEmbedder } from "#engines/embedder/port.ts";
 import type { Mailer } from "#engines/mail/port.ts";
+import type { MediaServer } from "#engines/media-server/port.ts";
 import { type Database, type ReadOptions, type Store, tablesOf } from "#engines/store/port.ts";
 import type { TextIndex } from "#engines/text-index/port.ts";
 import type { Authenticator, SessionClaims } from "../access/authenticator.ts";
@@ -61,6 +62,7 @@ export interface ReadParts {
   readonly languageModels?: Pick<Models, "defaultName" | "host" | "nodeFiles">;
   /** Missing in a separate process, which sends nothing. */
   readonly mailer?: Pick<Mailer, "kind">;
+  readonly mediaServer?: Pick<MediaServer, "url"> | null | undefined;
   /** Missing in a separate process. The caller has already checked. */
   readonly restoredCopy?: Pick<RestoredCopy, "demandOpen" | "closedSince">;
 }
@@ -88,6 +90,7 @@ export async function answerRead(
       const output = await operation.handle({
         ...context,
         sendsMail: mailer?.kind === "smtp",
+        hasMediaServer: parts.mediaServer != null,
         closedSince: restoredCopy?.closedSince() ?? null,
       } as never);
       return operation.output.parse(output) as JsonValue;

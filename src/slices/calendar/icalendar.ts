@@ -35,7 +35,7 @@ export function iCalendarOf(
       stamp: new Date(item.updatedAt),
       lastModified: new Date(item.updatedAt),
       // A lecture takes up time. A due date doesn't.
-      transparency: item.kind === "event" ? ICalEventTransparency.OPAQUE : ICalEventTransparency.TRANSPARENT,
+      transparency: meaning === "event" ? ICalEventTransparency.OPAQUE : ICalEventTransparency.TRANSPARENT,
       ...(item.place === "" ? {} : { location: item.place }),
       ...(item.note === "" ? {} : { description: item.note }),
     });

@@ -95,7 +95,8 @@ function itemsOf(about: Subject, thing: DatedThing, { from, to }: Stretch): Cale
   const { id, courseId, title, isDraft, version, updatedAt } = thing;
   return dateKinds.flatMap((kind) => {
     const startsAt = thing.dates[kind] ?? null;
-    if (startsAt === null || startsAt < from || startsAt >= to) return [];
+    const { endsAt = null } = thing;
+    if (startsAt === null || (endsAt ?? startsAt) < from || startsAt >= to) return [];
     return {
       kind,
       subjectId: id,
@@ -104,7 +105,7 @@ function itemsOf(about: Subject, thing: DatedThing, { from, to }: Stretch): Cale
       place: "",
       note: "",
       startsAt,
-      endsAt: null,
+      endsAt,
       isDraft,
       inSeries: false,
       version,

@@ -78,6 +78,7 @@ export {
   unmarked,
   type WaitingWork,
 } from "./contributions/grades.ts";
+export { liveNow } from "./contributions/live-now.ts";
 export {
   type NewsQuestion,
   type NewThing,

@@ -10,6 +10,16 @@ export {
 export { listMaterialOutline, type OutlinedMaterial } from "./contents/material-outline.ts";
 export { openMaterials, openToAllStudents } from "./contents/open-materials.ts";
 export { materialChanges } from "./events.ts";
+export { addingRefusals } from "./material/new-material.ts";
+export { addPage } from "./pages/add-page.ts";
 export { readingOfStudent } from "./reading/reading-of-courses.ts";
-export { Material, materialIdField, materialIdsField, revisionField } from "./schema.ts";
+export {
+  Material,
+  materialIdField,
+  materialIdsField,
+  moduleIdField,
+  pageImageBytesMax,
+  pageTextLengthMax,
+  revisionField,
+} from "./schema.ts";
 export { materialSubject } from "./subjects.ts";

@@ -7,6 +7,7 @@ import { timeZonesOf } from "#slices/identity/api.ts";
 import { type Courses, dueItems, markOf, newsItemOf } from "./due-items.ts";
 import { type NewsItem, newsMax, recentMax, Today, waitingMax } from "./schema.ts";
 import {
+  liveThings,
   newGrades,
   newThings,
   type Sources,
@@ -65,6 +66,11 @@ export const getToday = operation({
       teaches: taught.length > 0,
       timeZone,
       now,
+      live: (await liveThings(sources, all)).map(({ courseId, title, path }) => ({
+        title,
+        path,
+        ...markOf(courses, courseId),
+      })),
       due: await dueItems(sources, courses, {
         ...{ personId: person.personId, courseIds: studied, now, timeZone },
         isShown: ({ hidesNames }) => !hidesNames || !isLookedAs(actor),

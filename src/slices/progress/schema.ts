@@ -118,6 +118,8 @@ export const WaitingQuestion = z
   })
   .meta({ id: "WaitingQuestion" });
 
+const LiveItem = z.object({ ...CourseMark, title: z.string(), path: pathField }).meta({ id: "LiveItem" });
+
 export const Today = z
   .object({
     studies: z.boolean().meta({ description: "Whether you're a student in any course." }),
@@ -132,6 +134,7 @@ export const Today = z
     }),
     reading: z.array(OpenReading).meta({ description: "What you've been reading, latest first." }),
     grading: z.array(WaitingGrading).meta({ description: "For people who teach: longest waiting first." }),
+    live: z.array(LiveItem).meta({ description: "What you can join right now, such as a live class." }),
     queries: z.array(WaitingQuestion).meta({ description: "For people who teach: longest waiting first." }),
   })
   .meta({ id: "Today" });

@@ -2,6 +2,7 @@
 import type { Database } from "#engines/store/port.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import {
+  type AttendedCourse,
   activityPositions,
   type ClassQuestion,
   courseReading,
@@ -9,6 +10,7 @@ import {
   type GraderQuestion,
   gradebookFacts,
   gradeColumns,
+  liveNow,
   type NewGradesQuestion,
   type NewsQuestion,
   news,
@@ -139,6 +141,14 @@ export async function excusedIn({ db, slices }: Sources, courseId: string, stude
 export async function totalsOf({ db, slices }: Sources, question: Omit<TotalsQuestion, "slices">) {
   return new Map(
     await gather(await gradebookFacts.ready(db, slices), ({ totals }) => totals(db, { ...question, slices })),
+  );
+}
+
+/** What someone with these courses can join right now. */
+export async function liveThings({ db, slices }: Sources, courses: readonly AttendedCourse[]) {
+  if (courses.length === 0) return [];
+  return gather(await liveNow.ready(db, slices), async ({ about, inCourses }) =>
+    (await inCourses(db, courses)).map((thing) => ({ ...thing, path: about.path(thing) })),
   );
 }
 

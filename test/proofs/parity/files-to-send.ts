@@ -139,6 +139,7 @@ export function handsOf({ assignmentId, quiz, recordingId }: Things): Readonly<R
     "assignments.submitAssignment": { by: "student", file: { ...pdf, fileName: "Größe 🌍.pdf" } },
     "assignments.addFeedbackFile": { by: "teacher", file: pdf },
     "quizzes.addAnswerFile": { by: "student", file: pdf, input: { attemptId: quiz.attemptId } },
+    "classes.uploadClassFile": { by: "teacher", file: pdf },
     "decks.addDeckImage": { by: "teacher", file: fromDemo("04-orion.png") },
     "queries.addAttachment": { by: "student", file: fromDemo("04-orion.png") },
     "chat.addChatFile": { by: "student", file: fromDemo("04-orion.png") },

@@ -7,7 +7,7 @@ import { CourseDateField } from "../shared/dates/course-date-field.tsx";
 import { instantOf } from "../shared/dates/course-time.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
-import { Select } from "../ui/forms/choices.tsx";
+import { Checkbox, Select } from "../ui/forms/choices.tsx";
 import { TextField } from "../ui/forms/fields.tsx";
 import { Form } from "../ui/forms/form.tsx";
 import { NumberField } from "../ui/forms/number-field.tsx";
@@ -48,6 +48,8 @@ function EventForm({ courses, item, day, onClose }: EventDialogProps) {
   const text = useText();
   const { run: create } = useCommand("calendar.createEvent");
   const { run: update } = useCommand("calendar.updateEvent");
+  const { run: createClass } = useCommand("classes.createClass");
+  const [isLive, setLive] = useState(false);
   const [chosenId, setCourseId] = useState(courses[0]?.courseId ?? "");
   const courseId = item?.courseId ?? chosenId;
   const timeZone = courses.find((course) => course.courseId === courseId)?.timeZone ?? "UTC";
@@ -60,7 +62,10 @@ function EventForm({ courses, item, day, onClose }: EventDialogProps) {
       startsAt: instantOf(fields.startsAt ?? "", timeZone, item?.startsAt) ?? 0,
       endsAt: instantOf(fields.endsAt ?? "", timeZone, item?.endsAt) ?? 0,
     };
-    if (item === null) await create({ courseId, ...what, weeks: numberIn(fields.weeks ?? "1") }, key);
+    const { place, note: description, ...meeting } = what;
+    const weeks = numberIn(fields.weeks ?? "1");
+    if (isLive) await createClass({ courseId, ...meeting, description, weeks }, key);
+    else if (item === null) await create({ courseId, ...what, weeks }, key);
     else await update({ eventId: item.subjectId, version: item.version, ...what }, key);
     onClose();
     toast(text(item === null ? "calendar.added" : "calendar.changed"));
@@ -89,12 +94,19 @@ function EventForm({ courses, item, day, onClose }: EventDialogProps) {
             isRequired
             autoFocus
           />
-          <TextField
-            label={text("calendar.place")}
-            name="place"
-            maxLength={200}
-            defaultValue={item?.place ?? ""}
-          />
+          {item === null && (
+            <Checkbox name="isLive" isSelected={isLive} onChange={setLive}>
+              {text("calendar.isLive")}
+            </Checkbox>
+          )}
+          {!isLive && (
+            <TextField
+              label={text("calendar.place")}
+              name="place"
+              maxLength={200}
+              defaultValue={item?.place ?? ""}
+            />
+          )}
           <CourseDateField
             label={text("calendar.starts")}
             name="startsAt"

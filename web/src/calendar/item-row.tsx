@@ -18,6 +18,7 @@ const tones = {
   until: "danger",
   available: "good",
   event: "accent",
+  meeting: "accent",
   material_available: "good",
   material_until: "danger",
 } as const;

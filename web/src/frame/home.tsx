@@ -7,7 +7,7 @@ import { CourseCard } from "../courses/course/list-courses.tsx";
 import { JoinCourseDialog } from "../courses/members/join-course.tsx";
 import { usePages, useRead } from "../data.ts";
 import { lazyPart } from "../lazy-part.ts";
-import { News, ToDo, type Today } from "../progress/get-today.tsx";
+import { LiveNow, News, ToDo, type Today } from "../progress/get-today.tsx";
 import { NextStep } from "../shared/practice/next-step.tsx";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
@@ -54,6 +54,7 @@ export function Home() {
         }
       />
       <div className="stack-wide">
+        {today.data !== undefined && <LiveNow today={today.data} />}
         {isAdmin && isInNone && <AdminHome />}
         <NextStep />
         {!(observes && isInNone) && <Courses courses={courses} />}

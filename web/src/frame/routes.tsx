@@ -4,6 +4,7 @@ import { accessRoutes } from "../access/routes.ts";
 import { assignmentsRoutes } from "../assignments/routes.ts";
 import { calendarRoutes } from "../calendar/routes.ts";
 import { chatRoutes } from "../chat/routes.ts";
+import { classesRoutes } from "../classes/routes.ts";
 import { clusterRoutes } from "../cluster/routes.ts";
 import { coursesRoutes } from "../courses/routes.ts";
 import { decksRoutes } from "../decks/routes.ts";
@@ -74,6 +75,7 @@ const routes = [
   ...tutorRoutes,
   ...decksRoutes,
   ...gamesRoutes,
+  ...classesRoutes,
   ...practiceRoutes,
 ] as const;
 

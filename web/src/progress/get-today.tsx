@@ -31,6 +31,25 @@ export function ToDo({ today, isInCourse = false }: ListProps) {
   );
 }
 
+/** What can be joined right now. It goes at the top of a home page. */
+export function LiveNow({ today: { live = [] }, isInCourse }: ListProps) {
+  const text = useText();
+  if (live.length === 0) return null;
+  return (
+    <ul className="list live-now" aria-label={text("today.live")}>
+      {live.map(({ path, title, courseCode }) => (
+        <li key={path}>
+          <Badge tone="danger">{text("today.live")}</Badge>
+          <Line href={path} title={title} facts={[!isInCourse && courseCode]} />
+          <PlaceLink href={path} look="plain" icon="camera">
+            {text("today.act.join")}
+          </PlaceLink>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
 /** Records the visit once. The page neither waits for this nor changes because of it. */
 function useVisit(isNew: boolean): void {
   useEffect(() => {

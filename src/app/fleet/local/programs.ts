@@ -14,6 +14,7 @@ const sources = {
   "prometheus-alertmanager": "apt install prometheus-alertmanager",
   amtool: "apt install prometheus-alertmanager",
   opensearch: "conda install -c conda-forge opensearch, or brew install opensearch",
+  "livekit-server": "brew install livekit, or download it from github.com/livekit/livekit/releases",
   mlflow: "pip install mlflow",
   "kafka-server-start.sh": "download Kafka from kafka.apache.org",
   "kc.sh": "download Keycloak from keycloak.org",

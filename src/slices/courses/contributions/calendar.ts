@@ -3,7 +3,7 @@ import { contributionPoint } from "#kernel/contributions/point.ts";
 import type { AttendedCourse } from "../members/attended.ts";
 import type { Subject, Viewing } from "./subject.ts";
 
-/** The kinds of dates, for any subject. The last two stay for older clients. */
+/** The kinds of dates, for any subject. The two for materials stay for older clients. */
 export const dateKinds = [
   "due",
   "until",
@@ -11,6 +11,7 @@ export const dateKinds = [
   "announcement",
   "material_available",
   "material_until",
+  "meeting",
 ] as const;
 
 /** What each kind of date means, so that the calendar doesn't have to know whose it is. */
@@ -21,6 +22,7 @@ export const dateMeanings = {
   announcement: "posted",
   material_available: "opens",
   material_until: "closes",
+  meeting: "event",
 } as const satisfies Record<(typeof dateKinds)[number], string>;
 
 export interface CalendarQuestion extends Viewing {
@@ -42,6 +44,8 @@ export interface DatedThing {
   readonly updatedAt: number;
   /** Its dates as they apply to the actor. The calendar drops those outside the period. */
   readonly dates: { readonly [Kind in (typeof dateKinds)[number]]?: number | null };
+  /** The end of a `meeting`. */
+  readonly endsAt?: number;
 }
 
 /** Puts dates on the calendar and in subscribed calendars. */

@@ -4,7 +4,7 @@ import type { Course } from "../../contract.ts";
 import { usePages, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { lazyPart } from "../../lazy-part.ts";
-import { News, ToDo } from "../../progress/get-today.tsx";
+import { LiveNow, News, ToDo } from "../../progress/get-today.tsx";
 import { ModuleProgress } from "../../progress/module-progress.tsx";
 import { isOpen, useCourse } from "../../shared/course/course-context.ts";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
@@ -29,6 +29,7 @@ export function CourseHomePage() {
       {(data) => (
         <div className="today">
           <div className="stack-wide">
+            <LiveNow today={data} isInCourse />
             {course.mayManage && isOpen(course) && <FirstSteps course={course} />}
             <NextStep courseId={courseId} />
             <ToDo today={data} isInCourse />

@@ -11,6 +11,7 @@ import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
+import type { Game } from "../game-types.ts";
 import { gamePath, hostPath } from "../paths.ts";
 import {
   defaultSettings,
@@ -28,6 +29,8 @@ interface CreateGameProps {
   /** Without it, the dialog offers the course's quizzes. */
   readonly source?: Source;
   readonly settings?: Settings;
+  /** What happens with a new live game, instead of opening the host's page. */
+  readonly onLive?: (game: Game) => void;
   readonly onClose: () => void;
 }
 
@@ -50,6 +53,7 @@ export function CreateGame({
   courseId,
   source: given,
   settings: first = defaultSettings,
+  onLive = ({ gameId }) => location.assign(hostPath(gameId)),
   onClose,
 }: CreateGameProps) {
   const text = useText();
@@ -90,7 +94,7 @@ export function CreateGame({
           key,
         );
         if (isHomework) history.push(gamePath(game));
-        else location.assign(hostPath(game.gameId));
+        else onLive(game);
       }}
     >
       {given === undefined && (

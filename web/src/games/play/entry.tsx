@@ -26,6 +26,9 @@ async function pageAt(path: string): Promise<ReactNode> {
 }
 
 markPage();
+// In a live class, links must neither open in the frame nor end the class.
+if (window !== parent)
+  document.head.append(Object.assign(document.createElement("base"), { target: "_blank" }));
 const root = document.getElementById("root");
 if (root === null) throw new Error("play.html has no element with the id root");
 void pageAt(location.pathname).then((page) => createRoot(root).render(page));

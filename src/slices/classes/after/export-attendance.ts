@@ -1,0 +1,38 @@
+import { z } from "zod";
+import { csvText } from "#kernel/csv/csv-text.ts";
+import { TextFile } from "#kernel/files/text-file.ts";
+import { studentIdsOf, studentsByName } from "#slices/courses/api.ts";
+import { peopleByIds } from "#slices/identity/api.ts";
+import { hostsClass } from "../policy.ts";
+import { classIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { withAttendance } from "./list-attendance.ts";
+
+/** One line for each student of the course, including those who were absent. */
+export const exportAttendance = operation({
+  name: "classes.exportAttendance",
+  summary: "Exports the attendance of a live class as CSV.",
+  kind: "read",
+  cost: "heavy",
+  returns: "text",
+  input: z.strictObject({ classId: classIdField }),
+  output: TextFile,
+  policy: hostsClass,
+  async handle({ found: { row, courseId }, db }) {
+    const ids = await studentIdsOf(db, courseId);
+    const { items } = await studentsByName(db, courseId, { limit: ids.size });
+    const people = await peopleByIds(db, ids);
+    const lines = (await withAttendance(db, row.id, items)).map(({ personId, name, joinedAt, minutes }) => [
+      name,
+      people.get(personId)?.email ?? "",
+      joinedAt === null ? "absent" : "present",
+      joinedAt === null ? null : new Date(joinedAt).toISOString(),
+      minutes,
+    ]);
+    return {
+      fileName: `attendance ${new Date(row.starts_at).toISOString().slice(0, 10)}.csv`,
+      mediaType: "text/csv; charset=utf-8",
+      text: csvText([["name", "email", "attendance", "joined at", "minutes"], ...lines], { bom: true }),
+    };
+  },
+});

@@ -1,0 +1,56 @@
+/** The polls and questions of a class with their votes, which are counted each time. */
+import type { Kysely } from "kysely";
+import type { ClassQuestion, PollResult } from "../schema.ts";
+import type { ClassesTables } from "../tables.ts";
+
+export interface Results {
+  /** The closed ones, in order. */
+  readonly polls: PollResult[];
+  /** Most votes first. Without those that were dismissed or withdrawn. */
+  readonly questions: ClassQuestion[];
+}
+
+export async function loadResults(db: Kysely<ClassesTables>, classId: string): Promise<Results> {
+  const counts = await db
+    .selectFrom("class_votes")
+    .select(({ fn }) => ["subject_id", "choice", fn.countAll().as("count")])
+    .where("class_id", "=", classId)
+    .groupBy(["subject_id", "choice"])
+    .execute();
+  const votes = new Map(
+    counts.map(({ subject_id, choice, count }) => [`${subject_id} ${choice}`, Number(count)]),
+  );
+  const votesFor = (id: string, choice: number) => votes.get(`${id} ${choice}`) ?? 0;
+  const polls = await db
+    .selectFrom("class_polls")
+    .selectAll()
+    .where("class_id", "=", classId)
+    .where("is_open", "=", 0)
+    .orderBy("id")
+    .execute();
+  const questions = await db
+    .selectFrom("class_questions")
+    .selectAll()
+    .where("class_id", "=", classId)
+    .where("state", "!=", "dismissed")
+    .orderBy("id")
+    .execute();
+  return {
+    polls: polls.map(({ id, question, options }) => ({
+      pollId: id,
+      question,
+      options: (JSON.parse(options) as string[]).map((text, option) => ({
+        text,
+        votes: votesFor(id, option),
+      })),
+    })),
+    questions: questions
+      .map(({ id, text, state }) => ({
+        questionId: id,
+        text,
+        votes: votesFor(id, 1),
+        isAnswered: state === "answered",
+      }))
+      .sort((one, other) => other.votes - one.votes),
+  };
+}

@@ -1,0 +1,109 @@
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { largeRowsAtOnce } from "#kernel/declare/drop-rows.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import { removeRoom } from "#slices/chat/api.ts";
+import { classDeleted } from "../events.ts";
+import { classRoom } from "../live/room.ts";
+import { hostsClass } from "../policy.ts";
+import { classIdField } from "../schema.ts";
+import { type ClassesTables, job, operation } from "../tables.ts";
+import { requireNotLive } from "./classes.ts";
+import { classFiles } from "./files.ts";
+
+const rowsAtOnce = 300;
+
+/** A job deletes what people did in it, because that can be very much. Materials that were made of it stay. */
+export const deleteClass = operation({
+  name: "classes.deleteClass",
+  summary: "Deletes a live class with its attendance, chat, questions, polls and whiteboard.",
+  kind: "command",
+  input: z.strictObject({ classId: classIdField }),
+  output: z.object({}),
+  policy: hostsClass,
+  refusals: { class_is_live: "failed_precondition" },
+  async handle(context) {
+    const { emit, enqueue } = context;
+    const { row, courseId } = context.found;
+    requireNotLive(row);
+    await dropClass(context, row.id);
+    if (row.chat_room_id !== null) {
+      await removeRoom(context, row.chat_room_id);
+      await enqueue(dropActivityJob, { classId: row.id });
+    }
+    emit(classDeleted, { classId: row.id, courseId });
+    return {};
+  },
+});
+
+export const dropActivityJob = job({
+  name: "classes.dropActivity",
+  title: "Delete what happened in a live class",
+  inputSchema: z.object({ classId: z.string() }),
+  async run({ input, write }) {
+    let hasMore = true;
+    while (hasMore) hasMore = await write(({ tx }) => dropSomeActivity(tx, input.classId));
+    return {};
+  },
+});
+
+/** Deletes a class with its few own rows, and closes its room. */
+export async function dropClass(step: Step<ClassesTables>, classId: string): Promise<void> {
+  const { tx } = step;
+  await classFiles.drop(step, { class_id: classId });
+  for (const table of ["class_stages", "class_polls"] as const)
+    await tx.deleteFrom(table).where("class_id", "=", classId).execute();
+  await tx.deleteFrom("classes").where("id", "=", classId).execute();
+  await classRoom.reload(tx, classId);
+}
+
+/** Deletes some of what people did in a class. Returns whether there was any. */
+export async function dropSomeActivity(tx: Kysely<ClassesTables>, classId: string): Promise<boolean> {
+  const vote = await tx
+    .selectFrom("class_votes")
+    .select("subject_id")
+    .where("class_id", "=", classId)
+    .limit(1)
+    .executeTakeFirst();
+  if (vote !== undefined) return dropSomeVotes(tx, classId, vote.subject_id);
+  for (const table of ["class_shapes", "class_questions"] as const) {
+    const some = tx.selectFrom(table).select("id").where("class_id", "=", classId).limit(largeRowsAtOnce);
+    const ids = (await some.execute()).map(({ id }) => id);
+    if (ids.length === 0) continue;
+    await tx.deleteFrom(table).where("class_id", "=", classId).where("id", "in", ids).execute();
+    return true;
+  }
+  const some = tx.selectFrom("class_attendance").select("person_id").where("class_id", "=", classId);
+  const ids = (await some.limit(rowsAtOnce).execute()).map(({ person_id }) => person_id);
+  if (ids.length === 0) return false;
+  await tx
+    .deleteFrom("class_attendance")
+    .where("class_id", "=", classId)
+    .where("person_id", "in", ids)
+    .execute();
+  return true;
+}
+
+/** Deletes some of the votes for a question or in a poll. Returns whether there were any. */
+export async function dropSomeVotes(
+  tx: Kysely<ClassesTables>,
+  classId: string,
+  subjectId: string,
+): Promise<boolean> {
+  const votes = await tx
+    .selectFrom("class_votes")
+    .select("person_id")
+    .where("class_id", "=", classId)
+    .where("subject_id", "=", subjectId)
+    .limit(rowsAtOnce)
+    .execute();
+  const ids = votes.map(({ person_id }) => person_id);
+  if (ids.length === 0) return false;
+  await tx
+    .deleteFrom("class_votes")
+    .where("class_id", "=", classId)
+    .where("subject_id", "=", subjectId)
+    .where("person_id", "in", ids)
+    .execute();
+  return true;
+}

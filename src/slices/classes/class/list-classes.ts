@@ -1,0 +1,39 @@
+import { z } from "zod";
+import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { courseIdField, coursePolicy } from "#slices/courses/api.ts";
+import { onlyParticipants } from "../policy.ts";
+import { LiveClass } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { selectClasses, shownClass } from "./classes.ts";
+
+/** A class is past once it has ended, or its time is over and it isn't live. */
+export const listClasses = operation({
+  name: "classes.listClasses",
+  summary: "Lists a course's live and upcoming classes, soonest first, or its past ones, latest first.",
+  kind: "read",
+  input: z.strictObject({ courseId: courseIdField, isPast: z.boolean().default(false), ...pageFields }),
+  output: pageOf(LiveClass),
+  policy: coursePolicy("studies or teaches in the course", onlyParticipants),
+  async handle({ input: { courseId, isPast, limit, cursor }, db, now }) {
+    const [direction, beyond] = isPast ? (["desc", "<"] as const) : (["asc", ">"] as const);
+    let classes = selectClasses(db)
+      .where("course_id", "=", courseId)
+      .where((row) => {
+        const isAhead = row("ended_at", "is", null).and("ends_at", ">", now);
+        const isCurrent = row("live_since", "is not", null).or(isAhead);
+        return isPast ? row.not(isCurrent) : isCurrent;
+      });
+    if (cursor !== undefined) {
+      const [startsAt, id] = decodeCursor(cursor, ["integer", "text"]);
+      classes = classes.where((row) =>
+        row("starts_at", beyond, startsAt).or(row("starts_at", "=", startsAt).and("id", beyond, id)),
+      );
+    }
+    const rows = await classes
+      .orderBy("starts_at", direction)
+      .orderBy("id", direction)
+      .limit(limit + 1)
+      .execute();
+    return cutPage(rows, limit, (row) => [row.starts_at, row.id], shownClass);
+  },
+});

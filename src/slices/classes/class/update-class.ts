@@ -1,0 +1,45 @@
+import { z } from "zod";
+import { instantField } from "#kernel/declare/instant-field.ts";
+import { versionField } from "#slices/courses/api.ts";
+import { classUpdated } from "../events.ts";
+import { classRows, hostsClass } from "../policy.ts";
+import { classIdField, descriptionField, LiveClass, meetingUrlField, titleField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { requireTimes, shownClass } from "./classes.ts";
+
+/** Also works during a class, so that a host can switch to another meeting program if the video fails. */
+export const updateClass = operation({
+  name: "classes.updateClass",
+  summary: "Changes a live class. One that has ended is scheduled again if you move it to a later time.",
+  kind: "command",
+  input: z.strictObject({
+    classId: classIdField,
+    version: versionField("the class"),
+    title: titleField.optional(),
+    description: descriptionField.optional(),
+    meetingUrl: meetingUrlField.optional(),
+    startsAt: instantField("start", "The start.").optional(),
+    endsAt: instantField("end", "The end.").optional(),
+  }),
+  output: LiveClass,
+  policy: hostsClass,
+  refusals: { stale_version: "conflict" },
+  async handle(context) {
+    const { input, tx, now, emit } = context;
+    const { row } = context.found;
+    await classRows.requireVersion(tx, row, input.version);
+    const { startsAt = row.starts_at, endsAt = row.ends_at } = input;
+    requireTimes(startsAt, endsAt);
+    const isRescheduled = startsAt !== row.starts_at && startsAt > now;
+    const updated = await classRows.update(context, row, {
+      title: input.title ?? row.title,
+      description: input.description ?? row.description,
+      meeting_url: input.meetingUrl ?? row.meeting_url,
+      starts_at: startsAt,
+      ends_at: endsAt,
+      ended_at: isRescheduled ? null : row.ended_at,
+    });
+    emit(classUpdated, { classId: row.id, courseId: row.course_id });
+    return shownClass(updated);
+  },
+});

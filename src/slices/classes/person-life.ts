@@ -1,0 +1,100 @@
+/** Someone's attendance, questions, votes and drawings belong to them. A live class is told when any of those go. */
+import type { Kysely } from "kysely";
+import { personLifeFor, rowErasureFor } from "#kernel/declare/person-life.ts";
+import { dropSomeVotes } from "./class/delete-class.ts";
+import { classRoom } from "./live/room.ts";
+import type { ClassesTables } from "./tables.ts";
+
+const erasure = rowErasureFor<ClassesTables>();
+
+/** Erases a row whose key is the class and `column`. */
+function eraseRow<Table extends "class_attendance" | "class_questions" | "class_shapes">(
+  table: Table,
+  column: keyof ClassesTables[Table] & string,
+) {
+  return erasure(async ({ tx, count }, [classId = "", value = ""]) => {
+    if (table === "class_questions" && (await dropSomeVotes(tx, classId, value))) return true;
+    const untyped = tx as unknown as Kysely<Record<string, Record<string, string>>>;
+    const { numDeletedRows } = await untyped
+      .deleteFrom<string>(table)
+      .where("class_id", "=", classId)
+      .where<string, string>(column, "=", value)
+      .executeTakeFirstOrThrow();
+    count({ rows: Number(numDeletedRows) });
+    await classRoom.reload(tx, classId);
+    return false;
+  });
+}
+
+const eraseVote = erasure(async ({ tx, count }, [classId = "", subjectId = "", personId = ""]) => {
+  const { numDeletedRows } = await tx
+    .deleteFrom("class_votes")
+    .where("class_id", "=", classId)
+    .where("subject_id", "=", subjectId)
+    .where("person_id", "=", personId)
+    .executeTakeFirstOrThrow();
+  count({ rows: Number(numDeletedRows) });
+  await classRoom.reload(tx, classId);
+  return false;
+});
+
+export const classesPerson = personLifeFor<ClassesTables>()({
+  tables: {
+    classes: { key: ["id"], authored: ["updated_by"] },
+    class_stages: "nobody",
+    class_polls: "nobody",
+    class_files: "nobody",
+    class_attendance: {
+      key: ["class_id", "person_id"],
+      theirs: ["person_id"],
+      shown: "Live classes attended",
+      leaveOut: ["ended_media_session"],
+      erase: eraseRow("class_attendance", "person_id"),
+    },
+    class_questions: {
+      key: ["class_id", "id"],
+      theirs: ["person_id"],
+      shown: "Questions in live classes",
+      erase: eraseRow("class_questions", "id"),
+    },
+    class_votes: {
+      key: ["class_id", "subject_id", "person_id"],
+      theirs: ["person_id"],
+      shown: "Votes in live classes",
+      erase: eraseVote,
+    },
+    class_shapes: {
+      key: ["class_id", "id"],
+      theirs: ["person_id"],
+      shown: "Whiteboard drawings",
+      erase: eraseRow("class_shapes", "id"),
+    },
+  },
+  /** One class at a time, so that its room can be told. If both accounts were in it, the longer time counts. */
+  async merge({ tx }, { from, into }) {
+    const attendance = tx.selectFrom("class_attendance").selectAll();
+    const row = await attendance.where("person_id", "=", from).limit(1).executeTakeFirst();
+    if (row === undefined) return false;
+    const { class_id: classId } = row;
+    const both = await attendance
+      .where("class_id", "=", classId)
+      .where("person_id", "in", [from, into])
+      .execute();
+    await tx
+      .deleteFrom("class_attendance")
+      .where("class_id", "=", classId)
+      .where("person_id", "in", [from, into])
+      .execute();
+    await tx
+      .insertInto("class_attendance")
+      .values({
+        ...(both.find(({ person_id }) => person_id === into) ?? row),
+        person_id: into,
+        joined_at: Math.min(...both.map(({ joined_at }) => joined_at)),
+        present_ms: Math.max(...both.map(({ present_ms }) => present_ms)),
+      })
+      .execute();
+    await classRoom.reload(tx, classId);
+    return true;
+  },
+});

@@ -1,0 +1,58 @@
+/** Live classes: attendance, hands, questions, polls, slides and a whiteboard, with audio and video from a media server. */
+import type { Slice } from "#kernel/declare/slice.ts";
+import { addToMaterials } from "./after/add-to-materials.ts";
+import { exportAttendance } from "./after/export-attendance.ts";
+import { getClassResults } from "./after/get-class-results.ts";
+import { listAttendance } from "./after/list-attendance.ts";
+import { createClass } from "./class/create-class.ts";
+import { deleteClass, dropActivityJob } from "./class/delete-class.ts";
+import { downloadSlides } from "./class/download-slides.ts";
+import { endClass, endForgottenClasses } from "./class/end-class.ts";
+import { getClass } from "./class/get-class.ts";
+import { listClasses } from "./class/list-classes.ts";
+import { startClass } from "./class/start-class.ts";
+import { updateClass } from "./class/update-class.ts";
+import { uploadClassFile } from "./class/upload-class-file.ts";
+import { classesContributions, classThing } from "./contributions.ts";
+import { classesLife } from "./course-life.ts";
+import { getBoard } from "./live/get-board.ts";
+import { classRoom } from "./live/room.ts";
+import { joinMedia } from "./media/join-media.ts";
+import { muteStudents } from "./media/mute-students.ts";
+import { syncAllMedia, syncMediaJob } from "./media/sync-media.ts";
+import { classes } from "./migrations/0001-classes.ts";
+import { classesPerson } from "./person-life.ts";
+import { classesTables } from "./tables.ts";
+
+export const classesSlice = {
+  name: "classes",
+  grpcService: "ClassesService",
+  summary: "Live classes, with audio and video, slides, a whiteboard, questions and polls.",
+  operations: [
+    createClass,
+    listClasses,
+    getClass,
+    updateClass,
+    deleteClass,
+    startClass,
+    endClass,
+    uploadClassFile,
+    downloadSlides,
+    getBoard,
+    joinMedia,
+    muteStudents,
+    getClassResults,
+    listAttendance,
+    exportAttendance,
+    addToMaterials,
+  ],
+  rooms: [classRoom],
+  migrations: [classes],
+  tables: classesTables,
+  course: classesLife,
+  person: classesPerson,
+  things: [classThing],
+  schedules: [endForgottenClasses, syncAllMedia],
+  jobs: [dropActivityJob, syncMediaJob],
+  contributes: classesContributions,
+} as const satisfies Slice;

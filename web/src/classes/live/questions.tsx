@@ -1,0 +1,87 @@
+/** Open questions, with the most votes first. */
+import { type FormEvent, useState } from "react";
+import { Button, IconButton } from "../../ui/button.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { useText } from "../../ui/text.ts";
+import { useClass } from "./class-context.ts";
+
+export function Questions() {
+  const text = useText();
+  const { view, me, send } = useClass();
+  const { host } = me;
+  return (
+    <>
+      {view.questions.length === 0 ? (
+        <p className="soft grow">{text(host ? "classes.question.noneHost" : "classes.question.none")}</p>
+      ) : (
+        <ul className="class-list" aria-label={text("classes.questions")}>
+          {view.questions.map(({ questionId, text: question, votes }) => {
+            const isOn = me.upvoted.includes(questionId);
+            const close = (as: "answered" | "dismissed") => void send("closeQuestion", { questionId, as });
+            return (
+              <li key={questionId}>
+                <Button
+                  icon="up"
+                  aria-pressed={isOn}
+                  data-on={isOn}
+                  aria-label={text("classes.question.upvote", { question, count: votes })}
+                  onPress={() => void send("upvote", { questionId, isOn: !isOn })}
+                >
+                  {votes}
+                </Button>
+                <div className="grow">
+                  <p dir="auto">{question}</p>
+                  {host && <p className="faint">{host.askers[questionId]}</p>}
+                </div>
+                {host && (
+                  <IconButton
+                    icon="check"
+                    label={text("classes.question.answer")}
+                    onPress={() => close("answered")}
+                  />
+                )}
+                {(host || me.asked.includes(questionId)) && (
+                  <IconButton
+                    icon="close"
+                    label={text(host ? "classes.question.dismiss" : "classes.question.withdraw")}
+                    onPress={() => close("dismissed")}
+                  />
+                )}
+              </li>
+            );
+          })}
+        </ul>
+      )}
+      {host === undefined && <Ask />}
+    </>
+  );
+}
+
+function Ask() {
+  const text = useText();
+  const { send } = useClass();
+  const [typed, setTyped] = useState("");
+  const [isPending, setPending] = useState(false);
+  async function submit(event: FormEvent) {
+    event.preventDefault();
+    if (isPending || typed.trim() === "") return;
+    setPending(true);
+    if ((await send("ask", { text: typed })) === null) setTyped("");
+    setPending(false);
+  }
+  return (
+    <form className="stack-tight" onSubmit={(event) => void submit(event)}>
+      <TextField
+        label={text("classes.question.yours")}
+        hint={text("classes.question.hint")}
+        maxLength={300}
+        value={typed}
+        onChange={setTyped}
+        autoComplete="off"
+      />
+      <Button type="submit" isPending={isPending}>
+        {text("classes.question.ask")}
+      </Button>
+    </form>
+  );
+}
