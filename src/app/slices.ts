@@ -1,4 +1,5 @@
 /** Every slice, in the order in which their schemas are created. */
+
 import type { Slice } from "#kernel/declare/slice.ts";
 import { migrationsOf } from "#kernel/tables.ts";
 import { accessSlice } from "#slices/access/slice.ts";
@@ -14,6 +15,7 @@ import { gamesSlice } from "#slices/games/slice.ts";
 import { gradesSlice } from "#slices/grades/slice.ts";
 import { identitySlice } from "#slices/identity/slice.ts";
 import { itemsSlice } from "#slices/items/slice.ts";
+import { ltiSlice } from "#slices/lti/slice.ts";
 import { materialsSlice } from "#slices/materials/slice.ts";
 import { modelsSlice } from "#slices/models/slice.ts";
 import { moderationSlice } from "#slices/moderation/slice.ts";
@@ -26,11 +28,13 @@ import { proposalsSlice } from "#slices/proposals/slice.ts";
 import { queriesSlice } from "#slices/queries/slice.ts";
 import { quizzesSlice } from "#slices/quizzes/slice.ts";
 import { recommendationsSlice } from "#slices/recommendations/slice.ts";
+import { rostersSlice } from "#slices/rosters/slice.ts";
 import { searchSlice } from "#slices/search/slice.ts";
 import { skillsSlice } from "#slices/skills/slice.ts";
 import { ssoSlice } from "#slices/sso/slice.ts";
 import { systemSlice } from "#slices/system/slice.ts";
 import { tutorSlice } from "#slices/tutor/slice.ts";
+import { webhooksSlice } from "#slices/webhooks/slice.ts";
 
 const owners = [
   // Faculty sign-in returns the person's courses, but identity doesn't know courses.
@@ -62,6 +66,9 @@ const owners = [
   recommendationsSlice,
   chatSlice,
   classesSlice,
+  ltiSlice,
+  rostersSlice,
+  webhooksSlice,
 ] as const satisfies readonly Slice[];
 
 export const slices = [

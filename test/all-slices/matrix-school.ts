@@ -16,6 +16,8 @@ import {
 } from "#slices/identity/fixtures.ts";
 import { forumInputs } from "#slices/queries/forum/fixtures.ts";
 import { ssoInputs } from "#slices/sso/testing/matrix-inputs.ts";
+import { ltiInputs } from "./integrations/matrix-lti.ts";
+import { rosterInputs, webhookInputs } from "./integrations/matrix-rosters.ts";
 import { bankInputs } from "./matrix-bank.ts";
 import { chatInputs } from "./matrix-chat.ts";
 import { classInputs } from "./matrix-classes.ts";
@@ -656,6 +658,9 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       listCourseAnswers: { courseId },
     },
     predictions: await predictionInputs(kernel, school.admin.id),
+    lti: await ltiInputs(kernel, school, courseId),
+    rosters: await rosterInputs(kernel, school, courseId),
+    webhooks: await webhookInputs(kernel, school),
     decks: await deckInputs(kernel, instructor, courseId),
     items: {
       ...(await generationInputs(kernel, instructor.token, { courseId, materialId })),

@@ -51,6 +51,9 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   progress: ["identity", "courses", "observers", "predictions", "skills", "practice"],
   recommendations: ["identity", "courses", "search", "skills", "practice"],
   chat: ["identity", "courses", "moderation", "tutor"],
+  lti: ["identity", "courses", "materials"],
+  rosters: ["identity", "courses"],
+  webhooks: ["identity", "courses"],
   access: ["identity", "courses"],
 };
 

@@ -1,7 +1,9 @@
 /** Serves the endpoints of the slices: the fixed addresses of protocols such as OpenID Connect and LTI. */
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { JsonValue } from "#base/json.ts";
+import { anonymous } from "#kernel/declare/actor.ts";
 import type { EndpointRequest } from "#kernel/declare/endpoint.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
 import { originOf, type RouteParts } from "./routes.ts";
 
 const bodyBytesDefault = 64 * 1024;
@@ -40,7 +42,7 @@ export async function addEndpoints(app: FastifyInstance, dependencies: EndpointD
 
 /** `seen` gets the position of the last call. */
 function endpointRequest(
-  { kernel, clock, publicUrl }: EndpointDependencies,
+  { kernel, clock, publicUrl, cookies }: EndpointDependencies,
   request: FastifyRequest,
   seen: { position: number },
 ): EndpointRequest {
@@ -59,6 +61,14 @@ function endpointRequest(
     body,
     header,
     origin,
+    async signedInPersonId() {
+      const { token, fromCookie } = cookies.credentialsOf(request);
+      const actor = await kernel.authenticate(fromCookie ? token : null).catch((error: unknown) => {
+        if (error instanceof Refusal) return anonymous;
+        throw error;
+      });
+      return actor.kind === "person" && actor.view === undefined ? actor.personId : null;
+    },
     now: clock.now(),
     services: kernel.services,
     async call({ name }, input) {

@@ -40,6 +40,8 @@ export function createSmtpMailer({ url, from }: SmtpOptions): Mailer {
     kind: "smtp",
     domain: domainOf(from),
     async send(mail) {
+      // Accounts without an email address have one in this reserved domain (RFC 2606).
+      if (mail.to.endsWith(".invalid")) return;
       try {
         await (await transport).sendMail(composed(mail, from));
       } catch (error) {

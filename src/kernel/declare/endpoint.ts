@@ -18,7 +18,7 @@ export interface Endpoint {
   handle(request: EndpointRequest): Promise<EndpointReply>;
 }
 
-/** Other sites can cause these requests, so the session cookie is never used for them. */
+/** Other sites can cause these requests, so no call is made with the session cookie. */
 export interface EndpointRequest {
   readonly method: string;
   /** The address below the school's public one, whatever the Host header says. */
@@ -32,6 +32,8 @@ export interface EndpointRequest {
   /** A header by its name in lower case, or null. */
   readonly header: (name: string) => string | null;
   readonly origin: Origin;
+  /** Who is signed in in this browser, or null. Only for checking that it's the one in which they began something. */
+  readonly signedInPersonId: () => Promise<string | null>;
   /** Milliseconds UTC. */
   readonly now: number;
   readonly services: Pick<Services, "tokens" | "publicUrl">;
@@ -79,6 +81,11 @@ export interface HtmlPage {
   readonly body: string;
   /** The only script that can run. It must be constant: give it values in `data-` attributes. */
   readonly script?: string;
+  /** The only CSS. */
+  readonly style?: string;
+  /** What the script can call, and what the page can show in a frame, as source lists. Default: nothing. */
+  readonly connectSources?: string;
+  readonly frameSources?: string;
   /** Where forms can be sent, as a source list of the content security policy. Default: nowhere. */
   readonly formAction?: string;
   /** Who can show the page in a frame, as a source list. Default: no one. */
@@ -86,12 +93,17 @@ export interface HtmlPage {
 }
 
 /** A small page that loads nothing. */
-export function htmlPage({ title, body, script, formAction, frameAncestors }: HtmlPage): EndpointReply {
-  const scriptSource = script && `'sha256-${createHash("sha256").update(script).digest("base64")}'`;
+export function htmlPage(page: HtmlPage): EndpointReply {
+  const { title, body, script, style, formAction, frameAncestors, connectSources, frameSources } = page;
+  const sourceOf = (code?: string) =>
+    code === undefined ? "'none'" : `'sha256-${createHash("sha256").update(code).digest("base64")}'`;
   const policy = [
     "default-src 'none'",
     "base-uri 'none'",
-    `script-src ${scriptSource ?? "'none'"}`,
+    `script-src ${sourceOf(script)}`,
+    `style-src ${sourceOf(style)}`,
+    `connect-src ${connectSources ?? "'none'"}`,
+    `frame-src ${frameSources ?? "'none'"}`,
     `form-action ${formAction ?? "'none'"}`,
     `frame-ancestors ${frameAncestors ?? "'none'"}`,
   ];
@@ -99,6 +111,7 @@ export function htmlPage({ title, body, script, formAction, frameAncestors }: Ht
     '<!doctype html><html lang="en"><meta charset="utf-8">',
     '<meta name="viewport" content="width=device-width, initial-scale=1">',
     `<meta name="color-scheme" content="light dark"><title>${escapeHtml(title)}</title>`,
+    style === undefined ? "" : `<style>${style}</style>`,
     `<main>${body}</main>${script === undefined ? "" : `<script>${script}</script>`}</html>`,
   ];
   const reply = textReply(html.join(""), "text/html");

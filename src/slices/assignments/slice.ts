@@ -84,6 +84,7 @@ import { withdrawSubmission } from "./submissions/withdraw-submission.ts";
 import { workOfCourse, workOfPerson } from "./submissions/work-of-courses.ts";
 import { assignmentsTables } from "./tables.ts";
 import { assignmentsActs, assignmentsThings } from "./things.ts";
+import { assignmentsWebhooks } from "./webhooks.ts";
 
 export const assignmentsSlice = {
   name: "assignments",
@@ -156,6 +157,7 @@ export const assignmentsSlice = {
   course: assignmentsLife,
   person: assignmentsPerson,
   contributes: [
+    ...assignmentsWebhooks,
     assignmentParts,
     ...assignmentsActs,
     ...assignmentsNotifications,

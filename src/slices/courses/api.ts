@@ -78,6 +78,7 @@ export {
   unmarked,
   type WaitingWork,
 } from "./contributions/grades.ts";
+export { launchable } from "./contributions/launchable.ts";
 export { liveNow } from "./contributions/live-now.ts";
 export {
   type NewsQuestion,
@@ -161,6 +162,7 @@ export {
   membersOfGroup,
   membersOfGroups,
 } from "./groups/groups-of-people.ts";
+export { syncedCourses, syncedEnrolments, syncedTerms } from "./imports/synced-records.ts";
 export {
   type AttendedCourse,
   attendedCourses,
@@ -172,7 +174,8 @@ export {
   audienceOfStaff,
   loadAccessByCourse,
 } from "./members/audiences.ts";
-export { joinFromCatalog, type RunningCourse, runningCourses } from "./members/catalog.ts";
+export { type RunningCourse, runningCourses } from "./members/catalog.ts";
+export { joinCourseAs } from "./members/enrolments.ts";
 export {
   courseOffering,
   coursesTakenBy,
@@ -211,10 +214,15 @@ export {
   CourseName,
   CourseOutline,
   CourseRole,
+  codeField,
+  codeLengthMax,
   courseIdField,
+  dayField,
   idField,
   PersonName,
   staffRoles,
+  termField,
+  titleField,
   versionField,
 } from "./schema.ts";
 export { requireStorage } from "./storage/storage.ts";

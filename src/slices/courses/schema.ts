@@ -50,7 +50,7 @@ export const staffRoles: readonly CourseRole[] = ["instructor", "teaching_assist
 
 /** How someone joined. */
 export const EnrolmentOrigin = z
-  .enum(["creator", "join_code", "instructor", "admin", "link", "import", "catalog"])
+  .enum(["creator", "join_code", "instructor", "admin", "link", "import", "catalog", "lti"])
   .meta({ id: "EnrolmentOrigin" });
 export type EnrolmentOrigin = z.output<typeof EnrolmentOrigin>;
 

@@ -110,6 +110,7 @@ import { removeTerm } from "./terms/remove-term.ts";
 import { updateTerm } from "./terms/update-term.ts";
 import { coursesActs, coursesThings } from "./things.ts";
 import { announcementsTopic } from "./topics.ts";
+import { coursesWebhooks } from "./webhooks.ts";
 
 export const coursesSlice = {
   name: "courses",
@@ -219,6 +220,7 @@ export const coursesSlice = {
   timeZone: timeZoneFor,
   person: coursesPerson,
   contributes: [
+    ...coursesWebhooks,
     ...coursesActs,
     ...coursesNotifications,
     indexedCourses,

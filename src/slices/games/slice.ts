@@ -5,7 +5,7 @@ import { gameParts } from "./contributions/course-parts.ts";
 import { gameEvidence } from "./contributions/evidence.ts";
 import { itemsInGames } from "./contributions/item-uses.ts";
 import { datedGames, gameActs, gameNotifications, gameThing, indexedGames } from "./contributions/places.ts";
-import { dueHomework, gameColumns, lastPlayed } from "./contributions/work.ts";
+import { dueHomework, gameColumns, lastPlayed, launchableGames } from "./contributions/work.ts";
 import { gamesLife } from "./course-life.ts";
 import { createGame } from "./game/create-game.ts";
 import { deleteGame, dropPlayersJob } from "./game/delete-game.ts";
@@ -63,6 +63,7 @@ export const gamesSlice = {
     itemsInGames,
     lastPlayed,
     gameColumns,
+    launchableGames,
     gameEvidence,
   ],
 } as const satisfies Slice;

@@ -29,6 +29,7 @@ import { setGradeCells } from "./set-grade-cells.ts";
 import { gradesTables } from "./tables.ts";
 import { updateGradeColumn } from "./update-grade-column.ts";
 import { updateGradingScheme } from "./update-grading-scheme.ts";
+import { gradesWebhooks } from "./webhooks.ts";
 
 export const gradesSlice = {
   name: "grades",
@@ -61,6 +62,7 @@ export const gradesSlice = {
   course: gradesLife,
   person: gradesPerson,
   contributes: [
+    gradesWebhooks,
     gradeParts,
     gradebookFacts({ excused: excusedIn, hiddenColumns, totals: totalsOfStudents }),
     actsOn({

@@ -106,6 +106,7 @@ import { renewRecoveryCodes } from "./two-step/renew-recovery-codes.ts";
 import { resetTwoStep } from "./two-step/reset-two-step.ts";
 import { cancelUpload } from "./uploads/cancel-upload.ts";
 import { listUploads } from "./uploads/list-uploads.ts";
+import { identityWebhooks } from "./webhooks.ts";
 
 /** The slice, with what it needs to know about courses. */
 export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: CoursesTaughtBy }) {
@@ -221,6 +222,6 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
     schedules: [forgetMails, peopleImporter.forget, noteLastUse, forgetErasures, refoldPeople()],
     nodeSchedules: [leaveNoTrace],
     person: identityPerson,
-    contributes: identityActs,
+    contributes: [...identityActs, ...identityWebhooks],
   } as const satisfies Slice;
 }

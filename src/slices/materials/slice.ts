@@ -60,6 +60,7 @@ import { materialsTables } from "./tables.ts";
 import { materialsActs, materialsThings } from "./things.ts";
 import { courseMaterialUpload } from "./uploads/course-material-upload.ts";
 import { replaceMaterialFile } from "./uploads/replace-material-file.ts";
+import { materialsWebhooks } from "./webhooks.ts";
 
 export const materialsSlice = {
   name: "materials",
@@ -113,6 +114,7 @@ export const materialsSlice = {
   course: materialsLife,
   person: materialsPerson,
   contributes: [
+    materialsWebhooks,
     materialParts,
     ...materialsActs,
     ...materialsNotifications,

@@ -15,9 +15,15 @@ import { gradableQuestions } from "./contributions/gradable.ts";
 import { quizColumns } from "./contributions/grades.ts";
 import { itemsInQuizzes } from "./contributions/item-uses.ts";
 import { quizNotifications } from "./contributions/notifications.ts";
-import { datedQuizzes, indexedQuizzes, quizzesInContents } from "./contributions/places.ts";
+import {
+  datedQuizzes,
+  indexedQuizzes,
+  launchableQuizzes,
+  quizzesInContents,
+} from "./contributions/places.ts";
 import { quizzesToStudy } from "./contributions/study-items.ts";
 import { quizActs, quizThing } from "./contributions/things.ts";
+import { quizWebhooks } from "./contributions/webhooks.ts";
 import { dueQuizzes, lastAttempts } from "./contributions/work.ts";
 import { quizzesLife } from "./course-life.ts";
 import { quizzes } from "./migrations/0001-quizzes.ts";
@@ -76,12 +82,14 @@ export const quizzesSlice = {
   schedules: [submitOverdue],
   jobs: [regradeJob, reopenJob],
   contributes: [
+    ...quizWebhooks,
     quizParts,
     ...quizNotifications,
     quizActs,
     indexedQuizzes,
     datedQuizzes,
     quizzesInContents,
+    launchableQuizzes,
     quizzesToStudy,
     dueQuizzes,
     lastAttempts,

@@ -23,6 +23,7 @@ import { exportRatings } from "./insights/export-ratings.ts";
 import { getInsights } from "./insights/get-insights.ts";
 import { listAskedQuestions } from "./insights/list-asked-questions.ts";
 import { listTopics } from "./insights/list-topics.ts";
+import { launchableTutor } from "./launchable.ts";
 import { conversations } from "./migrations/0001-conversations.ts";
 import { teaching } from "./migrations/0002-teaching.ts";
 import { tutorPerson } from "./person-life.ts";
@@ -80,6 +81,7 @@ export const tutorSlice = {
   contributes: [
     indexedCourseAnswers,
     approvedCourseAnswers,
+    launchableTutor,
     closedBooks(closedBooksAmong),
     copyChoice({ name: "tutor", isDefault: true }),
     ...writingTrials,

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { JsonObject } from "#base/json.ts";
 import { samplePdf } from "#engines/inspector/sample-pdfs.ts";
+import { rosterOf, schoolRows } from "#slices/rosters/fixtures.ts";
 import type { SentFile } from "./door.ts";
 import type { Asker, SchoolBehindDoor } from "./schools.ts";
 
@@ -16,6 +17,7 @@ const text = (fileName: string, lines: readonly string[]): SentFile => ({
 /** Larger than one gRPC message, with an odd size. */
 const pdf: SentFile = { fileName: "Chapter 1.pdf", content: samplePdf(3, 70_001) };
 const recording = fromDemo("08-a-shadow-through-the-day.webm");
+const roster: SentFile = { fileName: "roster.zip", content: await rosterOf(schoolRows(["bo"])) };
 const office = fromDemo("05-writing-your-report.docx");
 
 export interface Hand {
@@ -126,6 +128,7 @@ export function handsOf({ assignmentId, quiz, recordingId }: Things): Readonly<R
       by: "teacher",
       file: text("members.csv", ["email,role", "x@y.example,student"]),
     },
+    "rosters.uploadOneRoster": { by: "admin", file: roster },
     "identity.uploadPeopleImport": { by: "admin", file: text("people – new.csv", people) },
     "items.uploadItemImport": { by: "teacher", file: text("cells.gift", ["Cells divide.{T}"]) },
     "grades.uploadGradeImport": { by: "teacher", file: text("marks.csv", ["email;Oral", "a@b.example;7,5"]) },

@@ -1,4 +1,5 @@
 /** All pages by address. A page's code loads when it's opened, or when the pointer is over a link to it. */
+
 import { type AnyRoute, createRoute, createRouter } from "@tanstack/react-router";
 import { accessRoutes } from "../access/routes.ts";
 import { assignmentsRoutes } from "../assignments/routes.ts";
@@ -14,6 +15,7 @@ import { identityRoutes } from "../identity/routes.ts";
 import { bankRoutes } from "../items/bank/routes.ts";
 import { itemFileRoutes } from "../items/files/routes.ts";
 import { generationRoutes } from "../items/generation/routes.ts";
+import { ltiRoutes } from "../lti/routes.ts";
 import { materialsRoutes } from "../materials/routes.ts";
 import { modelsRoutes } from "../models/routes.ts";
 import { moderationRoutes } from "../moderation/routes.ts";
@@ -26,6 +28,7 @@ import { proposalsRoutes } from "../proposals/routes.ts";
 import { queriesRoutes } from "../queries/routes.ts";
 import { quizzesRoutes } from "../quizzes/routes.ts";
 import { recommendationsRoutes } from "../recommendations/routes.ts";
+import { rostersRoutes } from "../rosters/routes.ts";
 import { searchRoutes } from "../search/routes.ts";
 import { skillsRoutes } from "../skills/routes.ts";
 import { ssoRoutes } from "../sso/routes.ts";
@@ -34,6 +37,7 @@ import { tutorRoutes } from "../tutor/routes.ts";
 import { ErrorNotice } from "../ui/notice.tsx";
 import { PageHead, Skeleton } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
+import { webhooksRoutes } from "../webhooks/routes.ts";
 import { Home } from "./home.tsx";
 import { column, course, desk, frame, integrations, root } from "./layouts.tsx";
 
@@ -57,6 +61,9 @@ const routes = [
   ...bankRoutes,
   ...generationRoutes,
   ...itemFileRoutes,
+  ...ltiRoutes,
+  ...rostersRoutes,
+  ...webhooksRoutes,
   ...materialsRoutes,
   ...modelsRoutes,
   ...predictionsRoutes,

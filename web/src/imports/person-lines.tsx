@@ -115,7 +115,7 @@ export function PersonLines<Row extends PersonLine>({
               caption={text("import.lines")}
               columns={columns}
               rows={items}
-              keyOf={(row) => `${row.line} ${row.email} ${row.personId}`}
+              keyOf={(row) => JSON.stringify(row)}
             />
           )
         }

@@ -3,6 +3,7 @@ import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { preparedForRow } from "#kernel/declare/prepared.ts";
+import type { Step } from "#kernel/declare/step.ts";
 import { timeZoneField } from "#kernel/declare/time-zone-field.ts";
 import { schoolSettings } from "#slices/identity/api.ts";
 import { courseCreated } from "../events.ts";
@@ -10,7 +11,7 @@ import { enrol } from "../members/enrolments.ts";
 import { newJoinCode } from "../members/join-code.ts";
 import { mayCreateCourses } from "../policy.ts";
 import { Course, codeField, summaryField, termField, titleField } from "../schema.ts";
-import { type CoursesTables, operation } from "../tables.ts";
+import { type CoursesTable, type CoursesTables, operation } from "../tables.ts";
 import { changedBy } from "../versions.ts";
 import { courseOf, freshLife } from "./courses.ts";
 import { foldKey } from "./keys.ts";
@@ -54,29 +55,9 @@ export const createCourse = operation({
     },
   ],
   async handle(context) {
-    const { input, actor, tx, now, newId, random, emit } = context;
+    const { input, actor } = context;
     const by = changedBy(actor);
-    const school = await schoolSettings(tx);
-    const row = {
-      id: newId(),
-      code: cleanLine(input.code),
-      code_key: foldKey(input.code),
-      term: cleanLine(input.term),
-      term_key: foldKey(input.term),
-      title: cleanLine(input.title),
-      summary: input.summary,
-      join_code: newJoinCode(random),
-      time_zone: input.timeZone ?? school?.timeZone ?? "UTC",
-      ...freshLife(input.published),
-      version: 1,
-      created_by: by,
-      created_at: now,
-      updated_by: by,
-      updated_at: now,
-    };
-    const [inserted] = await insertCourse(tx, row);
-    if (inserted === undefined) throw await codeTaken(tx, row.code, row.term);
-    emit(courseCreated, { courseId: row.id });
+    const row = await addCourse({ ...context, by }, input);
     if (actor.kind !== "person" || !actor.roles.includes("instructor")) return courseOf(row, actor, null);
     await enrol(context, {
       courseId: row.id,
@@ -88,6 +69,40 @@ export const createCourse = operation({
     return courseOf(row, actor, "instructor");
   },
 });
+
+type NewCourse = Pick<CoursesTable, "code" | "term" | "title" | "summary"> & {
+  readonly published: boolean;
+  readonly timeZone?: string | undefined;
+};
+
+/** Adds a course without people. Refuses with `course_code_taken`. */
+export async function addCourse(
+  { tx, now, newId, random, emit, by }: Step<CoursesTables> & { readonly by: string },
+  input: NewCourse,
+) {
+  const school = await schoolSettings(tx);
+  const row = {
+    id: newId(),
+    code: cleanLine(input.code),
+    code_key: foldKey(input.code),
+    term: cleanLine(input.term),
+    term_key: foldKey(input.term),
+    title: cleanLine(input.title),
+    summary: input.summary,
+    join_code: newJoinCode(random),
+    time_zone: input.timeZone ?? school?.timeZone ?? "UTC",
+    ...freshLife(input.published),
+    version: 1,
+    created_by: by,
+    created_at: now,
+    updated_by: by,
+    updated_at: now,
+  };
+  const [inserted] = await insertCourse(tx, row);
+  if (inserted === undefined) throw await codeTaken(tx, row.code, row.term);
+  emit(courseCreated, { courseId: row.id });
+  return row;
+}
 
 /** The refusal if another course in the term has this code. */
 export async function codeTaken(tx: Kysely<CoursesTables>, code: string, term: string): Promise<Refusal> {

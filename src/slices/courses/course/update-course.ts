@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
+import type { Step } from "#kernel/declare/step.ts";
 import { timeZoneField } from "#kernel/declare/time-zone-field.ts";
 import { courseUpdated } from "../events.ts";
 import { managesCourse } from "../policy.ts";
@@ -12,7 +13,7 @@ import {
   titleField,
   versionField,
 } from "../schema.ts";
-import { operation } from "../tables.ts";
+import { type CoursesTable, type CoursesTables, operation } from "../tables.ts";
 import { changedBy, nextVersion, requireVersion } from "../versions.ts";
 import { findCourse } from "./courses.ts";
 import { codeTaken } from "./create-course.ts";
@@ -35,7 +36,8 @@ export const updateCourse = operation({
   output: Course,
   policy: managesCourse,
   refusals: { stale_version: "conflict", course_code_taken: "conflict" },
-  async handle({ input, actor, tx, now, emit }) {
+  async handle(context) {
+    const { input, actor, tx } = context;
     const { courseId } = input;
     const row = await tx
       .selectFrom("courses")
@@ -43,27 +45,41 @@ export const updateCourse = operation({
       .where("id", "=", courseId)
       .executeTakeFirstOrThrow();
     await requireVersion(tx, "the course", row, input.version);
-    const [code, term] = [cleanLine(input.code ?? row.code), cleanLine(input.term ?? row.term)];
-    const changes = {
-      code,
-      code_key: foldKey(code),
-      term,
-      term_key: foldKey(term),
-      title: cleanLine(input.title ?? row.title),
-      summary: input.summary ?? row.summary,
-      time_zone: input.timeZone ?? row.time_zone,
-      ...nextVersion(row, changedBy(actor), now),
-    };
-    const other = await tx
-      .selectFrom("courses")
-      .select("id")
-      .where("code_key", "=", changes.code_key)
-      .where("term_key", "=", changes.term_key)
-      .where("id", "!=", courseId)
-      .executeTakeFirst();
-    if (other !== undefined) throw await codeTaken(tx, code, term);
-    await tx.updateTable("courses").set(changes).where("id", "=", courseId).execute();
-    emit(courseUpdated, { courseId });
+    await changeCourse({ ...context, by: changedBy(actor) }, row, input);
     return findCourse(tx, actor, courseId);
   },
 });
+
+type CourseChanges = {
+  readonly [Field in "code" | "term" | "title" | "summary" | "timeZone"]?: string | undefined;
+};
+
+/** Saves the next version of a course. Refuses with `course_code_taken`. */
+export async function changeCourse(
+  { tx, now, emit, by }: Step<CoursesTables> & { readonly by: string },
+  row: CoursesTable,
+  input: CourseChanges,
+): Promise<void> {
+  const courseId = row.id;
+  const [code, term] = [cleanLine(input.code ?? row.code), cleanLine(input.term ?? row.term)];
+  const changes = {
+    code,
+    code_key: foldKey(code),
+    term,
+    term_key: foldKey(term),
+    title: cleanLine(input.title ?? row.title),
+    summary: input.summary ?? row.summary,
+    time_zone: input.timeZone ?? row.time_zone,
+    ...nextVersion(row, by, now),
+  };
+  const other = await tx
+    .selectFrom("courses")
+    .select("id")
+    .where("code_key", "=", changes.code_key)
+    .where("term_key", "=", changes.term_key)
+    .where("id", "!=", courseId)
+    .executeTakeFirst();
+  if (other !== undefined) throw await codeTaken(tx, code, term);
+  await tx.updateTable("courses").set(changes).where("id", "=", courseId).execute();
+  emit(courseUpdated, { courseId });
+}

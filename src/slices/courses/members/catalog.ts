@@ -1,11 +1,9 @@
-/** What a catalog needs: the courses that take students, and a way in without a code. */
+/** What a catalog needs: the courses that take students. */
 import { sql } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import type { Step } from "#kernel/declare/step.ts";
 import { courseNameOf } from "../course/courses.ts";
 import type { CourseName } from "../schema.ts";
 import type { CoursesTables } from "../tables.ts";
-import { enrol, enrolmentEndedRefusal, findEnrolment } from "./enrolments.ts";
 
 export interface RunningCourse extends CourseName {
   /** The same in each term. */
@@ -42,16 +40,4 @@ export async function runningCourses(
     .limit(limit)
     .execute();
   return rows.map((row) => ({ ...courseNameOf(row), codeKey: row.code_key, summary: row.summary }));
-}
-
-/** Enrolls someone as a student, unless they are in the course. Refuses with `enrolment_ended` or `course_full`. */
-export async function joinFromCatalog(
-  step: Pick<Step<never>, "now" | "newId" | "emit"> & { readonly tx: Database },
-  { courseId, personId }: { readonly courseId: string; readonly personId: string },
-): Promise<void> {
-  const writing = { now: step.now, newId: step.newId, emit: step.emit, tx: tablesOf<CoursesTables>(step.tx) };
-  const known = await findEnrolment(writing.tx, courseId, personId);
-  if (known?.ended_at != null) throw enrolmentEndedRefusal();
-  if (known === null)
-    await enrol(writing, { courseId, personId, role: "student", origin: "catalog", by: personId });
 }

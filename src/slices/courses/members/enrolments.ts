@@ -1,5 +1,6 @@
 /** Writes enrollments: one row per person and course that can be started, changed, ended and restarted. */
 import type { Kysely } from "kysely";
+import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { type Parameter, prepared, preparedForRow } from "#kernel/declare/prepared.ts";
 import { type Person, peopleByIds } from "#slices/identity/api.ts";
@@ -61,6 +62,20 @@ export async function enrol(
   await saveEnrolment(tx, row);
   emit(enrolmentStarted, { enrolmentId: row.id, courseId, personId, role, origin, isFirst: known === null });
   return row;
+}
+
+/**
+ * Enrolls someone who comes by themselves, unless they are in the course. Refuses with `enrolment_ended` or
+ * `course_full`.
+ */
+export async function joinCourseAs(
+  step: Omit<Writing, "tx"> & { readonly tx: Database },
+  options: Omit<EnrolOptions, "by">,
+): Promise<void> {
+  const writing = { ...step, tx: tablesOf<CoursesTables>(step.tx) };
+  const known = await findEnrolment(writing.tx, options.courseId, options.personId);
+  if (known?.ended_at != null) throw enrolmentEndedRefusal();
+  if (known === null) await enrol(writing, { ...options, by: options.personId });
 }
 
 /** Ends an active enrollment. The person loses access and leaves their groups. Their work is kept. */

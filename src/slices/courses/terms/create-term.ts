@@ -2,9 +2,10 @@ import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { hasRole } from "#kernel/declare/policy.ts";
+import type { Step } from "#kernel/declare/step.ts";
 import { foldKey } from "../course/keys.ts";
 import { dayField, Term, termField, termsMax } from "../schema.ts";
-import { operation } from "../tables.ts";
+import { type CoursesTables, operation } from "../tables.ts";
 import { changedBy } from "../versions.ts";
 import { countCoursesIn, noneCurrent, requireDays, requireFreeName, termOf } from "./terms.ts";
 
@@ -26,28 +27,34 @@ export const createTerm = operation({
   output: Term,
   policy: hasRole("admin"),
   refusals: { term_name_taken: "conflict", too_many_terms: "failed_precondition" },
-  async handle({ input, actor, tx, now, newId }) {
-    requireDays(input);
-    await requireFreeName(tx, input.name, null);
-    const { count } = await tx
-      .selectFrom("terms")
-      .select((each) => each.fn.countAll<number>().as("count"))
-      .executeTakeFirstOrThrow();
-    if (Number(count) >= termsMax)
-      throw new Refusal("too_many_terms", `A school can have at most ${termsMax} terms.`);
-    if (input.isCurrent) await noneCurrent(tx);
-    const row = {
-      id: newId(),
-      name: cleanLine(input.name),
-      name_key: foldKey(input.name),
-      first_day: input.firstDay,
-      last_day: input.lastDay,
-      current: input.isCurrent ? 1 : 0,
-      version: 1,
-      updated_by: changedBy(actor),
-      updated_at: now,
-    } as const;
-    await tx.insertInto("terms").values(row).execute();
-    return termOf(row, await countCoursesIn(tx, row.name_key));
-  },
+  handle: (context) => addTerm({ ...context, by: changedBy(context.actor) }, context.input),
 });
+
+/** Refuses with `term_name_taken` or `too_many_terms`. */
+export async function addTerm(
+  { tx, now, newId, by }: Step<CoursesTables> & { readonly by: string },
+  input: Pick<Term, "name" | "isCurrent"> & { readonly firstDay: string; readonly lastDay: string },
+): Promise<Term> {
+  requireDays(input);
+  await requireFreeName(tx, input.name, null);
+  const { count } = await tx
+    .selectFrom("terms")
+    .select((each) => each.fn.countAll<number>().as("count"))
+    .executeTakeFirstOrThrow();
+  if (Number(count) >= termsMax)
+    throw new Refusal("too_many_terms", `A school can have at most ${termsMax} terms.`);
+  if (input.isCurrent) await noneCurrent(tx);
+  const row = {
+    id: newId(),
+    name: cleanLine(input.name),
+    name_key: foldKey(input.name),
+    first_day: input.firstDay,
+    last_day: input.lastDay,
+    current: input.isCurrent ? 1 : 0,
+    version: 1,
+    updated_by: by,
+    updated_at: now,
+  } as const;
+  await tx.insertInto("terms").values(row).execute();
+  return termOf(row, await countCoursesIn(tx, row.name_key));
+}

@@ -2,9 +2,10 @@ import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { hasRole } from "#kernel/declare/policy.ts";
+import type { Step } from "#kernel/declare/step.ts";
 import { foldKey } from "../course/keys.ts";
 import { dayField, idField, renamedCoursesMax, Term, termField, versionField } from "../schema.ts";
-import { operation } from "../tables.ts";
+import { type CoursesTables, operation, type TermsTable } from "../tables.ts";
 import { changedBy, nextVersion, requireVersion } from "../versions.ts";
 import { countCoursesIn, noneCurrent, requireDays, requireFreeName, termOf } from "./terms.ts";
 
@@ -34,40 +35,53 @@ export const updateTerm = operation({
     if (row === undefined)
       throw new Refusal("unknown_term", "This term doesn't exist.", { kind: "not_found" });
     await requireVersion(tx, "the term", row, input.version);
-    const name = cleanLine(input.name ?? row.name);
-    await requireFreeName(tx, name, row.id);
-    const firstDay = input.firstDay ?? row.first_day;
-    const lastDay = input.lastDay ?? row.last_day;
-    requireDays({ firstDay, lastDay });
-    const nameKey = foldKey(name);
-    if (nameKey !== row.name_key && (await countCoursesIn(tx, nameKey)) > 0)
-      throw new Refusal("term_name_taken", `${name} already has courses.`, {
-        kind: "conflict",
-        problems: [{ field: "name", message: "Choose a name that no course uses as its term." }],
-      });
-    if (name !== row.name) {
-      if ((await countCoursesIn(tx, row.name_key)) > renamedCoursesMax)
-        throw new Refusal(
-          "term_too_large",
-          `You can't rename a term with more than ${renamedCoursesMax} courses. You can change its dates.`,
-        );
-      await tx
-        .updateTable("courses")
-        .set({ term: name, term_key: nameKey })
-        .where("term_key", "=", row.name_key)
-        .execute();
-    }
-    const isCurrent = input.isCurrent ?? row.current === 1;
-    if (isCurrent) await noneCurrent(tx);
-    const changes = {
-      name,
-      name_key: nameKey,
-      first_day: firstDay,
-      last_day: lastDay,
-      current: isCurrent ? 1 : 0,
-      ...nextVersion(row, changedBy(actor), now),
-    } as const;
-    await tx.updateTable("terms").set(changes).where("id", "=", row.id).execute();
-    return termOf({ ...row, ...changes }, await countCoursesIn(tx, nameKey));
+    return changeTerm({ tx, now, by: changedBy(actor) }, row, input);
   },
 });
+
+type TermChanges = { readonly [Field in "name" | "firstDay" | "lastDay"]?: string | undefined } & {
+  readonly isCurrent?: boolean | undefined;
+};
+
+/** Saves the next version of a term. Refuses with `term_name_taken` or `term_too_large`. */
+export async function changeTerm(
+  { tx, now, by }: Pick<Step<CoursesTables>, "tx" | "now"> & { readonly by: string },
+  row: TermsTable,
+  input: TermChanges,
+): Promise<Term> {
+  const name = cleanLine(input.name ?? row.name);
+  await requireFreeName(tx, name, row.id);
+  const firstDay = input.firstDay ?? row.first_day;
+  const lastDay = input.lastDay ?? row.last_day;
+  requireDays({ firstDay, lastDay });
+  const nameKey = foldKey(name);
+  if (nameKey !== row.name_key && (await countCoursesIn(tx, nameKey)) > 0)
+    throw new Refusal("term_name_taken", `${name} already has courses.`, {
+      kind: "conflict",
+      problems: [{ field: "name", message: "Choose a name that no course uses as its term." }],
+    });
+  if (name !== row.name) {
+    if ((await countCoursesIn(tx, row.name_key)) > renamedCoursesMax)
+      throw new Refusal(
+        "term_too_large",
+        `You can't rename a term with more than ${renamedCoursesMax} courses. You can change its dates.`,
+      );
+    await tx
+      .updateTable("courses")
+      .set({ term: name, term_key: nameKey })
+      .where("term_key", "=", row.name_key)
+      .execute();
+  }
+  const isCurrent = input.isCurrent ?? row.current === 1;
+  if (isCurrent) await noneCurrent(tx);
+  const changes = {
+    name,
+    name_key: nameKey,
+    first_day: firstDay,
+    last_day: lastDay,
+    current: isCurrent ? 1 : 0,
+    ...nextVersion(row, by, now),
+  } as const;
+  await tx.updateTable("terms").set(changes).where("id", "=", row.id).execute();
+  return termOf({ ...row, ...changes }, await countCoursesIn(tx, nameKey));
+}

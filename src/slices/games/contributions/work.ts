@@ -5,11 +5,13 @@ import {
   gradeColumns,
   joinedAt,
   lastActive,
+  launchable,
   markKey,
   type StudentMark,
   unmarked,
   type WorkState,
 } from "#slices/courses/api.ts";
+import { gameFinished, gameUpdated, homeworkAnswered } from "../events.ts";
 import { type GameHead, isOver, selectGames } from "../game/games.ts";
 import { loadResults, showsResults } from "../results/results.ts";
 import { gameSubject } from "../subjects.ts";
@@ -89,6 +91,15 @@ export const gameColumns = gradeColumns({
       }
     return marks;
   },
+});
+
+export const launchableGames = launchable({
+  about: gameSubject,
+  async idsIn({ database }, courseId) {
+    const games = await selectGames(database).where("course_id", "=", courseId).execute();
+    return games.filter((game) => game.practice_of === null).map(({ id }) => id);
+  },
+  gradeEvents: [gameFinished, gameUpdated, homeworkAnswered],
 });
 
 /** Homework with a due date. */

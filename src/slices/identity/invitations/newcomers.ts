@@ -15,14 +15,21 @@ interface Asking {
 
 type NewcomerStep = Pick<Step<never>, "now" | "newId" | "enqueue" | "emit"> & { readonly tx: Database };
 
-/** Adds a student with an invitation, by email if requested. Returns null if the address is already taken. */
+interface Newcomer {
+  readonly name: string;
+  readonly email: string;
+  readonly role?: "student" | "instructor";
+  readonly byMail: boolean;
+}
+
+/** Adds a person with an invitation, by email if requested. Returns null if the address is already taken. */
 export async function inviteNewcomer(
   { tx, ...step }: NewcomerStep,
-  { byMail, ...person }: { readonly name: string; readonly email: string; readonly byMail: boolean },
+  { byMail, role = "student", ...person }: Newcomer,
 ): Promise<string | null> {
   const own = { ...step, tx: tablesOf<IdentityTables>(tx) };
   const { now, newId, emit } = step;
-  const input = { id: newId(), ...person, roles: ["student"], passwordHash: null } as const;
+  const input = { id: newId(), ...person, roles: [role], passwordHash: null } as const;
   const added = await tryInsertPerson(own.tx, input, now);
   if (added === null) return null;
   const invitation = await insertInvitation(own.tx, { id: newId(), personId: added.id, now });

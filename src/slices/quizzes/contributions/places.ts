@@ -2,15 +2,18 @@
 import { changedBy } from "#kernel/declare/actor.ts";
 import { on } from "#kernel/declare/event.ts";
 import { editionOf, idsOf, type SourceChange, searchable } from "#kernel/declare/indexed-source.ts";
-import { audienceOfCourse, calendarDates, courseContents } from "#slices/courses/api.ts";
+import { audienceOfCourse, calendarDates, courseContents, launchable } from "#slices/courses/api.ts";
 import { accommodationsOf, rulesFor } from "../accommodations/rules.ts";
 import {
+  attemptRescored,
   attemptSubmitted,
   quizCreated,
   quizDeleted,
   quizPublished,
   quizUnpublished,
   quizUpdated,
+  resultsHidden,
+  resultsReleased,
 } from "../events.ts";
 import { knownQuizzes } from "../policy.ts";
 import { quizzesByIds, quizzesIn } from "../quiz/quizzes.ts";
@@ -90,4 +93,10 @@ export const quizzesInContents = courseContents({
       hidesNames: false,
     })),
   ],
+});
+
+export const launchableQuizzes = launchable({
+  about: quizSubject,
+  idsIn: async ({ database }, courseId) => (await quizzesIn(database, [courseId])).map(({ id }) => id),
+  gradeEvents: [attemptSubmitted, attemptRescored, resultsReleased, resultsHidden],
 });

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";
-import { courseIdField, joinFromCatalog } from "#slices/courses/api.ts";
+import { courseIdField, joinCourseAs } from "#slices/courses/api.ts";
 import { CatalogCourse } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { describeCourse, listedCourses } from "./catalog.ts";
@@ -29,7 +29,7 @@ export const joinCatalogCourse = operation({
       throw new Refusal("not_in_catalog", "This course isn't in the catalog.", { kind: "not_found" });
     if (!course.isOpen)
       throw new Refusal("join_code_needed", "You need a join code for this course. Ask its instructor.");
-    await joinFromCatalog(context, { courseId: course.courseId, personId });
+    await joinCourseAs(context, { courseId: course.courseId, personId, role: "student", origin: "catalog" });
     return describeCourse(tx, course, personId);
   },
 });

@@ -3,6 +3,8 @@ import { useState } from "react";
 import type { Course } from "../../contract.ts";
 import { useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { useMe } from "../../frame/me.ts";
+import { ExternalId } from "../../rosters/set-external-id.tsx";
 import { AccessLink } from "../../shared/access-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
@@ -25,6 +27,7 @@ export function CourseSettingsPage() {
 function Settings({ course }: { readonly course: Course }) {
   const text = useText();
   const { courseId, code, title } = course;
+  const isAdmin = useMe().roles.includes("admin");
   return (
     <>
       <PageHead
@@ -42,6 +45,7 @@ function Settings({ course }: { readonly course: Course }) {
         <>
           <CourseState course={course} />
           <Facts course={course} />
+          {isAdmin && <ExternalId kind="course" id={courseId} />}
           <section className="section" aria-labelledby="copy">
             <h2 id="copy">{text("settings.copy")}</h2>
             <p className="soft prose">{text("settings.copyHint")}</p>

@@ -1,10 +1,12 @@
 /** A person's page, for admins. */
+
 import { Link, useParams } from "@tanstack/react-router";
 import type { ReadOutput } from "../../contract.ts";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { useMe } from "../../frame/me.ts";
 import { PersonLinks } from "../../observers/person-links.tsx";
+import { ExternalId } from "../../rosters/set-external-id.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Badge, DateTime, PageHead } from "../../ui/pieces.tsx";
 import { type MessageKey, useText } from "../../ui/text.ts";
@@ -69,6 +71,7 @@ function PersonView({ person }: { readonly person: PersonDetails }) {
               <div className="card prose">
                 <UpdatePersonForm key={person.version} person={person} />
               </div>
+              <ExternalId kind="person" id={person.id} />
             </section>
             <PersonAccess person={person} isMe={person.id === me.person.id} />
             <PersonLinks person={person} />

@@ -1,0 +1,116 @@
+/** Terms, courses and enrollments as a roster sees them. They change by the same rules as by hand. */
+import { present } from "#base/assert.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import type { SyncedRecord, SyncStep } from "#kernel/imports/synced-record.ts";
+import { courseArchived } from "../access/decide-in-course.ts";
+import { addCourse } from "../course/create-course.ts";
+import { foldKey } from "../course/keys.ts";
+import { changeCourse } from "../course/update-course.ts";
+import { endNow, enrol, findEnrolment, requireOtherInstructor } from "../members/enrolments.ts";
+import type { CourseRole } from "../schema.ts";
+import type { CoursesTables } from "../tables.ts";
+import { addTerm } from "../terms/create-term.ts";
+import { changeTerm } from "../terms/update-term.ts";
+
+const own = (database: Database) => tablesOf<CoursesTables>(database);
+const ownStep = (step: SyncStep) => ({ ...step, tx: own(step.tx) });
+
+export type TermFields = { readonly name: string; readonly firstDay: string; readonly lastDay: string };
+
+export const syncedTerms: SyncedRecord<TermFields> = {
+  async load(database, ids) {
+    const rows = await own(database)
+      .selectFrom("terms")
+      .select(["id", "name", "first_day as firstDay", "last_day as lastDay"])
+      .where("id", "in", ids)
+      .execute();
+    return new Map(rows.map(({ id, ...fields }) => [id, fields]));
+  },
+  async match(database, { name }) {
+    const terms = own(database).selectFrom("terms").select("id");
+    return (await terms.where("name_key", "=", foldKey(name)).executeTakeFirst())?.id ?? null;
+  },
+  create: async (step, fields) => (await addTerm(ownStep(step), { ...fields, isCurrent: false })).termId,
+  async update(step, id, fields) {
+    const row = await own(step.tx)
+      .selectFrom("terms")
+      .selectAll()
+      .where("id", "=", id)
+      .executeTakeFirstOrThrow();
+    await changeTerm(ownStep(step), row, fields);
+  },
+};
+
+export type CourseFields = { readonly title: string; readonly code: string; readonly term: string };
+
+/** Refuses if it's archived or in the trash. */
+async function requireOpenCourse(database: Database, id: string) {
+  const row = await own(database).selectFrom("courses").selectAll().where("id", "=", id).executeTakeFirst();
+  if (row === undefined || row.trashed_at !== null || row.staged === 1)
+    throw new Refusal("not_found", "This course is in the trash, or is still being copied.");
+  if (row.archived_at !== null) throw courseArchived();
+  return row;
+}
+
+export const syncedCourses: SyncedRecord<CourseFields> = {
+  async load(database, ids) {
+    const rows = await own(database)
+      .selectFrom("courses")
+      .select(["id", "title", "code", "term"])
+      .where("id", "in", ids)
+      .execute();
+    return new Map(rows.map(({ id, ...fields }) => [id, fields]));
+  },
+  async match(database, { code, term }) {
+    const row = await own(database)
+      .selectFrom("courses")
+      .select("id")
+      .where("code_key", "=", foldKey(code))
+      .where("term_key", "=", foldKey(term))
+      .executeTakeFirst();
+    return row?.id ?? null;
+  },
+  // A draft, so that students don't see it while it's empty.
+  create: async (step, fields) =>
+    (await addCourse(ownStep(step), { ...fields, summary: "", published: false })).id,
+  update: async (step, id, fields) =>
+    changeCourse(ownStep(step), await requireOpenCourse(step.tx, id), fields),
+};
+
+export type EnrolmentFields = {
+  readonly courseId: string;
+  readonly personId: string;
+  readonly role: CourseRole;
+  readonly status: "active" | "removed";
+};
+
+async function saveEnrolment(given: SyncStep, { status, ...who }: EnrolmentFields): Promise<string> {
+  const step = ownStep(given);
+  await requireOpenCourse(step.tx, who.courseId);
+  if (status === "active") return (await enrol(step, { ...who, origin: "import", by: step.by })).id;
+  const row = present(await findEnrolment(step.tx, who.courseId, who.personId), "the caller has loaded it");
+  if (row.ended_at !== null) return row.id;
+  if (row.role === "instructor") await requireOtherInstructor(step.tx, row);
+  return (await endNow(step, row, step.by)).id;
+}
+
+export const syncedEnrolments: SyncedRecord<EnrolmentFields> = {
+  async load(database, ids) {
+    const rows = await own(database)
+      .selectFrom("enrolments")
+      .select(["id", "course_id as courseId", "person_id as personId", "role", "ended_at"])
+      .where("id", "in", ids)
+      .execute();
+    return new Map(
+      rows.map(({ id, ended_at, ...fields }) => [
+        id,
+        { ...fields, status: ended_at === null ? "active" : "removed" },
+      ]),
+    );
+  },
+  match: async (database, { courseId, personId }) =>
+    (await findEnrolment(own(database), courseId, personId))?.id ?? null,
+  create: saveEnrolment,
+  update: async (step, _id, fields) => void (await saveEnrolment(step, fields)),
+};

@@ -1,0 +1,262 @@
+/** A platform launches Lyceum. It's honest in some tests, and in others it or someone else attacks. */
+import assert from "node:assert/strict";
+import test from "node:test";
+import { decodeJwt } from "jose";
+import type { JsonObject } from "#base/json.ts";
+import { minuteMs } from "#base/time-units.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
+import type { Result } from "#kernel/testing.ts";
+import { launchMessage, platformAt } from "./fixtures.ts";
+import { claim, messageType, scope } from "./protocol/claims.ts";
+import { paths, withQuery } from "./protocol/paths.ts";
+import { assertRefused, eachStage, form, issuer as ownAddress, type Stage, valueIn } from "./testing.ts";
+
+interface SignedIn {
+  readonly token: string;
+  readonly person: { readonly id: string; readonly email: string; readonly roles: string[] };
+  readonly session: { readonly scope: string };
+}
+
+const codeOf = (result: Result) => ("failure" in result ? result.failure.code : "done");
+const asInstructor = { sub: "instructor-1", [claim.roles]: ["Instructor"] };
+let platforms = 0;
+
+async function withPlatform(stage: Stage, settings: JsonObject = {}) {
+  const { test: kernel, school, origin, send, sign } = stage;
+  const issuer = `https://lms-${++platforms}.example`;
+  await kernel.must(school.admin.token, "lti.savePlatform", { ...platformAt(origin), issuer, ...settings });
+
+  /** What the browser has after the first step. */
+  async function login() {
+    const { text } = await send(
+      withQuery(ownAddress + paths.login, {
+        iss: issuer,
+        login_hint: "x",
+        target_link_uri: "https://evil.example",
+      }),
+    );
+    assert(!text.includes("evil.example"));
+    const state = new URL(valueIn(text, "next")).searchParams.get("state") ?? "";
+    return { state, browserKey: valueIn(text, "key"), claims: launchMessage(issuer, valueIn(text, "nonce")) };
+  }
+  const post = (id_token: string, state: string) => send(paths.launch, form({ id_token, state }));
+  /** A verified launch whose person isn't signed in yet. */
+  async function launch(changes: JsonObject = {}) {
+    const { state, browserKey, claims } = await login();
+    const { headers, text } = await post(await sign({ ...claims, ...changes }), state);
+    const [, launchId = assert.fail(text)] = /^\/launch#([\w-]+)\./.exec(headers.get("location") ?? "") ?? [];
+    return { launchId, browserKey };
+  }
+  async function enter(changes: JsonObject = {}) {
+    const proof = await launch(changes);
+    const signedIn = await kernel.must<SignedIn>(null, "lti.completeLaunch", proof);
+    const { launchId } = proof;
+    return {
+      ...signedIn,
+      launchId,
+      arrival: await kernel.must<JsonObject>(signedIn.token, "lti.getArrival", { launchId }),
+    };
+  }
+  /** Connects the platform's course to a new one of a new instructor. */
+  async function connect() {
+    const { token, launchId } = await enter(asInstructor);
+    const course = { code: `LMS-${platforms}`, term: "Autumn", title: "Astronomy" };
+    const { courseId } = await kernel.must<{ courseId: string }>(token, "courses.createCourse", course);
+    const { connectionId } = await kernel.must<{ connectionId: string }>(token, "lti.connectCourse", {
+      launchId,
+      courseId,
+    });
+    const teach = <Output>(name: string, input: JsonObject) => kernel.must<Output>(token, name, input);
+    return { courseId, connectionId, teach };
+  }
+  return { ...stage, kernel, login, post, launch, enter, connect };
+}
+
+eachStage("Lyceum as a tool", (stage) => {
+  onSqlite().test("an ID token is accepted once, and only if the platform signed it for this very launch", async () => {
+    const { login, post, sign, forgeries, kernel } = await withPlatform(stage());
+    const [{ state, claims }, another] = [await login(), await login()];
+    const attacks = {
+      ...(await forgeries(claims)),
+      "another issuer": await sign({ ...claims, iss: "https://other.example" }),
+      "for another client too": await sign({ ...claims, aud: ["lyceum", "other"], azp: "other" }),
+      "the nonce of another launch": await sign(another.claims),
+      "another deployment": await sign({ ...claims, [claim.deploymentId]: "2" }),
+      "another version": await sign({ ...claims, [claim.version]: "1.1" }),
+      "another kind of message": await sign({
+        ...claims,
+        [claim.messageType]: messageType.deepLinkingResponse,
+      }),
+      "no subject": await sign({ ...claims, sub: "" }),
+      "no resource link": await sign({ ...claims, [claim.resourceLink]: null }),
+      "no token at all": "nonsense",
+    };
+    await assertRefused(attacks, (token) => post(token, state));
+    const token = await sign(claims);
+    assert.equal((await post(token, "forged")).status, 400);
+    const accepted = await post(token, state);
+    assert.deepEqual([accepted.status, accepted.headers.get("set-cookie")], [303, null]);
+    assert.match((await post(token, state)).text, /already used/);
+    kernel.clock.advance(11 * minuteMs);
+    assert.equal((await post(await sign(another.claims), another.state)).status, 400);
+  });
+
+  onSqlite().test("a launch signs in once, and only the browser that began it", async () => {
+    const { launch, login, kernel } = await withPlatform(stage());
+    const proof = await launch();
+    const { browserKey } = await login();
+    const complete = async (input: JsonObject) =>
+      codeOf(await kernel.call(null, "lti.completeLaunch", input));
+    assert.equal(await complete({ ...proof, browserKey }), "launch_expired");
+    assert.deepEqual([await complete(proof), await complete(proof)], ["done", "launch_expired"]);
+  });
+
+  test("an email address takes over no account, and a platform gives no one an admin's rights", async () => {
+    const { launch, enter, kernel, school } = await withPlatform(stage(), { trustsEmail: true });
+    const { admin } = school;
+    const proof = await launch({ ...asInstructor, email: admin.email.toUpperCase() });
+    assert.equal(codeOf(await kernel.call(null, "lti.completeLaunch", proof)), "link_required");
+    const { token } = await kernel.must<SignedIn>(null, "identity.signIn", {
+      email: admin.email,
+      password: "seven quiet otters",
+    });
+    await kernel.must(token, "lti.linkPlatformAccount", proof);
+    const again = await enter(asInstructor);
+    assert.equal(again.person.id, admin.id);
+    assert.equal(codeOf(await kernel.call(again.token, "lti.listRegistrations", {})), "forbidden");
+
+    const roles = [
+      "http://purl.imsglobal.org/vocab/lis/v2/institution/person#Instructor",
+      "Administrator",
+      "Learner",
+    ];
+    const trusted = await enter({ email: "sam@lms.example", [claim.roles]: roles });
+    assert.deepEqual([trusted.person.email, trusted.person.roles], ["sam@lms.example", ["student"]]);
+    const elsewhere = await (await withPlatform(stage())).enter({ email: "dean@lindenhof.example" });
+    assert.notEqual(elsewhere.person.id, trusted.person.id);
+    assert.match(elsewhere.person.email, /\.invalid$/);
+  });
+
+  test("students join the connected course and no other, unless an instructor has removed them", async () => {
+    const { enter, launch, connect, kernel, addCourse } = await withPlatform(stage());
+    const early = await enter();
+    assert.equal(early.arrival.next, "wait");
+    const foreignId = await addCourse();
+    const stranger = await enter(asInstructor);
+    assert.equal(
+      codeOf(
+        await kernel.call(stranger.token, "lti.connectCourse", {
+          launchId: stranger.launchId,
+          courseId: foreignId,
+        }),
+      ),
+      "not_found",
+    );
+    const { courseId, teach } = await connect();
+    const to = async (id: string) => (await enter({ [claim.custom]: { lyceum_activity: id } })).arrival;
+    assert.equal((await to(courseId)).path, `/courses/${courseId}/tutor`);
+    assert.equal((await to(foreignId)).next, "unavailable");
+    const { items } = await teach<{ items: { enrolmentId: string; origin: string }[] }>(
+      "courses.listEnrolments",
+      { courseId },
+    );
+    await teach("courses.endEnrolment", {
+      enrolmentId: items.find(({ origin }) => origin === "lti")?.enrolmentId ?? "",
+    });
+    assert.equal(codeOf(await kernel.call(null, "lti.completeLaunch", await launch())), "enrolment_ended");
+  });
+
+  test("an instructor selects a quiz, and its grades go back once, also after an outage", async () => {
+    const { enter, connect, kernel, origin, routes, send } = await withPlatform(stage());
+    const { courseId, connectionId, teach } = await connect();
+    const { itemId } = await teach<{ itemId: string }>("items.createItem", {
+      courseId,
+      content: { type: "short_text", text: "Which star is nearest?", answers: [{ text: "Sun" }] },
+    });
+    const quiz = { courseId, title: "Stars", published: true, sections: [{ slots: [{ itemId }] }] };
+    const { quizId } = await teach<{ quizId: string }>("quizzes.createQuiz", quiz);
+    const settings = {
+      deep_link_return_url: `${origin}/return`,
+      accept_types: ["ltiResourceLink"],
+      data: "opaque",
+    };
+    const selecting = { [claim.messageType]: messageType.deepLinking, [claim.deepLinking]: settings };
+    const select = async ({ token, launchId }: { token: string; launchId: string }) =>
+      kernel.call(token, "lti.selectActivities", { launchId, activityIds: [quizId] });
+    assert.equal(codeOf(await select(await enter(selecting))), "forbidden");
+    const selected = await select(await enter({ ...selecting, ...asInstructor }));
+    const { path } = ("output" in selected ? selected.output : {}) as { path: string };
+    const response = decodeJwt(valueIn((await send(path)).text, "JWT"));
+    const [item] = response[claim.contentItems] as JsonObject[];
+    assert.deepEqual(
+      [response[claim.data], item?.lineItem],
+      ["opaque", { label: "Stars", scoreMaximum: 1, resourceId: quizId }],
+    );
+
+    const scores: unknown[] = [];
+    routes.set("/token", () => Response.json({ access_token: "secret" }));
+    const grades = { scope: [scope.scores], lineitem: `${origin}/column?type=1` };
+    const { token } = await enter({ [claim.custom]: item?.custom ?? {}, [claim.grades]: grades });
+    const { attemptId } = await kernel.must<{ attemptId: string }>(token, "quizzes.startAttempt", { quizId });
+    await kernel.must(token, "quizzes.saveAnswer", {
+      attemptId,
+      position: 0,
+      sequence: 1,
+      response: { text: "Sun" },
+    });
+    await kernel.must(token, "quizzes.submitAttempt", { attemptId });
+    const problemAfter = async (minutes: number) => {
+      kernel.clock.advance(minutes * minuteMs);
+      await kernel.kernel.settle();
+      return (await teach<{ items: JsonObject[] }>("lti.listConnections", { courseId })).items[0]?.problem;
+    };
+    assert.match(String(await problemAfter(1)), /status 404/);
+    routes.set("/column/scores", async (request) => {
+      const { userId, scoreGiven } = (await request.json()) as JsonObject;
+      scores.push([new URL(request.url).search, request.headers.get("authorization"), userId, scoreGiven]);
+      return new Response(null, { status: 204 });
+    });
+    assert.equal(await problemAfter(6), null);
+    await problemAfter(20);
+    assert.deepEqual(scores, [["?type=1", "Bearer secret", "student-1", 1]]);
+    await teach("lti.disconnectCourse", { connectionId });
+    await problemAfter(20);
+    assert.equal((await enter()).arrival.next, "wait");
+  });
+
+  onSqlite().test("a registration URL works once, for a platform that is who it says, and not inside our network", async () => {
+    const { test: kernel, school, origin, routes, send } = stage();
+    const { url } = await kernel.must<{ url: string }>(
+      school.admin.token,
+      "lti.beginPlatformRegistration",
+      {},
+    );
+    const register = (openid_configuration: string) =>
+      send(withQuery(url, { openid_configuration, registration_token: "t" }));
+    const configuration = (issuer: string) => () =>
+      Response.json({
+        issuer,
+        authorization_endpoint: `${origin}/authorize`,
+        token_endpoint: `${origin}/token`,
+        jwks_uri: `${origin}/jwks`,
+        registration_endpoint: `${origin}/clients`,
+        [claim.platformConfiguration]: { product_family_code: "moodle" },
+      });
+    routes
+      .set("/liar", configuration("https://canvas.instructure.com"))
+      .set("/honest", configuration(origin));
+    routes.set("/clients", () =>
+      Response.json({ client_id: "c", [claim.toolConfiguration]: { deployment_id: 7 } }),
+    );
+    assert.match((await register("https://169.254.169.254/latest")).text, /private network/);
+    assert.match((await register(`${origin}/liar`)).text, /isn&#39;t from there/);
+    assert.match((await register(`${origin}/honest`)).text, /org\.imsglobal\.lti\.close/);
+    assert.match((await register(`${origin}/honest`)).text, /already used/);
+    const { platforms: all } = await kernel.must<{ platforms: JsonObject[] }>(
+      school.admin.token,
+      "lti.listRegistrations",
+      {},
+    );
+    assert.deepEqual([all.at(-1)?.name, all.at(-1)?.deploymentIds], ["Moodle", ["7"]]);
+  });
+});

@@ -1,0 +1,158 @@
+/** The last step of a launch from a platform: the browser that began it shows its key, and is signed in. */
+import { timingSafeEqual } from "node:crypto";
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { present } from "#base/assert.ts";
+import type { SessionScope } from "#kernel/declare/actor.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import type { PrepareContext } from "#kernel/declare/operation.ts";
+import { anyone, personOf } from "#kernel/declare/policy.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import { archivedSince, coursesTaughtBy, idField, isLiveCourse, joinCourseAs } from "#slices/courses/api.ts";
+import {
+  addExternalPerson,
+  credentialFields,
+  externalRefusals,
+  linkExternal,
+  linkRefusals,
+  nameField,
+  type Person,
+  personByEmail,
+  personOfExternal,
+  prepareExternalSignIn,
+  recentSignInRefusals,
+  requireRecentSignIn,
+  SignedIn,
+  signedInThemselves,
+  signInExternal,
+  signInSecrets,
+} from "#slices/identity/api.ts";
+import { updateLaunch } from "../launches/launches.ts";
+import { launchMs } from "../schema.ts";
+import { type LtiTables, operation } from "../tables.ts";
+import { type Incoming, loadIncoming } from "./launch-message.ts";
+import { browserKeyFor } from "./login.ts";
+import { followGrades } from "./passbacks.ts";
+
+const proofFields = {
+  launchId: idField("the launch"),
+  browserKey: z.string().max(100).meta({ description: "What the browser stored when the launch began." }),
+};
+type Proof = z.output<z.ZodObject<typeof proofFields>>;
+
+const refusals = {
+  ...linkRefusals,
+  launch_expired: "unauthenticated",
+  enrolment_ended: "failed_precondition",
+  course_full: "failed_precondition",
+} as const;
+
+const expired = () =>
+  new Refusal("launch_expired", "This link has expired. Open it again from your course.", {
+    kind: "unauthenticated",
+  });
+
+async function requireWaiting(db: Kysely<LtiTables>, launchId: string, now: number): Promise<Incoming> {
+  const incoming = await loadIncoming(db, launchId);
+  if (incoming?.launch.state !== "verified" || incoming.launch.created_at + launchMs <= now) throw expired();
+  return incoming;
+}
+
+async function requireSameBrowser({
+  input,
+  read,
+  services,
+  now,
+}: PrepareContext<LtiTables, Proof>): Promise<void> {
+  const { message } = await read((db) => requireWaiting(db, input.launchId, now));
+  const [given, expected] = [
+    Buffer.from(input.browserKey),
+    Buffer.from(browserKeyFor(services.tokens, message.nonce)),
+  ];
+  if (given.length !== expected.length || !timingSafeEqual(given, expected)) throw expired();
+}
+
+/** An email address never gives access to an account that exists, because people can choose theirs on many platforms. */
+async function addAccount(step: Step<LtiTables>, incoming: Incoming): Promise<Person> {
+  const { launch, platform, message, identity, role } = incoming;
+  if (launch.email !== null && (await personByEmail(step.tx, launch.email)) !== null)
+    throw new Refusal(
+      "link_required",
+      `You already have an account here. Sign in once to link it to ${platform.name}.`,
+    );
+  const fullName = message.name || [message.given_name, message.family_name].filter(Boolean).join(" ");
+  const added = await addExternalPerson(step, {
+    name: nameField.safeParse(fullName).data ?? `${platform.name} user`,
+    // The domain .invalid is reserved for addresses that don't exist (RFC 2606).
+    email: (platform.trusts_email === 1 ? launch.email : null) ?? `${launch.id}@lti.invalid`,
+    roles: [role === "instructor" ? "instructor" : "student"],
+  });
+  const person = present(added, "no one has this address");
+  await linkExternal(step, identity, { personId: person.id, label: platform.name });
+  return person;
+}
+
+async function takesPeople(db: Kysely<LtiTables>, courseId: string): Promise<boolean> {
+  return (await isLiveCourse(db, courseId)) && (await archivedSince(db, [courseId])).size === 0;
+}
+
+/** Enrolls the person if the course is connected, and gives them the launch. */
+async function open(step: Step<LtiTables>, incoming: Incoming, personId: string): Promise<void> {
+  const { launch, connection, role } = incoming;
+  const courseId = connection?.course_id ?? null;
+  if (courseId !== null && role !== null && (await takesPeople(step.tx, courseId))) {
+    await joinCourseAs(step, { courseId, personId, role, origin: "lti" });
+    if (role === "student") await followGrades(step, incoming, personId);
+  }
+  await updateLaunch(step.tx, launch.id, { state: "opened", person_id: personId, course_id: courseId });
+}
+
+/** A platform can't give anyone the rights of an admin. */
+function scopeFor(person: Person, { isTeaching }: Incoming): SessionScope {
+  if (!person.roles.includes("admin")) return "full";
+  return isTeaching ? "faculty" : "student";
+}
+
+export const completeLaunch = operation({
+  name: "lti.completeLaunch",
+  summary: "Signs you in after a launch from another LMS. Creates your account the first time.",
+  kind: "command",
+  input: z.strictObject({ ...proofFields, deviceToken: credentialFields.deviceToken }),
+  output: SignedIn,
+  policy: anyone,
+  refusals: { ...refusals, ...externalRefusals, link_required: "failed_precondition" },
+  async prepare(context) {
+    await requireSameBrowser(context);
+    return prepareExternalSignIn(context, context.input.deviceToken);
+  },
+  async handle(context) {
+    const { input, tx, now, facts } = context;
+    const incoming = await requireWaiting(tx, input.launchId, now);
+    const { identity } = incoming;
+    const person = (await personOfExternal(tx, identity)) ?? (await addAccount(context, incoming));
+    await open(context, incoming, person.id);
+    return signInExternal(context, { identity, scope: scopeFor(person, incoming), facts }, coursesTaughtBy);
+  },
+  secrets: signInSecrets,
+});
+
+/** Needs proof of both accounts: the launch for that on the platform, and a recent sign-in for the one here. */
+export const linkPlatformAccount = operation({
+  name: "lti.linkPlatformAccount",
+  summary: "Links your account to the one in the other LMS that you've just come from.",
+  kind: "command",
+  input: z.strictObject(proofFields),
+  output: z.object({}),
+  policy: signedInThemselves,
+  refusals: { ...refusals, ...recentSignInRefusals },
+  prepare: requireSameBrowser,
+  async handle(context) {
+    const { input, actor, tx, now } = context;
+    const incoming = await requireWaiting(tx, input.launchId, now);
+    const { personId } = personOf(actor);
+    await requireRecentSignIn(tx, actor, now);
+    await linkExternal(context, incoming.identity, { personId, label: incoming.platform.name });
+    await open(context, incoming, personId);
+    return {};
+  },
+});

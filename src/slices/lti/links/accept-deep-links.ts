@@ -1,0 +1,128 @@
+/** What an instructor has chosen in a tool comes back as a signed message (Deep Linking 2.0 §4.5), and becomes links. */
+import { z } from "zod";
+import { cleanLine } from "#base/folding.ts";
+import { redirectTo } from "#kernel/declare/endpoint.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { systemOnly } from "#kernel/declare/policy.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import { teachesCourse } from "#slices/courses/api.ts";
+import { actorOfPerson } from "#slices/identity/api.ts";
+import { findLaunch, updateLaunch } from "../launches/launches.ts";
+import { claim, ltiVersion, messageType } from "../protocol/claims.ts";
+import {
+  invalidMessage,
+  messageRefusals,
+  parseMessage,
+  peekAt,
+  verifyMessage,
+} from "../protocol/messages.ts";
+import { browserEndpoint } from "../protocol/pages.ts";
+import { paths } from "../protocol/paths.ts";
+import { choosingMs, contentItemsMax, messageLengthMax, titleLengthMax, urlField } from "../schema.ts";
+import { insertLineItem, SentLineItem, sentInstant } from "../services/line-items.ts";
+import { type LtiLaunchesTable, type LtiTables, type LtiToolsTable, operation } from "../tables.ts";
+import { customColumn, findEnabledTool, sentCustom } from "../tools/tools.ts";
+import { courseFullRefusals, insertLink, toolsPath } from "./links.ts";
+
+const ContentItem = z.object({
+  type: z.literal("ltiResourceLink"),
+  title: z.string().nullish(),
+  url: urlField("").nullish(),
+  custom: sentCustom,
+  lineItem: SentLineItem.partial({ label: true }).nullish(),
+  submission: z.object({ endDateTime: sentInstant }).nullish(),
+});
+
+const responseFrom = (tool: LtiToolsTable) =>
+  z.object({
+    [claim.messageType]: z.literal(messageType.deepLinkingResponse),
+    [claim.version]: z.literal(ltiVersion),
+    [claim.deploymentId]: z.literal(tool.id),
+    [claim.contentItems]: z.array(ContentItem).max(contentItemsMax).default([]),
+    [claim.errorMessage]: z.string().nullish(),
+  });
+
+const isWaiting = (launch: LtiLaunchesTable | undefined, now: number): launch is LtiLaunchesTable =>
+  launch?.message_type === messageType.deepLinking &&
+  launch.state === "sent" &&
+  now < launch.created_at + choosingMs;
+
+const notWaiting = () => invalidMessage("This choice was already added, or has expired.");
+
+export const acceptDeepLinks = operation({
+  name: "lti.acceptDeepLinks",
+  summary: "Adds the links that an instructor has chosen in a tool.",
+  kind: "command",
+  input: z.strictObject({ jwt: z.string().max(messageLengthMax) }),
+  output: z.object({ courseId: z.string(), problem: z.string().nullable() }),
+  policy: systemOnly,
+  refusals: { ...messageRefusals, ...courseFullRefusals, course_archived: "failed_precondition" },
+  async prepare({ input: { jwt }, read, services, now }) {
+    const claims = await peekAt(jwt);
+    const launchId = z.uuid().safeParse(claims?.[claim.data]).data ?? "";
+    const launch = await read((db) => findLaunch(db, launchId, "outgoing"));
+    const tool = await read((db) => findEnabledTool(db, launch?.registration_id ?? ""));
+    if (!isWaiting(launch, now) || tool === undefined) throw notWaiting();
+    const found = { launchId, tool, response: JSON.stringify(claims) };
+    try {
+      const expected = { jwksUrl: tool.jwks_url, issuer: tool.id, audience: [services.publicUrl()] };
+      const verified = await verifyMessage(jwt, { ...expected, outbound: services.outbound, now });
+      const response = parseMessage(responseFrom(tool), verified, "The tool's response");
+      const error = response[claim.errorMessage];
+      if (error && response[claim.contentItems].length === 0)
+        throw invalidMessage(cleanLine(`The tool says: ${error}`));
+      return { ...found, items: response[claim.contentItems], problem: null };
+    } catch (error) {
+      if (!(error instanceof Refusal)) throw error;
+      return { ...found, items: [], problem: error.message };
+    }
+  },
+  async handle(context) {
+    const { tx, now } = context;
+    const { launchId, tool, items, response, problem } = context.facts;
+    const launch = await findLaunch(tx, launchId, "outgoing");
+    if (!isWaiting(launch, now)) throw notWaiting();
+    const [courseId, personId] = [launch.course_id ?? "", launch.person_id ?? ""];
+    const actor = await actorOfPerson(tx, personId);
+    const decision = actor && (await teachesCourse.decide({ actor, input: { courseId }, database: tx, now }));
+    if (!decision?.allowed) throw invalidMessage("You no longer teach this course.");
+    if (decision.closed !== null) throw decision.closed;
+    // After a problem it keeps waiting, so that a forged response can't spoil the real one.
+    await updateLaunch(tx, launchId, { response, problem, state: problem === null ? "returned" : "sent" });
+    for (const item of items) await addItem(context, item, { tool, courseId, personId });
+    return { courseId, problem };
+  },
+});
+
+async function addItem(
+  step: Step<LtiTables>,
+  item: z.output<typeof ContentItem>,
+  { tool, courseId, personId }: { tool: LtiToolsTable; courseId: string; personId: string },
+): Promise<void> {
+  const id = step.newId();
+  const title = cleanLine(item.title ?? "").slice(0, titleLengthMax) || tool.name;
+  const place = { course_id: courseId, tool_id: tool.id };
+  await insertLink(
+    step,
+    { id, ...place, title, url: item.url ?? null, custom: customColumn(item.custom) },
+    personId,
+  );
+  if (item.lineItem == null || tool.sends_grades === 0) return;
+  await insertLineItem(step, place, {
+    ...item.lineItem,
+    label: item.lineItem.label ?? title,
+    resourceLinkId: id,
+    endDateTime: item.submission?.endDateTime ?? null,
+  });
+}
+
+export const deepLinkReturnEndpoint = browserEndpoint({
+  title: "Couldn't add this to your course",
+  path: paths.deepLinkReturn,
+  methods: ["POST"],
+  async handle({ form, call }) {
+    const { courseId, problem } = await call(acceptDeepLinks, { jwt: form.get("JWT") ?? "" });
+    if (problem !== null) throw invalidMessage(problem);
+    return redirectTo(toolsPath(courseId));
+  },
+});

@@ -1,0 +1,82 @@
+/** What the lti slice has about people. Their links to accounts on platforms belong to identity. */
+import { personLifeFor, personSectionFor } from "#kernel/declare/person-life.ts";
+import type { LtiTables } from "./tables.ts";
+
+const scores = personSectionFor<LtiTables>()({
+  name: "tool-grades",
+  title: "Grades from tools",
+  async page({ db, personId }, { limit, offset }) {
+    const rows = await db
+      .selectFrom("lti_scores")
+      .innerJoin("lti_line_items", "lti_line_items.id", "lti_scores.line_item_id")
+      .select(["lti_scores.course_id as courseId", "label as title", "hundredths_max", "fraction", "comment"])
+      .select(["submitted_at as submittedAt", "scored_at as scoredAt"])
+      .where("person_id", "=", personId)
+      .orderBy("lti_scores.id")
+      .limit(limit)
+      .offset(offset)
+      .execute();
+    return {
+      rows: rows.map(({ hundredths_max, fraction, ...row }) => ({
+        ...row,
+        points: fraction === null ? null : Math.round(fraction * hundredths_max) / 100,
+        pointsMax: hundredths_max / 100,
+      })),
+    };
+  },
+});
+
+const changedByStaff = { key: ["id"], authored: ["updated_by"] } as const;
+
+export const ltiPerson = personLifeFor<LtiTables>()({
+  tables: {
+    lti_keys: "nobody",
+    lti_tools: changedByStaff,
+    lti_links: changedByStaff,
+    lti_line_items: "nobody",
+    lti_scores: {
+      key: ["id"],
+      theirs: ["person_id"],
+      shown: { by: scores.name },
+      unique: [["course_id", "line_item_id", "person_id"]],
+    },
+    lti_platforms: changedByStaff,
+    lti_contexts: "nobody",
+    lti_passbacks: "nobody",
+    lti_passback_scores: {
+      key: ["id"],
+      theirs: ["person_id"],
+      shown: "Grades sent to another LMS",
+      unique: [["course_id", "passback_id", "person_id"]],
+    },
+    lti_launches: {
+      key: ["id"],
+      theirs: ["person_id"],
+      named: ["email"],
+      shown: "Launches of tools in the last 7 days",
+      leaveOut: ["return_key"],
+      whenMerged: "ended",
+    },
+    lti_nonces: "nobody",
+  },
+  sections: [scores],
+  /** If both accounts have a score, the later one counts, as it would if the tool had sent both for one. */
+  async merge({ tx }, { from, into }) {
+    const pairs = await tx
+      .selectFrom("lti_scores as removed")
+      .innerJoin("lti_scores as kept", (join) =>
+        join
+          .onRef("kept.course_id", "=", "removed.course_id")
+          .onRef("kept.line_item_id", "=", "removed.line_item_id"),
+      )
+      .select(["kept.id", "kept.course_id"])
+      .where("removed.person_id", "=", from)
+      .where("kept.person_id", "=", into)
+      .whereRef("removed.scored_at", ">", "kept.scored_at")
+      .limit(200)
+      .execute();
+    for (const { id, course_id } of pairs)
+      await tx.deleteFrom("lti_scores").where("course_id", "=", course_id).where("id", "=", id).execute();
+    return pairs.length > 0;
+  },
+});

@@ -1,0 +1,66 @@
+/** Everything that belongs to the rosters slice. */
+import { courseLifeFor } from "#kernel/declare/course-life.ts";
+import { personLifeFor, rowErasureFor } from "#kernel/declare/person-life.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
+import { erasedLineReason } from "#slices/identity/api.ts";
+import { rosterImporter } from "./imports/importer.ts";
+import { rosterOperations } from "./imports/operations.ts";
+import { listExternalIds } from "./list-external-ids.ts";
+import { rosters } from "./migrations/0001-rosters.ts";
+import { setExternalId } from "./set-external-id.ts";
+import { type RostersTables, rostersTables } from "./tables.ts";
+
+/** The line stays, so that the report adds up, but it's never applied. */
+const eraseLine = rowErasureFor<RostersTables>()(async ({ tx, count }, [importId = "", position = "0"]) => {
+  const { numUpdatedRows } = await tx
+    .updateTable("roster_sync_lines")
+    .set({
+      person_id: null,
+      external_id: "",
+      name: "",
+      email: "",
+      plan: null,
+      reason: erasedLineReason,
+      outcome: "invalid",
+    })
+    .where("import_id", "=", importId)
+    .where("position", "=", Number(position))
+    .executeTakeFirst();
+  count({ rows: Number(numUpdatedRows) });
+  return false;
+});
+
+export const rostersSlice = {
+  name: "rosters",
+  grpcService: "RostersService",
+  summary: "Keeps people, terms, courses and enrollments in step with the school's information system.",
+  operations: [setExternalId, listExternalIds, ...rosterOperations],
+  migrations: [rosters],
+  tables: rostersTables,
+  jobs: rosterImporter.jobs,
+  schedules: [rosterImporter.forget],
+  // A copy of a course gets no external id.
+  course: courseLifeFor<RostersTables>()({
+    async purge({ tx }, courseId) {
+      const some = tx.selectFrom("external_ids").select("id").where("course_id", "=", courseId).limit(400);
+      const { numDeletedRows } = await tx
+        .deleteFrom("external_ids")
+        .where("id", "in", some)
+        .executeTakeFirstOrThrow();
+      return numDeletedRows > 0n;
+    },
+  }),
+  person: personLifeFor<RostersTables>()({
+    tables: {
+      external_ids: { key: ["id"], theirs: ["person_id"], shown: "Ids in the school's information system" },
+      roster_syncs: { key: ["id"], authored: ["made_by", "applied_by"] },
+      roster_sync_lines: {
+        key: ["import_id", "position"],
+        theirs: ["person_id"],
+        named: ["name", "email"],
+        shown: { never: "the same as the account and its external ids" },
+        erase: eraseLine,
+      },
+    },
+  }),
+} as const satisfies Slice;

@@ -1,0 +1,27 @@
+/** Where an import of a roster starts. */
+import { useNavigate } from "@tanstack/react-router";
+import { command } from "../client.ts";
+import { usePages } from "../data.ts";
+import { EarlierImports, ImportUpload } from "../imports/start-import.tsx";
+import { useText } from "../ui/text.ts";
+import "./messages.ts";
+
+export function RostersPage() {
+  const text = useText();
+  const navigate = useNavigate();
+  const imports = usePages("rosters.listOneRosterImports", {});
+  async function start(uploadId: string, key: string) {
+    const { importId } = await command("rosters.uploadOneRoster", { uploadId }, key);
+    await navigate({ to: "/integrations/rosters/$importId", params: { importId } });
+  }
+  return (
+    <div className="stack-wide">
+      <section className="section" aria-labelledby="roster">
+        <h2 id="roster">{text("rosters.title")}</h2>
+        <p className="soft prose">{text("rosters.lead")}</p>
+        <ImportUpload accept={[".zip"]} hint={text("rosters.dropHint")} onUploaded={start} />
+      </section>
+      <EarlierImports of={imports} pathOf={({ importId }) => `/integrations/rosters/${importId}`} />
+    </div>
+  );
+}

@@ -1,0 +1,59 @@
+/** An admin imports a roster and gets past its brake, and adds a webhook and sees it deliver. */
+import assert from "node:assert/strict";
+import { after, afterEach, before, test } from "node:test";
+import { withoutModel } from "../../../src/app/testing/environment.ts";
+import { serveForTest } from "../../../src/engines/outbound/testing.ts";
+import { rosterOf, schoolRows } from "../../../src/slices/rosters/fixtures.ts";
+import { say } from "../app-text.ts";
+import { findings } from "../axe.ts";
+import { type Demo, openDemo } from "../demo.ts";
+
+let demo: Demo;
+
+before(async () => {
+  demo = await openDemo({ ...withoutModel, LYCEUM_OUTBOUND_NETWORKS: "127.0.0.1" });
+});
+afterEach(() => demo.closeTabs());
+after(() => demo?.close());
+
+test("a roster is previewed and applied, and one that removes many people needs their number", async () => {
+  const page = await demo.openAs("rowan", "/integrations/rosters");
+  const apply = page.getByRole("button", { name: say("import.apply"), exact: true });
+  const upload = async (students: string[]) => {
+    const file = {
+      name: "roster.zip",
+      mimeType: "application/zip",
+      buffer: await rosterOf(schoolRows(students)),
+    };
+    await page.locator("input[type=file]").setInputFiles(file);
+    await apply.waitFor();
+  };
+  await upload(["bo", "cy", "di"]);
+  await apply.click();
+  await page.getByText(say("rosters.done", { adds: 12, changes: 0, removals: 0 })).waitFor();
+
+  await page.getByRole("link", { name: say("integration.rosters") }).click();
+  await upload(["bo"]);
+  await page.getByText("cy Berg in Biology a").waitFor();
+  assert(await apply.isDisabled());
+  await page.getByLabel(say("import.brake", { count: 4 })).fill("4");
+  assert.deepEqual(await findings(page), []);
+  await apply.click();
+  await page.getByText(say("rosters.done", { adds: 0, changes: 0, removals: 4 })).waitFor();
+});
+
+test("a webhook is added with a new token, and its test message is delivered", async () => {
+  await using receiver = await serveForTest(() => new Response());
+  const page = await demo.openAs("rowan", "/integrations/webhooks");
+  await page.getByRole("button", { name: say("webhooks.add") }).click();
+  const dialog = page.getByRole("dialog");
+  await dialog.getByLabel(say("webhooks.url")).fill(receiver.origin);
+  await dialog.getByText("enrolment.started").click();
+  await dialog.getByRole("button", { name: say("webhooks.add") }).click();
+  assert.match(await page.getByRole("textbox", { name: say("webhooks.secret") }).inputValue(), /^whsec_/);
+  await page.getByRole("button", { name: say("webhooks.done") }).click();
+  await page.getByRole("link", { name: receiver.origin }).click();
+  await page.getByRole("button", { name: say("webhooks.test") }).click();
+  await page.getByText(say("webhooks.shown.delivered")).waitFor();
+  assert.deepEqual(await findings(page), []);
+});
