@@ -12,7 +12,6 @@ import { type Clock, systemClock } from "#base/clock.ts";
 import { type Random, systemRandom } from "#base/random.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
 import { createFileInspector } from "#engines/inspector/inspector.ts";
-import { callBack, callBackProof } from "#engines/peer/call-back.ts";
 import type { Cluster } from "#engines/store/replica/cluster.ts";
 import { openTextIndex } from "#engines/text-index/open.ts";
 import { createKeyring } from "#kernel/access/keyring.ts";
@@ -20,12 +19,13 @@ import { createTokenSealer } from "#kernel/access/tokens.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { type Kernel, openKernel } from "#kernel/kernel.ts";
-import { admit, sealedAuthorityIn } from "#slices/cluster/api.ts";
+import { sealedAuthorityIn } from "#slices/cluster/api.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { predictionMetrics } from "#slices/predictions/api.ts";
 import { backUp } from "./backup/back-up.ts";
 import { lastBackupAt } from "./backup/last-backup.ts";
 import { aboutAlone } from "./cluster/about.ts";
+import { admitRequests } from "./cluster/admit-request.ts";
 import { createAnnouncer } from "./cluster/announce.ts";
 import { createCheckup } from "./cluster/checkup.ts";
 import { clusterFigures, unlessUnavailable } from "./cluster/figures.ts";
@@ -231,11 +231,8 @@ export async function openNode(parts: NodeParts): Promise<Node> {
     const announcer = cluster === null ? null : createAnnouncer({ cluster, peers, clock, log });
     if (announcer !== null) opened.push(() => announcer.close());
     if (membership !== null) {
-      membership.transport.admitWith((request) =>
-        admit(kernel, request, ({ peerAddress, certificateRequest }) =>
-          callBack({ address: peerAddress, proof: callBackProof(certificateRequest) }, clock),
-        ),
-      );
+      const { fingerprint } = membership.admission;
+      membership.transport.admitWith(admitRequests({ config, kernel, masterKey, fingerprint, clock }));
       opened.push(
         keepCertificateFresh({
           nodeId: membership.stored.identity.nodeId,

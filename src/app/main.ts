@@ -3,6 +3,7 @@
  * needed, because all commands start here.
  */
 
+import { constants } from "node:os";
 import { confirm } from "#api/cli/composed-command.ts";
 import { CliFailure } from "#api/cli/failure.ts";
 import { StorageUnavailable } from "#engines/blobs/port.ts";
@@ -118,6 +119,16 @@ const nodeCommands: readonly NodeCommand[] = [
     },
   },
   {
+    name: "database migrate",
+    summary:
+      "Updates the tables of a school on PostgreSQL to this version. Nodes also do this when they start.",
+    takes: { flags: { "reversible-only": true } },
+    async run(config, { flags }) {
+      const { migrate } = await import("./commands/migrate.ts");
+      return migrate(config, { isReversibleOnly: flags["reversible-only"] !== undefined }, say);
+    },
+  },
+  {
     name: "database distribute",
     summary: "Spreads the largest tables of a school on PostgreSQL over the workers of a Citus cluster.",
     run: async (config) => (await import("./commands/distribute.ts")).distribute(config, say),
@@ -204,6 +215,13 @@ process.stdout.on("error", (error: NodeJS.ErrnoException) => {
   if (error.code !== "EPIPE") throw error;
   process.exit(exits.ok);
 });
+
+// Linux drops signals that a container's first process doesn't handle, so it couldn't be stopped while it's starting.
+if (process.pid === 1)
+  for (const signal of ["SIGINT", "SIGTERM"] as const)
+    process.on(signal, () => {
+      if (process.listenerCount(signal) === 1) process.exit(128 + constants.signals[signal]);
+    });
 
 try {
   process.exitCode = await main(process.argv.slice(2));

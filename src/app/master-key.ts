@@ -21,7 +21,13 @@ export async function masterKeyAt(options: {
   const { file, random, isSchoolNew } = options;
   if (!existsSync(file)) {
     if (!isSchoolNew) throw missing(file);
-    await putKey(file, random.bytes(masterKeyBytes));
+    await putKey(file, random.bytes(masterKeyBytes)).catch((error: NodeJS.ErrnoException) => {
+      if (error.code !== "EROFS" && error.code !== "EACCES") throw error;
+      throw new ConfigError(
+        `The master key ${file} is missing, and its folder is read-only. Make that folder writable, or put the school's key there. ` +
+          "For a new school, you can create one with: openssl rand -base64 32",
+      );
+    });
   }
   return readMasterKey(file);
 }
@@ -74,7 +80,8 @@ function missing(file: string): ConfigError {
 
 /** Saves the key from a cluster. Refuses to replace another one. */
 export async function keepMasterKey(file: string, key: Uint8Array): Promise<void> {
-  await putKey(file, key);
+  // The file can be a read-only secret.
+  if (!existsSync(file)) await putKey(file, key);
   const kept = Buffer.from((await readFile(file, "utf8")).trim(), "base64url");
   if (!kept.equals(key))
     throw new ConfigError(

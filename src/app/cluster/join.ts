@@ -85,7 +85,7 @@ export async function joinCluster(config: Config, tokenText: string): Promise<No
   await mkdir(data, { recursive: true, mode: 0o700 });
   const { privateKey, certificateRequest } =
     joined === null ? await pendingJoin(folder) : await askAgain(joined.credentials);
-  const answer = await whileReachable(config, certificateRequest, () =>
+  const answer = await whileShowing(config, callBackProof(certificateRequest), () =>
     askToJoin({ token, request: { certificateRequest, ...about, schemaKnown }, clock: systemClock }),
   );
   const { nodeId, clusterId, certificate, authority } = answer;
@@ -101,16 +101,13 @@ async function askAgain({ privateKey }: NodeCredentials): Promise<Pending> {
   return { privateKey, certificateRequest: await createRequestForKey(privateKey) };
 }
 
-/** Listens on the peer port while the cluster decides, so that the cluster can check the address. */
-async function whileReachable<T>(
+/** Shows `proof` on the peer port until `ask` is done, so that other nodes can check who has this address. */
+export async function whileShowing<T>(
   { peerHost, peerPort }: Config,
-  certificateRequest: string,
+  proof: string,
   ask: () => Promise<T>,
 ): Promise<T> {
-  const server = await awaitCallBack(
-    { host: peerHost, port: peerPort },
-    callBackProof(certificateRequest),
-  ).catch((error: Error) => {
+  const server = await awaitCallBack({ host: peerHost, port: peerPort }, proof).catch((error: Error) => {
     throw new ConfigError(
       `Can't listen for other nodes on ${peerHost}:${peerPort} (${error.message}). Choose another address or port with --peer-host and --peer-port.`,
     );

@@ -26,6 +26,8 @@ export async function serve(config: Config): Promise<number> {
   const log = createLog(config.logLevel);
   const tracing = await openTracing(config, log);
   const webRoot = config.webRoot ?? (await installedWeb((line) => log("warn", line)));
+  if (config.peers.length > 0)
+    await (await import("../cluster/find-cluster.ts")).findCluster(config, { log });
   const processes = config.processes ?? defaultProcessCount();
   const node = await openNode({ config: { ...config, processes }, log, webRoot });
   const { stopped } = await goLive(node, log).catch(async (error: unknown) => {

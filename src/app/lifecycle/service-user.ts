@@ -36,8 +36,14 @@ export interface User {
 
 /** The user of this process. */
 export function ownUser(): User {
-  const { uid, gid, username } = userInfo();
-  return { uid, gid, name: username };
+  try {
+    const { uid, gid, username } = userInfo();
+    return { uid, gid, name: username };
+  } catch {
+    // A container can run as a user id that has no account.
+    const [uid, gid] = [process.getuid?.() ?? -1, process.getgid?.() ?? -1];
+    return { uid, gid, name: String(uid) };
+  }
 }
 
 /** The current user. For root, the owner of the data folder, who runs the service. */
@@ -49,7 +55,7 @@ function serviceUser(dataFolder: string): User {
 }
 
 function canRead({ uid, gid }: User, file: string): boolean {
-  if (uid === userInfo().uid) return isAllowed(file);
+  if (uid === ownUser().uid) return isAllowed(file);
   const { mode, uid: owner, gid: group } = statSync(file);
   if (owner === uid) return (mode & 0o400) !== 0;
   return (mode & (group === gid ? 0o040 : 0o004)) !== 0;

@@ -259,6 +259,17 @@ export const settings = {
     fallback: null,
     parse: hostAndPort,
   }),
+  peers: setting<readonly string[]>({
+    name: "peers",
+    summary:
+      "The peer addresses of all nodes, including this one. With it, nodes that have the same master key form a cluster without tokens, and a node that has lost its data replaces itself. The first one creates the cluster.",
+    takes: "names or IP addresses with ports, separated by commas",
+    fallback: [],
+    parse(text) {
+      const addresses = text.split(",").map((address) => address.trim());
+      return addresses.every((address) => hostAndPort(address) !== null) ? addresses : null;
+    },
+  }),
   nodeUrl: setting<string | null>({
     name: "node-url",
     summary:
@@ -493,6 +504,8 @@ export function readConfig(sources: ConfigSources): { config: Config; provenance
     faults.push("LYCEUM_SMTP_URL also needs LYCEUM_MAIL_FROM, the sender of the school's emails.");
   if (faults.length === 0 && config.busUrl !== null && config.databaseUrl === null)
     faults.push("LYCEUM_BUS_URL also needs LYCEUM_DATABASE_URL. Other nodes talk to each other directly.");
+  if (faults.length === 0 && config.databaseUrl !== null && (config as Config).peers.length > 0)
+    faults.push("Nodes on PostgreSQL find each other through the database. Leave out LYCEUM_PEERS.");
   if (faults.length === 0 && Number(config.electionMs) < 5 * Number(config.heartbeatMs))
     faults.push(
       `LYCEUM_ELECTION_MS (${config.electionMs}) must be at least five times LYCEUM_HEARTBEAT_MS (${config.heartbeatMs}). Otherwise, a single late heartbeat could replace a working leader.`,

@@ -16,6 +16,7 @@ export {
   trimHeartbeats,
 } from "./fleet/heartbeats.ts";
 export type { FleetState, NodeReport } from "./fleet/schema.ts";
+export { tokenLifetimeMsMin } from "./schema.ts";
 
 const actor = { kind: "system", name: "cluster" } as const;
 
@@ -47,12 +48,7 @@ export async function admit(
     const { output } = await kernel.callAs(actor, "cluster.admitNode", { ...request });
     const answer = output as unknown as JoinAnswer;
     // Only after the token was checked, so that strangers can't make this node connect to places they choose.
-    const problem = await reach(request);
-    if (problem !== null)
-      throw new JoinRefused(
-        "address_unreachable",
-        `The cluster can't reach the new machine at ${request.peerAddress}: ${problem}. Open that port to the other nodes, or set the right address with --peer-address. Then join again with the same token.`,
-      );
+    await requireReachable(request, reach);
     await kernel.callAs(actor, "cluster.addNode", { nodeId: answer.nodeId });
     return answer;
   } catch (error) {
@@ -60,6 +56,16 @@ export async function admit(
       throw new JoinRefused(codes[error.code] ?? "invalid_request", error.message);
     throw error;
   }
+}
+
+/** Throws `JoinRefused` unless the machine of this request answers at its address. */
+export async function requireReachable(request: JoinRequest, reach: Reach): Promise<void> {
+  const problem = await reach(request);
+  if (problem !== null)
+    throw new JoinRefused(
+      "address_unreachable",
+      `The cluster can't reach the new machine at ${request.peerAddress}: ${problem}. Open that port to the other nodes, or set the right address with --peer-address. Then join again with the same token.`,
+    );
 }
 
 /** Stores the sealed key of the cluster's authority, for all nodes that may have to certify another one. */

@@ -24,6 +24,11 @@ const sources = {
   etcd: "apt install etcd-server, or brew install etcd",
   actionlint: "conda install -c conda-forge actionlint, or brew install actionlint",
   mkdocs: "pip install -r docs/site/requirements.txt",
+  docker: "install Docker, or Podman with podman-docker",
+  "docker-compose": "conda install -c conda-forge docker-compose, or brew install docker-compose",
+  helm: "conda install -c conda-forge kubernetes-helm, or brew install helm",
+  kubectl: "conda install -c conda-forge kubernetes-client, or brew install kubectl",
+  "kubernetes-validate": "pip install kubernetes-validate",
   tofu: "conda install -c conda-forge opentofu, or brew install opentofu",
 } as const;
 

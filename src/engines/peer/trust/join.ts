@@ -65,18 +65,34 @@ async function joinAt(
 
 /** The authority's certificate from the node at `address`. It must be the one that the token pins. */
 async function authorityAt(address: string, token: JoinToken, clock: Clock): Promise<string> {
-  const socket = await openTls({}, { address, clock, timeoutMs: attemptMs });
-  const shown = socket.getPeerCertificate(true).issuerCertificate?.raw;
-  socket.on("error", () => {
-    // Not needed any longer.
-  });
-  socket.end();
+  const shown = await shownAuthority(address, clock);
   if (shown === undefined || fingerprintOf(shown) !== token.fingerprint)
     throw new JoinRefused(
       "authority_mismatch",
       `${address} doesn't belong to this token's cluster, so the token's secret wasn't sent: the address now belongs to another cluster, the token is for an older one, or someone is intercepting the connection`,
     );
   return new X509Certificate(shown).toString();
+}
+
+/** The fingerprint of the authority that the node at `address` claims to have. Null if no node of a cluster answers. */
+export async function fingerprintAt(address: string, clock: Clock): Promise<string | null> {
+  try {
+    const shown = await shownAuthority(address, clock);
+    return shown === undefined ? null : fingerprintOf(shown);
+  } catch (error) {
+    if (error instanceof DialFailed) return null;
+    throw error;
+  }
+}
+
+async function shownAuthority(address: string, clock: Clock): Promise<Buffer | undefined> {
+  const socket = await openTls({}, { address, clock, timeoutMs: attemptMs });
+  const shown = socket.getPeerCertificate(true).issuerCertificate?.raw;
+  socket.on("error", () => {
+    // Not needed any longer.
+  });
+  socket.end();
+  return shown;
 }
 
 async function answerOf(

@@ -4,7 +4,7 @@ import type pg from "pg";
 import { assert } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import { DataFolderRefused } from "../folder-refused.ts";
-import type { Migration } from "../port.ts";
+import { type Database, type Migration, tablesOf } from "../port.ts";
 import { clientDatabase, runOn } from "./dialect.ts";
 import { eventTables } from "./event-sequencer.ts";
 import { lockSpace, migrationLock } from "./locks.ts";
@@ -44,6 +44,15 @@ export async function migrate({ client, migrations, clock }: MigrateOptions): Pr
     await aloneWithSchema(client, () => runOne(client, migration, clock.now())).catch((cause: unknown) => {
       throw new Error(`The migration ${migration.name} failed. The database wasn't changed.`, { cause });
     });
+}
+
+/** The names of the migrations that have run. The database must not be empty. */
+export async function appliedMigrations(database: Database): Promise<string[]> {
+  const rows = await tablesOf<{ store_migrations: { name: string } }>(database)
+    .selectFrom("store_migrations")
+    .select("name")
+    .execute();
+  return rows.map(({ name }) => name);
 }
 
 /** Runs `work` in a transaction, while no other node changes the schema. Waits for that, however long it takes. */
