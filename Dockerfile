@@ -1,5 +1,5 @@
 # One image for every role. It runs as an ordinary user, and only writes to /data and /tmp, so the rest can be read-only.
-# See docs/operate/install.md.
+# See docs/operate/containers.md.
 FROM docker.io/library/node:24-bookworm-slim AS base
 # llama.cpp needs OpenMP.
 RUN apt-get update \
@@ -24,8 +24,9 @@ FROM base
 LABEL org.opencontainers.image.title="Lyceum" \
       org.opencontainers.image.description="A learning management system with an AI tutor." \
       org.opencontainers.image.licenses="Apache-2.0"
+# Compose mounts the master key's volume at /keys, and a new volume gets the owner of the folder that it covers.
 RUN useradd --system --uid 10001 --user-group --home-dir /data --shell /usr/sbin/nologin lyceum \
- && install --directory --owner lyceum --group lyceum --mode 700 /data \
+ && install --directory --owner lyceum --group lyceum --mode 700 /data /keys \
  && rm -rf /usr/local/lib/node_modules /usr/local/bin/npm /usr/local/bin/npx /usr/local/bin/corepack /opt/yarn-*
 COPY --from=build /opt/lyceum /opt/lyceum
 COPY deploy/image/health-check.mjs /opt/lyceum/

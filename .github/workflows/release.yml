@@ -1,4 +1,4 @@
-# A tag such as v0.3.0 publishes the package and the image. See "Make a release" in CONTRIBUTING.md.
+# A tag such as v0.3.0 publishes the package, the image and the chart. See "Make a release" in CONTRIBUTING.md.
 name: Release
 on:
   push:
@@ -28,6 +28,7 @@ jobs:
           node-version: 24
           package-manager-cache: false
       - uses: sigstore/cosign-installer@v4.0.0
+      - uses: azure/setup-helm@v4
       - uses: docker/setup-qemu-action@v3
       - uses: docker/setup-buildx-action@v3
       - uses: docker/login-action@v3
@@ -81,6 +82,13 @@ jobs:
         run: |
           cosign sign --yes "$IMAGE@$DIGEST"
           docker buildx imagetools create --tag "$IMAGE:$VERSION" "$IMAGE@$DIGEST"
+
+      - name: Publish and sign the chart
+        run: |
+          yq --inplace '.image.repository = strenv(IMAGE)' deploy/helm/lyceum/values.yaml
+          helm package deploy/helm/lyceum --version "$VERSION" --app-version "$VERSION" --destination "$RUNNER_TEMP"
+          helm push "$RUNNER_TEMP/lyceum-$VERSION.tgz" "oci://$IMAGE/charts" 2>&1 | tee "$RUNNER_TEMP/pushed"
+          cosign sign --yes "$IMAGE/charts/lyceum@$(awk '/^Digest:/ { print $2 }' "$RUNNER_TEMP/pushed")"
 
       - name: Publish the package
         env:

@@ -46,6 +46,9 @@ output "files_volume" {
               resourceGroup  = azurerm_resource_group.school.name
               storageAccount = azurerm_storage_account.files.name
               containerName  = azurerm_storage_container.files.name
+
+              # A new container belongs to root, and Lyceum doesn't run as root.
+              mountPermissions = "0777"
             }
           }
         }
@@ -68,4 +71,24 @@ output "files_volume" {
 output "trusted_proxies" {
   description = "For LYCEUM_TRUSTED_PROXIES: the network of the ingress controller's pods."
   value       = local.pod_network
+}
+
+output "helm_values" {
+  description = "Values for Lyceum's chart. Put database_url and bus_url in the Secret lyceum-settings."
+  value = yamlencode({
+    size           = "fleet"
+    publicUrl      = "https://${var.domain}"
+    trustedProxies = [local.pod_network]
+    settingsSecret = "lyceum-settings"
+    fleet          = { filesClaim = local.claim }
+    ingress = {
+      className = "webapprouting.kubernetes.azure.com"
+      annotations = {
+        # Lyceum limits uploads itself, and finishing a large one takes a while.
+        "nginx.ingress.kubernetes.io/proxy-body-size"         = "0"
+        "nginx.ingress.kubernetes.io/proxy-request-buffering" = "off"
+        "nginx.ingress.kubernetes.io/proxy-read-timeout"      = "300"
+      }
+    }
+  })
 }

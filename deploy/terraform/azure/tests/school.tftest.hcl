@@ -51,6 +51,13 @@ run "the_data_is_private" {
   }
 }
 
+run "the_chart_knows_the_values" {
+  assert {
+    condition     = length(setsubtract(keys(yamldecode(output.helm_values)), keys(yamldecode(file("../../helm/lyceum/values.yaml"))))) == 0
+    error_message = "helm_values has a value that the chart would refuse."
+  }
+}
+
 run "wrong_values_are_refused" {
   command = plan
   variables {

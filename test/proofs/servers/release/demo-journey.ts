@@ -8,7 +8,11 @@ import { people } from "#app/demo/school.ts";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 
-const scan = join(import.meta.dirname, "../../../../src/engines/inspector/testdata/tides-fax.pdf");
+/** Only OCR can read its words. */
+export const scannedPage = join(
+  import.meta.dirname,
+  "../../../../src/engines/inspector/testdata/tides-fax.pdf",
+);
 const waitMsMax = 180_000;
 
 export interface JourneyOptions {
@@ -42,7 +46,7 @@ export async function demoJourney({ url, password, print }: JourneyOptions): Pro
     courseId,
     title: "A fax",
     published: true,
-    uploadId: await instructor.upload("a.pdf", await readFile(scan)),
+    uploadId: await instructor.upload("a.pdf", await readFile(scannedPage)),
   };
   const { materialId } = await instructor.call<{ materialId: string }>(
     "materials.courseMaterialUpload",
@@ -87,13 +91,15 @@ export async function demoJourney({ url, password, print }: JourneyOptions): Pro
   print("pages, OCR, search by meaning, the tutor, slides, an import and a long read all work");
 }
 
-async function signIn(url: string, email: string, password: string) {
+/** A person's session, with ways to call, ask and upload. */
+export async function signIn(url: string, email: string, password: string) {
   const { token } = (await schoolClient([url], null)("identity.signIn", { email, password })) as {
     token: string;
   };
   const authorization = `Bearer ${token}`;
   const client = schoolClient([url], token);
   return {
+    token,
     call: <Output>(operation: string, input: JsonObject) => client(operation, input) as Promise<Output>,
     /** The events of a stream, as they were sent. */
     async stream(path: string, input: JsonObject): Promise<string> {
@@ -117,10 +123,11 @@ async function signIn(url: string, email: string, password: string) {
   };
 }
 
-async function until(what: string, isDone: () => Promise<boolean>): Promise<void> {
+/** Asks until the answer is yes. Throws after three minutes. */
+export async function until(what: string, isDone: () => Promise<boolean>, intervalMs = 500): Promise<void> {
   const giveUpAt = performance.now() + waitMsMax;
   while (!(await isDone())) {
     assert(performance.now() < giveUpAt, `It took too long until ${what}.`);
-    await sleep(500);
+    await sleep(intervalMs);
   }
 }

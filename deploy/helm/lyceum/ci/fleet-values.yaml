@@ -1,0 +1,17 @@
+# A fleet that only uses what Kubernetes itself knows.
+size: fleet
+publicUrl: https://school.example
+trustedProxies: [10.244.0.0/16]
+image: { repository: registry.example/lyceum, pullSecrets: [registry] }
+settingsSecret: lyceum-settings
+settings: { log-level: warn, drain-seconds: 20 }
+env: { OTEL_EXPORTER_OTLP_ENDPOINT: "http://collector:4318" }
+fleet: { filesClaim: lyceum-files }
+autoscaling: { metrics: adapter }
+tutor: { enabled: true, tlsSecret: tutor-tls }
+ingress: { className: traefik, clusterIssuer: letsencrypt }
+networkPolicy: { allowedNamespaces: [traefik, monitoring] }
+nodeSelector: { kubernetes.io/os: linux }
+tolerations: [{ key: school, operator: Exists }]
+extraVolumes: [{ name: database-ca, configMap: { name: database-ca } }]
+extraVolumeMounts: [{ name: database-ca, mountPath: /database-ca }]

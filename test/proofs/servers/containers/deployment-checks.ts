@@ -1,0 +1,102 @@
+/** The chart and the Compose files, checked without running them. `npm run prove -- deploy` calls these. */
+import assert from "node:assert/strict";
+import { existsSync, globSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { version } from "#app/version.ts";
+import { present } from "#base/assert.ts";
+import type { Workbench } from "../deploy.ts";
+import { projectFolder } from "./commands.ts";
+
+const chart = "deploy/helm/lyceum";
+const valuesFile = (name: string) => `${chart}/ci/${name}-values.yaml`;
+
+function render({ run }: Workbench, file: string, ...more: string[]): string {
+  return run("helm", ["template", "lyceum", chart, "--namespace=school", "--values", file, ...more]);
+}
+
+export function checkChart(workbench: Workbench): void {
+  const { run, scratch } = workbench;
+  assert(
+    run("helm", ["show", "chart", chart]).includes(`appVersion: ${version}\n`),
+    "Chart.yaml has another version",
+  );
+  for (const file of globSync(valuesFile("*"), { cwd: projectFolder })) {
+    run("helm", ["lint", "--strict", chart, "--values", file]);
+    // It only knows Kubernetes' own kinds, and skips those of operators.
+    writeFileSync(join(scratch, "rendered.yaml"), render(workbench, file));
+    run("kubernetes-validate", ["--strict", join(scratch, "rendered.yaml")]);
+  }
+  const monitored = render(workbench, valuesFile("canary"));
+  assert.match(monitored, /kind: PrometheusRule.*- alert: /s);
+  assert.match(monitored, /grafana_dashboard.*"panels"/s);
+
+  for (const [wrong, message] of [
+    ["publicUrl=", /Set publicUrl/],
+    ["publicUrl=https://school.example/lms", /publicUrl.*does not match/],
+    ["cluster.replicas=2", /replicas.*must be one of/],
+    ["cluster.replica=3", /'replica' not allowed/],
+    ["size=fleet", /Set settingsSecret/],
+    ["fleet.web.minReplicas=20", /fleet.web.minReplicas must be between/],
+    ["canary.enabled=true", /A canary needs size: fleet/],
+    ["autoscaling.metrics=keda", /Set monitoring.prometheusUrl/],
+  ] as const)
+    assert.throws(() => render(workbench, valuesFile("cluster"), "--set", wrong), message);
+}
+
+export function checkArgoApplication(workbench: Workbench): void {
+  const application = readFileSync(join(projectFolder, "deploy/argocd/application.yaml"), "utf8");
+  const values = present(/valuesObject:\n((?: {8}.*\n)+)/.exec(application)?.[1], "the application's values");
+  const file = join(workbench.scratch, "values.yaml");
+  writeFileSync(file, values);
+  assert.match(render(workbench, file, "--set=image.repository=lyceum"), /kind: Rollout/);
+}
+
+/** Runs the canary's query in Prometheus' own engine, for new pods that are fine, failing, idle and unreachable. */
+export function checkCanaryQuery(workbench: Workbench): void {
+  const analysis = render(workbench, valuesFile("canary"), "--show-only=templates/canary.yaml");
+  const query = present(/query: >-\n(.*)/s.exec(analysis)?.[1], "the canary's query");
+  const labels = (hash: string) => `namespace="school",job="lyceum",rollouts_pod_template_hash="${hash}"`;
+  const requests = (hash: string, status: number, perScrape: number) => ({
+    series: `lyceum_http_requests_total{${labels(hash)},status="${status}"}`,
+    values: `0+${perScrape}x20`,
+  });
+  const errorRates = { fine: [0], failing: [0.25], idle: [0], unreachable: [] };
+  const test = {
+    interval: "15s",
+    input_series: [
+      ...Object.keys(errorRates).map((hash) => ({
+        series: `up{${labels(hash)}}`,
+        values: `${hash === "unreachable" ? 0 : 1}+0x20`,
+      })),
+      requests("fine", 200, 45),
+      requests("fine", 404, 15),
+      requests("failing", 200, 45),
+      requests("failing", 500, 15),
+      requests("idle", 500, 0),
+    ],
+    promql_expr_test: Object.entries(errorRates).map(([hash, rates]) => ({
+      expr: query.replaceAll("{{args.hash}}", hash),
+      eval_time: "4m",
+      exp_samples: rates.map((value) => ({ labels: "{}", value })),
+    })),
+  };
+  const file = join(workbench.scratch, "canary.yml");
+  writeFileSync(file, JSON.stringify({ tests: [test] }));
+  workbench.run("promtool", ["test", "rules", file]);
+}
+
+export function checkComposeFiles({ run }: Workbench): void {
+  const resolve = (name: string, password: string) =>
+    run("docker-compose", [`--file=deploy/compose/${name}.yaml`, "--profile=logs", "config"], {
+      ENGINE_PASSWORD: password,
+    });
+  for (const name of ["single", "cluster", "fleet"])
+    // Docker would create an empty folder in its place.
+    for (const [, path = ""] of resolve(name, "secret").matchAll(/source: (\/.*)/g))
+      assert(
+        !path.startsWith(projectFolder) || existsSync(path),
+        `${name}.yaml mounts ${path}, which is missing`,
+      );
+  assert.throws(() => resolve("fleet", ""), /Put a password in the file \.env/);
+  run("haproxy", ["-c", "-f", "deploy/compose/haproxy.cfg"]);
+}
