@@ -3,6 +3,8 @@ services:
   prometheus:
     image: docker.io/prom/prometheus:v3.5.0
     restart: unless-stopped
+    # The dashboards look back 30 days.
+    command: --config.file=/etc/prometheus/prometheus.yml --storage.tsdb.path=/prometheus --storage.tsdb.retention.time=31d
     ports: ["127.0.0.1:${PROMETHEUS_PORT:-9090}:9090"]
     volumes:
       - ../monitoring/prometheus/prometheus.yml:/etc/prometheus/prometheus.yml:ro

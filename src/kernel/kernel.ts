@@ -164,6 +164,8 @@ export interface Kernel {
   readonly forHelpers: MainProcess;
   /** Why requests should go to another node right now, or null. */
   unready(): string | null;
+  /** Whether this node has been told to stop, and is only waiting for the load balancer to notice. */
+  isDraining(): boolean;
   /** Starts the background work: subscribers, jobs and schedules. Some of it runs only on the leader. */
   start(): void;
   /** Starts only the care of this node's own files, such as its search index and models. For a node that runs no jobs. */
@@ -290,8 +292,9 @@ export async function openKernel(given: KernelParts): Promise<Kernel> {
       ),
     callForEndpoint: (asked) => callForEndpoint(kernel, callParts, asked),
     forHelpers: { command: (asked) => command(kernel, callParts, asked), nodeReports },
+    isDraining: () => parts.isDraining?.() === true,
     unready() {
-      if (parts.isDraining?.() === true) return "This node is stopping. Use another one.";
+      if (kernel.isDraining()) return "This node is stopping. Use another one.";
       return readiness?.unready() ?? (restoredCopy.closedSince() === null ? null : closedMessage);
     },
     start() {

@@ -148,6 +148,8 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
   app.addHook("onRequest", (request, reply, done) => {
     for (const [name, value] of dataHeaders) reply.header(name, value);
     reply.header("x-request-id", request.id);
+    // A Kubernetes Service only moves new connections. One that we closed later could be carrying a request by then.
+    if (kernel.isDraining() && request.headers.upgrade === undefined) reply.header("connection", "close");
     done();
   });
   app.setErrorHandler((error, request, reply) => {

@@ -240,7 +240,9 @@ async function keyFinding(config: Config, path: string, isSchool: boolean): Prom
           message: `The master key is missing, and the school can't start without it. Put it back at ${path}.`,
         }
       : { level: "ok", message: `The master key will be created at ${path}. Keep a copy somewhere else.` };
-  if (process.platform !== "win32" && (facts.mode & 0o077) !== 0)
+  // Kubernetes mounts a secret as root's file, which the pod reads through its group.
+  const isSharedByRoot = facts.uid === 0 && facts.gid !== 0 && facts.gid === process.getgid?.();
+  if (process.platform !== "win32" && (facts.mode & (isSharedByRoot ? 0o007 : 0o077)) !== 0)
     return {
       level: "error",
       message: `Other accounts on this machine can read the master key. To fix this, run: chmod 600 ${path}`,

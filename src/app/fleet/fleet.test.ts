@@ -202,7 +202,8 @@ test("guesses and requests on one node count on the others", async () => {
 test("a stopping node says so before it closes its port, and then leaves the list", async () => {
   const closing = second.node.close();
   assert.equal(await statusOf(`${second.url}/readyz`), 503);
-  assert.equal(await statusOf(`${second.url}/api/v1/identity/get-school`), 200);
+  const { status, headers } = await fetch(`${second.url}/api/v1/identity/get-school`);
+  assert.deepEqual([status, headers.get("connection")], [200, "close"]);
   await closing;
   assert.deepEqual(
     (await reports()).map(({ name }) => name),

@@ -7,6 +7,9 @@ import { commandsOf, operatingPages, repository } from "./page.ts";
 import { program, unpackProgram } from "./preparations.ts";
 import { readOnThreeMachines } from "./three-machines.ts";
 
+/** They need Docker or Kubernetes. See the proofs image, compose and kubernetes. */
+const provedElsewhere = ["docs/operate/containers.md", "docs/operate/kubernetes.md"];
+
 const [folder = "", extent = "all"] = process.argv.slice(2);
 openNetwork(folder, ["10.0.0.1", "10.0.0.2", "10.0.0.3", proxyAddress, visitorAddress]);
 const laptop = await startMachine("laptop", `${folder}/laptop`);
@@ -14,7 +17,9 @@ const faults: string[] = [];
 if (extent === "all") {
   unpackProgram(laptop, program);
   faults.push(...(await readOnOneMachine(laptop)), ...(await readOnThreeMachines(folder, laptop)));
-  const forgotten = operatingPages().filter((page) => commandsOf(page).length > 0 && !followed.has(page));
+  const forgotten = operatingPages().filter(
+    (page) => commandsOf(page).length > 0 && !followed.has(page) && !provedElsewhere.includes(page),
+  );
   faults.push(...forgotten.map((page) => `${page} has commands, and nobody follows it.`));
 } else {
   // The program as installed on this machine.

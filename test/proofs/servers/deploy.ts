@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { findPrograms, type ProgramName } from "#app/fleet/local/programs.ts";
 import type { ProofOptions } from "../run.ts";
+import { deploymentChecks } from "./containers/deployment-checks.ts";
 import { monitoringChecks } from "./monitoring/checks.ts";
 
 export const hasSample = false;
@@ -21,6 +22,7 @@ export interface Workbench {
 }
 
 const checks: Readonly<Record<string, (workbench: Workbench) => unknown>> = {
+  ...deploymentChecks,
   ...monitoringChecks,
   "the workflows": ({ run }) => run("actionlint", []),
   "the documentation site": ({ run, scratch }) => run("mkdocs", ["build", "--strict", "--site-dir", scratch]),

@@ -48,6 +48,8 @@ securityContext:
 {{- $ := first . }}
 {{- $component := last . }}
 {{- $name := include "lyceum.name" $ }}
+# Lyceum can keep a folder of its own private, but not the root of a volume.
+data: /data/school
 {{- if eq $component "tutor" }}
 roles: tutor
 tls-cert: /secrets/tutor/tls.crt

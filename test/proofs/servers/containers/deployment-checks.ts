@@ -2,19 +2,26 @@
 import assert from "node:assert/strict";
 import { existsSync, globSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { parse, stringify } from "yaml";
 import { version } from "#app/version.ts";
-import { present } from "#base/assert.ts";
 import type { Workbench } from "../deploy.ts";
 import { projectFolder } from "./commands.ts";
 
 const chart = "deploy/helm/lyceum";
 const valuesFile = (name: string) => `${chart}/ci/${name}-values.yaml`;
 
+export const deploymentChecks = {
+  "the chart": checkChart,
+  "the Argo CD application": checkArgoApplication,
+  "the canary's query": checkCanaryQuery,
+  "the Compose files": checkComposeFiles,
+};
+
 function render({ run }: Workbench, file: string, ...more: string[]): string {
   return run("helm", ["template", "lyceum", chart, "--namespace=school", "--values", file, ...more]);
 }
 
-export function checkChart(workbench: Workbench): void {
+function checkChart(workbench: Workbench): void {
   const { run, scratch } = workbench;
   assert(
     run("helm", ["show", "chart", chart]).includes(`appVersion: ${version}\n`),
@@ -43,18 +50,17 @@ export function checkChart(workbench: Workbench): void {
     assert.throws(() => render(workbench, valuesFile("cluster"), "--set", wrong), message);
 }
 
-export function checkArgoApplication(workbench: Workbench): void {
+function checkArgoApplication(workbench: Workbench): void {
   const application = readFileSync(join(projectFolder, "deploy/argocd/application.yaml"), "utf8");
-  const values = present(/valuesObject:\n((?: {8}.*\n)+)/.exec(application)?.[1], "the application's values");
   const file = join(workbench.scratch, "values.yaml");
-  writeFileSync(file, values);
+  writeFileSync(file, stringify(parse(application).spec.source.helm.valuesObject));
   assert.match(render(workbench, file, "--set=image.repository=lyceum"), /kind: Rollout/);
 }
 
 /** Runs the canary's query in Prometheus' own engine, for new pods that are fine, failing, idle and unreachable. */
-export function checkCanaryQuery(workbench: Workbench): void {
+function checkCanaryQuery(workbench: Workbench): void {
   const analysis = render(workbench, valuesFile("canary"), "--show-only=templates/canary.yaml");
-  const query = present(/query: >-\n(.*)/s.exec(analysis)?.[1], "the canary's query");
+  const query: string = parse(analysis).spec.metrics[0].provider.prometheus.query;
   const labels = (hash: string) => `namespace="school",job="lyceum",rollouts_pod_template_hash="${hash}"`;
   const requests = (hash: string, status: number, perScrape: number) => ({
     series: `lyceum_http_requests_total{${labels(hash)},status="${status}"}`,
@@ -85,13 +91,13 @@ export function checkCanaryQuery(workbench: Workbench): void {
   workbench.run("promtool", ["test", "rules", file]);
 }
 
-export function checkComposeFiles({ run }: Workbench): void {
+function checkComposeFiles({ run }: Workbench): void {
   const resolve = (name: string, password: string) =>
     run("docker-compose", [`--file=deploy/compose/${name}.yaml`, "--profile=logs", "config"], {
       ENGINE_PASSWORD: password,
     });
+  // Docker would create an empty folder in its place.
   for (const name of ["single", "cluster", "fleet"])
-    // Docker would create an empty folder in its place.
     for (const [, path = ""] of resolve(name, "secret").matchAll(/source: (\/.*)/g))
       assert(
         !path.startsWith(projectFolder) || existsSync(path),
