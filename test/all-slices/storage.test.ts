@@ -19,6 +19,7 @@ const limitedOtherwise: Readonly<Record<string, string>> = {
   "grades.uploadGradeImport": anImport,
   "identity.uploadPeopleImport": anImport,
   "items.uploadItemImport": anImport,
+  "rosters.uploadOneRoster": anImport,
   "models.setAdapter": "only for admins, and each model has one adapter",
 };
 

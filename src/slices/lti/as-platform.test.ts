@@ -332,6 +332,21 @@ eachStage("Lyceum as a platform", (stage) => {
     );
   });
 
+  onSqlite().test("students neither see nor open a draft, or its column", async () => {
+    const { connect, courseId, linkId, teach, points, school, test: kernel } = await withTool(stage());
+    await (await connect())(paths.lineItems(courseId), "POST", {
+      label: "Exam",
+      scoreMaximum: 10,
+      resourceLinkId: linkId,
+    });
+    await teach("lti.updateToolLink", { linkId, isPublished: false });
+    const { token } = school.student;
+    assert.deepEqual(await kernel.must(token, "lti.listToolLinks", { courseId }), { links: [], tools: [] });
+    assert.deepEqual(await points(), []);
+    const launch = await kernel.call(token, "lti.beginLaunch", { linkId });
+    assert.equal("failure" in launch && launch.failure.code, "not_found");
+  });
+
   test("a copy of the course has the link and its column, without scores", async () => {
     const { connect, courseId, linkId, score, teach, test: kernel } = await withTool(stage());
     const call = await connect();

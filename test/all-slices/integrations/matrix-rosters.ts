@@ -49,7 +49,7 @@ export async function webhookInputs(
   // Tests resolve no names, and nothing listens on this port.
   const createWebhook = {
     url: "http://127.0.0.1:1/hook",
-    eventTypes: ["person.merged"],
+    eventTypes: ["course.copied"],
     accessTokenId: accessToken.id,
   };
   const { webhookId } = await kernel.must<{ webhookId: string }>(

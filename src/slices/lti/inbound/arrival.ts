@@ -1,9 +1,11 @@
 /** Where a launch from a platform leads, once its person is signed in. */
+
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { withFact } from "#kernel/access/explain-policy.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
-import { allow, denyNotFound, isPerson, signedInPolicy } from "#kernel/declare/policy.ts";
+import { allow, type Decision, denyNotFound, isPerson, signedInPolicy } from "#kernel/declare/policy.ts";
 import {
   gradeColumns,
   idField,
@@ -22,7 +24,9 @@ export const cameByLaunch = signedInPolicy<{ readonly launchId: string }, Incomi
   async ({ actor, input, database, now }) => {
     const found = await loadIncoming(tablesOf<LtiTables>(database), input.launchId);
     const isOwn = found !== null && isPerson(actor, found.launch.person_id ?? "");
-    return isOwn && now < found.launch.created_at + choosingMs ? { ...allow, found } : denyNotFound("launch");
+    const decision: Decision<Incoming> =
+      isOwn && now < found.launch.created_at + choosingMs ? { ...allow, found } : denyNotFound("launch");
+    return withFact(decision, "launch", input.launchId, { exists: found !== null, own: isOwn });
   },
 );
 

@@ -1,8 +1,11 @@
 /** Which grades platforms are waiting for. `send-scores.ts` sends them. */
+
 import { tablesOf } from "#engines/store/port.ts";
+import { hasMigration } from "#kernel/declare/has-migration.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
 import { launchable } from "#slices/courses/api.ts";
+import { lti } from "../migrations/0001-lti.ts";
 import { claim, scope } from "../protocol/claims.ts";
 import type { LtiTables } from "../tables.ts";
 import { activityParameter, type Incoming } from "./launch-message.ts";
@@ -56,6 +59,8 @@ export const onGrades: ClusterSubscriber = {
   name: "lti.onGrades",
   events: (slices) => launchable.of(slices).flatMap(({ gradeEvents }) => gradeEvents),
   async take({ database, event }) {
+    // During an upgrade, the tables may not exist yet. Then no platform is waiting for grades.
+    if (!(await hasMigration(database, lti.name))) return;
     const tx = tablesOf<LtiTables>(database);
     const named = tx
       .selectFrom("lti_passbacks")

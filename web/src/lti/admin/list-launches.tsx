@@ -23,6 +23,11 @@ function titleOf({ direction, registrationName }: Launch): string {
   return text(`lti.launches.${direction}`, { name: registrationName || text("lti.launches.removed") });
 }
 
+/** Indented, and without the address that the names of all LTI claims begin with. */
+function readable(claims: string): string {
+  return JSON.stringify(JSON.parse(claims), null, 2).replaceAll("https://purl.imsglobal.org/spec/", "…/");
+}
+
 export function Launches() {
   const text = useText();
   const [shown, setShown] = useState<"all" | "problems">("all");
@@ -105,7 +110,7 @@ function Decoded({ launch, onClose }: { readonly launch: Launch; readonly onClos
                   messages[name] !== null && (
                     <section key={name} className="stack-tight">
                       <h3>{text(`lti.launches.${name}`)}</h3>
-                      <pre className="lti-claims">{JSON.stringify(JSON.parse(messages[name]), null, 2)}</pre>
+                      <pre className="lti-claims">{readable(messages[name])}</pre>
                     </section>
                   ),
               )
