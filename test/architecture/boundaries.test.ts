@@ -248,6 +248,7 @@ test("only engines name a driver, and only doors and app a protocol's library", 
     "@peculiar/x509": ["src/engines/peer/", "src/engines/sign-in/"],
     "openid-client": ["src/engines/sign-in/"],
     "@node-saml/node-saml": ["src/engines/sign-in/"],
+    "xml-encryption": ["src/engines/sign-in/"],
     ldapts: ["src/engines/sign-in/"],
     commander: ["src/api/cli/", "src/app/"],
   };

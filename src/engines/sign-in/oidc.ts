@@ -24,6 +24,9 @@ export interface Handshake {
   readonly codeVerifier: string;
 }
 
+/** Claims about the token and not the person, which would only clutter a test's result. */
+const tokenClaims = ["exp", "iat", "nbf", "jti", "nonce", "at_hash", "auth_time", "sid", "typ", "azp"];
+
 /** Each also remembers its provider's keys, so most sign-ins don't ask for those or the metadata. */
 const configurations = new LRUCache<string, Configuration>({ max: 50, ttl: 10 * minuteMs });
 
@@ -57,7 +60,7 @@ export async function acceptOidc(client: OauthClient, handshake: Handshake, quer
     configuration.serverMetadata().userinfo_endpoint === undefined
       ? {}
       : await library.fetchUserInfo(configuration, tokens.access_token, idToken.sub);
-  const claims = claimsOf({ ...userInfo, ...idToken });
+  const claims = claimsOf({ ...userInfo, ...idToken }).filter(({ name }) => !tokenClaims.includes(name));
   // Both from the same source, or the mark of one address would vouch for another.
   const source = claimsOf(idToken.email === undefined ? userInfo : idToken);
   const verified = firstValue(source, "email_verified");

@@ -1,4 +1,5 @@
 /** The Web Browser SSO profile of SAML 2.0: we send a request by redirect, and the provider posts its response. */
+import { promisify } from "node:util";
 import type { Element } from "@xmldom/xmldom";
 import { minuteMs } from "#base/time-units.ts";
 import { type Claim, claimsOf, firstValue, type Profile, ProviderFailure } from "./port.ts";
@@ -45,17 +46,39 @@ export async function samlSignInUrl(client: SamlClient, state: string): Promise<
  * were signed. Nothing else is read, which defeats signature wrapping.
  */
 export async function acceptSaml(client: SamlClient, state: string, response: string): Promise<Profile> {
-  const root = await parseXml(Buffer.from(response, "base64").toString());
+  const xml = await decrypted(Buffer.from(response, "base64").toString(), client.privateKey);
   const library = await libraryFor(client, state);
-  const count = (name: string) => root.getElementsByTagNameNS("*", name).length;
-  if (count("Assertion") + count("EncryptedAssertion") > 1 || count("Signature") > 2)
-    throw new ProviderFailure("invalid", "The response must have exactly one assertion.");
-  const { profile } = await library.validatePostResponseAsync({ SAMLResponse: response });
+  const { profile } = await library.validatePostResponseAsync({
+    SAMLResponse: Buffer.from(xml).toString("base64"),
+  });
   const signed = profile?.getAssertionXml?.();
   if (signed === undefined) throw new ProviderFailure("denied", "The response has no assertion.");
   const assertion = await parseXml(signed);
   requireOurs(assertion, client, state);
   return profileOf(assertion);
+}
+
+/**
+ * The response with its assertion in plain text, which must then have its own signature. The library could decrypt too,
+ * but not with RSA-OAEP of XML Encryption 1.1, which Keycloak uses, and it accepts algorithms that are broken.
+ */
+async function decrypted(xml: string, key: string): Promise<string> {
+  const root = await parseResponse(xml);
+  if (root.getElementsByTagNameNS("*", "EncryptedAssertion").length === 0) return xml;
+  const { decrypt } = await import("xml-encryption");
+  const assertion = (await promisify(decrypt)(xml, { key })).replace(/^<\?xml[^>]*>/, "");
+  const plain = `<p:Response xmlns:p="urn:oasis:names:tc:SAML:2.0:protocol">${assertion}</p:Response>`;
+  await parseResponse(plain);
+  return plain;
+}
+
+/** Anyone can encrypt for us, so this applies before and after decrypting. */
+async function parseResponse(xml: string): Promise<Element> {
+  const root = await parseXml(xml);
+  const count = (name: string) => root.getElementsByTagNameNS("*", name).length;
+  if (count("Assertion") + count("EncryptedAssertion") > 1 || count("Signature") > 2)
+    throw new ProviderFailure("invalid", "The response must have exactly one assertion.");
+  return root;
 }
 
 async function libraryFor({ idp, entityId, acsUrl, privateKey }: SamlClient, state: string) {
@@ -68,7 +91,6 @@ async function libraryFor({ idp, entityId, acsUrl, privateKey }: SamlClient, sta
     idpIssuer: idp.entityId,
     idpCert: [...idp.certificates],
     privateKey,
-    decryptionPvk: privateKey,
     signatureAlgorithm: "sha256",
     generateUniqueId: () => requestId(state),
     // The library then wants one of the two. Providers differ in which they sign.

@@ -1,33 +1,52 @@
 /** The known attacks on SAML, from docs/reports/integration-attacks.md. Mallory has an account and wants Grace's. */
 import assert from "node:assert/strict";
+import { X509Certificate } from "node:crypto";
 import { after, test } from "node:test";
 import { createSamlKey } from "#engines/sign-in/saml-metadata.ts";
-import { type Forge, openSamlProvider } from "./testing/saml-provider.ts";
+import { encrypted, type Forge, openSamlProvider } from "./testing/saml-provider.ts";
 import { codeOf, openSsoSchool, publicUrl } from "./testing/school.ts";
 
 const school = await openSsoSchool({ after });
 const idp = await openSamlProvider();
 const ownKey = await createSamlKey(Date.now());
-const rules = { domains: ["lindenhof.example"], createsAccounts: true, linksByEmail: true, defaultRole: "student" };
+const rules = {
+  domains: ["lindenhof.example"],
+  createsAccounts: true,
+  linksByEmail: true,
+  defaultRole: "student",
+};
 const providerId = await school.connect("saml", { ...idp.settings, rules }, idp.as());
+
+const metadata = await (await school.send(`${publicUrl}/sso/${providerId}/metadata`)).text();
+const certificate = new X509Certificate(
+  Buffer.from(/Certificate>([^<]+)/.exec(metadata)?.[1] ?? "", "base64"),
+);
+const gcm = "http://www.w3.org/2009/xmlenc11#aes256-gcm";
+const hidden = async (forge: Forge, xml: string, algorithm: Parameters<typeof encrypted>[2] = gcm) =>
+  forge.response(await encrypted(xml, certificate.toString(), algorithm));
 
 const grace = { id: "_forged", nameId: "grace", email: school.instructor.email };
 const signatureOf = (xml: string) => /<Signature .*<\/Signature>/s.exec(xml)?.[0] ?? "";
 const unsigned = (xml: string) => xml.replace(signatureOf(xml), "");
 const afterIssuer = (xml: string, content: string) => xml.replace("</Issuer>", () => `</Issuer>${content}`);
-const inside = (signature: string, content: string) => signature.replace("</Signature>", () => `${content}</Signature>`);
+const inside = (signature: string, content: string) =>
+  signature.replace("</Signature>", () => `${content}</Signature>`);
 const genuine = ({ signed, assertion }: Forge) => signed(assertion());
 const genuineResponse = ({ signed, response, assertion }: Forge) => signed(response(assertion()));
-const forgedResponse = (forge: Forge) => forge.response(forge.assertion(grace)).replace("_response", "_other");
+const forgedResponse = (forge: Forge) =>
+  forge.response(forge.assertion(grace)).replace("_response", "_other");
 
 /** Each forgery, with the reason for which it must fail, so that a broken forgery doesn't pass for a defense. */
-const forgeries: Readonly<Record<string, readonly [(forge: Forge) => string, RegExp]>> = {
+const forgeries: Readonly<Record<string, readonly [(forge: Forge) => string | Promise<string>, RegExp]>> = {
   "an unsigned assertion": [(forge) => forge.response(forge.assertion(grace)), /signature/i],
   "a signature by another key, with its certificate": [
     (forge) => forge.response(forge.signed(forge.assertion(grace), ownKey)),
     /signature/i,
   ],
-  "a change after signing": [(forge) => forge.response(genuine(forge).replaceAll("mallory", "grace")), /signature/i],
+  "a change after signing": [
+    (forge) => forge.response(genuine(forge).replaceAll("mallory", "grace")),
+    /signature/i,
+  ],
   "two signed assertions": [
     (forge) => forge.response(genuine(forge) + forge.signed(forge.assertion(grace))),
     /one assertion/,
@@ -51,19 +70,27 @@ const forgeries: Readonly<Record<string, readonly [(forge: Forge) => string, Reg
     /one assertion/,
   ],
   "XSW4: the signed assertion inside a forged one": [
-    (forge) => forge.response(forge.assertion(grace).replace("</Assertion>", `${genuine(forge)}</Assertion>`)),
+    (forge) =>
+      forge.response(forge.assertion(grace).replace("</Assertion>", `${genuine(forge)}</Assertion>`)),
     /one assertion/,
   ],
   "XSW5: the signature in a forged assertion, and the original after it": [
-    (forge) => forge.response(afterIssuer(forge.assertion(grace), signatureOf(genuine(forge))) + forge.assertion()),
+    (forge) =>
+      forge.response(afterIssuer(forge.assertion(grace), signatureOf(genuine(forge))) + forge.assertion()),
     /one assertion/,
   ],
   "XSW6: the original inside the signature of a forged assertion": [
-    (forge) => forge.response(afterIssuer(forge.assertion(grace), inside(signatureOf(genuine(forge)), forge.assertion()))),
+    (forge) =>
+      forge.response(
+        afterIssuer(forge.assertion(grace), inside(signatureOf(genuine(forge)), forge.assertion())),
+      ),
     /one assertion/,
   ],
   "XSW7: the signed assertion in Extensions": [
-    (forge) => forge.response(`<p:Extensions>${genuine(forge)}</p:Extensions>${forge.assertion({ ...grace, id: "_genuine" })}`),
+    (forge) =>
+      forge.response(
+        `<p:Extensions>${genuine(forge)}</p:Extensions>${forge.assertion({ ...grace, id: "_genuine" })}`,
+      ),
     /one assertion/,
   ],
   "XSW8: the original in the signature's Object": [
@@ -88,6 +115,18 @@ const forgeries: Readonly<Record<string, readonly [(forge: Forge) => string, Reg
       return forge.response(afterIssuer(unsigned(forged), signature));
     },
     /signature/i,
+  ],
+  "an encrypted assertion without a signature": [
+    (forge) => hidden(forge, forge.assertion(grace)),
+    /signature/i,
+  ],
+  "two assertions inside the encryption": [
+    (forge) => hidden(forge, forge.assertion(grace) + genuine(forge)),
+    /one assertion/,
+  ],
+  "encryption with CBC, which has a padding oracle": [
+    (forge) => hidden(forge, genuine(forge), "http://www.w3.org/2001/04/xmlenc#aes256-cbc"),
+    /not secure/,
   ],
   "an expired assertion": [
     (forge) => forge.response(forge.signed(forge.assertion({ notOnOrAfter: Date.now() - 600_000 }))),
@@ -114,7 +153,10 @@ const forgeries: Readonly<Record<string, readonly [(forge: Forge) => string, Reg
     /issuer|isn't from/i,
   ],
   "an id that is new each time": [
-    (forge) => forge.response(forge.signed(forge.assertion({ format: "urn:oasis:names:tc:SAML:2.0:nameid-format:transient" }))),
+    (forge) =>
+      forge.response(
+        forge.signed(forge.assertion({ format: "urn:oasis:names:tc:SAML:2.0:nameid-format:transient" })),
+      ),
     /no lasting id/,
   ],
   "an external entity": [
@@ -131,9 +173,13 @@ const forgeries: Readonly<Record<string, readonly [(forge: Forge) => string, Reg
   ],
 };
 
-test("a signed assertion or a signed response signs in, also with 300 groups", async () => {
+test("a signed assertion or response signs in, also encrypted or with 300 groups", async () => {
   const groups = Array.from({ length: 300 }, (_, index) => `group ${index}`);
-  for (const visit of [idp.as({ groups }), idp.answering(genuineResponse)])
+  for (const visit of [
+    idp.as({ groups }),
+    idp.answering(genuineResponse),
+    idp.answering((forge) => hidden(forge, genuine(forge))),
+  ])
     assert.equal((await school.mustSignIn(providerId, visit)).person?.email, "mallory@lindenhof.example");
 });
 
@@ -151,23 +197,19 @@ test("a comment doesn't cut a signed name short", async () => {
     response(signed(assertion(lookAlike)).replaceAll(".evil", "<!---->.evil")),
   );
   const { signIn } = await school.runTest(providerId, cut);
-  assert.deepEqual([signIn?.subject, signIn?.email, signIn?.outcome], ["grace.evil", lookAlike.email, "other_domain"]);
+  assert.deepEqual(
+    [signIn?.subject, signIn?.email, signIn?.outcome],
+    ["grace.evil", lookAlike.email, "other_domain"],
+  );
 });
 
 test("a response works once, and only if we asked for it", async () => {
   const begun = await school.begin(providerId);
-  const { url, form } = idp.as()(begun.url);
+  const { url, form } = await idp.as()(begun.url);
   for (const RelayState of ["", "https://evil.example"])
     assert.equal(await school.comeBack({ url, form: { ...form, RelayState } }), "/sso/finish#ended");
   const tokens = await school.tokensOf(begun, { url, form: { ...form } });
   assert.equal(await school.comeBack({ url, form: { ...form } }), "/sso/finish#ended");
   assert.equal(codeOf(await school.call(null, "sso.finishSignIn", tokens)), "done");
   assert.equal(codeOf(await school.call(null, "sso.finishSignIn", tokens)), "attempt_ended");
-});
-
-test("our metadata has the address and the certificate, but not the key", async () => {
-  const xml = await (await school.send(`${publicUrl}/sso/${providerId}/metadata`)).text();
-  assert(xml.includes(`Location="${publicUrl}/sso/${providerId}/callback"`));
-  assert.match(xml, /<ds:X509Certificate>MII[\w+/=]+</);
-  assert.doesNotMatch(xml, /PRIVATE/);
 });

@@ -4,7 +4,7 @@ import type { TestContext } from "node:test";
 import { SignJWT } from "jose";
 import type { JsonObject } from "#base/json.ts";
 import { serveForTest } from "#engines/outbound/testing.ts";
-import type { Visit } from "./school.ts";
+import type { Callback } from "./school.ts";
 
 export const clientId = "lyceum";
 export const clientSecret = "the client's secret";
@@ -54,7 +54,9 @@ export async function openOauthProvider(t: Pick<TestContext, "after">) {
     const code = form.get("code") ?? "";
     received.push(code);
     const grant = grants.get(code);
-    const challenge = createHash("sha256").update(form.get("code_verifier") ?? "").digest("base64url");
+    const challenge = createHash("sha256")
+      .update(form.get("code_verifier") ?? "")
+      .digest("base64url");
     if (
       grant?.asked.get("code_challenge") !== challenge ||
       grant.asked.get("redirect_uri") !== form.get("redirect_uri") ||
@@ -66,8 +68,16 @@ export async function openOauthProvider(t: Pick<TestContext, "after">) {
     const tokens = { access_token: code, token_type: "bearer" };
     if (grant.api !== undefined) return Response.json(tokens);
     const iat = Math.floor(Date.now() / 1_000);
-    const claims = { iss: issuer, aud: clientId, iat, exp: iat + 3_600, nonce: grant.asked.get("nonce"), ...grant.claims };
-    const sign = grant.sign ?? ((all) => new SignJWT(all).setProtectedHeader({ alg: "RS256" }).sign(keys.privateKey));
+    const claims = {
+      iss: issuer,
+      aud: clientId,
+      iat,
+      exp: iat + 3_600,
+      nonce: grant.asked.get("nonce"),
+      ...grant.claims,
+    };
+    const sign =
+      grant.sign ?? ((all) => new SignJWT(all).setProtectedHeader({ alg: "RS256" }).sign(keys.privateKey));
     return Response.json({ ...tokens, id_token: await sign(claims) });
   }
 
@@ -76,12 +86,14 @@ export async function openOauthProvider(t: Pick<TestContext, "after">) {
     received,
     settings: { connection: { url: issuer, clientId }, secret: clientSecret },
     /** Someone with these claims signs in. */
-    as(claims: JsonObject, tampering: Tampering = {}): Visit {
-      return (url) => {
+    as(claims: JsonObject, tampering: Tampering = {}) {
+      return (url: string): Callback => {
         const asked = new URL(url).searchParams;
         const code = randomUUID();
         grants.set(code, { asked, claims, ...tampering });
-        return { url: `${asked.get("redirect_uri")}?${new URLSearchParams({ code, state: asked.get("state") ?? "" })}` };
+        return {
+          url: `${asked.get("redirect_uri")}?${new URLSearchParams({ code, state: asked.get("state") ?? "" })}`,
+        };
       };
     },
   };

@@ -1,6 +1,9 @@
 /** A SAML identity provider whose responses a test can take apart and forge. */
+import { X509Certificate } from "node:crypto";
+import { promisify } from "node:util";
 import { inflateRawSync } from "node:zlib";
 import { signXml } from "@node-saml/node-saml/lib/xml.js";
+import { type EncryptionAlgorithm, encrypt } from "xml-encryption";
 import { hourMs } from "#base/time-units.ts";
 import { createSamlKey } from "#engines/sign-in/saml-metadata.ts";
 import type { Visit } from "./school.ts";
@@ -32,6 +35,19 @@ export interface Forge {
 
 type Key = Awaited<ReturnType<typeof createSamlKey>>;
 
+/** An encrypted assertion for the owner of this certificate in PEM. */
+export async function encrypted(assertion: string, pem: string, encryptionAlgorithm: EncryptionAlgorithm) {
+  const data = await promisify(encrypt)(assertion, {
+    pem,
+    rsa_pub: new X509Certificate(pem).publicKey.export({ type: "spki", format: "pem" }),
+    keyEncryptionAlgorithm: "http://www.w3.org/2001/04/xmlenc#rsa-oaep-mgf1p",
+    encryptionAlgorithm,
+    disallowEncryptionWithInsecureAlgorithm: false,
+    warnInsecureAlgorithm: false,
+  });
+  return `<EncryptedAssertion ${assertionNamespace}>${data}</EncryptedAssertion>`;
+}
+
 export async function openSamlProvider() {
   const own = await createSamlKey(Date.now());
   const certificate = own.certificate.replaceAll(/-----[^-]+-----|\s/g, "");
@@ -45,12 +61,16 @@ export async function openSamlProvider() {
   function signed(xml: string, key = own): string {
     const location = { reference: "/*/*[local-name()='Issuer']", action: "after" } as const;
     const algorithms = { signatureAlgorithm: "sha256", digestAlgorithm: "sha256" } as const;
-    return signXml(xml, "/*", location, { privateKey: key.privateKey, publicCert: key.certificate, ...algorithms });
+    return signXml(xml, "/*", location, {
+      privateKey: key.privateKey,
+      publicCert: key.certificate,
+      ...algorithms,
+    });
   }
 
   /** Answers our request with the XML that `make` returns. */
-  function answering(make: (forge: Forge) => string): Visit {
-    return (url) => {
+  function answering(make: (forge: Forge) => string | Promise<string>): Visit {
+    return async (url) => {
       const query = new URL(url).searchParams;
       const request = inflateRawSync(Buffer.from(query.get("SAMLRequest") ?? "", "base64")).toString();
       const find = (pattern: RegExp) => pattern.exec(request)?.[1] ?? "";
@@ -67,12 +87,15 @@ export async function openSamlProvider() {
         notBefore: Date.now() - hourMs,
         notOnOrAfter: Date.now() + hourMs,
       };
-      const xml = make({
+      const xml = await make({
         signed,
         assertion: (fields) => assertionXml({ ...genuine, ...fields }),
         response: (content) => responseXml(genuine, content),
       });
-      const form = { SAMLResponse: Buffer.from(xml).toString("base64"), RelayState: query.get("RelayState") ?? "" };
+      const form = {
+        SAMLResponse: Buffer.from(xml).toString("base64"),
+        RelayState: query.get("RelayState") ?? "",
+      };
       return { url: genuine.recipient, form };
     };
   }

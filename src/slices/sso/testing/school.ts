@@ -24,7 +24,7 @@ export interface Callback {
 }
 
 /** Plays a person at the provider, who was sent there with this address. */
-export type Visit = (url: string) => Callback;
+export type Visit = (url: string) => Callback | Promise<Callback>;
 
 export interface Begun {
   readonly url: string;
@@ -52,7 +52,9 @@ export async function openSsoSchool(t: Pick<TestContext, "after">, engine?: Test
   const kernel = await openTestKernel({ ...shared, ...(store && { store }) });
   const school = await buildSchool(kernel);
   const other =
- store?.engine === "postgres" ? await openTestKernel({ ...shared, store, random: seededRandom(2) }) : kernel;
+    store?.engine === "postgres"
+      ? await openTestKernel({ ...shared, store, random: seededRandom(2) })
+      : kernel;
   const door = await createHttpDoor({
     kernel: other.kernel,
     settings: { host: "127.0.0.1", port: 0, publicUrl, tls: null, trustedProxies: [] },
@@ -80,7 +82,8 @@ function browserSteps(
   send: (url: string, init?: RequestInit) => Promise<Response>,
 ) {
   /** Returns where the school sends the browser next. */
-  async function comeBack({ url, form }: Callback): Promise<string> {
+  async function comeBack(callback: ReturnType<Visit>): Promise<string> {
+    const { url, form } = await callback;
     const response = await send(url, form && { method: "POST", body: new URLSearchParams(form) });
     assert.equal(response.status, 303, await response.text());
     return response.headers.get("location") ?? "";
@@ -88,7 +91,7 @@ function browserSteps(
 
   const begin = (providerId: string) => must<Begun>(null, "sso.beginSignIn", { providerId });
 
-  async function tokensOf({ attemptToken }: Begun, callback: Callback) {
+  async function tokensOf({ attemptToken }: Begun, callback: ReturnType<Visit>) {
     return { attemptToken, resultToken: (await comeBack(callback)).split("#")[1] ?? "" };
   }
 
@@ -98,14 +101,20 @@ function browserSteps(
   }
 
   async function update(providerId: string, changes: JsonObject): Promise<Result> {
-    const { items } = await must<{ items: { providerId: string; version: number }[] }>(admin.token, "sso.listProviders", {});
+    const { items } = await must<{ items: { providerId: string; version: number }[] }>(
+      admin.token,
+      "sso.listProviders",
+      {},
+    );
     const version = items.find((each) => each.providerId === providerId)?.version ?? 0;
     return call(admin.token, "sso.updateProvider", { providerId, version, ...changes });
   }
 
   async function runTest(providerId: string, visit: Visit) {
     await comeBack(visit((await must<Begun>(admin.token, "sso.beginTest", { providerId })).url));
-    return must<{ signIn: JsonObject | null; failure: string | null }>(admin.token, "sso.getTestResult", { providerId });
+    return must<{ signIn: JsonObject | null; failure: string | null }>(admin.token, "sso.getTestResult", {
+      providerId,
+    });
   }
 
   return {

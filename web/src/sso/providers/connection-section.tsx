@@ -14,30 +14,38 @@ interface Field {
   readonly label: MessageKey;
   readonly hint?: MessageKey;
   readonly rows?: number;
+  readonly isRequired?: true;
 }
 
 const client: readonly Field[] = [
-  { name: "clientId", label: "sso.field.clientId" },
-  { name: "secret", label: "sso.field.clientSecret" },
+  { name: "clientId", label: "sso.field.clientId", isRequired: true },
+  { name: "secret", label: "sso.field.clientSecret", isRequired: true },
 ];
 const scopes: Field = { name: "scopes", label: "sso.field.scopes", hint: "sso.field.scopesHint" };
 
 const fieldsByPreset: Readonly<Record<Provider["preset"], readonly Field[]>> = {
   google: client,
-  microsoft: [{ name: "url", label: "sso.field.tenant" }, ...client],
+  microsoft: [{ name: "url", label: "sso.field.tenant", isRequired: true }, ...client],
   github: [...client, { name: "url", label: "sso.field.server", hint: "sso.field.serverHint" }],
-  auth0: [{ name: "url", label: "sso.field.domain", hint: "sso.field.domainHint" }, ...client],
-  oidc: [{ name: "url", label: "sso.field.issuer", hint: "sso.field.issuerHint" }, ...client, scopes],
+  auth0: [
+    { name: "url", label: "sso.field.domain", hint: "sso.field.domainHint", isRequired: true },
+    ...client,
+  ],
+  oidc: [
+    { name: "url", label: "sso.field.issuer", hint: "sso.field.issuerHint", isRequired: true },
+    ...client,
+    scopes,
+  ],
   saml: [
     { name: "url", label: "sso.field.metadataUrl" },
     { name: "metadataXml", label: "sso.field.metadataXml", rows: 3 },
   ],
   ldap: [
-    { name: "url", label: "sso.field.ldapUrl", hint: "sso.field.ldapUrlHint" },
+    { name: "url", label: "sso.field.ldapUrl", hint: "sso.field.ldapUrlHint", isRequired: true },
     { name: "bindDn", label: "sso.field.bindDn", hint: "sso.field.bindDnHint" },
     { name: "secret", label: "sso.field.bindPassword" },
-    { name: "baseDn", label: "sso.field.baseDn", hint: "sso.field.baseDnHint" },
-    { name: "userFilter", label: "sso.field.userFilter", hint: "sso.field.userFilterHint" },
+    { name: "baseDn", label: "sso.field.baseDn", hint: "sso.field.baseDnHint", isRequired: true },
+    { name: "userFilter", label: "sso.field.userFilter", hint: "sso.field.userFilterHint", isRequired: true },
     { name: "caCertificate", label: "sso.field.caCertificate", hint: "sso.field.caCertificateHint", rows: 3 },
   ],
 };
@@ -84,7 +92,7 @@ export function ConnectionSection({ provider }: ProviderProps) {
                 maxLength={60}
                 isRequired
               />
-              {fieldsByPreset[preset].map(({ name, label, hint, rows }) =>
+              {fieldsByPreset[preset].map(({ name, label, hint, rows, isRequired = false }) =>
                 name === "secret" ? (
                   <TextField
                     key={name}
@@ -92,6 +100,7 @@ export function ConnectionSection({ provider }: ProviderProps) {
                     name={name}
                     type="password"
                     autoComplete="new-password"
+                    isRequired={isRequired && !hasSecret}
                     {...(hasSecret && { hint: text("sso.field.secretKept") })}
                   />
                 ) : (
@@ -101,6 +110,7 @@ export function ConnectionSection({ provider }: ProviderProps) {
                     name={name}
                     autoComplete="off"
                     defaultValue={connection[name]}
+                    isRequired={isRequired}
                     {...(hint && { hint: text(hint) })}
                     {...(rows && { rows })}
                   />

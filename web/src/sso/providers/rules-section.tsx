@@ -51,11 +51,11 @@ export function RulesSection({ provider: { providerId, version, rules } }: Provi
                 defaultValue={rules.domains.join(", ")}
               />
               {switches.map((name) => (
-                <div key={name} className="stack-tight">
+                <div key={name}>
                   <Checkbox name={name} defaultSelected={rules[name]}>
                     {text(`sso.rule.${name}`)}
                   </Checkbox>
-                  <p className="faint">{text(`sso.rule.${name}Hint`)}</p>
+                  <p className="faint sso-rule-hint">{text(`sso.rule.${name}Hint`)}</p>
                 </div>
               ))}
               <TextField

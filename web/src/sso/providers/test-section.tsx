@@ -8,7 +8,6 @@ import { Table } from "../../ui/table.tsx";
 import { useText } from "../../ui/text.ts";
 import { DirectoryFields } from "../attempts/directory-fields.tsx";
 import type { ProviderProps } from "./provider.tsx";
-import "./test-section.css";
 
 type TestedSignIn = NonNullable<ReadOutput<"sso.getTestResult">["signIn"]>;
 
@@ -88,7 +87,7 @@ function TestResult({ signIn }: { readonly signIn: TestedSignIn }) {
           {
             title: text("sso.claim"),
             isLead: true,
-            cell: (claim) => <span className="sso-value">{claim.name}</span>,
+            cell: (claim) => <span className="sso-value sso-claim">{claim.name}</span>,
           },
           {
             title: text("sso.claimValues"),

@@ -14,6 +14,7 @@ import { type ProviderProps, StatusBadge } from "./provider.tsx";
 import { RulesSection } from "./rules-section.tsx";
 import { TestSection } from "./test-section.tsx";
 import "../messages.ts";
+import "./provider.css";
 
 export function ProviderPage() {
   const text = useText();
@@ -25,7 +26,7 @@ export function ProviderPage() {
         const provider = items.find((each) => each.providerId === providerId);
         if (provider === undefined) return <EmptyState icon="key" title={text("sso.removed")} />;
         return (
-          <div key={providerId}>
+          <div key={providerId} className="stack">
             <div className="row">
               <h2>{provider.name}</h2>
               <StatusBadge provider={provider} />
