@@ -667,7 +667,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       ...(await itemFileInputs(kernel, instructor, courseId)),
       ...(await bankInputs(kernel, instructor.token, courseId)),
     },
-    sso: await ssoInputs(kernel, school.admin.token),
+    sso: await ssoInputs(kernel, school),
     quizzes: await quizInputs(kernel, school, courseId),
     chat: chat.inputs,
     games: await gameInputs(kernel, school, courseId),

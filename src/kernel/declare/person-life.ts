@@ -52,6 +52,8 @@ export interface PersonTableSpec<Row> {
    * leave them out. If the owner can read them, also let them end in a merge (see `private-rows.ts`).
    */
   readonly isPrivate?: true;
+  /** The migration that added this table to an older slice. During that upgrade, the table is left out until it exists. */
+  readonly addedBy?: string;
 }
 
 /**

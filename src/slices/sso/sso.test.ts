@@ -26,9 +26,11 @@ async function openWith(t: TestContext, engine: TestEngine, rules: JsonObject) {
   const idp = await openOauthProvider(t);
   const as = (name: string, more?: JsonObject) => idp.as(claimsOf(name, more));
   const providerId = await school.connect("oidc", { ...idp.settings, rules }, as("tester"));
-  const byPassword = (email: string, password = fixturePassword) => school.call(null, "identity.signIn", { email, password });
+  const byPassword = (email: string, password = fixturePassword) =>
+    school.call(null, "identity.signIn", { email, password });
   const enter = (name: string, more?: JsonObject) => school.mustSignIn(providerId, as(name, more));
-  const attempt = async (name: string, more?: JsonObject) => codeOf(await school.signIn(providerId, as(name, more)));
+  const attempt = async (name: string, more?: JsonObject) =>
+    codeOf(await school.signIn(providerId, as(name, more)));
   return { ...school, idp, as, providerId, byPassword, enter, attempt };
 }
 
@@ -36,7 +38,9 @@ eachEngine("single sign-on", (engine) => {
   test("a test shows the claims and the role, and no one gets in before it", async (t) => {
     const { admin, must, call, update, runTest } = await openSsoSchool(t, engine);
     const idp = await openOauthProvider(t);
-    const { providerId } = await must<{ providerId: string }>(admin.token, "sso.addProvider", { preset: "oidc" });
+    const { providerId } = await must<{ providerId: string }>(admin.token, "sso.addProvider", {
+      preset: "oidc",
+    });
     const rules = { createsAccounts: true, roleClaim: "realm.roles", roleRules };
     await update(providerId, { ...idp.settings, secret: "a typo", rules });
     const lin = idp.as(claimsOf("lin", { realm: { roles: ["staff"] } }));
@@ -47,14 +51,21 @@ eachEngine("single sign-on", (engine) => {
     const { signIn } = await runTest(providerId, lin);
     assert.deepEqual([signIn?.outcome, signIn?.roles], ["create", ["instructor"]]);
     assert.match(JSON.stringify(signIn?.claims), /"name":"realm.roles","values":\["staff"\]/);
-    assert.deepEqual((await must<JsonObject>(admin.token, "identity.listPeople", { search: "lin@" })).items, []);
+    assert.deepEqual(
+      (await must<JsonObject>(admin.token, "identity.listPeople", { search: "lin@" })).items,
+      [],
+    );
     assert.equal(codeOf(await call(null, "sso.beginSignIn", { providerId })), "provider_off");
     assert.doesNotMatch(JSON.stringify(await must(admin.token, "sso.listProviders", {})), /client's secret/);
 
     await update(providerId, { isEnabled: true });
     assert.equal(codeOf(await call(null, "sso.beginSignIn", { providerId })), "done");
     await update(providerId, (await openOauthProvider(t)).settings);
-    assert.deepEqual(await must(null, "sso.listSignInOptions", {}), { items: [] }, "another issuer needs a new test");
+    assert.deepEqual(
+      await must(null, "sso.listSignInOptions", {}),
+      { items: [] },
+      "another issuer needs a new test",
+    );
     await must(admin.token, "sso.removeProvider", { providerId });
   });
 
@@ -69,7 +80,10 @@ eachEngine("single sign-on", (engine) => {
     const renamed = await enter("lin", { email: "wei@elsewhere.example", groups: ["it"] });
     assert.deepEqual([renamed.person?.id, renamed.person?.roles], [person?.id, ["admin"]]);
     const { items } = await must<{ items: JsonObject[] }>(token, "identity.listSessions", {});
-    assert.deepEqual(items.map(({ signedInBy }) => signedInBy), ["external", "external"]);
+    assert.deepEqual(
+      items.map(({ signedInBy }) => signedInBy),
+      ["external", "external"],
+    );
     assert.equal(await attempt("lin", { groups: [] }), "no_role");
     await must(admin.token, "identity.setPersonActive", { personId: person?.id ?? "", active: false });
     assert.equal(await attempt("lin", { groups: ["staff"] }), "account_inactive");
@@ -96,7 +110,9 @@ eachEngine("single sign-on", (engine) => {
     assert.equal(codeOf(await call(otherStudent.token, "sso.beginLink", { providerId })), "sign_in_again");
     const link = async (name: string) => {
       const linking = await must<Begun>(otherToken, "sso.beginLink", { providerId });
-      return codeOf(await call(otherToken, "sso.linkAccount", await school.tokensOf(linking, as(name)(linking.url))));
+      return codeOf(
+        await call(otherToken, "sso.linkAccount", await school.tokensOf(linking, as(name)(linking.url))),
+      );
     };
     assert.deepEqual([await link("ada"), await link("ming")], ["linked_to_other", "done"]);
     assert.equal((await school.enter("ming")).person?.id, otherStudent.id);
@@ -109,7 +125,10 @@ eachEngine("single sign-on", (engine) => {
   });
 
   onSqlite().test("trust links accounts, but not an admin's or one whose address was reused", async (t) => {
-    const { enter, student, invited, admin, call } = await openWith(t, engine, { domains, linksByEmail: true });
+    const { enter, student, invited, admin, call } = await openWith(t, engine, {
+      domains,
+      linksByEmail: true,
+    });
     assert.equal((await enter("ada")).person?.id, student.id);
     assert.equal((await enter("ada", { sub: "the next Ada" })).emailToProve, student.email);
     assert.equal((await enter("noor")).emailToProve, admin.email);
@@ -120,16 +139,30 @@ eachEngine("single sign-on", (engine) => {
 
   onSqlite().test("a required provider stops passwords, but an admin always has a way in", async (t) => {
     const rules = { domains, linksByEmail: true, isRequired: true, createsAccounts: true, syncsRoles: true };
-    const school = await openWith(t, engine, { ...rules, roleClaim: "groups", roleRules, defaultRole: "student" });
+    const school = await openWith(t, engine, {
+      ...rules,
+      roleClaim: "groups",
+      roleRules,
+      defaultRole: "student",
+    });
     const { admin, student, byPassword, providerId, must, call } = school;
     assert.equal(codeOf(await byPassword(student.email)), "provider_required");
     assert.equal(codeOf(await byPassword(admin.email)), "done");
 
     const second = await school.enter("ops", { groups: ["it"] });
-    const closing = await call(second.token, "identity.setPersonActive", { personId: admin.id, active: false });
+    const closing = await call(second.token, "identity.setPersonActive", {
+      personId: admin.id,
+      active: false,
+    });
     assert.equal(codeOf(closing), "last_admin", "an admin without a password doesn't count");
+    const merge = { fromId: admin.id, intoId: second.person?.id ?? "", confirmName: admin.name };
+    assert.equal(codeOf(await call(second.token, "identity.mergePeople", merge)), "last_admin");
     const linking = await must<Begun>(admin.token, "sso.beginLink", { providerId });
-    await must(admin.token, "sso.linkAccount", await school.tokensOf(linking, school.as("noor")(linking.url)));
+    await must(
+      admin.token,
+      "sso.linkAccount",
+      await school.tokensOf(linking, school.as("noor")(linking.url)),
+    );
     assert.deepEqual((await school.enter("noor")).person?.roles, ["admin", "student"]);
 
     await school.update(providerId, { isEnabled: false });
@@ -137,13 +170,21 @@ eachEngine("single sign-on", (engine) => {
   });
 
   onSqlite().test("people without a password can add a second step, which then applies", async (t) => {
-    const { enter, must, call, clock, byPassword } = await openWith(t, engine, { createsAccounts: true, defaultRole: "student" });
+    const { enter, must, call, clock, byPassword } = await openWith(t, engine, {
+      createsAccounts: true,
+      defaultRole: "student",
+    });
     const { token } = await enter("lin");
     const { items } = await must<{ items: { id: string }[] }>(token, "identity.listExternalIdentities", {});
-    const unlinking = await call(token, "identity.unlinkExternalIdentity", { externalIdentityId: items[0]?.id ?? "" });
+    const unlinking = await call(token, "identity.unlinkExternalIdentity", {
+      externalIdentityId: items[0]?.id ?? "",
+    });
     assert.equal(codeOf(unlinking), "only_way_in");
-    const app = await must<{ enrolmentId: string; secret: string }>(token, "identity.beginTotp", { currentPassword: "" });
-    const code = () => new TOTP({ secret: Secret.fromBase32(app.secret) }).generate({ timestamp: clock.now() });
+    const app = await must<{ enrolmentId: string; secret: string }>(token, "identity.beginTotp", {
+      currentPassword: "",
+    });
+    const code = () =>
+      new TOTP({ secret: Secret.fromBase32(app.secret) }).generate({ timestamp: clock.now() });
     await must(token, "identity.confirmTotp", { enrolmentId: app.enrolmentId, code: code() });
     clock.advance(hourMs);
     const password = { currentPassword: "", newPassword: "nine loud herons" };
@@ -166,15 +207,25 @@ eachEngine("single sign-on", (engine) => {
         { email: "lin@lindenhof.example", primary: false, verified },
       ];
       const teams = [{ slug: "staff", organization: { login: "lindenhof" } }];
-      return github.as({}, { api: { "/user": { id, login: "lin", name: null }, "/user/emails": emails, "/user/teams": teams } });
+      return github.as(
+        {},
+        { api: { "/user": { id, login: "lin", name: null }, "/user/emails": emails, "/user/teams": teams } },
+      );
     };
     const roles = { roleClaim: "teams", roleRules: [{ value: "lindenhof/staff", role: "instructor" }] };
     const rules = { domains, createsAccounts: true, ...roles };
     const providerId = await school.connect("github", { ...github.settings, rules }, user(1, true));
-    assert.equal(codeOf(await school.update(providerId, { rules: { ...rules, domains: [] } })), "invalid_input");
+    assert.equal(
+      codeOf(await school.update(providerId, { rules: { ...rules, domains: [] } })),
+      "invalid_input",
+    );
     assert.equal(codeOf(await school.signIn(providerId, user(1, false))), "other_domain");
     const { person } = await school.mustSignIn(providerId, user(1, true));
     assert.deepEqual([person?.email, person?.roles], ["lin@lindenhof.example", ["instructor"]]);
-    assert.equal((await school.mustSignIn(providerId, user(2, true))).token, "", "the same login, taken over");
+    assert.equal(
+      (await school.mustSignIn(providerId, user(2, true))).token,
+      "",
+      "the same login, taken over",
+    );
   });
 });

@@ -17,7 +17,15 @@ import { lookAt } from "../browser/look-at.ts";
 import type { ProofOptions } from "../run.ts";
 import { openKeycloak } from "./sign-in/keycloak.ts";
 import { directoryPassword, openLdap, staffDn } from "./sign-in/openldap.ts";
-import { addProvider, expectAccount, fill, press, saveSettings, signInAtKeycloak, turnOn } from "./sign-in/steps.ts";
+import {
+  addProvider,
+  expectAccount,
+  fill,
+  press,
+  saveSettings,
+  signInAtKeycloak,
+  turnOn,
+} from "./sign-in/steps.ts";
 
 export const hasSample = false;
 
@@ -57,10 +65,10 @@ export async function prove({ print }: ProofOptions): Promise<void> {
     look: async (page, name) => void problems.push(...(await lookAt(page, folder, name))),
   };
   try {
+    await attackDirectory(stage, directory, await byLdap(stage, directory));
     await byOidc(stage, keycloak);
     await bySaml(stage, keycloak);
     await fromCommandLine(stage);
-    await attackDirectory(stage, directory, await byLdap(stage, directory));
   } catch (error) {
     await pages.at(-1)?.screenshot({ path: join(folder, "failure.png"), fullPage: true });
     throw error;
@@ -113,10 +121,16 @@ async function bySaml({ demo, open, look, print }: Stage, keycloak: Keycloak): P
   await keycloak.addUser("Sam Rivera", "sam@school.example", { groups: ["staff"] });
   const admin = await open("rowan", "/school");
   const providerId = await addProvider(admin, "SAML 2.0");
-  const attributes = await keycloak.addSamlClient(await (await fetch(`${demo.url}/sso/${providerId}/metadata`)).text());
+  const attributes = await keycloak.addSamlClient(
+    await (await fetch(`${demo.url}/sso/${providerId}/metadata`)).text(),
+  );
   assert.deepEqual([attributes["saml.client.signature"], attributes["saml.encrypt"]], ["true", "true"]);
   const metadataUrl = `${keycloak.issuer}/protocol/saml/descriptor`;
-  await saveSettings(admin, { "Name on the sign-in button": "Federation", "Provider's metadata URL": metadataUrl }, "staff");
+  await saveSettings(
+    admin,
+    { "Name on the sign-in button": "Federation", "Provider's metadata URL": metadataUrl },
+    "staff",
+  );
   await testAsLin(admin, "Would be linked to Lin Wei after");
   await look(admin, "saml-provider");
   await turnOn(admin);
@@ -143,7 +157,12 @@ async function testAsLin(admin: Page, outcome: string): Promise<void> {
 async function fromCommandLine({ demo, folder, open, look, print }: Stage): Promise<void> {
   const environment = { XDG_CONFIG_HOME: folder };
   const [stdin, stdout, stderr] = [new PassThrough(), new PassThrough(), new PassThrough()];
-  const status = runAt({ stdin, stdout, stderr, environment }, ["sign-in", "--browser", "--server", demo.url]);
+  const status = runAt({ stdin, stdout, stderr, environment }, [
+    "sign-in",
+    "--browser",
+    "--server",
+    demo.url,
+  ]);
   const printed = await new Promise<Buffer>((resolve) => stderr.once("data", resolve));
   const page = await open(null, /http\S+/.exec(String(printed))?.[0] ?? "");
   await press(page, "Sign in with Campus ID");
@@ -192,35 +211,67 @@ async function byLdap({ open, look, print }: Stage, directory: Directory): Promi
   return providerId;
 }
 
-async function attackDirectory({ demo, print }: Stage, directory: Directory, providerId: string): Promise<void> {
-  const outcomeOf = (call: Promise<unknown>) => call.then(() => "done", (error: unknown) => toFailure(error).code);
+async function attackDirectory(
+  { demo, print }: Stage,
+  directory: Directory,
+  providerId: string,
+): Promise<void> {
+  const outcomeOf = (call: Promise<unknown>) =>
+    call.then(
+      () => "done",
+      (error: unknown) => toFailure(error).code,
+    );
   const signIn = (username: string, password = directoryPassword) =>
     outcomeOf(demo.post("sso.beginSignIn", { providerId, username, password }));
   async function connect(changes: object) {
-    const { items } = await demo.call<{ items: { version: number; connection: object }[] }>("rowan", "sso.listProviders", {});
+    const { items } = await demo.call<{ items: { version: number; connection: object }[] }>(
+      "rowan",
+      "sso.listProviders",
+      {},
+    );
     const { version, connection } = items.at(-1) ?? assert.fail();
-    const input = { providerId, version, connection: { ...connection, ...changes }, secret: directory.bindPassword };
+    const input = {
+      providerId,
+      version,
+      connection: { ...connection, ...changes },
+      secret: directory.bindPassword,
+    };
     return outcomeOf(demo.call("rowan", "sso.updateProvider", input));
   }
 
   for (const name of ["*", "om*", "omar)(uid=*", "x)(|(cn=Omar Farouk)", "\\6fmar", "omar\0", "$&"])
     assert.equal(await signIn(name), "wrong_credentials", name);
-  assert.deepEqual([await signIn("omar", ""), await signIn("omar", "\0")], ["invalid_input", "wrong_credentials"]);
+  assert.deepEqual(
+    [await signIn("omar", ""), await signIn("omar", "\0")],
+    ["invalid_input", "wrong_credentials"],
+  );
   print("LDAP: filters in a name and an empty password are refused");
 
   for (const url of [directory.startTlsUrl, directory.tlsUrl])
-    assert.equal(await connect({ url: url.replace("localhost", "127.0.0.1") }), "connection_failed", "another name");
-  assert.equal(await connect({ url: directory.tlsUrl, caCertificate: "" }), "connection_failed", "an unknown authority");
+    assert.equal(
+      await connect({ url: url.replace("localhost", "127.0.0.1") }),
+      "connection_failed",
+      "another name",
+    );
+  assert.equal(
+    await connect({ url: directory.tlsUrl, caCertificate: "" }),
+    "connection_failed",
+    "an unknown authority",
+  );
   assert.deepEqual([await connect({ url: directory.tlsUrl }), await signIn("omar")], ["done", "done"]);
   print("LDAP: ldaps works, and a certificate for another name or from an unknown authority is refused");
 
   const spellings = ["omar", "OMAR", "omar@school.example", "Omar@School.Example", "ｏmar"];
-  for (const name of [...spellings, ...spellings]) assert.equal(await signIn(name, "a guess"), "wrong_credentials");
+  for (const name of [...spellings, ...spellings])
+    assert.equal(await signIn(name, "a guess"), "wrong_credentials");
   assert.equal(await signIn("oMar", "a guess"), "rate_limited");
   print("LDAP: the eleventh guess is refused, however the name is spelled");
 
   await directory.stop();
   assert.equal(await signIn("omar"), "provider_failed");
-  assert.equal(await outcomeOf(demo.post("identity.signIn", { email: people.rowan.email, password: demoPassword })), "done");
+  assert.equal(
+    await outcomeOf(demo.post("identity.signIn", { email: people.rowan.email, password: demoPassword })),
+    "done",
+  );
   print("with the directory down, people are told so, and the admin signs in with a password");
 }

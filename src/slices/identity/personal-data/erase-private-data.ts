@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { migratedSlices } from "#kernel/declare/has-migration.ts";
 import type { PrepareContext } from "#kernel/declare/operation.ts";
 import { isPerson, systemOnly } from "#kernel/declare/policy.ts";
+import { withExistingTables } from "#kernel/person/existing-tables.ts";
 import type { Read } from "#kernel/person/person-rows.ts";
 import { erasePrivateRows, findPrivateRows, privateRowsPerStep } from "#kernel/person/private-rows.ts";
 import { type IdentityTables, operation } from "../tables.ts";
@@ -35,7 +35,7 @@ export async function protectPrivateData(
   personId: string,
 ): Promise<void> {
   if (isPerson(actor, personId)) return;
-  const slices = await read((db) => migratedSlices(db, services.slices));
+  const slices = await read((db) => withExistingTables(db, services.slices));
   for await (const rows of findPrivateRows(read as Read, slices, personId))
     await services.command(erasePrivateData, rows);
 }

@@ -1,8 +1,8 @@
 /** The jobs of an erasure: counting and erasing. Both go through all slices in small steps and are safe to repeat. */
 
 import { z } from "zod";
-import { migratedSlices } from "#kernel/declare/has-migration.ts";
 import { type JobRun, lanes } from "#kernel/declare/job.ts";
+import { withExistingTables } from "#kernel/person/existing-tables.ts";
 import { countPerson, type ErasedShare, erasePerson } from "#kernel/person/person-erasure.ts";
 import type { Read } from "#kernel/person/person-rows.ts";
 import { eraseTraces } from "#kernel/person/person-traces.ts";
@@ -155,7 +155,7 @@ async function gather(run: Run, row: PersonErasuresTable): Promise<KnownAs> {
       .where("merged_into", "=", row.person_id)
       .execute(),
   );
-  const slices = await read((db) => migratedSlices(db, services.slices));
+  const slices = await read((db) => withExistingTables(db, services.slices));
   return gatherKnownAs({ slices, steps: { read, write } as never, signal }, row, merged);
 }
 
@@ -173,7 +173,7 @@ async function gatherForGood(run: Run, row: PersonErasuresTable): Promise<KnownA
 
 async function partsOf({ services, read, write, signal }: Run, knownAs: KnownAs) {
   return {
-    slices: await read((db) => migratedSlices(db, services.slices)),
+    slices: await read((db) => withExistingTables(db, services.slices)),
     steps: { read, write } as never,
     personIds: knownAs.personIds,
     words: personWordsOf(knownAs),

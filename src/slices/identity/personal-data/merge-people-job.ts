@@ -6,8 +6,8 @@
 
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import { migratedSlices } from "#kernel/declare/has-migration.ts";
 import { lanes } from "#kernel/declare/job.ts";
+import { withExistingTables } from "#kernel/person/existing-tables.ts";
 import { type MergedShare, type MergeParts, mergePerson } from "#kernel/person/person-merge.ts";
 import { personMerged } from "../events.ts";
 import { type IdentityTables, job } from "../tables.ts";
@@ -28,7 +28,7 @@ export const mergePeopleJob = job({
     if (row === undefined || (row.state === "done") !== sweep) return {};
     const { from_id: from, into_id: into, asked_by: by } = row;
     const parts: MergeParts = {
-      slices: await read((db) => migratedSlices(db, services.slices)),
+      slices: await read((db) => withExistingTables(db, services.slices)),
       steps: { read, write } as unknown as MergeParts["steps"],
       merge: { from, into, by },
       signal,

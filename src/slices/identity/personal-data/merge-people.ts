@@ -3,6 +3,7 @@ import { invalidField } from "#kernel/declare/errors.ts";
 import { hasRole, personOf } from "#kernel/declare/policy.ts";
 import { demandSignInForAdmins } from "../access-tokens/admins-by-token.ts";
 import { personDeactivated } from "../events.ts";
+import { requireAnotherAdmin } from "../people/people.ts";
 import { nameLengthMax } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { closeAccount } from "./close-account.ts";
@@ -20,7 +21,7 @@ import {
 /**
  * Merges two accounts of one person. One is closed immediately, so that nothing is added to it. A job then moves its
  * data and finishes even if nodes fail. There is no way back, so you have to type the name. You always keep your own
- * account, so that the school keeps an admin.
+ * account, and the school keeps an admin with a password.
  */
 export const mergePeople = operation({
   name: "identity.mergePeople",
@@ -35,12 +36,13 @@ export const mergePeople = operation({
   }),
   output: PersonMerge,
   policy: hasRole("admin"),
-  refusals: mergeRefusals,
+  refusals: { ...mergeRefusals, last_admin: "failed_precondition" },
   async handle(context) {
     const { input, actor, tx, now, newId, emit, enqueue } = context;
     const adminId = personOf(actor).personId;
     const { from, into } = await requireMergeable(tx, { ...input, adminId });
     demandSignInForAdmins(context.actor, [...from.roles, ...into.roles]);
+    await requireAnotherAdmin(tx, from);
     if (!isNameTyped(from.name, input.confirmName))
       throw invalidField("confirmName", `Enter the name of the account to remove: ${from.name}.`);
     await tx

@@ -1,6 +1,7 @@
 /** Deletes everything that identifies a person or lets them in with their account. */
 import { personLifeFor } from "#kernel/declare/person-life.ts";
 import { eraseImportRow } from "../imports/erase-line.ts";
+import { externalIdentities } from "../migrations/0016-external-identities.ts";
 import type { IdentityTables } from "../tables.ts";
 import { mergeInIdentity } from "./merge-person.ts";
 
@@ -82,7 +83,12 @@ export const identityPerson = personLifeFor<IdentityTables>()({
       whenMerged: "ended",
     },
     sign_in_challenges: { key: ["id"], theirs: ["person_id"], shown: secret, whenMerged: "ended" },
-    external_identities: { key: ["id"], theirs: ["person_id"], shown: "Linked accounts" },
+    external_identities: {
+      key: ["id"],
+      theirs: ["person_id"],
+      shown: "Linked accounts",
+      addedBy: externalIdentities.name,
+    },
     person_exports: {
       key: ["id"],
       theirs: ["person_id"],
