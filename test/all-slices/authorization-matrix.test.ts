@@ -89,7 +89,12 @@ test("a limited access token does nothing beyond its limits, whatever its owner 
     return names;
   };
   const writing = new Set(operations.filter(({ writes }) => writes).map(({ name }) => name));
-  const common = ["identity.getSchool", "identity.whoAmI", "cluster.getLeader", "sso.listSignInOptions"].sort();
+  const common = [
+    "identity.getSchool",
+    "identity.whoAmI",
+    "cluster.getLeader",
+    "sso.listSignInOptions",
+  ].sort();
   for (const owner of [admin, teacher]) {
     const reading = await allowed(owner, { readOnly: true });
     assert(reading.length > 20);

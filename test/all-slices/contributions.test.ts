@@ -204,7 +204,7 @@ test("the web app has a label for every kind and tab, and declares the same kind
   const labels = webFiles("*/en/labels.json").flatMap((file) =>
     Object.keys(JSON.parse(readFileSync(file, "utf8"))),
   );
-  const notForTokens = ["webhooks", "system", "cluster", "models", "access", "observers"];
+  const notForTokens = ["sso", "webhooks", "system", "cluster", "models", "access", "observers"];
   const needed = [
     ...product.flatMap(({ name }) => (notForTokens.includes(name) ? [] : [`tokens.area.${name}`])),
     ...product

@@ -925,6 +925,15 @@ const scenarios: readonly Scenario[] = [
   { operation: "identity.cancelUpload", as: "student", about: "unknown", outcome: "not_found" },
   ...themselvesOnly("identity.endView"),
   { operation: "identity.endView", as: "student", about: "as oneself", outcome: "done" },
+
+  // Linked accounts are tested in `src/slices/sso/`, and OAuth in `src/app/journeys/oauth.test.ts`.
+  ...themselvesOnly("identity.listExternalIdentities"),
+  { operation: "identity.listExternalIdentities", as: "instructor", outcome: "forbidden" },
+  ...themselvesOnly("identity.unlinkExternalIdentity"),
+  { operation: "identity.unlinkExternalIdentity", as: "instructor", outcome: "forbidden" },
+  ...themselvesOnly("identity.authorizeCli"),
+  { operation: "identity.issueClientToken", as: "admin", outcome: "forbidden" },
+  { operation: "identity.redeemCliCode", as: "admin", outcome: "forbidden" },
 ];
 
 test("every operation of the slice has scenarios", () => {

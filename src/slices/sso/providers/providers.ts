@@ -10,7 +10,7 @@ import type { Connection, Preset, Rules } from "../schema.ts";
 import type { IdentityProvidersTable, SsoTables } from "../tables.ts";
 import { type Protocol, presets } from "./presets.ts";
 
-/** Whoever sets up a provider decides who gets in, so a stolen access token must not be enough. */
+/** A provider's settings decide who gets in, so a stolen access token must not be enough. */
 export const managesProviders = notByToken(hasRole("admin"));
 
 export interface StoredProvider {

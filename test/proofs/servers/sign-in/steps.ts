@@ -9,8 +9,9 @@ export function press(page: Page, name: string): Promise<void> {
 }
 
 export async function fill(page: Page, fields: Readonly<Record<string, string>>): Promise<void> {
+  // Some labels go on with "(optional)".
   for (const [name, value] of Object.entries(fields))
-    await page.getByRole("textbox", { name }).or(page.getByLabel(name, { exact: true })).first().fill(value);
+    await page.getByRole("textbox", { name: new RegExp(`^${name}`) }).fill(value);
 }
 
 /** Adds a provider and returns its id. */

@@ -1,7 +1,7 @@
 /** The sign-in form. In a demo school, people can choose an account to fill it in. */
 import { useEffect, useRef, useState } from "react";
 import { command, nextAddress, read } from "../../client.ts";
-import type { ReadOutput, School } from "../../contract.ts";
+import type { School } from "../../contract.ts";
 import { lazyPart } from "../../lazy-part.ts";
 import { Gate } from "../../shared/gate/gate.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -10,9 +10,12 @@ import { PlainForm } from "../../ui/forms/plain-form.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
 import type { SecondStepProps } from "../two-step/second-step.tsx";
+import type { SignInOption } from "./sign-in-choices.tsx";
 
 /** Loaded when needed, because most people have no second step and the sign-in page should stay small. */
 const SecondStep = lazyPart(async () => (await import("../two-step/second-step.tsx")).SecondStep);
+const ProviderLinks = lazyPart(async () => (await import("./sign-in-choices.tsx")).ProviderLinks);
+const DemoAccounts = lazyPart(async () => (await import("./sign-in-choices.tsx")).DemoAccounts);
 
 /** Loaded after the page, so that the form appears sooner. */
 const passkeySignIn = () => import("../passkeys/passkey-sign-in.ts");
@@ -28,8 +31,6 @@ export interface SignInProps {
   /** Asks for this account's own password or passkey, without single sign-on. */
   readonly onlyEmail?: string;
 }
-
-type SignInOption = ReadOutput<"sso.listSignInOptions">["items"][number];
 
 export function SignIn({ lead, onSignedIn, onlyEmail }: SignInProps) {
   const text = useText();
@@ -113,17 +114,7 @@ export function SignIn({ lead, onSignedIn, onlyEmail }: SignInProps) {
       <ErrorNotice error={error} />
       {school !== null && !school.isSetUp && <Notice tone="warm">{text("signIn.notSetUp")}</Notice>}
       {school !== null && school.closedSince !== null && <Notice tone="warm">{text("signIn.closed")}</Notice>}
-      {options.map(({ providerId: provider, name }, index) => (
-        <a
-          key={provider}
-          className="button"
-          data-look={index === 0 ? "primary" : "plain"}
-          href={`/sso/start?${new URLSearchParams({ provider, next })}`}
-        >
-          {text("signIn.with", { name })}
-        </a>
-      ))}
-      {options.length > 0 && <p className="soft">{text("signIn.orPassword")}</p>}
+      {options.length > 0 && <ProviderLinks options={options} next={next} />}
       <PlainForm onSubmit={signIn}>
         {({ isPending }) => (
           <>
@@ -158,22 +149,7 @@ export function SignIn({ lead, onSignedIn, onlyEmail }: SignInProps) {
         <a href="/forgot-password">{text("signIn.forgot")}</a>
       </p>
       {school?.isDemo === true ? (
-        <section className="stack-tight" aria-labelledby="demo">
-          <h2 id="demo">{text("signIn.demoTitle")}</h2>
-          <p className="soft">{text("signIn.demoHint")}</p>
-          <ul className="demo-accounts">
-            {school.demoAccounts.map((account) => (
-              <li key={account.email}>
-                <Button onPress={() => fillIn(account.email)}>
-                  {account.name}
-                  <span className="badge">
-                    {account.roles.map((role) => text(`role.${role}`)).join(", ")}
-                  </span>
-                </Button>
-              </li>
-            ))}
-          </ul>
-        </section>
+        <DemoAccounts accounts={school.demoAccounts} onChoose={fillIn} />
       ) : (
         options.length === 0 && onlyEmail === undefined && <p className="soft">{text("signIn.noAccount")}</p>
       )}

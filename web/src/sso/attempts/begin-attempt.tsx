@@ -11,6 +11,7 @@ import { PageTitle } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { DirectoryFields } from "./directory-fields.tsx";
 import { keepAttempt } from "./kept-attempt.ts";
+import "../../shared/gate/gate-messages.ts";
 import "../messages.ts";
 
 type Option = ReadOutput<"sso.listSignInOptions">["items"][number];
