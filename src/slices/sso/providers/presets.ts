@@ -43,7 +43,7 @@ export const presets: Readonly<Record<Preset, PresetSpec>> = {
     name: "GitHub",
     roleClaim: "teams",
     isPublic: true,
-    urlOf: (server) => server.replace(/\/+$/, "") || "https://github.com",
+    urlOf: (server) => server.replace(/\/$/, "") || "https://github.com",
   },
   auth0: {
     protocol: "oidc",
