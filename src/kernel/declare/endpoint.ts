@@ -118,7 +118,7 @@ export function htmlPage(page: HtmlPage): EndpointReply {
   return { ...reply, headers: { ...reply.headers, "content-security-policy": policy.join("; ") } };
 }
 
-/** A page that posts `fields` to an http or https address by itself. It can be in any frame. */
+/** A page that posts `fields` to an http or https address automatically. It can be in any frame. */
 export function formPost(url: string, fields: Readonly<Record<string, string>>): EndpointReply {
   const inputs = Object.entries(fields).map(
     ([name, value]) => `<input type="hidden" name="${escapeHtml(name)}" value="${escapeHtml(value)}">`,

@@ -9,7 +9,7 @@ import { operation } from "../tables.ts";
 
 /**
  * The client credentials grant (RFC 6749 §4.4). A client is a row of `access_tokens`, so it has that row's owner and
- * limits, and revoking the row ends all its tokens at once.
+ * limits, and revoking the row ends all its tokens immediately.
  */
 export const issueClientToken = operation({
   name: "identity.issueClientToken",

@@ -1,6 +1,5 @@
 /** An OpenID provider that also answers like GitHub. Unlike a real one, it issues whatever tokens a test asks for. */
 import { createHash, generateKeyPairSync, randomUUID } from "node:crypto";
-import type { TestContext } from "node:test";
 import { SignJWT } from "jose";
 import type { JsonObject } from "#base/json.ts";
 import { serveForTest } from "#engines/outbound/testing.ts";
@@ -23,7 +22,7 @@ interface Grant extends Tampering {
   readonly claims: JsonObject;
 }
 
-export async function openOauthProvider(t: Pick<TestContext, "after">) {
+export async function openOauthProvider(t: { after(action: () => PromiseLike<void>): void }) {
   const grants = new Map<string, Grant>();
   const spent = new Set<string>();
   /** The codes that have reached the token endpoint. */

@@ -1,6 +1,5 @@
 /** A school with single sign-on behind a real HTTP door, and the steps of a browser that signs in. */
 import assert from "node:assert/strict";
-import type { TestContext } from "node:test";
 import { createHttpDoor } from "#api/http/server.ts";
 import { sessionOperations } from "#app/session-operations.ts";
 import { ManualClock } from "#base/clock.ts";
@@ -45,7 +44,10 @@ export function codeOf(result: Result): string {
 }
 
 /** On PostgreSQL, one node runs the operations and another gets the callbacks, as behind a load balancer. */
-export async function openSsoSchool(t: Pick<TestContext, "after">, engine?: TestEngine) {
+export async function openSsoSchool(
+  t: { after(action: () => PromiseLike<void>): void },
+  engine?: TestEngine,
+) {
   const clock = new ManualClock();
   const shared = { slices, clock, authenticator: createAuthenticator, masterKey: seededRandom(3).bytes(32) };
   const store = await engine?.open(t, { clock, migrations: migrationsOf(slices) });

@@ -56,7 +56,7 @@ export function TestSection({ provider }: ProviderProps) {
   );
 }
 
-/** The page loads its data first, so the browser can't jump here by itself. */
+/** The page loads its data first, so the browser can't jump here automatically. */
 function scrollHereAfterTest(section: Element | null): void {
   if (location.hash === "#test") section?.scrollIntoView();
 }
