@@ -5,12 +5,13 @@ import { defineConfig } from "vite";
 import { chunks } from "./chunks.ts";
 import { playBuild } from "./play-build.ts";
 import { reloadIfIncomplete } from "./reload-if-incomplete.ts";
+import { serviceWorkerBuild } from "./service-worker-build.ts";
 
 const root = fileURLToPath(new URL(".", import.meta.url));
 
 export default defineConfig({
   root,
-  plugins: [react(), chunks(), reloadIfIncomplete(), playBuild()],
+  plugins: [react(), chunks(), reloadIfIncomplete(), playBuild(), serviceWorkerBuild()],
   build: {
     outDir: "dist",
     emptyOutDir: true,

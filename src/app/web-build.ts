@@ -25,6 +25,7 @@ export const sharedWithWeb = [
   "src/base/place-address.ts",
   "src/base/certainty.ts",
   "src/base/plain-text.ts",
+  "src/base/push-message.ts",
   "src/base/short-text.ts",
   "src/base/stream-events.ts",
   "src/base/subtitles.ts",

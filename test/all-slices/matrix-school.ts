@@ -5,6 +5,7 @@ import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
 import { type Actor, anonymous } from "#kernel/declare/actor.ts";
 import type { TestKernel } from "#kernel/testing.ts";
+import { chatInputs } from "#slices/chat/fixtures.ts";
 import { sampleImage } from "#slices/decks/fixtures.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import {
@@ -19,7 +20,6 @@ import { ssoInputs } from "#slices/sso/testing/matrix-inputs.ts";
 import { ltiInputs } from "./integrations/matrix-lti.ts";
 import { rosterInputs, webhookInputs } from "./integrations/matrix-rosters.ts";
 import { bankInputs } from "./matrix-bank.ts";
-import { chatInputs } from "./matrix-chat.ts";
 import { classInputs } from "./matrix-classes.ts";
 import { deckInputs } from "./matrix-decks.ts";
 import { gameInputs } from "./matrix-games.ts";
@@ -532,6 +532,9 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       getNoticePreferences: {},
       updateNoticePreferences: { version: 1, digestMinute: 60 },
       unsubscribe: { token: "any" },
+      beginPushSubscription: {},
+      subscribeToPush: { endpoint: "https://push.example/device", p256dh: "any", auth: "any" },
+      unsubscribeFromPush: {},
     },
     observers: {
       createPairingCode: {},

@@ -12,6 +12,7 @@ import { refuseIfUpdating } from "#kernel/run/during-update.ts";
 import { migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { buildCourse } from "#slices/courses/fixtures.ts";
+import { push } from "#slices/notices/migrations/0002-push.ts";
 import { buildQuery } from "#slices/queries/fixtures.ts";
 import { forum } from "#slices/queries/migrations/0003-forum.ts";
 import { slices } from "../slices.ts";
@@ -47,7 +48,7 @@ test("until the last node is updated, old features work, new ones say so, and no
   const old: readonly Slice[] = slices.filter(
     ({ name, migrations }, at) => (at < firstNew && name !== "moderation") || migrations.length === 0,
   );
-  await store.migrate(migrationsOf(old).filter(({ name }) => name !== forum.name));
+  await store.migrate(migrationsOf(old).filter(({ name }) => name !== forum.name && name !== push.name));
   t.mock.method(store, "migrate", async () => {});
   const school = await openTestKernel({ slices, store });
   t.after(async () => {

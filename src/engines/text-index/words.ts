@@ -87,7 +87,7 @@ export function matchOf(
   return [`(${wanted})`, ...limits.map((limit) => `(${limit})`)].join(" AND ");
 }
 
-/** The audience that marks the kind of an entry. With an underscore, the index would take it for two words. */
+/** The audience that marks the kind of an entry. */
 export function kindWord(kind: string): string {
   // An underscore would split it into a phrase, which the column can't match.
   return `kind${kind.replaceAll("_", "")}`;

@@ -7,6 +7,7 @@ import { stepsOf } from "#kernel/declare/step.ts";
 import { connectMember } from "#kernel/rooms/testing/members.ts";
 import type { Persona } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
+import { moderationSlice } from "../moderation/slice.ts";
 import { noticesSlice } from "../notices/slice.ts";
 import { createEmbeddedRoom, setBanned, setRoomClosed, transcriptOf } from "./api.ts";
 import { personLimit } from "./messages/flood.ts";
@@ -15,7 +16,7 @@ import { typingMs } from "./rooms/presence.ts";
 import { chatSlice } from "./slice.ts";
 import { chatOf } from "./testing.ts";
 
-eachCourse("chat", [noticesSlice, chatSlice], (built) => {
+eachCourse("chat", [moderationSlice, noticesSlice, chatSlice], (built) => {
   const notified = async (who: Persona, roomId: string) => {
     await built().test.kernel.settle();
     const { items } = await chatOf(built()).call<{ items: { kind: string; subjectId: string }[] }>(
@@ -190,6 +191,31 @@ eachCourse("chat", [noticesSlice, chatSlice], (built) => {
       found.people.map(({ name }) => name),
       [people.assistant.name],
     );
+  });
+
+  test("a hidden message disappears from open pages, and only its readers can report a direct one", async () => {
+    const { createRoom, openRoom, post, listen, call, outcome } = chatOf(built());
+    const content = { courseId: built().course.courseId, kind: "chat_message" };
+    const roomId = await createRoom();
+    const { messageId } = await post("student", roomId, "Something rude");
+    const reader = await listen("classmate", roomId);
+    await call("assistant", "moderation.hideContent", { ...content, contentId: messageId });
+    assert.partialDeepStrictEqual(await reader.messages(1), [{ state: "hidden", text: "" }]);
+    reader.close();
+
+    const directId = await openRoom("assistant", { personId: built().people.student.id });
+    const direct = {
+      ...content,
+      contentId: (await post("assistant", directId, "Something worse")).messageId,
+    };
+    assert.equal(await outcome("instructor", "moderation.hideContent", direct), "not_found");
+    assert.equal(
+      await outcome("instructor", "moderation.reportContent", { ...direct, reason: "abuse" }),
+      "not_found",
+    );
+    await call("student", "moderation.reportContent", { ...direct, reason: "abuse" });
+    const cases = await call("instructor", "moderation.listCases", { courseId: content.courseId });
+    assert.match(JSON.stringify(cases), /Something worse/);
   });
 
   test("someone who is banned from an embedded room hears nothing more of it", async () => {

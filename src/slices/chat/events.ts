@@ -10,7 +10,7 @@ export type MessageFacts = {
   seq: number;
 };
 
-export const messagePosted = eventType<MessageFacts>("chat_message.posted");
+export const messagePosted = eventType<MessageFacts & { isFromTutor: boolean }>("chat_message.posted");
 export const messageEdited = eventType<MessageFacts>("chat_message.edited");
 /** It was deleted, erased, hidden or shown again. */
 export const messageStateChanged = eventType<MessageFacts>("chat_message.state_changed");

@@ -2,6 +2,7 @@
 import type { Slice } from "#kernel/declare/slice.ts";
 import { copyChoice } from "#slices/courses/api.ts";
 import { indexedChats } from "./contributions/indexed.ts";
+import { moderatedMessages } from "./contributions/moderated.ts";
 import { chatNotifications, roomActs, roomThing } from "./contributions/subject.ts";
 import { chatLife } from "./course-life.ts";
 import { addChatFile } from "./messages/add-chat-file.ts";
@@ -64,5 +65,11 @@ export const chatSlice = {
   things: [roomThing],
   course: chatLife,
   person: chatPerson,
-  contributes: [roomActs, ...chatNotifications, indexedChats, copyChoice({ name: "chat", isDefault: true })],
+  contributes: [
+    roomActs,
+    ...chatNotifications,
+    indexedChats,
+    moderatedMessages,
+    copyChoice({ name: "chat", isDefault: true }),
+  ],
 } as const satisfies Slice;

@@ -27,5 +27,19 @@ export const noticesPerson = personLifeFor<NoticesTables>()({
       whenMerged: "ended",
     },
     reminders: "nobody",
+    push_subscriptions: {
+      key: ["id"],
+      theirs: ["person_id"],
+      shown: "Devices with push notifications",
+      leaveOut: ["session_id", "endpoint", "p256dh", "auth"],
+      whenMerged: "ended",
+    },
+    waiting_pushes: {
+      key: ["person_id", "notice_id"],
+      theirs: ["person_id"],
+      shown: { never: "only says that a notification is about to be pushed" },
+      whenMerged: "ended",
+    },
+    notice_pushes: { key: ["id"], theirs: ["person_id"], shown: "Push notifications", whenMerged: "ended" },
   },
 });

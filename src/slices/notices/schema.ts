@@ -13,6 +13,12 @@ export const markMax = 100;
 export const subjectsMax = 100;
 /** Immediate emails per person and day. The rest wait for the digest. */
 export const mailsPerDayMax = 6;
+/** Push notifications and immediate emails together, per person and day. */
+export const alertsPerDayMax = 20;
+/** How many of those can be about minor things, such as chat. */
+export const minorPushesPerDayMax = 10;
+/** Devices with push notifications, per person. With one more, the oldest stops. */
+export const devicesMax = 10;
 /** Notifications listed in one email. It says how many more there are. */
 export const noticesPerMailMax = 30;
 const minutesPerDay = 24 * 60;
@@ -72,7 +78,7 @@ export const NoticePreferences = z
     }),
     quietFrom: minuteOfDayField.nullable().meta({
       description:
-        "The start of your quiet hours, in minutes after midnight. No emails are sent during this time. Null for no quiet hours.",
+        "The start of your quiet hours, in minutes after midnight. No emails or push notifications are sent during this time. Null for no quiet hours.",
     }),
     quietTo: minuteOfDayField.nullable().meta({
       description: "The end of your quiet hours. If it's earlier than the start, they end the next day.",

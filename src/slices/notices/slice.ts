@@ -6,7 +6,13 @@ import { getNoticePreferences } from "./get-notice-preferences.ts";
 import { listNotices } from "./list-notices.ts";
 import { markNoticesRead } from "./mark-notices-read.ts";
 import { notices } from "./migrations/0001-notices.ts";
+import { push } from "./migrations/0002-push.ts";
 import { noticesPerson } from "./person-life.ts";
+import { beginPushSubscription } from "./push/begin-push-subscription.ts";
+import { pushNotices } from "./push/push-notices.ts";
+import { sendPushJob } from "./push/send-push.ts";
+import { subscribeToPush } from "./push/subscribe-to-push.ts";
+import { unsubscribeFromPush } from "./push/unsubscribe-from-push.ts";
 import { remindOfDueDates, remindStudents } from "./remind.ts";
 import { sendNotices } from "./send-notices.ts";
 import { noticesTables } from "./tables.ts";
@@ -19,7 +25,7 @@ import { updateNoticePreferences } from "./update-notice-preferences.ts";
 export const noticesSlice = {
   name: "notices",
   grpcService: "NoticesService",
-  summary: "Notifications about courses, in the app and by email.",
+  summary: "Notifications about courses, in the app, by push and by email.",
   operations: [
     listNotices,
     countNotices,
@@ -27,11 +33,14 @@ export const noticesSlice = {
     getNoticePreferences,
     updateNoticePreferences,
     unsubscribe,
+    beginPushSubscription,
+    subscribeToPush,
+    unsubscribeFromPush,
   ],
   subscribers: [tellOfEvents],
-  jobs: [spreadNotice, notifyPeople, remindStudents, sendNotices, trimNotices],
-  schedules: [mailNotices, remindOfDueDates],
-  migrations: [notices],
+  jobs: [spreadNotice, notifyPeople, remindStudents, sendNotices, sendPushJob, trimNotices],
+  schedules: [mailNotices, pushNotices, remindOfDueDates],
+  migrations: [notices, push],
   tables: noticesTables,
   course: noticesLife,
   person: noticesPerson,

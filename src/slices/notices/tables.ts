@@ -57,12 +57,42 @@ export interface RemindersTable {
   reminded_at: number;
 }
 
+/** A browser that gets push notifications while its session lasts. */
+export interface PushSubscriptionsTable {
+  id: string;
+  person_id: string;
+  session_id: string;
+  /** The address at the browser's push service, and the browser's keys in base64url. */
+  endpoint: string;
+  p256dh: string;
+  auth: string;
+  created_at: number;
+}
+
+/** A notification that may be pushed at `due_at`. */
+export interface WaitingPushesTable {
+  person_id: string;
+  notice_id: string;
+  due_at: number;
+}
+
+/** A push message to all of a person's devices. It's kept for their daily budget. */
+export interface NoticePushesTable {
+  id: string;
+  person_id: string;
+  is_urgent: 0 | 1;
+  made_at: number;
+}
+
 export interface NoticesTables {
   notices: NoticesTable;
   notice_mails: NoticeMailsTable;
   notice_preferences: NoticePreferencesTable;
   notice_settings: NoticeSettingsTable;
   reminders: RemindersTable;
+  push_subscriptions: PushSubscriptionsTable;
+  waiting_pushes: WaitingPushesTable;
+  notice_pushes: NoticePushesTable;
 }
 
 /** All tables, with the columns that contain personal data. */
@@ -72,6 +102,9 @@ export const noticesTables: Readonly<Record<keyof NoticesTables, TableFacts>> = 
   notice_preferences: { personal: ["person_id"] },
   notice_settings: { personal: ["person_id", "digest_minute", "quiet_from", "quiet_to"] },
   reminders: { personal: [] },
+  push_subscriptions: { personal: ["person_id", "session_id", "endpoint", "p256dh", "auth"] },
+  waiting_pushes: { personal: ["person_id"] },
+  notice_pushes: { personal: ["person_id"], distributedBy: "person_id" },
 };
 
 /** Declares an operation with these tables. */

@@ -3,11 +3,10 @@
  * one after a pause, and beyond the daily limit they go into the digest. So no one is flooded, and nothing is sent
  * twice.
  */
-import { dayMs } from "#base/time-units.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { budgetOf } from "./budget.ts";
 import { nextDigest } from "./mail-time.ts";
 import { preferencesOfPeople } from "./preferences.ts";
-import { mailsPerDayMax } from "./schema.ts";
 import { sendNotices } from "./send-notices.ts";
 import { type NoticesTables, schedule } from "./tables.ts";
 
@@ -79,20 +78,11 @@ async function putOff(
   personId: string,
   now: number,
 ): Promise<{ mail_at: number; mail_as: "at_once" | "digest" } | null> {
-  const recent = await tx
-    .selectFrom("notice_mails")
-    .select("made_at")
-    .where("person_id", "=", personId)
-    .where("is_digest", "=", 0)
-    .where("made_at", ">", now - dayMs)
-    .orderBy("made_at", "desc")
-    .limit(mailsPerDayMax)
-    .execute();
-  const [last] = recent;
-  if (last === undefined) return null;
-  if (recent.length === mailsPerDayMax) {
+  const { canMail, lastMailAt } = await budgetOf(tx, personId, now);
+  if (!canMail) {
     const preferences = (await preferencesOfPeople(tx, [personId])).get(personId);
     if (preferences !== undefined) return { mail_at: nextDigest(now, preferences), mail_as: "digest" };
   }
-  return last.made_at > now - pauseMs ? { mail_at: last.made_at + pauseMs, mail_as: "at_once" } : null;
+  const pausedUntil = (lastMailAt ?? 0) + pauseMs;
+  return pausedUntil > now ? { mail_at: pausedUntil, mail_as: "at_once" } : null;
 }

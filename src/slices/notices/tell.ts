@@ -6,8 +6,10 @@ import type { JobRun } from "#kernel/declare/job.ts";
 import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
 import { CourseRole, membersOfCourse, notification } from "#slices/courses/api.ts";
 import { kindNamed, type News, newsOf } from "./kinds.ts";
-import { mailTime } from "./mail-time.ts";
+import { afterQuiet, mailTime } from "./mail-time.ts";
 import { preferencesOfPeople } from "./preferences.ts";
+import { mailAfterPushMs, pushDelayMs } from "./push/push-notices.ts";
+import { subscribersAmong } from "./push/subscriptions.ts";
 import { whoToTell } from "./recipients.ts";
 import { job, type NoticesTable, type NoticesTables } from "./tables.ts";
 
@@ -31,9 +33,12 @@ async function tell(
   if (personIds.length === 0) return;
   const declared = kindNamed(slices, kind);
   const preferences = await preferencesOfPeople(database, personIds);
+  const subscribers = await subscribersAmong(database, personIds);
   const rows: NoticesTable[] = personIds.map((personId) => {
     const request = preferences.get(personId);
     const mode = request?.mail(declared) ?? "off";
+    const waitsForPush = request !== undefined && mode === "at_once" && subscribers.has(personId);
+    const mailFrom = waitsForPush ? afterQuiet(now, request) + mailAfterPushMs : now;
     return {
       id: newId(),
       person_id: personId,
@@ -43,16 +48,22 @@ async function tell(
       subject_id: subjectId,
       created_at: now,
       read_at: null,
-      mail_at: request === undefined ? null : mailTime(mode, now, request),
+      mail_at: request === undefined ? null : mailTime(mode, mailFrom, request),
       mail_as: mode === "off" ? null : mode,
       mail_id: null,
     };
   });
-  await tablesOf<NoticesTables>(database)
+  const db = tablesOf<NoticesTables>(database);
+  const created = await db
     .insertInto("notices")
     .values(rows)
     .onConflict((conflict) => conflict.columns(["person_id", "event_key"]).doNothing())
+    .returning(["id", "person_id"])
     .execute();
+  const waiting = created
+    .filter(({ person_id }) => subscribers.has(person_id))
+    .map(({ id, person_id }) => ({ person_id, notice_id: id, due_at: now + pushDelayMs }));
+  if (waiting.length > 0) await db.insertInto("waiting_pushes").values(waiting).execute();
 }
 
 /** Notifies people from a job, and returns how many. Checking their access is slow, so writes don't wait for it. */

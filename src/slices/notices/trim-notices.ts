@@ -1,8 +1,11 @@
-/** Deletes old notifications, emails and reminders, a limited number at a time. */
+/** Deletes old notifications, emails, pushes and reminders, a limited number at a time. */
 
 import { z } from "zod";
+import { dayMs } from "#base/time-units.ts";
+import { hasMigration } from "#kernel/declare/has-migration.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { push } from "./migrations/0002-push.ts";
 import { noticeRetentionMs } from "./schema.ts";
 import { job, type NoticesTables } from "./tables.ts";
 
@@ -16,6 +19,7 @@ export const trimNotices = job({
   inputSchema: z.object({}),
   async run({ write, signal }) {
     while (await write(trimSome)) signal.throwIfAborted();
+    while (await write(trimPushes)) signal.throwIfAborted();
     return {};
   },
 });
@@ -37,4 +41,20 @@ async function trimSome({ tx, now }: Step<NoticesTables>): Promise<boolean> {
     .executeTakeFirst();
   await tx.deleteFrom("reminders").where("reminded_at", "<", before).execute();
   return [notices, mails].some(({ numDeletedRows }) => Number(numDeletedRows) === chunkMax);
+}
+
+/** They only count toward the budget of one day. */
+async function trimPushes({ tx, now }: Step<NoticesTables>): Promise<boolean> {
+  if (!(await hasMigration(tx, push.name))) return false;
+  const { numDeletedRows } = await tx
+    .deleteFrom("notice_pushes")
+    .where("id", "in", (each) =>
+      each
+        .selectFrom("notice_pushes")
+        .select("id")
+        .where("made_at", "<", now - dayMs)
+        .limit(chunkMax),
+    )
+    .executeTakeFirst();
+  return Number(numDeletedRows) === chunkMax;
 }

@@ -10,6 +10,7 @@ import { mainPlaces } from "../courses/places/places.ts";
 import { useCoursePlaces } from "../courses/places/use-places.ts";
 import { usePages, useRead } from "../data.ts";
 import { openDraftsOf } from "../drafts.ts";
+import { usePush } from "../notices/use-push.ts";
 import { countMax, useReadNotices } from "../notices/use-read-notices.ts";
 import { renewInMs } from "../session.ts";
 import { ArchivedBanner } from "../shared/course/if-open.tsx";
@@ -72,6 +73,7 @@ function FrameOf({ me }: { readonly me: Me }) {
   useNodes();
   useKeptFocus();
   useReadNotices(me.view !== null);
+  usePush(me);
   return (
     <div className="frame">
       <a className="skip-link" href="#main">

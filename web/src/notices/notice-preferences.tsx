@@ -1,4 +1,4 @@
-/** Which notifications people also get by email, and when. */
+/** Which notifications people also get by push or email, and when. */
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import type { CommandInput, ReadOutput } from "../contract.ts";
@@ -14,6 +14,7 @@ import { PageHead } from "../ui/pieces.tsx";
 import { labelOf, useText } from "../ui/text.ts";
 import { timeZoneText } from "../ui/time-zone-text.ts";
 import { toast } from "../ui/toast.tsx";
+import { PushSection } from "./push-section.tsx";
 import "./messages.ts";
 import "./notices.css";
 
@@ -36,6 +37,7 @@ export function NoticePreferencesPage() {
         path={<Link to="/notices">{text("notices.title")}</Link>}
         lead={<p className="soft prose">{text("noticePreferences.lead")}</p>}
       />
+      <PushSection />
       <Loaded of={preferences}>{(data) => <PreferencesForm key={data.version} preferences={data} />}</Loaded>
     </>
   );

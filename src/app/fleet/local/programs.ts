@@ -18,6 +18,7 @@ const sources = {
   mlflow: "pip install mlflow",
   "kafka-server-start.sh": "download Kafka from kafka.apache.org",
   "kc.sh": "download Keycloak from keycloak.org",
+  chromium: "apt install chromium, or name a Chrome in LYCEUM_TEST_BROWSER",
   slapd: "apt install slapd",
   pgbouncer: "apt install pgbouncer, or brew install pgbouncer",
   patroni: "apt install patroni, or pip install 'patroni[etcd3]' 'psycopg[binary]'",

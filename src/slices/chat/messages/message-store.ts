@@ -93,7 +93,7 @@ export async function appendMessage(
     })
     .execute();
   const facts = eventFacts(room, { id, seq });
-  emit(messagePosted, facts);
+  emit(messagePosted, { ...facts, isFromTutor: authorId === null });
   return facts;
 }
 

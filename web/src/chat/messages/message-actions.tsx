@@ -2,21 +2,32 @@
 import { useState } from "react";
 import { command } from "../../client.ts";
 import { useMe } from "../../frame/me.ts";
+import { ReportDialog } from "../../shared/moderation/report-dialog.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Menu, type MenuAction } from "../../ui/menu.tsx";
 import { useText } from "../../ui/text.ts";
+import { reasonOf, toast } from "../../ui/toast.tsx";
 import type { MessageProps } from "./message.tsx";
 import { ReactionMenu } from "./reactions.tsx";
+
+const kind = "chat_message";
 
 export function MessageActions({ name, ...props }: MessageProps & { readonly name: string }) {
   const text = useText();
   const { message, details, onIntent } = props;
   const { messageId } = message;
-  const { roomId } = details.room;
+  const { roomId, courseId } = details.room;
   const [dialog, setDialog] = useState<"delete" | "report" | null>(null);
   const isOwn = message.author?.personId === useMe().person.id;
   const isShown = message.state === "shown";
   const canWrite = isShown && details.whyReadOnly === null;
+
+  function setHidden(hidden: boolean) {
+    command("moderation.hideContent", { courseId, kind, contentId: messageId, hidden }).then(
+      () => hidden && toast(text("messages.hiddenToast"), () => setHidden(false)),
+      (error: unknown) => toast(reasonOf(error)),
+    );
+  }
 
   const actions: MenuAction[] = [];
   if (canWrite)
@@ -34,11 +45,22 @@ export function MessageActions({ name, ...props }: MessageProps & { readonly nam
       isDangerous: true,
       run: () => setDialog("delete"),
     });
+  if (!isOwn && details.mayModerate && message.state !== "deleted")
+    actions.push({
+      id: "hide",
+      label: text(isShown ? "messages.hide" : "messages.unhide"),
+      run: () => setHidden(isShown),
+    });
+  if (!isOwn && !details.mayModerate && isShown)
+    actions.push({ id: "report", label: text("messages.report"), run: () => setDialog("report") });
   if (actions.length === 0) return null;
   return (
     <div className="message-actions">
       {canWrite && <ReactionMenu {...props} label={text("messages.react", { name })} />}
       <Menu label={text("messages.actions", { name })} actions={actions} />
+      {dialog === "report" && (
+        <ReportDialog courseId={courseId} kind={kind} id={messageId} onClose={() => setDialog(null)} />
+      )}
       {dialog === "delete" && (
         <ConfirmDialog
           title={text("messages.deleteTitle")}

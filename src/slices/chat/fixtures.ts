@@ -1,7 +1,7 @@
 /** A chat room and a direct conversation, in the school for the authorization matrix. */
 import type { JsonObject } from "#base/json.ts";
 import type { TestKernel } from "#kernel/testing.ts";
-import type { BuiltPerson } from "#slices/identity/fixtures.ts";
+import type { BuiltPerson } from "../identity/fixtures.ts";
 
 /** Fills every table of chat. Returns an input for each operation, and rows for the direct conversation. */
 export async function chatInputs(

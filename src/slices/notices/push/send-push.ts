@@ -1,0 +1,147 @@
+/** Sends one push message to one device. The text is written at the last moment, with what the reader may see then. */
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import type { PushMessage } from "#base/push-message.ts";
+import { sendPush } from "#engines/web-push/web-push.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import { actorOfSession, personById } from "#slices/identity/api.ts";
+import { describe, readerOf } from "../describe.ts";
+import { kindNamed } from "../kinds.ts";
+import { nextDigest } from "../mail-time.ts";
+import { preferencesOfPeople } from "../preferences.ts";
+import { job, type NoticesTables, type PushSubscriptionsTable } from "../tables.ts";
+import { vapidSecret } from "./subscriptions.ts";
+
+const attemptsMax = 4;
+const ttlS = 12 * 3_600;
+/** These keep a message under the 4 kB that push services accept. */
+const linesMax = 3;
+const lineLengthMax = 120;
+const subjectsMax = 20;
+
+const Input = z.strictObject({
+  subscriptionId: z.string(),
+  noticeIds: z.array(z.string()),
+  isUrgent: z.boolean(),
+});
+type Input = z.output<typeof Input>;
+
+export const sendPushJob = job({
+  name: "notices.sendPush",
+  title: "Send a push notification",
+  where: "anyNode",
+  // Its own lane, so that a push service that hangs holds up nothing else.
+  lane: { name: "push", runningMax: 16, waitsWhileClosed: true },
+  attemptsMax,
+  inputSchema: Input,
+  async run({ input, read, services, now, attempt }) {
+    const device = await read((db) => findDevice(db, input.subscriptionId));
+    if (device === undefined || !(await read((db) => isSignedIn(db, device, now))))
+      return { outcome: "gone" };
+    const message = await read((db) =>
+      messageFor(db, services.slices, { ...input, personId: device.person_id, now }),
+    );
+    if (message === null) return { outcome: "outdated" };
+    const url = new URL(services.publicUrl());
+    const sender = {
+      outbound: services.outbound,
+      secret: vapidSecret(services.tokens),
+      contact: `https://${url.host}`,
+      now,
+    };
+    const outcome = await sendPush(sender, device, {
+      content: JSON.stringify(message),
+      ttlS,
+      isUrgent: input.isUrgent,
+    });
+    // After the last attempt the job just ends. An admin could do nothing about it, and the email is still sent.
+    if (outcome === "failed" && attempt < attemptsMax)
+      throw new Error("The push service didn't accept the message.");
+    return { outcome };
+  },
+  async finish({ input, result: { outcome }, ...step }) {
+    if (outcome === "gone")
+      await step.tx.deleteFrom("push_subscriptions").where("id", "=", input.subscriptionId).execute();
+    if (outcome === "accepted") await moveMailToDigest(step, input);
+  },
+  async discard() {},
+});
+
+function findDevice(db: Kysely<NoticesTables>, id: string) {
+  return db.selectFrom("push_subscriptions").selectAll().where("id", "=", id).executeTakeFirst();
+}
+
+async function isSignedIn(
+  db: Kysely<NoticesTables>,
+  device: PushSubscriptionsTable,
+  now: number,
+): Promise<boolean> {
+  try {
+    await actorOfSession(db, { sessionId: device.session_id, expiresAt: now }, now);
+    return true;
+  } catch (error) {
+    if (error instanceof Refusal) return false;
+    throw error;
+  }
+}
+
+/** Null if the reader has read everything, or may no longer see any of it. */
+async function messageFor(
+  db: Kysely<NoticesTables>,
+  slices: Contributors,
+  { personId, noticeIds, now }: { personId: string; noticeIds: readonly string[]; now: number },
+): Promise<PushMessage | null> {
+  const person = await personById(db, personId);
+  if (person === null) return null;
+  const rows = await db
+    .selectFrom("notices")
+    .selectAll()
+    .where("person_id", "=", personId)
+    .where("id", "in", noticeIds)
+    .where("read_at", "is", null)
+    .orderBy("id", "desc")
+    .execute();
+  const notices = (await describe({ database: db, actor: readerOf(person), now }, slices, rows)).flatMap(
+    ({ title, path, ...notice }) =>
+      title === null || path === null
+        ? []
+        : [{ ...notice, path, line: kindNamed(slices, notice.kind).line(title) }],
+  );
+  const [latest] = notices;
+  if (latest === undefined) return null;
+  const tag = latest.noticeId;
+  const subjectIds = [...new Set(notices.map(({ subjectId }) => subjectId))].slice(0, subjectsMax);
+  if (notices.length === 1) {
+    const { line, course, path, noticeId } = latest;
+    return { title: shortened(line), body: shortened(course.title), path, tag, noticeId, subjectIds };
+  }
+  const lines = notices.slice(0, linesMax).map(({ line }) => shortened(line));
+  const title = `${notices.length} new notifications`;
+  return { title, body: lines.join("\n"), path: "/notices", tag, noticeId: null, subjectIds };
+}
+
+function shortened(line: string): string {
+  const characters = [...line];
+  return characters.length > lineLengthMax ? `${characters.slice(0, lineLengthMax - 1).join("")}…` : line;
+}
+
+/** People are interrupted once. What they don't open still shows up in their digest. */
+async function moveMailToDigest(
+  { tx, now }: Step<NoticesTables>,
+  { subscriptionId, noticeIds }: Input,
+): Promise<void> {
+  const personId = (await findDevice(tx, subscriptionId))?.person_id;
+  if (personId === undefined) return;
+  const preferences = (await preferencesOfPeople(tx, [personId])).get(personId);
+  if (preferences === undefined) return;
+  await tx
+    .updateTable("notices")
+    .set({ mail_as: "digest", mail_at: nextDigest(now, preferences) })
+    .where("person_id", "=", personId)
+    .where("id", "in", noticeIds)
+    .where("mail_as", "=", "at_once")
+    .where("mail_at", "is not", null)
+    .execute();
+}
