@@ -21,7 +21,7 @@ export async function makeMarkedChat(
 ): Promise<void> {
   for (const [state, whose, readers] of [
     ["to the course", {}, [...staff, "student", "classmate"]],
-    ["to a group", { groupId }, [...staff, "student"]],
+    ["for a group", { groupId }, [...staff, "student"]],
     ["direct", { personId: people.teacher.id }, ["teacher", "student"]],
     ["deleted", {}, []],
   ] as const) {

@@ -49,15 +49,14 @@ export function Conversation({ details, openAtSeq, activity, onTyping }: Convers
   const [isAtEnd, setAtEnd] = useState(true);
 
   useEffect(() => {
-    let isFirst = true;
-    const start = () => {
-      clearTimeout(waiting);
-      void timeline.open(isFirst ? openAtSeq : undefined);
-      isFirst = false;
-    };
-    const waiting = setTimeout(start, listenMsMax);
+    let startSeq = openAtSeq;
+    const waiting = setTimeout(() => void timeline.open(startSeq), listenMsMax);
     const stop = listenTo(`chat.room/${roomId}`, {
-      onStart: start,
+      onStart() {
+        clearTimeout(waiting);
+        void timeline.open(startSeq);
+        startSeq = undefined;
+      },
       onMessage(data) {
         const change = data as TopicData;
         if (change.message?.author?.personId === personId) outbox.arrived(change.message);
@@ -73,7 +72,6 @@ export function Conversation({ details, openAtSeq, activity, onTyping }: Convers
   }, [timeline, outbox, roomId, personId, openAtSeq]);
   useMarkRead(details, isAtEnd && !state.hasNewer ? state.lastSeq : 0, state.readSeq);
 
-  // The tutor may never answer if its node is lost, so this isn't shown for old questions.
   const last = state.messages.at(-1);
   const awaitsTutor = last?.author != null && /@tutor\b/i.test(last.text) && last.seq > state.openedSeq;
   return (

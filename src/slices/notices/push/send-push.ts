@@ -31,9 +31,8 @@ type Input = z.output<typeof Input>;
 export const sendPushJob = job({
   name: "notices.sendPush",
   title: "Send a push notification",
-  where: "anyNode",
   // Its own lane, so that a push service that hangs holds up nothing else.
-  lane: { name: "push", runningMax: 16, waitsWhileClosed: true },
+  lane: { name: "push", runningMax: 16 },
   attemptsMax,
   inputSchema: Input,
   async run({ input, read, services, now, attempt }) {
@@ -66,6 +65,7 @@ export const sendPushJob = job({
       await step.tx.deleteFrom("push_subscriptions").where("id", "=", input.subscriptionId).execute();
     if (outcome === "accepted") await moveMailToDigest(step, input);
   },
+  // A restored school waits with these, and its admin can drop them.
   async discard() {},
 });
 

@@ -1,12 +1,12 @@
 /** One message, with its quotation, files, sources and reactions. */
 
-import { Link } from "@tanstack/react-router";
 import { createElement, Fragment, memo, type ReactNode } from "react";
 import { AttachmentList } from "../../attachments/attachment-list.tsx";
 import { read } from "../../client.ts";
 import type { ChatMessage } from "../../contract.ts";
 import { useMe } from "../../frame/me.ts";
 import { placeLabel } from "../../shared/links/place-label.ts";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Avatar, Badge, dateTimeText, timeText } from "../../ui/pieces.tsx";
@@ -79,7 +79,9 @@ function Content({ mentions, ...props }: MessageProps & { readonly mentions: rea
   const { replyTo, citations } = message;
   const reference = (number: number) => {
     const citation = citations.find((each) => each.number === number);
-    return citation && <Link to={citation.path} className="message-reference">{`[${number}]`}</Link>;
+    return (
+      citation && <PlaceLink href={citation.path} className="message-reference">{`[${number}]`}</PlaceLink>
+    );
   };
   // Filled text loses the colors of its code, so only messages with a mention are filled.
   const mentioned = mentions.filter((mention) => message.text.includes(mention));
@@ -106,7 +108,9 @@ function Content({ mentions, ...props }: MessageProps & { readonly mentions: rea
         <ul className="message-sources" aria-label={text("messages.sources")}>
           {citations.map(({ number, title, place, path }) => (
             <li key={number}>
-              <Link to={path}>{[`[${number}] ${title}`, placeLabel(place)].filter(Boolean).join(" · ")}</Link>
+              <PlaceLink href={path}>
+                {[`[${number}] ${title}`, placeLabel(place)].filter(Boolean).join(" · ")}
+              </PlaceLink>
             </li>
           ))}
         </ul>
