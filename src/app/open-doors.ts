@@ -49,6 +49,7 @@ export async function openDoors({
       host: config.host,
       port: config.httpPort,
       publicUrl: config.publicUrl,
+      contentUrl: config.contentUrl,
       tls,
       trustedProxies: config.trustedProxies,
       limits,

@@ -29,10 +29,12 @@ import { queriesSlice } from "#slices/queries/slice.ts";
 import { quizzesSlice } from "#slices/quizzes/slice.ts";
 import { recommendationsSlice } from "#slices/recommendations/slice.ts";
 import { rostersSlice } from "#slices/rosters/slice.ts";
+import { scormSlice } from "#slices/scorm/slice.ts";
 import { searchSlice } from "#slices/search/slice.ts";
 import { skillsSlice } from "#slices/skills/slice.ts";
 import { ssoSlice } from "#slices/sso/slice.ts";
 import { systemSlice } from "#slices/system/slice.ts";
+import { transfersSlice } from "#slices/transfers/slice.ts";
 import { tutorSlice } from "#slices/tutor/slice.ts";
 import { webhooksSlice } from "#slices/webhooks/slice.ts";
 
@@ -69,6 +71,8 @@ const owners = [
   ltiSlice,
   rostersSlice,
   webhooksSlice,
+  scormSlice,
+  transfersSlice,
 ] as const satisfies readonly Slice[];
 
 export const slices = [

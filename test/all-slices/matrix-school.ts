@@ -17,6 +17,7 @@ import {
 } from "#slices/identity/fixtures.ts";
 import { forumInputs } from "#slices/queries/forum/fixtures.ts";
 import { ssoInputs } from "#slices/sso/testing/matrix-inputs.ts";
+import { scormInputs, transferInputs } from "#slices/transfers/testing/matrix-inputs.ts";
 import { ltiInputs } from "./integrations/matrix-lti.ts";
 import { rosterInputs, webhookInputs } from "./integrations/matrix-rosters.ts";
 import { bankInputs } from "./matrix-bank.ts";
@@ -664,6 +665,8 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     lti: await ltiInputs(kernel, school, courseId),
     rosters: await rosterInputs(kernel, school, courseId),
     webhooks: await webhookInputs(kernel, school),
+    scorm: await scormInputs(kernel, student, courseId),
+    transfers: await transferInputs(kernel, instructor, courseId),
     decks: await deckInputs(kernel, instructor, courseId),
     items: {
       ...(await generationInputs(kernel, instructor.token, { courseId, materialId })),

@@ -20,6 +20,8 @@ const limitedOtherwise: Readonly<Record<string, string>> = {
   "identity.uploadPeopleImport": anImport,
   "items.uploadItemImport": anImport,
   "rosters.uploadOneRoster": anImport,
+  "transfers.uploadCourseImport":
+    "the package isn't kept, and its preview checks the course's limit for the files in it",
   "models.setAdapter": "only for admins, and each model has one adapter",
 };
 

@@ -53,6 +53,7 @@ before(async () => {
 
   ({ courseId, markers } = await makeMarkedCourse({
     now: kernel.clock.now(),
+    kernel: kernel.kernel,
     people,
     must: (author, operation, input) => kernel.must(people[author].token, operation, input),
     settle: () => kernel.kernel.settle(),

@@ -161,6 +161,7 @@ export async function pagesOf(
     },
     { name: "skills-student", who: "mira", path: `${at}/skills` },
     { name: "skills-instructor", who: "ines", path: `${at}/skills` },
+    { name: "course-imports", who: "ines", path: `${at}/imports` },
     { name: "decks", who: "ines", path: `${at}/slides` },
     { name: "deck-new", who: "ines", path: `${at}/slides/new` },
     { name: "deck-outline", who: "ines", path: `${at}/slides/${outline}` },

@@ -30,6 +30,8 @@ export async function securityHeaders(options: {
   readonly mediaOrigin: string | null;
   /** The server for live audio and video, if any: `wss://video.school.example`. */
   readonly mediaServerUrl: string | null;
+  /** The host that serves SCORM packages. */
+  readonly contentFrameSource: string;
 }): Promise<SecurityHeaders> {
   const shared: FastifyHelmetOptions = {
     // Without HTTPS, this header would lock people out of the school.
@@ -58,7 +60,7 @@ export async function securityHeaders(options: {
         fontSrc: [self, "data:"],
         formAction: [self],
         frameAncestors: [none],
-        frameSrc: [self],
+        frameSrc: [self, options.contentFrameSource],
         imgSrc: [self, "data:", "blob:"],
         manifestSrc: [self],
         mediaSrc: [self, "blob:", ...(options.mediaOrigin === null ? [] : [options.mediaOrigin])],

@@ -22,6 +22,7 @@ import { addEndpoints } from "./endpoints.ts";
 import { addArchives } from "./files/archives.ts";
 import { cachedFileUrls } from "./files/file-urls.ts";
 import { addFiles, signedAddressMax } from "./files/files.ts";
+import { addPackages, contentFrameSource, keepHostsApart } from "./files/packages.ts";
 import { addUploads, uploadsPath } from "./files/uploads.ts";
 import { addLive } from "./live/routes.ts";
 import { addMcp, mcpPath } from "./mcp.ts";
@@ -72,6 +73,8 @@ export interface HttpSettings {
   readonly port: number;
   /** The address that people use, without a slash at the end. Null for the address that the door listens on. */
   readonly publicUrl: string | null;
+  /** The host that only serves packages. Default: none, except on localhost. */
+  readonly contentUrl?: string | null;
   readonly tls: TlsPair | null;
   /** Addresses or networks whose `X-Forwarded-*` headers are trusted. */
   readonly trustedProxies: readonly string[];
@@ -125,6 +128,7 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
   const headers = await securityHeaders({
     tls,
     inlineScripts: await inlineScriptsOf(options.webRoot),
+    contentFrameSource: contentFrameSource(settings.contentUrl ?? null),
     mediaOrigin: kernel.services.blobs.shared?.linkOrigin ?? null,
     mediaServerUrl: kernel.services.mediaServer?.url ?? null,
   });
@@ -152,6 +156,7 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
     if (kernel.isDraining() && request.headers.upgrade === undefined) reply.header("connection", "close");
     done();
   });
+  keepHostsApart(app, settings.contentUrl ?? null);
   app.setErrorHandler((error, request, reply) => {
     sendProblem(request, reply, error, (cause) => logBug(log, request, cause));
     return reply;
@@ -265,6 +270,8 @@ async function addApiAndPages(
     onBug: (request, cause) => logBug(log, request, cause),
   });
   addArchives(app, kernel);
+  const { blobs, tokens } = kernel.services;
+  addPackages(app, { blobs, tokens, clock, contentUrl: options.settings.contentUrl ?? null });
   addFiles(app, {
     blobs: kernel.services.blobs,
     tokens: kernel.services.tokens,

@@ -65,6 +65,14 @@ export const settings = {
     fallback: null,
     parse: webOrigin,
   }),
+  contentUrl: setting<string | null>({
+    name: "content-url",
+    summary:
+      "A second address of the school, which only serves SCORM packages. They run their own code, so it needs another host name, ideally in another domain. On localhost, no setting is needed.",
+    takes: "an address that starts with http:// or https:// and has no path",
+    fallback: null,
+    parse: webOrigin,
+  }),
   tlsCert: setting<string | null>({
     name: "tls-cert",
     summary: "The TLS certificate, with its chain.",
@@ -510,9 +518,19 @@ export function readConfig(sources: ConfigSources): { config: Config; provenance
     faults.push(
       `LYCEUM_ELECTION_MS (${config.electionMs}) must be at least five times LYCEUM_HEARTBEAT_MS (${config.heartbeatMs}). Otherwise, a single late heartbeat could replace a working leader.`,
     );
+  if (faults.length === 0 && !hasOwnContentHost(config as Config))
+    faults.push(
+      "LYCEUM_CONTENT_URL also needs LYCEUM_PUBLIC_URL, and must have another host name than that.",
+    );
   if (faults.length === 0) faults.push(...modelFaults(config as Config));
   if (faults.length > 0) throw new ConfigError(faults.join("\n"));
   return { config: config as Config, provenance: provenance as Provenance };
+}
+
+/** Another port isn't enough, because browsers send cookies to every port of a host. */
+function hasOwnContentHost({ contentUrl, publicUrl }: Config): boolean {
+  if (contentUrl === null) return true;
+  return publicUrl !== null && new URL(publicUrl).hostname !== new URL(contentUrl).hostname;
 }
 
 function* modelFaults(config: Config): Iterable<string> {

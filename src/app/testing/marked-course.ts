@@ -7,6 +7,8 @@ import { createHash } from "node:crypto";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
+import type { Kernel } from "#kernel/kernel.ts";
+import { addSamplePackage } from "#slices/scorm/fixtures.ts";
 import { makeMarkedChat } from "./marked-chat.ts";
 import { makeMarkedClass } from "./marked-classes.ts";
 import { makeMarkedGames } from "./marked-games.ts";
@@ -41,6 +43,8 @@ export interface Marker {
 /** The school for the course, through its operations. */
 export interface MarkedSchool {
   readonly now: number;
+  /** For what no single operation can add. */
+  readonly kernel: Kernel;
   readonly people: Readonly<Record<Author, { readonly id: string; readonly email: string }>>;
   must<Output = Readonly<Record<string, string>>>(
     author: Author,
@@ -366,6 +370,13 @@ export async function makeMarkedCourse(
   await addSkill("in a draft module", staff, { moduleId: draftModuleId });
   await addSkill("of a hidden page", staff, { materialIds: [inDraftModule] });
   await makeMarkedChat(school, { courseId, groupId, mark, file, staff });
+  for (const [number, state, readers] of [
+    [2, "published", [...learners, "parent"]],
+    [3, "draft", staff],
+  ] as const) {
+    const title = mark("SCORM package", state, "title", readers);
+    await addSamplePackage(school.kernel, { courseId, title, isPublished: state === "published", number });
+  }
   await makeMarkedGames(school, { courseId, later, mark, staff });
   await makeMarkedClass(school, { courseId, later, mark, staff });
   await makeMarkedPractice(school, { courseId, mark, staff });

@@ -50,11 +50,15 @@ export interface OnePiece {
 }
 
 /** All that a program for `readWith` has to call. It gets the whole file, so limit its size first. */
-export async function serveReader(read: (bytes: Buffer) => AsyncIterable<unknown>): Promise<void> {
+export function serveReader(read: (bytes: Buffer) => AsyncIterable<unknown>): Promise<void> {
+  return servePieces(() => read(readFileSync(givenFileDescriptor)));
+}
+
+/** The same for files that are too large for memory. `read` reads from `givenFileDescriptor` itself. */
+export async function servePieces(read: () => AsyncIterable<unknown>): Promise<void> {
   endInTime();
   try {
-    for await (const piece of read(readFileSync(givenFileDescriptor)))
-      await sendAndWait({ kind: "piece", piece });
+    for await (const piece of read()) await sendAndWait({ kind: "piece", piece });
     process.send?.({ kind: "read", hasScans: false, isCut: false } satisfies Read);
   } catch (error) {
     process.send?.({ kind: "broken", reason: String(error) });

@@ -4,6 +4,7 @@ import { on } from "#kernel/declare/event.ts";
 import { courseContents } from "#slices/courses/api.ts";
 import {
   assignmentCreated,
+  assignmentDeleted,
   assignmentPublished,
   assignmentUnpublished,
   namesHidden,
@@ -29,6 +30,7 @@ export const assignmentsInContents = courseContents({
   changes: [
     on([assignmentCreated, assignmentUnpublished], (data) => ({ ...activityIn(data), change: "drafted" })),
     on([assignmentPublished], (data) => ({ ...activityIn(data), change: "published" })),
+    on([assignmentDeleted], (data) => ({ ...activityIn(data), change: "deleted" })),
     on([namesHidden], (data) => ({ ...activityIn(data), change: "names_hidden" })),
     on([namesShown], (data) => ({ ...activityIn(data), change: "names_shown" })),
     on([submissionReceived], (data) => ({

@@ -7,6 +7,8 @@ export const assignmentUpdated = eventType<AssignmentFacts>("assignment.updated"
 /** Students can see it from now on. */
 export const assignmentPublished = eventType<AssignmentFacts>("assignment.published");
 export const assignmentUnpublished = eventType<AssignmentFacts>("assignment.unpublished");
+/** The import that added it was undone. */
+export const assignmentDeleted = eventType<AssignmentFacts>("assignment.deleted");
 /** Graders see pseudonyms from now on, or names again. */
 export const namesHidden = eventType<AssignmentFacts>("assignment.names-hidden");
 export const namesShown = eventType<AssignmentFacts>("assignment.names-shown");

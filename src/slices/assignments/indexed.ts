@@ -12,6 +12,7 @@ import { audienceOfCourse } from "#slices/courses/api.ts";
 import { assignmentsSeenBy } from "./assignment/seen-assignments.ts";
 import {
   assignmentCreated,
+  assignmentDeleted,
   assignmentPublished,
   assignmentUnpublished,
   assignmentUpdated,
@@ -25,7 +26,7 @@ export const indexedAssignments = searchable({
   kind,
   path: assignmentSubject.path,
   changed: on(
-    [assignmentCreated, assignmentUpdated, assignmentPublished, assignmentUnpublished],
+    [assignmentCreated, assignmentUpdated, assignmentPublished, assignmentUnpublished, assignmentDeleted],
     ({ assignmentId }) => assignmentId,
   ),
   async changes(database, sourceIds) {

@@ -13,6 +13,7 @@ import { assignmentParts } from "./assignment/course-parts.ts";
 import { createAssignment } from "./assignment/create-assignment.ts";
 import { getAssignment } from "./assignment/get-assignment.ts";
 import { listAssignments } from "./assignment/list-assignments.ts";
+import { portableAssignments } from "./assignment/portable.ts";
 import { updateAssignment } from "./assignment/update-assignment.ts";
 import { addAssignmentAttachment } from "./attachments/add-assignment-attachment.ts";
 import { downloadAssignmentAttachment } from "./attachments/download-assignment-attachment.ts";
@@ -163,6 +164,7 @@ export const assignmentsSlice = {
     ...assignmentsNotifications,
     indexedAssignments,
     assignmentsInContents,
+    portableAssignments,
     attemptedAssignments,
     gradableAssignments,
     rubricEvidence,

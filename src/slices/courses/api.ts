@@ -162,6 +162,7 @@ export {
   membersOfGroup,
   membersOfGroups,
 } from "./groups/groups-of-people.ts";
+export { courseImageExporter, importCourseImages, portableImageAddress } from "./images/portable-images.ts";
 export { syncedCourses, syncedEnrolments, syncedTerms } from "./imports/synced-records.ts";
 export {
   type AttendedCourse,

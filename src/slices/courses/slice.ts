@@ -93,6 +93,7 @@ import { createSection } from "./outline/create-section.ts";
 import { getOutline } from "./outline/get-outline.ts";
 import { moveModule } from "./outline/move-module.ts";
 import { moveSection } from "./outline/move-section.ts";
+import { portableModules } from "./outline/portable-modules.ts";
 import { removeModule } from "./outline/remove-module.ts";
 import { removeSection } from "./outline/remove-section.ts";
 import { restoreModule } from "./outline/restore-module.ts";
@@ -223,6 +224,7 @@ export const coursesSlice = {
     ...coursesWebhooks,
     ...coursesActs,
     ...coursesNotifications,
+    portableModules,
     indexedCourses,
     indexedAnnouncements,
     announcementsAndGroups,

@@ -12,6 +12,7 @@ import { dropUnusedImages } from "./bank/images.ts";
 import { listItemVersions } from "./bank/list-item-versions.ts";
 import { listItems } from "./bank/list-items.ts";
 import { organizeItems } from "./bank/organize-items.ts";
+import { portableQuestions } from "./bank/portable.ts";
 import { restoreItemVersion } from "./bank/restore-item-version.ts";
 import { tryItem } from "./bank/try-item.ts";
 import { updateItem } from "./bank/update-item.ts";
@@ -85,5 +86,10 @@ export const itemsSlice = {
   schedules: [itemImporter.forget, dropUnusedImages, dropOldDrafts],
   course: itemsLife,
   person: itemsPerson,
-  contributes: [copyChoice({ name: "items", isDefault: true }), draftsReady, questionsTrial],
+  contributes: [
+    copyChoice({ name: "items", isDefault: true }),
+    draftsReady,
+    questionsTrial,
+    portableQuestions,
+  ],
 } as const satisfies Slice;

@@ -18,6 +18,7 @@ import {
 import { visibleToStudents } from "#slices/materials/api.ts";
 import { linkCompleted, linkRemoved, linkSaved } from "./events.ts";
 import { linkSubject, selectLinks, toolsPath } from "./links/links.ts";
+import { portableLinks } from "./links/portable.ts";
 import { hasScores, hundredthsOf, selectLineItems } from "./services/line-items.ts";
 import type { LtiLineItemsTable, LtiTables } from "./tables.ts";
 
@@ -119,6 +120,7 @@ const toolColumns = gradeColumns({
 
 export const ltiContributions = [
   toolColumns,
+  portableLinks,
   courseContents({
     about: linkSubject,
     inCourse: async (database, courseId) =>

@@ -11,6 +11,7 @@ import { moveMaterial } from "./contents/move-material.ts";
 import { onAssignments } from "./contents/on-assignments.ts";
 import { onModulesShown } from "./contents/on-modules-shown.ts";
 import { placeAssignment } from "./contents/place-assignment.ts";
+import { portableMaterials } from "./contents/portable.ts";
 import { publishMaterials } from "./contents/publish-materials.ts";
 import { releaseDue } from "./contents/release-due.ts";
 import { removeMaterial } from "./contents/remove-material.ts";
@@ -116,6 +117,7 @@ export const materialsSlice = {
   contributes: [
     materialsWebhooks,
     materialParts,
+    ...portableMaterials,
     ...materialsActs,
     ...materialsNotifications,
     indexedMaterials,

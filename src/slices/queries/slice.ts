@@ -22,6 +22,7 @@ import { getForumHealth } from "./forum/get-forum-health.ts";
 import { getForumSettings } from "./forum/get-forum-settings.ts";
 import { moderatedPosts } from "./forum/moderated.ts";
 import { organizeQuery } from "./forum/organize-query.ts";
+import { portableDiscussions } from "./forum/portable.ts";
 import { startDiscussion } from "./forum/start-discussion.ts";
 import { updateForumSettings } from "./forum/update-forum-settings.ts";
 import { voteForPost } from "./forum/vote-for-post.ts";
@@ -90,6 +91,7 @@ export const queriesSlice = {
     indexedEndorsedAnswers,
     ...moderatedPosts,
     discussionsChoice,
+    portableDiscussions,
     news({ kind: "answer", about: querySubject, since: answersSince }),
     unansweredQuestions(waitingQueries),
     lastActive(lastAsked),

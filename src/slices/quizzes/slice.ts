@@ -21,6 +21,7 @@ import {
   launchableQuizzes,
   quizzesInContents,
 } from "./contributions/places.ts";
+import { portableQuizzes } from "./contributions/portable.ts";
 import { quizzesToStudy } from "./contributions/study-items.ts";
 import { quizActs, quizThing } from "./contributions/things.ts";
 import { quizWebhooks } from "./contributions/webhooks.ts";
@@ -90,6 +91,7 @@ export const quizzesSlice = {
     datedQuizzes,
     quizzesInContents,
     launchableQuizzes,
+    portableQuizzes,
     quizzesToStudy,
     dueQuizzes,
     lastAttempts,

@@ -236,6 +236,7 @@ async function markCourse(
   };
   const { markers } = await makeMarkedCourse({
     now: Date.now(),
+    kernel,
     people: authors,
     async must<Output>(author: Author, name: string, input: JsonObject) {
       const { method, path, returns } = present(kernel.registry.byName(name), name);

@@ -29,10 +29,12 @@ import { queriesRoutes } from "../queries/routes.ts";
 import { quizzesRoutes } from "../quizzes/routes.ts";
 import { recommendationsRoutes } from "../recommendations/routes.ts";
 import { rostersRoutes } from "../rosters/routes.ts";
+import { scormRoutes } from "../scorm/routes.ts";
 import { searchRoutes } from "../search/routes.ts";
 import { skillsRoutes } from "../skills/routes.ts";
 import { ssoRoutes } from "../sso/routes.ts";
 import { systemRoutes } from "../system/routes.ts";
+import { transfersRoutes } from "../transfers/routes.ts";
 import { tutorRoutes } from "../tutor/routes.ts";
 import { ErrorNotice } from "../ui/notice.tsx";
 import { PageHead, Skeleton } from "../ui/pieces.tsx";
@@ -81,6 +83,8 @@ const routes = [
   ...systemRoutes,
   ...tutorRoutes,
   ...decksRoutes,
+  ...scormRoutes,
+  ...transfersRoutes,
   ...gamesRoutes,
   ...classesRoutes,
   ...practiceRoutes,

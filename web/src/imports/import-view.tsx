@@ -68,7 +68,7 @@ export function ImportView({ one, linesRead, preview, result, downloads, another
       )}
       {state === "ready" && preview}
       {state === "done" && result}
-      {(state === "ready" || state === "done") && <Downloads downloads={downloads} />}
+      {(state === "ready" || state === "done") && downloads.length > 0 && <Downloads downloads={downloads} />}
     </>
   );
 }

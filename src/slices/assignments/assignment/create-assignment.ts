@@ -44,6 +44,7 @@ export async function insertAssignment(
     published,
     ...settings
   }: SettingsInput & { readonly courseId: string; readonly published: boolean },
+  id = newId(),
 ): Promise<AssignmentsTable> {
   const { count } = await tx
     .selectFrom("assignments")
@@ -55,7 +56,7 @@ export async function insertAssignment(
   await requireGroupSet(tx, courseId, settings.groupSetId);
   const by = changedBy(actor);
   const row = {
-    id: newId(),
+    id,
     course_id: courseId,
     ...columnsOf(settings),
     published: published ? 1 : 0,

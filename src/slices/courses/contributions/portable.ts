@@ -68,6 +68,8 @@ export interface PortableKind<Tables = never> {
   path(address: { readonly courseId: string; readonly id: string }): string;
   /** Looks into the item's file for the preview. Throws a `Refusal` or `UnreadableFile` if it can't be used. */
   inspect?(file: FileReference, services: Services, signal: AbortSignal): Promise<Inspection>;
+  /** Why the school can't have a link to this `url`, for the preview. Null if it can. */
+  problem?(db: Kysely<Tables>, item: PortableItem): Promise<string | null>;
   /** Throws a `Refusal` or a Zod error if `add` would refuse these settings. The preview then leaves out those at fault. */
   check?(item: PortableItem): void;
   /** Adds it with its id. To skip it, throw a `Refusal` before writing anything. */
@@ -77,7 +79,10 @@ export interface PortableKind<Tables = never> {
   /** The ids of those that the course has now. */
   existing(db: Kysely<Tables>, courseId: string): Promise<readonly { readonly id: string }[]>;
   /** All to export, in their order, without anything by students. `order` is a material's place in its module. */
-  list(db: Kysely<Tables>, courseId: string): Promise<readonly (PortableItem & { readonly order?: number })[]>;
+  list(
+    db: Kysely<Tables>,
+    courseId: string,
+  ): Promise<readonly (PortableItem & { readonly order?: number })[]>;
 }
 
 /** The kinds of content that the slices can import and export. */

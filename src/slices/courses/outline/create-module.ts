@@ -1,6 +1,8 @@
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import type { Step } from "#kernel/declare/step.ts";
 import { outlineChanged } from "../events.ts";
 import { teachesCourse } from "../policy.ts";
 import {
@@ -12,7 +14,7 @@ import {
   publishedField,
   summaryField,
 } from "../schema.ts";
-import { operation } from "../tables.ts";
+import { type CourseModulesTable, type CoursesTables, operation } from "../tables.ts";
 import { changedBy } from "../versions.ts";
 import { moduleOfRow } from "./outline.ts";
 import { lastModulePosition, requireSection } from "./outline-order.ts";
@@ -32,34 +34,41 @@ export const createModule = operation({
   output: CourseModule,
   policy: teachesCourse,
   refusals: { outline_full: "failed_precondition" },
-  async handle({ input, actor, tx, now, newId, emit }) {
-    const { courseId, sectionId } = input;
-    if (sectionId !== null) await requireSection(tx, courseId, sectionId);
-    const { count } = await tx
-      .selectFrom("course_modules")
-      .select((each) => each.fn.countAll<number>().as("count"))
-      .where("course_id", "=", courseId)
-      .executeTakeFirstOrThrow();
-    if (Number(count) >= modulesMax)
-      throw new Refusal(
-        "outline_full",
-        `A course can have at most ${modulesMax} modules, including removed ones.`,
-      );
-    const row = {
-      id: newId(),
-      course_id: courseId,
-      section_id: sectionId,
-      title: cleanLine(input.title),
-      summary: input.summary,
-      published: input.published ? 1 : 0,
-      position: (await lastModulePosition(tx, courseId, sectionId)) + 1,
-      version: 1,
-      updated_by: changedBy(actor),
-      updated_at: now,
-      removed_at: null,
-    } as const;
-    await tx.insertInto("course_modules").values(row).execute();
-    emit(outlineChanged, { courseId });
-    return moduleOfRow(row);
-  },
+  handle: async (context) => moduleOfRow(await addModule(context, context.newId(), context.input)),
 });
+
+/** Adds the row and sends the event. Refuses if the outline is full. */
+export async function addModule(
+  { actor, tx, now, emit }: Step<CoursesTables> & { readonly actor: Actor },
+  id: string,
+  input: Pick<CourseModule, "courseId" | "sectionId" | "title" | "summary"> & { readonly published: boolean },
+): Promise<CourseModulesTable> {
+  const { courseId, sectionId } = input;
+  if (sectionId !== null) await requireSection(tx, courseId, sectionId);
+  const { count } = await tx
+    .selectFrom("course_modules")
+    .select((each) => each.fn.countAll<number>().as("count"))
+    .where("course_id", "=", courseId)
+    .executeTakeFirstOrThrow();
+  if (Number(count) >= modulesMax)
+    throw new Refusal(
+      "outline_full",
+      `A course can have at most ${modulesMax} modules, including removed ones.`,
+    );
+  const row = {
+    id,
+    course_id: courseId,
+    section_id: sectionId,
+    title: cleanLine(input.title),
+    summary: input.summary,
+    published: input.published ? 1 : 0,
+    position: (await lastModulePosition(tx, courseId, sectionId)) + 1,
+    version: 1,
+    updated_by: changedBy(actor),
+    updated_at: now,
+    removed_at: null,
+  } as const;
+  await tx.insertInto("course_modules").values(row).execute();
+  emit(outlineChanged, { courseId });
+  return row;
+}

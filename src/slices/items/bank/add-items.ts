@@ -33,11 +33,14 @@ export async function addItems(
     courseId,
     by,
     items,
+    ids: chosenIds = [],
     areCopies = false,
   }: {
     readonly courseId: string;
     readonly by: string;
     readonly items: readonly NewItem[];
+    /** Ids that were chosen in advance, in the order of the items. */
+    readonly ids?: readonly string[];
     /** Stored items have been checked already, which can take long. */
     readonly areCopies?: boolean;
   },
@@ -59,7 +62,7 @@ export async function addItems(
     await keepImages(tx, courseId, content);
     const row = {
       ...columnsOf({ ...item, content }),
-      id: newId(),
+      id: chosenIds[ids.length] ?? newId(),
       course_id: courseId,
       archived_at: null,
       version: 1,

@@ -130,7 +130,7 @@ function* filingsIn(
 }
 
 /** The text, and what to tell the instructor if its encoding is a guess. */
-function decode(bytes: Buffer): { text: string; doubt?: string } {
+export function decode(bytes: Buffer): { text: string; doubt?: string } {
   const start = bytes.toString("latin1", 0, 200);
   const declared = /^\s*<\?xml[^>]*encoding\s*=\s*["'](?!utf)([\w-]+)/i.exec(start)?.[1];
   const withoutMark = /^([^\0]\0){3}/.test(start)

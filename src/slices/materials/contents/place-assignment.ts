@@ -1,7 +1,9 @@
+import type { Kysely } from "kysely";
 import { z } from "zod";
+import type { Contributors } from "#kernel/contributions/point.ts";
 import { courseIdField, idField, teachesCourse } from "#slices/courses/api.ts";
 import { moduleIdField, PlacedAssignment } from "../schema.ts";
-import { operation } from "../tables.ts";
+import { type MaterialsTables, operation } from "../tables.ts";
 import { makeRoom, requireModule } from "./contents.ts";
 import { requireActivity } from "./on-assignments.ts";
 
@@ -25,22 +27,29 @@ export const placeAssignment = operation({
   output: PlacedAssignment,
   policy: teachesCourse,
   refusals: { module_full: "failed_precondition" },
-  async handle({ input, tx, slices }) {
-    const { courseId, assignmentId, placed, beforeId } = input;
-    await requireActivity(tx, slices, { courseId, id: assignmentId });
-    const moduleId = await requireModule(tx, courseId, placed ? input.moduleId : null);
-    const place = placed ? await makeRoom(tx, { id: assignmentId }, { courseId, moduleId, beforeId }) : 0;
-    const changes = { placed: placed ? 1 : 0, module_id: moduleId, place } as const;
-    await tx
-      .updateTable("course_assignments")
-      .set(changes)
-      .where("assignment_id", "=", assignmentId)
-      .execute();
-    return {
-      assignmentId,
-      moduleId: placed && moduleId !== "" ? moduleId : null,
-      order: place,
-      placed,
-    };
-  },
+  handle: ({ input, tx, slices }) => placeActivity(tx, slices, input),
 });
+
+interface Placing {
+  readonly courseId: string;
+  readonly assignmentId: string;
+  readonly placed: boolean;
+  readonly moduleId: string | null;
+  readonly beforeId: string | null;
+}
+
+/** Refuses an activity or module that the course doesn't have, and a module that is full. */
+export async function placeActivity(tx: Kysely<MaterialsTables>, slices: Contributors, input: Placing) {
+  const { courseId, assignmentId, placed, beforeId } = input;
+  await requireActivity(tx, slices, { courseId, id: assignmentId });
+  const moduleId = await requireModule(tx, courseId, placed ? input.moduleId : null);
+  const place = placed ? await makeRoom(tx, { id: assignmentId }, { courseId, moduleId, beforeId }) : 0;
+  const changes = { placed: placed ? 1 : 0, module_id: moduleId, place } as const;
+  await tx.updateTable("course_assignments").set(changes).where("assignment_id", "=", assignmentId).execute();
+  return {
+    assignmentId,
+    moduleId: placed && moduleId !== "" ? moduleId : null,
+    order: place,
+    placed,
+  };
+}

@@ -26,6 +26,8 @@ export const emptyRevision: RevisionColumns = {
 };
 
 export interface NewMaterial {
+  /** Default: a new one. */
+  readonly id?: string;
   readonly kind: MaterialKindName;
   readonly courseId: string;
   readonly moduleId: string | null;
@@ -57,7 +59,7 @@ export async function addMaterial(context: Context, options: NewMaterial): Promi
   const place = await requireRoom(tx, courseId, moduleId);
   const by = changedBy(actor);
   const row: MaterialsTable = {
-    id: newId(),
+    id: options.id ?? newId(),
     course_id: courseId,
     kind: options.kind,
     title: cleanLine(options.title),

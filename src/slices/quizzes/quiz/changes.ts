@@ -4,7 +4,7 @@ import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import type { QuizzesTables } from "../tables.ts";
 import type { QuizSettings } from "./settings-schema.ts";
 
-type Changes = { readonly [Name in keyof QuizSettings]?: QuizSettings[Name] | undefined };
+export type Changes = { readonly [Name in keyof QuizSettings]?: QuizSettings[Name] | undefined };
 
 /** Applies the changes that were sent. Refuses dates that contradict each other. */
 export function changedSettings(before: QuizSettings, changes: Changes): QuizSettings {

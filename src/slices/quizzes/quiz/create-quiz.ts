@@ -1,12 +1,14 @@
 import { z } from "zod";
+import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import type { Step } from "#kernel/declare/step.ts";
 import { changedBy, courseIdField, teachesCourse } from "#slices/courses/api.ts";
 import { quizCreated, quizPublished } from "../events.ts";
 import { publishedField, quizzesMax, SavedQuiz } from "../schema.ts";
-import { operation, type QuizzesTable } from "../tables.ts";
-import { changedSettings } from "./changes.ts";
+import { operation, type QuizzesTable, type QuizzesTables } from "../tables.ts";
+import { type Changes, changedSettings } from "./changes.ts";
 import { columnsOfSettings } from "./quizzes.ts";
-import { sectionsField } from "./section-schema.ts";
+import { type QuizSectionInput, sectionsField } from "./section-schema.ts";
 import { columnsOfSections, requireReady } from "./sections.ts";
 import { defaultSettings, QuizSettings } from "./settings-schema.ts";
 import { quizWarnings } from "./warnings.ts";
@@ -26,26 +28,49 @@ export const createQuiz = operation({
   output: SavedQuiz,
   policy: teachesCourse,
   refusals: { course_quizzes_full: "failed_precondition", quiz_not_ready: "failed_precondition" },
-  async handle({ input: { courseId, sections, published, ...settings }, actor, tx, now, newId, emit }) {
-    const others = await tx.selectFrom("quizzes").select("id").where("course_id", "=", courseId).execute();
-    if (others.length >= quizzesMax)
-      throw new Refusal("course_quizzes_full", `A course can have at most ${quizzesMax} quizzes.`);
-    const row: QuizzesTable = {
-      id: newId(),
-      course_id: courseId,
-      ...columnsOfSettings(changedSettings({ ...defaultSettings, title: settings.title }, settings)),
-      ...(await columnsOfSections(tx, courseId, sections)),
-      corrections: "{}",
-      published: published ? 1 : 0,
-      released_at: null,
-      version: 1,
-      updated_by: changedBy(actor),
-      updated_at: now,
-    };
+  async handle(context) {
+    const { tx, newId } = context;
+    const { published, ...quiz } = context.input;
+    const row: QuizzesTable = { ...(await newQuizRow(context, newId(), quiz)), published: published ? 1 : 0 };
     await requireReady(tx, row);
-    await tx.insertInto("quizzes").values(row).execute();
-    emit(quizCreated, { quizId: row.id, courseId });
-    if (published) emit(quizPublished, { quizId: row.id, courseId });
+    await insertQuiz(context, row);
     return { quizId: row.id, version: row.version, warnings: await quizWarnings(tx, row) };
   },
 });
+
+interface NewQuiz extends Changes {
+  readonly courseId: string;
+  readonly title: string;
+  readonly sections: readonly QuizSectionInput[];
+}
+
+/** The row of a new draft. Refuses if the course is full, or the questions aren't in its bank. */
+export async function newQuizRow(
+  { actor, tx, now }: Step<QuizzesTables> & { readonly actor: Actor },
+  id: string,
+  { courseId, sections, ...settings }: NewQuiz,
+): Promise<QuizzesTable> {
+  const others = await tx.selectFrom("quizzes").select("id").where("course_id", "=", courseId).execute();
+  if (others.length >= quizzesMax)
+    throw new Refusal("course_quizzes_full", `A course can have at most ${quizzesMax} quizzes.`);
+  return {
+    id,
+    course_id: courseId,
+    ...columnsOfSettings(changedSettings({ ...defaultSettings, title: settings.title }, settings)),
+    ...(await columnsOfSections(tx, courseId, sections)),
+    corrections: "{}",
+    published: 0,
+    released_at: null,
+    version: 1,
+    updated_by: changedBy(actor),
+    updated_at: now,
+  };
+}
+
+/** Adds the row and sends the events. */
+export async function insertQuiz({ tx, emit }: Step<QuizzesTables>, row: QuizzesTable): Promise<void> {
+  await tx.insertInto("quizzes").values(row).execute();
+  const facts = { quizId: row.id, courseId: row.course_id };
+  emit(quizCreated, facts);
+  if (row.published === 1) emit(quizPublished, facts);
+}

@@ -1,8 +1,9 @@
 import { z } from "zod";
+import type { Step } from "#kernel/declare/step.ts";
 import { quizDeleted } from "../events.ts";
 import { teachesQuiz } from "../policy.ts";
 import { quizIdField } from "../schema.ts";
-import { operation } from "../tables.ts";
+import { operation, type QuizzesTables } from "../tables.ts";
 import { requireUnattempted } from "./changes.ts";
 
 /** Its questions stay in the question bank. */
@@ -14,19 +15,29 @@ export const deleteQuiz = operation({
   output: z.object({}),
   policy: teachesQuiz,
   refusals: { quiz_has_attempts: "failed_precondition" },
-  async handle({ input: { quizId }, found: { courseId }, tx, emit }) {
-    await requireUnattempted(
-      tx,
-      quizId,
+  async handle(context) {
+    const quiz = { quizId: context.input.quizId, courseId: context.found.courseId };
+    await removeQuiz(
+      context,
+      quiz,
       "you can't delete it. To remove it from the gradebook, make it a practice quiz.",
     );
-    await tx
-      .deleteFrom("quiz_accommodations")
-      .where("course_id", "=", courseId)
-      .where("scope_id", "=", quizId)
-      .execute();
-    await tx.deleteFrom("quizzes").where("id", "=", quizId).execute();
-    emit(quizDeleted, { quizId, courseId });
     return {};
   },
 });
+
+/** Refuses if students have started the quiz. `consequence` completes that message. */
+export async function removeQuiz(
+  { tx, emit }: Step<QuizzesTables>,
+  { quizId, courseId }: { readonly quizId: string; readonly courseId: string },
+  consequence: string,
+): Promise<void> {
+  await requireUnattempted(tx, quizId, consequence);
+  await tx
+    .deleteFrom("quiz_accommodations")
+    .where("course_id", "=", courseId)
+    .where("scope_id", "=", quizId)
+    .execute();
+  await tx.deleteFrom("quizzes").where("id", "=", quizId).execute();
+  emit(quizDeleted, { quizId, courseId });
+}

@@ -6,6 +6,7 @@ import { lineField } from "#kernel/declare/line-field.ts";
 /** Attempts per student and quiz, whatever the quiz allows. */
 export const attemptsMax = 100;
 export const minutesMax = 24 * 60;
+export const instructionsLengthMax = 20_000;
 export const passwordLengthMax = 100;
 
 const FeedbackMode = z.enum(["deferred", "immediate", "interactive"]).meta({
@@ -25,7 +26,10 @@ export type ReviewTime = z.output<typeof ReviewTime>;
 export const QuizSettings = z
   .object({
     title: lineField(200, "The title of the quiz."),
-    instructions: z.string().max(20_000).meta({ description: "The instructions, in Markdown." }),
+    instructions: z
+      .string()
+      .max(instructionsLengthMax)
+      .meta({ description: "The instructions, in Markdown." }),
     isGraded: z.boolean().meta({ description: "False for a practice quiz, which isn't in the gradebook." }),
     opensAt: instantField("start", "When students can start. Null for as soon as it's published.").nullable(),
     closesAt: instantField("end", "When open attempts are submitted. Null for never.").nullable(),

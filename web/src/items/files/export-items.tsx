@@ -126,7 +126,7 @@ function Checked(choice: Choice) {
         >
           {text("itemFiles.download", { count })}
         </Button>
-        <p role="status">{text("itemFiles.counts", counts)}</p>
+        <p role="status">{text("import.counts", counts)}</p>
       </div>
       <ErrorNotice error={saving.error} />
       <Report counts={counts} shown={shown} onShow={setShown}>

@@ -103,7 +103,7 @@ function Decide({ one: { importId, fileName, exact, degraded, refused, duplicate
       canApply={count > 0}
       applyLabel={text("itemFiles.apply", { count })}
     >
-      <p>{text("itemFiles.counts", { exact, degraded, refused })}</p>
+      <p>{text("import.counts", { exact, degraded, refused })}</p>
       <div className="report-field">
         <TextField
           label={text("itemFiles.category")}

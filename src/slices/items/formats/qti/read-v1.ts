@@ -21,11 +21,7 @@ const isHarmless: IsHarmless = (name, value) =>
 /** Quizzes, banks and their groups become categories. */
 export function* readV1(parent: Xml, source: Source, category: readonly string[] = []): Generator<ReadItem> {
   for (const child of parent.children("assessment", "objectbank", "section", "item")) {
-    if (child.name === "item")
-      yield readItem(`line ${child.line}`, source.images, (reading) => ({
-        ...itemOf(child, reading),
-        category: [...category],
-      }));
+    if (child.name === "item") yield readV1Item(child, source.images, category);
     else {
       const title = child.attribute("title") ?? fieldOf(child.child("qtimetadata"), "bank_title");
       if (otherFields(child.child("qtimetadata")).length > 0) source.ignore("quiz settings");
@@ -44,6 +40,14 @@ export function* readV1(parent: Xml, source: Source, category: readonly string[]
     child.dismiss();
   }
   parent.unread(isHarmless).forEach(source.ignore);
+}
+
+/** Reads one `item` element. */
+export function readV1Item(item: Xml, images: Source["images"], category: readonly string[]): ReadItem {
+  return readItem(`line ${item.line}`, images, (reading) => ({
+    ...itemOf(item, reading),
+    category: [...category],
+  }));
 }
 
 function itemOf(item: Xml, reading: Reading): Draft {

@@ -1,0 +1,57 @@
+/** Questions in imports and exports of whole courses. The settings of each are a `NewItem`. */
+import { gather } from "#kernel/contributions/point.ts";
+import { changedBy } from "#kernel/declare/actor.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { emptyPortableItem, type PortableItem, portableKindFor } from "#slices/courses/api.ts";
+import { itemsChanged } from "../events.ts";
+import { ItemPool, NewItem } from "../schema.ts";
+import type { ItemsTables } from "../tables.ts";
+import { addItems } from "./add-items.ts";
+import { addImage, imagesFor } from "./images.ts";
+import { itemsInPool, itemVersions, poolQuery } from "./look-ups.ts";
+import { itemUses } from "./uses.ts";
+
+const wholeBank = ItemPool.parse({});
+const readAtOnce = 100;
+
+export const portableQuestions = portableKindFor<ItemsTables>()({
+  kind: "question",
+  textLengthMax: 0,
+  path: ({ courseId, id }) => `/courses/${courseId}/items/${id}`,
+  async add(step, { id, images, settings }) {
+    const { courseId, actor } = step;
+    for (const image of images) await addImage(step, courseId, image);
+    await addItems(step, { courseId, by: changedBy(actor), items: [NewItem.parse(settings)], ids: [id] });
+  },
+  /** Questions are archived and never deleted, because answers can refer to them. */
+  async remove({ tx, now, emit, slices, courseId }, id) {
+    const uses = await gather(await itemUses.ready(tx, slices), (list) => list(tx, { courseId, now }));
+    for (const { title, itemIds, pools } of uses) {
+      let isAsked = itemIds.includes(id);
+      for (const pool of pools)
+        isAsked ||=
+          (await poolQuery(tx, courseId, pool).select("id").where("id", "=", id).execute()).length > 0;
+      if (isAsked) throw new Refusal("failed_precondition", `“${title}” still asks it.`);
+    }
+    await tx.updateTable("items").set({ archived_at: now }).where("id", "=", id).execute();
+    emit(itemsChanged, { courseId });
+  },
+  existing: (db, courseId) => poolQuery(db, courseId, wholeBank).select("id").execute(),
+  async list(db, courseId) {
+    const versions = await itemsInPool(db, courseId, wholeBank);
+    const listed: PortableItem[] = [];
+    while (versions.length > 0)
+      for (const item of await itemVersions(db, versions.splice(0, readAtOnce))) {
+        const { itemId, content, title, category, tags, difficulty, points } = item;
+        listed.push({
+          ...emptyPortableItem,
+          id: itemId,
+          title,
+          images: (await imagesFor(db, courseId, content)).map(({ file }) => file),
+          isPublished: false,
+          settings: JSON.parse(JSON.stringify({ content, title, category, tags, difficulty, points })),
+        });
+      }
+    return listed;
+  },
+});

@@ -1,0 +1,20 @@
+/**
+ * The readers and writers that other slices may use. They are apart from the slice's `api.ts`, because they load large
+ * libraries: import them in a reading process, or with `await import()`.
+ */
+
+export { imageIdOf, imageIdsIn } from "../item/image-ids.ts";
+export { fingerprintOf } from "../item/part-ids.ts";
+export { categoryDepthMax, categoryLengthMax, imageBytesMax, imageKinds, NewItem } from "../schema.ts";
+export { excerpt, Unconvertible } from "./format.ts";
+export { fromHtml, fromPlain } from "./markup/from-html.ts";
+export { type Content, escaped, fieldTags, tag, xmlDeclaration } from "./markup/tags.ts";
+export { htmlWriter } from "./markup/to-html.ts";
+export { parseXml, Xml } from "./markup/xml.ts";
+export { readMoodleXml } from "./moodle/read-xml.ts";
+export { readV1Item } from "./qti/read-v1.ts";
+export { fieldOf } from "./qti/v1-material.ts";
+export { decode } from "./read-file.ts";
+export { type ReadItem, readItem } from "./read-item.ts";
+export { type Images, Reading } from "./reading.ts";
+export { writers } from "./write-file.ts";

@@ -1,0 +1,60 @@
+/** Quizzes in imports and exports. Their questions are content of their own, and are imported first. */
+import {
+  courseImageExporter,
+  emptyPortableItem,
+  importCourseImages,
+  type PortableItem,
+  portableKindFor,
+} from "#slices/courses/api.ts";
+import { changedSettings } from "../quiz/changes.ts";
+import { insertQuiz, newQuizRow } from "../quiz/create-quiz.ts";
+import { removeQuiz } from "../quiz/delete-quiz.ts";
+import { quizzesIn, sectionsOf, settingsOf } from "../quiz/quizzes.ts";
+import { sectionsField } from "../quiz/section-schema.ts";
+import { readinessOf } from "../quiz/sections.ts";
+import { defaultSettings, instructionsLengthMax, QuizSettings } from "../quiz/settings-schema.ts";
+import { quizSubject } from "../subjects.ts";
+import type { QuizzesTables } from "../tables.ts";
+
+const NewQuiz = QuizSettings.partial().extend({ sections: sectionsField.default([]) });
+
+function quizIn({ title, settings }: PortableItem) {
+  const { sections, ...given } = NewQuiz.parse(settings);
+  return { ...changedSettings({ ...defaultSettings, title }, given), title, sections };
+}
+
+export const portableQuizzes = portableKindFor<QuizzesTables>()({
+  kind: "quiz",
+  textLengthMax: instructionsLengthMax,
+  path: quizSubject.path,
+  check: (item) => void quizIn(item),
+  async add(step, item) {
+    const draft = await newQuizRow(step, item.id, { ...quizIn(item), courseId: step.courseId });
+    // A quiz that students couldn't take stays a draft, where its page says what is missing.
+    const isPublished = item.isPublished && (await readinessOf(step.tx, draft)).problems.length === 0;
+    const instructions = await importCourseImages(step, item);
+    await insertQuiz(step, { ...draft, instructions, published: isPublished ? 1 : 0 });
+  },
+  remove: (step, quizId) => removeQuiz(step, { quizId, courseId: step.courseId }, "it stays."),
+  existing: (db, courseId) =>
+    db.selectFrom("quizzes").select("id").where("course_id", "=", courseId).execute(),
+  async list(db, courseId) {
+    const withImages = await courseImageExporter(db, courseId);
+    return (await quizzesIn(db, [courseId])).map((row) => {
+      const { title, instructions, ...settings } = settingsOf(row);
+      const sections = sectionsOf(row).map(({ sectionId: _, slots, ...section }) => ({
+        ...section,
+        slots: slots.map(({ slotId: _, ...slot }) => slot),
+      }));
+      return {
+        ...emptyPortableItem,
+        id: row.id,
+        title,
+        ...withImages(instructions),
+        isPublished: row.published === 1,
+        // Pools have optional fields, which JSON leaves out.
+        settings: { ...settings, sections: JSON.parse(JSON.stringify(sections)) },
+      };
+    });
+  },
+});

@@ -1,0 +1,26 @@
+import { z } from "zod";
+import { changedBy } from "#kernel/declare/actor.ts";
+import { opensPackage } from "../policy.ts";
+import { packageIdField, partField, ScormValue } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { findAttempt } from "./attempts.ts";
+
+/** Everything that the player gives to a part before it starts. */
+export const getScormAttempt = operation({
+  name: "scorm.getScormAttempt",
+  summary: "Returns where a part of a SCORM package starts, and what it has saved for you.",
+  kind: "read",
+  input: z.strictObject({ packageId: packageIdField, part: partField }),
+  output: z.object({
+    address: z.string().describe("Its first page, relative to the address from `openScormPackage`."),
+    launchData: z.string(),
+    passingScore: z.number().nullable().describe("From 0 to 1."),
+    values: z.array(ScormValue),
+  }),
+  policy: opensPackage,
+  async handle({ input, found: { row }, db, actor }) {
+    const { part, attempt } = await findAttempt(db, row, changedBy(actor), input.part);
+    const { address, launchData, passingScore } = part;
+    return { address, launchData, passingScore, values: JSON.parse(attempt?.data ?? "[]") };
+  },
+});

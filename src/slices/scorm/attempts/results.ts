@@ -1,0 +1,37 @@
+/** Loads how far students are, and what that is worth. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { partsOf } from "../package/packages.ts";
+import type { ScormPackagesTable, ScormTables } from "../tables.ts";
+import { gradeShare, notStarted, type Progress } from "./progress.ts";
+
+export interface Result {
+  readonly parts: readonly Progress[];
+  /** Both are null until all parts are finished. */
+  readonly hundredths: number | null;
+  readonly finishedAt: number | null;
+}
+
+/** Returns a function for the result of each of these students, who may not have started. */
+export async function loadResults(
+  database: Database,
+  row: ScormPackagesTable,
+  studentIds: readonly string[],
+) {
+  const attempts = await tablesOf<ScormTables>(database)
+    .selectFrom("scorm_attempts")
+    .select(["student_id", "part", "status", "score", "finished_at"])
+    .where("course_id", "=", row.course_id)
+    .where("student_id", "in", studentIds)
+    .where("package_id", "=", row.id)
+    .execute();
+  const byStudent = Map.groupBy(attempts, (attempt) => attempt.student_id);
+  const listed = partsOf(row);
+  return (studentId: string): Result => {
+    const own = byStudent.get(studentId) ?? [];
+    const parts = listed.map((_, at) => own.find(({ part }) => part === at) ?? notStarted);
+    const share = gradeShare(parts);
+    if (share === null) return { parts, hundredths: null, finishedAt: null };
+    const finishedAt = Math.max(...own.map((attempt) => attempt.finished_at ?? 0));
+    return { parts, hundredths: Math.round(share * row.points_max_hundredths), finishedAt };
+  };
+}

@@ -1,0 +1,59 @@
+import { z } from "zod";
+import { invalidField } from "#kernel/declare/errors.ts";
+import { personOf } from "#kernel/declare/policy.ts";
+import { packageFinished } from "../events.ts";
+import { studiesPackage } from "../policy.ts";
+import { packageIdField, partField, ScormValue, valuesLengthMax, valuesMax } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { findAttempt } from "./attempts.ts";
+import { bestOf, isFinished, notStarted, progressOf } from "./progress.ts";
+import { loadResults } from "./results.ts";
+
+/** The values replace those saved before, so an empty list starts over. The best status and score are kept. It's safe to repeat. */
+export const saveScormAttempt = operation({
+  name: "scorm.saveScormAttempt",
+  summary: "Saves what a part of a SCORM package reports: where you are, and your score.",
+  kind: "command",
+  priority: "high",
+  input: z.strictObject({
+    packageId: packageIdField,
+    part: partField,
+    values: z.array(ScormValue).max(valuesMax),
+  }),
+  output: z.object({}),
+  policy: studiesPackage,
+  async handle({ input, found: { row, courseId }, tx, actor, now, newId, emit, skipAudit }) {
+    const data = JSON.stringify(input.values);
+    if (data.length > valuesLengthMax)
+      throw invalidField("values", "This package wants to save more than SCORM allows.");
+    const studentId = personOf(actor).personId;
+    const { part, attempt } = await findAttempt(tx, row, studentId, input.part);
+    const best = bestOf(attempt ?? notStarted, progressOf(part, input.values));
+    const changes = {
+      ...best,
+      data,
+      finished_at: attempt?.finished_at ?? (isFinished(best) ? now : null),
+      updated_at: now,
+    };
+    await tx
+      .insertInto("scorm_attempts")
+      .values({
+        id: newId(),
+        course_id: courseId,
+        package_id: row.id,
+        student_id: studentId,
+        part: input.part,
+        ...changes,
+      })
+      .onConflict((conflict) =>
+        conflict.columns(["course_id", "student_id", "package_id", "part"]).doUpdateSet(changes),
+      )
+      .execute();
+    // Only what can change a grade is worth an entry.
+    if (best.status === attempt?.status && best.score === attempt.score) skipAudit();
+    const hasJustFinished = changes.finished_at !== null && attempt?.finished_at == null;
+    if (hasJustFinished && (await loadResults(tx, row, [studentId]))(studentId).finishedAt !== null)
+      emit(packageFinished, { packageId: row.id, courseId, studentId });
+    return {};
+  },
+});

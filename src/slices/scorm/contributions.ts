@@ -1,0 +1,88 @@
+/** Where people come across packages: in modules, in the gradebook, in the audit trail and in explanations of access. */
+import type { Database } from "#engines/store/port.ts";
+import { on } from "#kernel/declare/event.ts";
+import { actsOn, type ThingKind } from "#kernel/declare/things.ts";
+import { courseContents, gradeColumns, markKey, type StudentMark, unmarked } from "#slices/courses/api.ts";
+import { visibleToStudents } from "#slices/materials/api.ts";
+import { loadResults } from "./attempts/results.ts";
+import { packageDeleted, packageFinished, packageSaved } from "./events.ts";
+import { getScormPackage } from "./package/get-scorm-package.ts";
+import { packagesIn, selectPackages } from "./package/packages.ts";
+import { updateScormPackage } from "./package/update-scorm-package.ts";
+import { packageSubject as about } from "./subjects.ts";
+
+export const packageThing: ThingKind = {
+  kind: about.kind,
+  async named(database, ids) {
+    const rows = await selectPackages(database).where("id", "in", ids).execute();
+    return new Map(rows.map((row) => [row.id, { title: row.title, courseId: row.course_id }]));
+  },
+};
+
+export const packageActs = actsOn({
+  kind: about.kind,
+  acts: [
+    { act: "see", operation: getScormPackage, input: ({ id }) => ({ packageId: id }) },
+    { act: "change", operation: updateScormPackage, input: ({ id }) => ({ packageId: id, version: 1 }) },
+  ],
+});
+
+export const packagesInContents = courseContents({
+  about,
+  inCourse: async (database, courseId) =>
+    (await packagesIn(database, courseId)).map(({ id, published }) => ({ id, isDraft: published === 0 })),
+  changes: [
+    on([packageSaved], ({ courseId, packageId: id, isPublished }) => ({
+      courseId,
+      id,
+      change: isPublished ? "published" : "drafted",
+    })),
+    on([packageDeleted], ({ courseId, packageId: id }) => ({ courseId, id, change: "deleted" })),
+    on([packageFinished], ({ courseId, packageId: id, studentId }) => ({
+      courseId,
+      id,
+      change: "completed",
+      studentIds: [studentId],
+      hidesNames: false,
+    })),
+  ],
+});
+
+async function gradedPackages(database: Database, courseId: string) {
+  const graded = (await packagesIn(database, courseId)).filter((row) => row.points_max_hundredths > 0);
+  return visibleToStudents(database, graded);
+}
+
+/** A package shows its score itself, so there is nothing to release. */
+export const packageColumns = gradeColumns({
+  about,
+  gradingPath: about.path,
+  columns: async (database, courseId) =>
+    (await gradedPackages(database, courseId)).map((row) => ({
+      id: row.id,
+      title: row.title,
+      hundredthsMax: row.points_max_hundredths,
+      dueAt: null,
+      missingAfter: null,
+      hidesNames: false,
+    })),
+  async marks(database, { courseId, studentIds }) {
+    const marks = new Map<string, StudentMark>();
+    for (const row of await gradedPackages(database, courseId)) {
+      const resultOf = await loadResults(database, row, studentIds);
+      for (const studentId of studentIds) {
+        const { hundredths, finishedAt } = resultOf(studentId);
+        if (finishedAt === null) continue;
+        const graded = {
+          hundredths,
+          gradedAt: finishedAt,
+          submittedAt: finishedAt,
+          isReleased: true,
+          isHandedIn: true,
+        };
+        marks.set(markKey(row.id, studentId), { ...unmarked, ...graded });
+      }
+    }
+    return marks;
+  },
+});

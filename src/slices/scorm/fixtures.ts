@@ -1,0 +1,67 @@
+/** Packages for tests. */
+import { tablesOf } from "#engines/store/port.ts";
+import { heldBlobs } from "#kernel/files/blob-holds.ts";
+import { storeBytes } from "#kernel/files/store-bytes.ts";
+import type { Kernel } from "#kernel/kernel.ts";
+import { insertPackage } from "./package/packages.ts";
+import type { Part } from "./schema.ts";
+import type { ScormTables } from "./tables.ts";
+
+export const samplePart: Part = {
+  title: "Lesson",
+  address: "index.html",
+  isSco: true,
+  launchData: "",
+  passingScore: null,
+};
+
+/** A manifest with one part, which starts at `index.html`. */
+export function sampleManifest(title: string, version: "1.2" | "2004 4th Edition" = "1.2"): string {
+  return `<manifest xmlns:adlcp="http://www.adlnet.org/xsd/adlcp_rootv1p2">
+    <metadata><schema>ADL SCORM</schema><schemaversion>${version}</schemaversion></metadata>
+    <organizations><organization identifier="o"><title>${title}</title>
+      <item identifier="i" identifierref="r"><title>${title}</title></item>
+    </organization></organizations>
+    <resources><resource identifier="r" type="webcontent" adlcp:scormtype="sco" href="index.html"/></resources>
+  </manifest>`;
+}
+
+/** Adds a package without files in it. An import would start two processes. `number` makes its id. */
+export async function addSamplePackage(
+  { store, services }: Kernel,
+  sample: {
+    readonly courseId: string;
+    readonly title: string;
+    readonly isPublished: boolean;
+    readonly number: number;
+    readonly parts?: readonly Part[];
+  },
+): Promise<string> {
+  const id = `01900000-0000-7000-8000-${String(sample.number).padStart(12, "0")}`;
+  const { sha256, bytes } = await storeBytes(services, "system:test", Buffer.from("[]"));
+  await store.write(({ database }) =>
+    insertPackage(
+      { tx: tablesOf<ScormTables>(database), blobs: heldBlobs(database, 0) },
+      {
+        id,
+        course_id: sample.courseId,
+        title: sample.title,
+        description: "",
+        standard: "scorm_12",
+        parts: JSON.stringify(sample.parts ?? [samplePart]),
+        points_max_hundredths: 1_000,
+        published: sample.isPublished ? 1 : 0,
+        file_name: "lesson.zip",
+        media_type: "application/zip",
+        bytes,
+        sha256,
+        index_sha256: sha256,
+        index_bytes: bytes,
+        version: 1,
+        updated_by: "system",
+        updated_at: 0,
+      },
+    ),
+  );
+  return id;
+}

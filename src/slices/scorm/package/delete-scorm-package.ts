@@ -1,0 +1,23 @@
+import { z } from "zod";
+import { packageDeleted } from "../events.ts";
+import { teachesPackage } from "../policy.ts";
+import { packageIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { dropPackage } from "./packages.ts";
+
+/** To add a package, import it with `transfers.uploadCourseImport`. */
+export const deleteScormPackage = operation({
+  name: "scorm.deleteScormPackage",
+  summary: "Deletes a SCORM package that no student has started.",
+  kind: "command",
+  input: z.strictObject({ packageId: packageIdField }),
+  output: z.object({}),
+  policy: teachesPackage,
+  refusals: { package_has_attempts: "failed_precondition" },
+  async handle(context) {
+    const { row, courseId } = context.found;
+    await dropPackage(context, row);
+    context.emit(packageDeleted, { packageId: row.id, courseId });
+    return {};
+  },
+});

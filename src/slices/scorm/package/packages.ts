@@ -1,0 +1,42 @@
+/** Loads, adds and deletes the rows of packages, with their two files. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import type { Part } from "../schema.ts";
+import type { ScormPackagesTable, ScormTables } from "../tables.ts";
+
+export const partsOf = (row: ScormPackagesTable) => JSON.parse(row.parts) as Part[];
+
+export const selectPackages = (database: Database) =>
+  tablesOf<ScormTables>(database).selectFrom("scorm_packages").selectAll().orderBy("id");
+
+/** All packages of a course, drafts included. */
+export const packagesIn = (database: Database, courseId: string) =>
+  selectPackages(database).where("course_id", "=", courseId).execute();
+
+const filesOf = (row: ScormPackagesTable) => [row, { sha256: row.index_sha256, bytes: row.index_bytes }];
+const holderOf = (row: ScormPackagesTable) => `scorm_packages:${row.id}`;
+
+export async function insertPackage(
+  { tx, blobs }: Pick<Step<ScormTables>, "tx" | "blobs">,
+  row: ScormPackagesTable,
+): Promise<void> {
+  for (const file of filesOf(row)) await blobs.hold(file, holderOf(row));
+  await tx.insertInto("scorm_packages").values(row).execute();
+}
+
+/** Refuses with `package_has_attempts` if a student has started it. */
+export async function dropPackage({ tx, blobs }: Step<ScormTables>, row: ScormPackagesTable): Promise<void> {
+  const attempts = tx
+    .selectFrom("scorm_attempts")
+    .select("id")
+    .where("course_id", "=", row.course_id)
+    .where("package_id", "=", row.id);
+  if ((await attempts.limit(1).executeTakeFirst()) !== undefined)
+    throw new Refusal(
+      "package_has_attempts",
+      "Students have started this package, so it stays. To hide it, unpublish it.",
+    );
+  for (const { sha256 } of filesOf(row)) await blobs.release(sha256, holderOf(row));
+  await tx.deleteFrom("scorm_packages").where("id", "=", row.id).execute();
+}

@@ -1,0 +1,92 @@
+/** Packages come into a course through an import, on their own or inside a Moodle backup, and leave with an export. */
+import { z } from "zod";
+import { present } from "#base/assert.ts";
+import { columnsOfFile, fileOf } from "#kernel/attachments/file-columns.ts";
+import { changedBy } from "#kernel/declare/actor.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { storeBytes } from "#kernel/files/store-bytes.ts";
+import { courseImageExporter, importCourseImages, portableKindFor } from "#slices/courses/api.ts";
+import { packageDeleted, packageSaved } from "../events.ts";
+import { descriptionLengthMax, Part, packagesMax, partsMax, pointsMaxField, Standard } from "../schema.ts";
+import { packageSubject } from "../subjects.ts";
+import type { ScormTables } from "../tables.ts";
+import { dropPackage, insertPackage, packagesIn, selectPackages } from "./packages.ts";
+import type { Piece } from "./read-process.ts";
+
+const program = new URL("./read-process.ts", import.meta.url);
+
+/** All but the points come from `inspect`. */
+const Settings = z.object({
+  pointsMax: pointsMaxField.catch(100),
+  standard: Standard,
+  parts: z.array(Part).min(1).max(partsMax),
+  indexSha256: z.string(),
+  indexBytes: z.int(),
+});
+
+export const portablePackages = portableKindFor<ScormTables>()({
+  kind: "scorm_package",
+  textLengthMax: descriptionLengthMax,
+  path: packageSubject.path,
+  async inspect(file, services, signal) {
+    const pieces: Piece[] = [];
+    const onPiece = async (piece: Piece) => void pieces.push(piece);
+    await services.inspector.readWith(
+      await services.blobs.localPath(file.sha256),
+      { program, onPiece },
+      signal,
+    );
+    const found = present(pieces[0], "the program answers once");
+    if ("reason" in found) throw new Refusal("invalid_input", found.reason);
+    const index = await storeBytes(services, "system:scorm", Buffer.from(found.index));
+    const settings = {
+      standard: found.standard,
+      parts: [...found.parts],
+      indexSha256: index.sha256,
+      indexBytes: index.bytes,
+    };
+    return { settings, notes: found.notes };
+  },
+  async add(step, item) {
+    const { courseId, tx, now, emit } = step;
+    if ((await packagesIn(tx, courseId)).length >= packagesMax)
+      throw new Refusal("failed_precondition", `A course can have at most ${packagesMax} SCORM packages.`);
+    const settings = Settings.parse(item.settings);
+    await insertPackage(step, {
+      id: item.id,
+      course_id: courseId,
+      title: item.title,
+      description: await importCourseImages(step, item),
+      standard: settings.standard,
+      parts: JSON.stringify(settings.parts),
+      points_max_hundredths: Math.round(settings.pointsMax * 100),
+      published: item.isPublished ? 1 : 0,
+      ...columnsOfFile(present(item.file, "a package without its file is refused")),
+      index_sha256: settings.indexSha256,
+      index_bytes: settings.indexBytes,
+      version: 1,
+      updated_by: changedBy(step.actor),
+      updated_at: now,
+    });
+    emit(packageSaved, { packageId: item.id, courseId, isPublished: item.isPublished });
+  },
+  async remove(step, packageId) {
+    const row = await selectPackages(step.tx).where("id", "=", packageId).executeTakeFirst();
+    if (row === undefined) return;
+    await dropPackage(step, row);
+    step.emit(packageDeleted, { packageId, courseId: step.courseId });
+  },
+  existing: packagesIn,
+  async list(db, courseId) {
+    const withImages = await courseImageExporter(db, courseId);
+    return (await packagesIn(db, courseId)).map((row) => ({
+      id: row.id,
+      title: row.title,
+      ...withImages(row.description),
+      isPublished: row.published === 1,
+      moduleId: null,
+      file: fileOf(row),
+      settings: { pointsMax: row.points_max_hundredths / 100 },
+    }));
+  },
+});

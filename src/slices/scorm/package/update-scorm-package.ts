@@ -1,0 +1,40 @@
+import { z } from "zod";
+import { cleanLine } from "#base/folding.ts";
+import { lineField } from "#kernel/declare/line-field.ts";
+import { versionField } from "#slices/courses/api.ts";
+import { packageSaved } from "../events.ts";
+import { packageRows, teachesPackage } from "../policy.ts";
+import { descriptionLengthMax, packageIdField, pointsMaxField } from "../schema.ts";
+import { operation } from "../tables.ts";
+
+/** Missing fields stay as they are. Grades follow a change of the points. */
+export const updateScormPackage = operation({
+  name: "scorm.updateScormPackage",
+  summary: "Renames or publishes a SCORM package, or changes what it's worth.",
+  kind: "command",
+  input: z.strictObject({
+    packageId: packageIdField,
+    version: versionField("the package"),
+    title: lineField(200, "The title of the package.").optional(),
+    description: z.string().max(descriptionLengthMax).optional().describe("In Markdown."),
+    pointsMax: pointsMaxField.optional(),
+    published: z.boolean().optional().describe("Whether students can open it."),
+  }),
+  output: z.object({ version: z.int() }),
+  policy: teachesPackage,
+  async handle(context) {
+    const { input, tx, emit } = context;
+    const { row, courseId } = context.found;
+    await packageRows.requireVersion(tx, row, input.version);
+    const isPublished = input.published ?? row.published === 1;
+    const { version } = await packageRows.update(context, row, {
+      title: cleanLine(input.title ?? row.title),
+      description: input.description ?? row.description,
+      points_max_hundredths:
+        input.pointsMax === undefined ? row.points_max_hundredths : Math.round(input.pointsMax * 100),
+      published: isPublished ? 1 : 0,
+    });
+    emit(packageSaved, { packageId: row.id, courseId, isPublished });
+    return { version };
+  },
+});

@@ -1,0 +1,101 @@
+/** What packages report, what that is worth, and what their manifests mean. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { JsonObject } from "#base/json.ts";
+import { eachCourse } from "#slices/courses/testing.ts";
+import { gradesSlice } from "#slices/grades/slice.ts";
+import { materialsSlice } from "#slices/materials/slice.ts";
+import { observersSlice } from "#slices/observers/slice.ts";
+import { gradeShare, progressOf } from "./attempts/progress.ts";
+import { addSamplePackage, sampleManifest, samplePart } from "./fixtures.ts";
+import { readManifest } from "./package/read-manifest.ts";
+import type { ScormPackage } from "./schema.ts";
+import { scormSlice } from "./slice.ts";
+
+const valuesOf = (values: Record<string, string>) =>
+  Object.entries(values).map(([name, value]) => ({ name: `cmi.${name}`, value }));
+
+test("both versions report a status and a score, each in its own way", () => {
+  const progress = (values: Record<string, string>, passingScore: number | null = null) =>
+    Object.values(progressOf({ ...samplePart, passingScore }, valuesOf(values)));
+  assert.deepEqual(progress({ "core.lesson_status": "passed", "core.score.raw": "80" }), ["passed", 8_000]);
+  assert.deepEqual(progress({ "core.score.raw": "15", "core.score.min": "10", "core.score.max": "30" }), [
+    "in_progress",
+    2_500,
+  ]);
+  assert.deepEqual(
+    progress({ completion_status: "completed", success_status: "failed", "score.scaled": "-0.5" }),
+    ["failed", 0],
+  );
+  assert.deepEqual(progress({ completion_status: "completed", success_status: "unknown", "score.raw": "" }), [
+    "completed",
+    null,
+  ]);
+  assert.deepEqual(progress({ "core.lesson_status": "completed", "core.score.raw": "70" }, 0.8), [
+    "failed",
+    7_000,
+  ]);
+  assert.deepEqual(progress({ "core.score.raw": "1e9" }), ["in_progress", 10_000]);
+});
+
+test("a grade needs all parts, and parts without a score don't dilute it", () => {
+  const read = { status: "completed", score: null } as const;
+  assert.equal(gradeShare([read, { status: "in_progress", score: 0 }]), null);
+  assert.equal(gradeShare([read, { status: "failed", score: 4_000 }]), 0.4);
+  assert.equal(gradeShare([read, read]), 1);
+});
+
+test("a part can't start outside its package", () => {
+  const startingAt = (href: string) => () =>
+    readManifest(sampleManifest("Tides").replace("index.html", href), () => true).parts[0]?.address;
+  assert.equal(startingAt("a/../b c.html?x=1")(), "b%20c.html?x=1");
+  for (const href of [
+    "../../api/v1",
+    "%2e%2e/x",
+    "/sign-in",
+    "https://other.example/",
+    "//other.example/root/",
+    "javascript:alert(1)",
+  ])
+    assert.throws(startingAt(href), /is left out/, href);
+});
+
+eachCourse("SCORM packages", [observersSlice, materialsSlice, gradesSlice, scormSlice], (built) => {
+  test("students resume where they were, their best score counts, and their work keeps the package", async () => {
+    const { test: school, people, course } = built();
+    const packageId = await addSamplePackage(school.kernel, {
+      courseId: course.courseId,
+      title: "Tides",
+      isPublished: true,
+      number: 1,
+    });
+    const as = <Output>(who: "student" | "instructor", name: string, input: JsonObject = {}) =>
+      school.must<Output>(people[who].token, `scorm.${name}`, { packageId, ...input });
+    const save = (values: Record<string, string>) =>
+      as("student", "saveScormAttempt", { part: 0, values: valuesOf(values) });
+
+    await save({ suspend_data: "page 3" });
+    assert.partialDeepStrictEqual(await as("student", "getScormAttempt", { part: 0 }), {
+      values: [{ value: "page 3" }],
+    });
+    assert.deepEqual((await as<{ values: [] }>("instructor", "getScormAttempt", { part: 0 })).values, []);
+    assert.equal((await as<ScormPackage>("student", "getScormPackage")).points, null);
+
+    await save({ "core.lesson_status": "passed", "core.score.raw": "85" });
+    await save({ "core.lesson_status": "failed", "core.score.raw": "20" });
+    assert.partialDeepStrictEqual(await as("student", "getScormPackage"), {
+      points: 8.5,
+      parts: [{ status: "passed", percent: 85 }],
+    });
+    const gradebook = await school.must(people.instructor.token, "grades.listGradebookRows", {
+      courseId: course.courseId,
+    });
+    assert.match(JSON.stringify(gradebook), /"points":8\.5/);
+    const finished = (await school.events()).filter(({ type }) => type === "scorm_package.finished");
+    assert.equal(finished.length, 1);
+
+    await assert.rejects(as("instructor", "deleteScormPackage"), /Students have started/);
+    await as("instructor", "updateScormPackage", { version: 1, published: false });
+    await assert.rejects(as("student", "openScormPackage"), /doesn't exist/);
+  });
+});

@@ -1,0 +1,44 @@
+/** Everything that belongs to the scorm slice. */
+import { personLifeFor } from "#kernel/declare/person-life.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
+import { getScormAttempt } from "./attempts/get-scorm-attempt.ts";
+import { saveScormAttempt } from "./attempts/save-scorm-attempt.ts";
+import { packageActs, packageColumns, packagesInContents, packageThing } from "./contributions.ts";
+import { scormLife } from "./course-life.ts";
+import { packages } from "./migrations/0001-packages.ts";
+import { deleteScormPackage } from "./package/delete-scorm-package.ts";
+import { getScormPackage } from "./package/get-scorm-package.ts";
+import { openScormPackage } from "./package/open-scorm-package.ts";
+import { portablePackages } from "./package/portable.ts";
+import { updateScormPackage } from "./package/update-scorm-package.ts";
+import { type ScormTables, scormTables } from "./tables.ts";
+
+export const scormSlice = {
+  name: "scorm",
+  grpcService: "ScormService",
+  summary: "SCORM 1.2 and 2004 packages, and the progress and scores that they report.",
+  operations: [
+    getScormPackage,
+    updateScormPackage,
+    deleteScormPackage,
+    openScormPackage,
+    getScormAttempt,
+    saveScormAttempt,
+  ],
+  migrations: [packages],
+  tables: scormTables,
+  things: [packageThing],
+  course: scormLife,
+  person: personLifeFor<ScormTables>()({
+    tables: {
+      scorm_packages: { key: ["id"], authored: ["updated_by"] },
+      scorm_attempts: {
+        key: ["id"],
+        theirs: ["student_id"],
+        unique: [["student_id", "course_id", "package_id", "part"]],
+        shown: "Progress in SCORM packages",
+      },
+    },
+  }),
+  contributes: [packageActs, packagesInContents, packageColumns, portablePackages],
+} as const satisfies Slice;

@@ -1,0 +1,145 @@
+/** Reads Common Cartridge 1.0 to 1.3. A Canvas export is a cartridge with more settings, in files of its own. */
+import { Unconvertible, type Xml } from "#slices/items/formats/api.ts";
+import type { CourseFormat } from "../../schema.ts";
+import type { PackedFile } from "../archive.ts";
+import { type FoundCourse, newItem, setLink } from "../found-course.ts";
+import type { FoundItem } from "../found-item.ts";
+import { type Cartridge, openCartridge, type Resource } from "./cartridge.ts";
+import { ownItemsOf } from "./own-items.ts";
+import { readBanks } from "./read-quiz.ts";
+import { readerOf } from "./read-resource.ts";
+
+export function readCartridge(course: FoundCourse, files: ReadonlyMap<string, PackedFile>): CourseFormat {
+  const cartridge = openCartridge(course, files);
+  const own = ownItemsOf(cartridge);
+  const banks = own === null ? readBanks(cartridge) : new Map();
+  const locked = new Set(
+    (cartridge.optionalXml("course_settings/files_meta.xml")?.all("file") ?? [])
+      .filter((file) => file.value("locked") === "true" || file.value("unlock_at") !== undefined)
+      .map((file) => file.attribute("identifier")),
+  );
+
+  function addResource(resource: Resource, title: string): FoundItem {
+    const { kind, read } = readerOf(cartridge, resource, banks) ?? unknownType(resource);
+    const item = { ...newItem(resource.key, kind, title), isPublished: !locked.has(resource.identifier) };
+    return course.add(item, own?.readerOf(item.key) ?? read);
+  }
+
+  readOutline(cartridge, addResource, (module) => own?.readerOf(module.key)?.(module));
+  // The images of a page, and the settings of a quiz, are resources too.
+  const dependencies = new Set(
+    [...cartridge.resources.values()].flatMap(({ path, paths }) => paths.filter((each) => each !== path)),
+  );
+  for (const resource of cartridge.resources.values()) {
+    const kind = readerOf(cartridge, resource, banks)?.kind;
+    if (course.get(resource.key) !== undefined || kind === undefined) continue;
+    if (kind === "tool_link") course.ignored.add("external tools that aren't in a module");
+    else if (kind !== "file") addResource(resource, "");
+    else if (files.get(resource.path)?.bytes) {
+      const file = {
+        ...cartridge.fileItem(resource.key, resource.path),
+        isPublished: !locked.has(resource.identifier),
+      };
+      course.offerFile(file, own === null && !dependencies.has(resource.path));
+    } else course.ignored.add(`${resource.path} (missing or empty)`);
+  }
+  for (const [name, part] of Object.entries(canvasParts))
+    if (cartridge.optionalXml(`course_settings/${name}.xml`)?.children().length) course.ignored.add(part);
+  return [...files.keys()].some((path) => path.startsWith("course_settings/"))
+    ? "canvas"
+    : "common_cartridge";
+}
+
+const canvasParts = {
+  assignment_groups: "assignment groups and their weights",
+  rubrics: "rubrics",
+  learning_outcomes: "outcomes",
+  events: "calendar events",
+  grading_standards: "grading schemes",
+};
+
+const unknownType = ({ type }: Resource) => ({
+  kind: "other" as const,
+  read() {
+    throw new Unconvertible(`Lyceum has nothing like content of the type "${type}".`);
+  },
+});
+
+/** Adds the modules and what is in them. Lyceum has one level, so a folder in a folder becomes a module of its own. */
+function readOutline(
+  cartridge: Cartridge,
+  addResource: (resource: Resource, title: string) => FoundItem,
+  completeModule: (module: FoundItem) => void,
+): void {
+  const { course, manifest, resources, keyOf } = cartridge;
+  const canvasModules = cartridge.optionalXml("course_settings/module_meta.xml")?.children("module") ?? [];
+  const canvasSettings = new Map(
+    [...canvasModules, ...canvasModules.flatMap((each) => each.all("item"))].map((each) => [
+      each.attribute("identifier"),
+      each,
+    ]),
+  );
+
+  function readEntry(entry: Xml, parent: FoundItem | null): void {
+    const identifier = entry.attribute("identifier") ?? "";
+    const title = entry.value("title") ?? "";
+    const settings = canvasSettings.get(identifier);
+    const children = entry.children("item");
+    const reference = entry.attribute("identifierref");
+    const isPublished = settings?.value("workflow_state") !== "unpublished";
+    if (reference !== undefined || settings?.value("url") !== undefined) {
+      const item = contentOf(
+        resources.get(reference ?? ""),
+        newItem(keyOf(identifier), "other", title),
+        settings,
+      );
+      if (item.moduleKey !== undefined)
+        item.notes.push("It's in the outline more than once. Lyceum shows it in the first place.");
+      else
+        Object.assign(item, { moduleKey: parent?.key ?? null, isPublished: item.isPublished && isPublished });
+      for (const child of children) readEntry(child, parent);
+    } else if (parent !== null && children.length === 0)
+      parent.notes.push(`The heading "${title}" is left out.`);
+    else {
+      const module = newItem(
+        keyOf(identifier),
+        "module",
+        parent === null ? title : `${parent.title}: ${title}`,
+      );
+      course.add({ ...module, isPublished }, completeModule).notes.push(...moduleNotes(settings));
+      for (const child of children) readEntry(child, course.get(module.key) ?? null);
+    }
+  }
+
+  /** Canvas keeps the address of a link with the module, because many links can use one tool. */
+  function contentOf(resource: Resource | undefined, entry: FoundItem, settings: Xml | undefined): FoundItem {
+    const url = settings?.value("url");
+    if (url !== undefined) {
+      const kind = settings?.value("content_type") === "ExternalUrl" ? "link" : "tool_link";
+      const key = kind === "link" ? (resource?.key ?? entry.key) : entry.key;
+      return course.add({ ...entry, key, kind }, (item) => setLink(item, url));
+    }
+    if (resource !== undefined) return course.get(resource.key) ?? addResource(resource, entry.title);
+    return course.add({
+      ...entry,
+      isRefused: true,
+      notes: ["The outline names it, but the package doesn't have it."],
+    });
+  }
+
+  const top = manifest.all("organization")[0]?.children("item") ?? [];
+  // The standard wants one root around everything, without a title.
+  const isRoot =
+    top.length === 1 &&
+    top[0]?.attribute("identifierref") === undefined &&
+    top[0]?.value("title") === undefined;
+  for (const entry of isRoot ? (top[0]?.children("item") ?? []) : top) readEntry(entry, null);
+}
+
+function moduleNotes(settings: Xml | undefined): string[] {
+  const hasRules =
+    settings?.value("unlock_at") !== undefined ||
+    settings?.value("require_sequential_progress") === "true" ||
+    (settings?.all("prerequisite").length ?? 0) > 0;
+  return hasRules ? ["Its opening date and prerequisites aren't imported. Set them on its materials."] : [];
+}

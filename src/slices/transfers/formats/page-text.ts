@@ -1,0 +1,108 @@
+/**
+ * Turns the HTML of a page into Markdown. The converter for questions does most of it. First, we repair the links, and
+ * simplify what pages have and questions don't: videos, and tables that only arrange things.
+ */
+import { DomUtils, parseDocument } from "htmlparser2";
+import type { Xml as Element } from "#engines/inspector/documents/xml.ts";
+import { excerpt, fromHtml, Reading } from "#slices/items/formats/api.ts";
+import type { PackedFile } from "./archive.ts";
+import type { FoundCourse } from "./found-course.ts";
+import { type FoundItem, linkTo } from "./found-item.ts";
+
+/** What the addresses in one text mean. */
+export interface Addresses {
+  /** The file in the package. */
+  file(address: string): PackedFile | undefined;
+  /** The key of the item that a link leads to. Empty for the course itself. */
+  item(address: string): string | undefined;
+}
+
+const players = /^(iframe|video|audio|embed|object)$/;
+const blocks = /^(table|h[1-6]|iframe|video|pre|blockquote)$/;
+/** A cell with more text than this is a column of the page, and no longer data. */
+const cellLengthMax = 600;
+
+/** Adds HTML to the text of `item`, and notes what is lost. */
+export function addHtml(course: FoundCourse, item: FoundItem, html: string, addresses: Addresses): void {
+  const reading = new Reading(course.images(addresses.file));
+  const document = parseDocument(html);
+  const elements = DomUtils.findAll(() => true, document.children);
+  for (const element of elements) {
+    const { name, attribs } = element;
+    // Canvas adds "Links to an external site" to links.
+    if (/^(head|title|meta|param|track)$/.test(name) || /screenreader-only/.test(attribs.class ?? ""))
+      DomUtils.removeElement(element);
+    else if (name === "table" && isLayout(element)) unwrapTable(element);
+    else if (/^(main|nav|aside|details|summary)$/.test(name)) element.name = "div";
+    else if (players.test(name)) linkToPlayer(element, reading);
+    if (element.name === "a" && element.attribs.href !== undefined) repairLink(element, addresses);
+  }
+  const markdown = fromHtml(DomUtils.getOuterHTML(document, { encodeEntities: "utf8" }), reading);
+  item.text = [item.text, markdown].filter(Boolean).join("\n\n");
+  item.notes.push(...reading.notes);
+}
+
+/** The title of an HTML page, and its `meta` elements by name. */
+export function headOf(html: string): { readonly title: string; readonly meta: ReadonlyMap<string, string> } {
+  const { children } = parseDocument(html.split(/<body/i, 1)[0] ?? "");
+  const [title] = DomUtils.getElementsByTagName("title", children);
+  const meta = DomUtils.getElementsByTagName("meta", children);
+  return {
+    title: title === undefined ? "" : DomUtils.textContent(title),
+    meta: new Map(meta.map(({ attribs }) => [attribs.name ?? "", attribs.content ?? ""])),
+  };
+}
+
+function repairLink({ attribs }: Element, addresses: Addresses): void {
+  const address = attribs.href?.trim() ?? "";
+  // Headings get anchors of their own, and the page lists them.
+  if (address.startsWith("#")) delete attribs.href;
+  else if (address.startsWith("//")) attribs.href = `https:${address}`;
+  else if (/^(https?|mailto):/i.test(address)) attribs.href = address.replaceAll(/\s/g, "%20");
+  else {
+    const key = addresses.item(address);
+    if (key !== undefined) attribs.href = linkTo(key);
+  }
+}
+
+/** Pages run nothing from other sites, so a video becomes a link to it. */
+function linkToPlayer(element: Element, reading: Reading): void {
+  const { attribs } = element;
+  const inner = DomUtils.findOne(({ name }) => name === "source" || name === "embed", element.children);
+  const address = attribs.src ?? attribs.data ?? inner?.attribs.src;
+  if (!address) return;
+  const label =
+    attribs.title?.trim() || `Open the ${element.name === "audio" ? "recording" : "embedded content"}`;
+  reading.note(`Embedded content becomes a link: ${excerpt(attribs.title?.trim() || address, 100)}`);
+  element.name = "a";
+  element.attribs = {
+    href: address.replace(/youtube(-nocookie)?\.com\/embed\/([\w-]+).*/, "youtube.com/watch?v=$2"),
+  };
+  element.children = [];
+  for (const text of parseDocument(label.replaceAll("<", "&lt;")).children)
+    DomUtils.appendChild(element, text);
+}
+
+/** The rows and cells of a table, without those of tables inside it. */
+function partsOf(element: Element): Element[] {
+  return element.children.flatMap((child) => {
+    if (!("attribs" in child) || !/^(thead|tbody|tfoot|tr|td|th|caption|colgroup|col)$/.test(child.name))
+      return [];
+    return /^t[dh]$/.test(child.name) ? [child] : [child, ...partsOf(child)];
+  });
+}
+
+/** A Markdown table has one line in each cell, so it would ruin a page that a table arranges. */
+function isLayout(table: Element): boolean {
+  const parts = partsOf(table);
+  const cells = parts.filter(({ name }) => /^t[dh]$/.test(name));
+  const isLarge = (cell: Element) =>
+    DomUtils.textContent(cell).trim().length > cellLengthMax ||
+    (cell.name === "td" && DomUtils.existsOne(({ name }) => blocks.test(name), cell.children));
+  const rows = parts.filter(({ name }) => name === "tr").length;
+  return table.attribs.role === "presentation" || rows <= 1 || cells.length <= rows || cells.some(isLarge);
+}
+
+function unwrapTable(table: Element): void {
+  for (const part of [table, ...partsOf(table)]) part.name = "div";
+}

@@ -1,0 +1,88 @@
+/** The API's types for imports of courses, and their limits. */
+import { z } from "zod";
+import { importStates } from "#kernel/imports/tables.ts";
+import { jobField } from "#kernel/jobs/progress.ts";
+import { idField, portableKinds } from "#slices/courses/api.ts";
+
+export const packageBytesMax = 2 * 1024 ** 3;
+/** Including questions. */
+export const packageItemsMax = 10_000;
+/** Each image changes three rows, and an item is added in one step. */
+export const itemImagesMax = 120;
+/** The files of a preview have no holder yet, so they're only kept for a day. */
+export const previewMsMax = 20 * 3_600_000;
+/** So long, an import can be undone. */
+export const importRetentionMs = 30 * 86_400_000;
+
+export const importIdField = idField("the import");
+
+export const CourseFormat = z
+  .enum(["common_cartridge", "canvas", "moodle", "scorm"])
+  .meta({ id: "CourseFormat" });
+export type CourseFormat = z.output<typeof CourseFormat>;
+
+export const ContentKind = z
+  .enum([...portableKinds, "other"])
+  .meta({ id: "CourseContentKind", description: "`other` is something that Lyceum has nothing like." });
+export type ContentKind = z.output<typeof ContentKind>;
+
+export const Fidelity = z.enum(["exact", "degraded", "refused"]).meta({
+  id: "CourseImportFidelity",
+  description: "The notes say what changes in a degraded item, or why it's refused.",
+});
+export type Fidelity = z.output<typeof Fidelity>;
+
+export const LineStatus = z.enum(["new", "present", "added", "removed", "kept"]).meta({
+  id: "CourseImportLineStatus",
+  description:
+    "`present`: the course already has it. `removed` and `kept` are what undoing the import did. A refused item stays `new`.",
+});
+export type LineStatus = z.output<typeof LineStatus>;
+
+export const UndoState = z.enum(["running", "done"]).meta({ id: "CourseImportUndoState" });
+export type UndoState = z.output<typeof UndoState>;
+
+export const CourseImport = z
+  .object({
+    importId: z.string(),
+    courseId: z.string(),
+    fileName: z.string(),
+    format: CourseFormat.nullable(),
+    title: z.string().describe("The title of the course in the package."),
+    state: z.enum(importStates).meta({ id: "CourseImportState" }),
+    problem: z.string().nullable().describe("Why the package couldn't be read, or the import stopped."),
+    ignoredColumns: z.array(z.string()).describe("What belongs to no item and isn't imported."),
+    total: z.int(),
+    exact: z.int(),
+    degraded: z.int(),
+    refused: z.int(),
+    present: z.int().describe("How many the course already has, from an earlier import."),
+    kinds: z
+      .array(z.object({ kind: ContentKind, count: z.int() }).meta({ id: "CourseImportKindCount" }))
+      .describe("What applying it adds."),
+    hasStudents: z.boolean().describe("Whether anyone would be notified of what is published."),
+    added: z.int(),
+    skipped: z.int(),
+    undo: UndoState.nullable().describe("Null unless someone has undone it."),
+    kept: z.int().describe("How many items stayed when it was undone."),
+    madeAt: z.int().describe("Milliseconds UTC."),
+    endedAt: z.int().nullable().describe("Milliseconds UTC."),
+    job: jobField,
+  })
+  .meta({ id: "CourseImport" });
+export type CourseImport = z.output<typeof CourseImport>;
+
+export const CourseImportLine = z
+  .object({
+    position: z.int(),
+    kind: ContentKind,
+    title: z.string(),
+    place: z.string().describe("Its module, or the category of a question."),
+    outcome: Fidelity,
+    notes: z.array(z.string()),
+    status: LineStatus,
+    reason: z.string().nullable().describe("Why it wasn't added, or was kept."),
+    path: z.string().nullable().describe("Its page in the web app, while the course has it."),
+  })
+  .meta({ id: "CourseImportLine" });
+export type CourseImportLine = z.output<typeof CourseImportLine>;
