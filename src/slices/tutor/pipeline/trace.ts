@@ -30,8 +30,8 @@ export async function* traced<Result>(
 }
 
 /** Operators see the name and the duration. What a stage found stays out, because it can quote the student. */
-async function* inStageSpan<Result>(
-  name: StageName,
+export async function* inStageSpan<Result>(
+  name: string,
   work: (() => Result | Promise<Result>) | Pieces<Result>,
 ): Pieces<Result> {
   const span = startSpan(`stage ${name}`);
