@@ -47,7 +47,7 @@ test("a wrong variable is named, with what it should be", () => {
 
 test("only the files that are loaded for tracing import OpenTelemetry", () => {
   const source = join(import.meta.dirname, "../..");
-  const importing = globSync("**/*.ts", { cwd: source }).filter((file) =>
+  const importing = globSync("**/*.ts", { cwd: source, exclude: ["**/*.test.ts"] }).filter((file) =>
     /from "(@opentelemetry\/.*|.*\/(sdk|tracer)\.ts)";/.test(readFileSync(join(source, file), "utf8")),
   );
   assert.deepEqual(importing.sort(), [join("app/telemetry/sdk.ts"), join("engines/telemetry/tracer.ts")]);

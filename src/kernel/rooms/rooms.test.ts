@@ -1,8 +1,11 @@
 /** Rooms on one node, on both engines. */
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
+import { InMemorySpanExporter, SimpleSpanProcessor, TracerProvider } from "@opentelemetry/sdk-trace";
 import { type Store, tablesOf } from "#engines/store/port.ts";
 import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
+import { traceWith } from "#engines/telemetry/spans.ts";
+import { tracerOn } from "#engines/telemetry/tracer.ts";
 import { Refusal } from "../declare/errors.ts";
 import type { Room } from "../declare/room.ts";
 import { migrationsOf } from "../tables.ts";
@@ -63,6 +66,25 @@ async function openPoll(t: TestContext, store?: Store, changes: Partial<Room> = 
     },
   };
 }
+
+test("a saved batch has a trace, which names neither the room nor its members", async (t) => {
+  const exporter = new InMemorySpanExporter();
+  const provider = new TracerProvider({ spanProcessors: [new SimpleSpanProcessor({ exporter })] });
+  traceWith(tracerOn(provider.getTracer("test")));
+  t.after(() => traceWith(null));
+  const { guest } = await openPoll(t);
+  await (await guest()).send("vote", {}, "first");
+  await provider.forceFlush();
+  const batch = exporter.getFinishedSpans().findLast(({ name }) => name === `room ${room}`);
+  assert.deepEqual(batch?.attributes, { "lyceum.room.changes": 1, "lyceum.room.members": 1 });
+  const inTrace = exporter
+    .getFinishedSpans()
+    .filter((span) => span.spanContext().traceId === batch?.spanContext().traceId);
+  assert.deepEqual(
+    inTrace.map(({ name }) => name),
+    ["raft.replicate", "store.write", `room ${room}`],
+  );
+});
 
 eachEngine("rooms", (engine) => {
   test("a message is saved before it's acknowledged, and only once, also after the state was lost", async (t) => {

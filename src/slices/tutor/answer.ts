@@ -42,7 +42,8 @@ export async function* answer(message: string, tools: Tools, given: AnswerOption
     attachmentText: given.attachmentText && tameText(given.attachmentText),
     history: given.history?.map((turn) => ({ ...turn, question: tameText(turn.question) })),
   };
-  const { distress, doubtful } = given.distress ?? (yield* inStageSpan("check_distress", () => checkDistress(text, tools.embedder)));
+  const { distress, doubtful } =
+    given.distress ?? (yield* inStageSpan("check_distress", () => checkDistress(text, tools.embedder)));
   let verdict = yield* distress === null ? respond(text, tools, options) : comfort(distress, options);
   if (doubtful !== null && tools.chat && tools.can?.("distress"))
     verdict = yield* secondOpinion(doubtful, verdict, tools, options);
