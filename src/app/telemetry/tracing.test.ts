@@ -8,7 +8,7 @@ import { adminEmail, password } from "../testing/test-node.ts";
 import { pathTo, startTraceCollector } from "../testing/trace-collector.ts";
 import { eventually, serveTwo } from "../testing/two-processes.ts";
 
-/** Stands for anything that a person types or sends. */
+/** Represents anything that a person types or sends. */
 const secret = "Zebediah";
 
 /** Attributes can only be numbers, or one of these. Before you add one, make sure that it can't identify a person. */

@@ -1,6 +1,6 @@
 /**
- * Counters and histograms for `/metrics`. Any code declares one next to what it measures. Measurements go to whoever
- * listens in this process, so the command line and the simulator load no metrics library.
+ * Counters and histograms for `/metrics`. Any code declares one next to what it measures. Measurements go to the
+ * listeners in this process, so the command line and the simulator load no metrics library.
  */
 import { channel } from "node:diagnostics_channel";
 

@@ -36,7 +36,7 @@ export interface Tracer {
   untraced<Result>(work: () => Result): Result;
 }
 
-/** Stands in for a span that isn't recorded. */
+/** Takes the place of a span that isn't recorded. */
 export const noSpan: Span = { run: (work) => work(), bind: (target) => target, set() {}, end() {} };
 
 let tracer: Tracer | null = null;
@@ -82,12 +82,12 @@ export function currentTraceparent(): string | undefined {
   return ids === null ? undefined : `00-${ids.traceId}-${ids.spanId}-01`;
 }
 
-/** Runs shared work outside the trace of whoever happened to start it. */
+/** Runs shared work outside the trace of the caller that happened to start it. */
 export function untraced<Result>(work: () => Result): Result {
   return tracer === null ? work() : tracer.untraced(work);
 }
 
-/** Runs each step of `generator` inside `span`. A generator on its own runs in the span of whoever reads it. */
+/** Runs each step of `generator` inside `span`. A generator on its own runs in the span of its reader. */
 export function stepsIn<Piece, Result>(
   span: Span,
   generator: AsyncGenerator<Piece, Result, undefined>,

@@ -25,7 +25,7 @@ export interface CommandTask {
   readonly work: (tx: WriteTransaction) => Promise<unknown>;
   readonly resolve: (answer: Answer<unknown>) => void;
   readonly reject: (error: unknown) => void;
-  /** The span of whoever waits for it. */
+  /** The span of the caller that waits for it. */
   readonly span: Span;
   /** Must run in its own batch, because an earlier batch with it had to be undone. */
   alone: boolean;
