@@ -1,10 +1,6 @@
 /** Reads a table of answers that people have graded. */
-import { createReadStream } from "node:fs";
-import { stat } from "node:fs/promises";
-import { openCsvTable } from "#kernel/csv/csv-table.ts";
-import { UnreadableImport } from "#kernel/imports/spec.ts";
 import { type Answer, answersMax, type Grade, type GradingTask } from "#slices/proposals/grader/task.ts";
-import { BadInput } from "./inputs.ts";
+import { BadInput, readCsv } from "./inputs.ts";
 
 export interface GradedQuestion {
   readonly task: GradingTask;
@@ -18,11 +14,13 @@ export async function readGradedAnswers(
   file: string,
   warn: (line: string) => void,
 ): Promise<GradedQuestion[]> {
-  const lines = (await linesOf(file)).map(({ line, cells, problem }) => ({
-    ...cells,
-    line,
-    points: cells.score === "" || problem !== null ? Number.NaN : Number(cells.score.replace(",", ".")),
-  }));
+  const lines = (await readCsv(file, names, ["question", "answer", "score"])).map(
+    ({ line, cells, problem }) => ({
+      ...cells,
+      line,
+      points: cells.score === "" || problem !== null ? Number.NaN : Number(cells.score.replace(",", ".")),
+    }),
+  );
   const { rows = [], bad = [] } = Object.groupBy(lines, ({ points }) =>
     Number.isFinite(points) && points >= 0 ? "rows" : "bad",
   );
@@ -43,19 +41,4 @@ export async function readGradedAnswers(
         .map(({ answer, points }, at) => ({ id: String(at), text: answer, grade: { points, levels: [] } })),
     };
   });
-}
-
-async function linesOf(file: string) {
-  if (!(await stat(file).catch(() => null))?.isFile()) throw new BadInput(`Can't read the file ${file}.`);
-  try {
-    const { rows } = await openCsvTable(async () => createReadStream(file), {
-      names,
-      lacks: (found) =>
-        (["question", "answer", "score"] as const).filter((name) => !found.has(name)).join(", ") || null,
-      recordBytesMax: 1_000_000,
-    });
-    return await Array.fromAsync(rows);
-  } catch (error) {
-    throw error instanceof UnreadableImport ? new BadInput(`${file}: ${error.message}`) : error;
-  }
 }

@@ -1,10 +1,13 @@
 /** Reads the files that people bring. Errors name the file and the line. */
+import { createReadStream } from "node:fs";
 import { readdir, readFile, stat } from "node:fs/promises";
 import { join, parse } from "node:path";
 import type { z } from "zod";
 import { passagesOf } from "#engines/inspector/passages/markdown.ts";
 import { passagesOfFile } from "#engines/inspector/passages/read-file.ts";
 import { UnreadableFile } from "#engines/inspector/port.ts";
+import { openCsvTable, type TableRow } from "#kernel/csv/csv-table.ts";
+import { UnreadableImport } from "#kernel/imports/spec.ts";
 import type { Document } from "./course.ts";
 
 /** A mistake in the options or files, shown without a stack. */
@@ -67,4 +70,23 @@ export async function readEntries(path: string): Promise<Document["entries"]> {
     console.error(`Skipped ${path}: ${error.message}`);
     return [];
   });
+}
+
+/** The rows of a CSV file. `names` has the possible titles of each column. */
+export async function readCsv<Column extends string>(
+  file: string,
+  names: Readonly<Record<Column, readonly string[]>>,
+  required: readonly NoInfer<Column>[],
+): Promise<TableRow<Column>[]> {
+  if (!(await stat(file).catch(() => null))?.isFile()) throw new BadInput(`Can't read the file ${file}.`);
+  try {
+    const { rows } = await openCsvTable(async () => createReadStream(file), {
+      names,
+      lacks: (found) => required.filter((name) => !found.has(name)).join(", ") || null,
+      recordBytesMax: 1_000_000,
+    });
+    return await Array.fromAsync(rows);
+  } catch (error) {
+    throw error instanceof UnreadableImport ? new BadInput(`${file}: ${error.message}`) : error;
+  }
 }

@@ -15,6 +15,7 @@ import type { Report } from "./figures.ts";
 import { evaluateGrading } from "./grading.ts";
 import { BadInput, readEntries, readFolder } from "./inputs.ts";
 import { evaluateItems } from "./items.ts";
+import { evaluateModeration } from "./moderation.ts";
 import { evaluatePath } from "./path.ts";
 import { evaluateQuestions, halves } from "./questions.ts";
 import { evaluateSquad } from "./squad.ts";
@@ -38,6 +39,11 @@ const options = new Command("npm run eval --")
   .option("--grading <file>", "a CSV file with the columns question, reference, answer and score", path)
   .option("--items [dir]", "generate questions from a folder of course files", path)
   .option("--distress <file>", "JSON lines with text and label (distress or harmless)", path)
+  .option(
+    "--moderation <file>",
+    "a CSV file with text and label (abuse, distress, frustration or fine)",
+    path,
+  )
   .option("--tracing <dir>", "knowledge tracing, on a folder with train.csv and test.csv", path)
   .option("--path", "simulate a class on the personal path, and in the order of the outline")
   .option("--dropout <dir>", "who needs help, on a folder with the tables of OULAD", path)
@@ -68,6 +74,7 @@ const options = new Command("npm run eval --")
         dropout?: string;
         recommendations?: string;
         distress?: string;
+        moderation?: string;
         path?: true;
         collection?: string;
         course?: string;
@@ -105,7 +112,8 @@ try {
 }
 
 async function* reports(): AsyncGenerator<Report> {
-  const { collection, course, questions, conversations, squad, grading, items, distress } = options;
+  const { collection, course, questions, conversations, squad, grading, items, distress, moderation } =
+    options;
   if (Boolean(course) !== Boolean(questions ?? conversations))
     throw new BadInput("Use --course together with --questions or --conversations.");
   if (process.stderr.isTTY) console.error("New texts are embedded first. A book takes a few minutes.");
@@ -117,12 +125,17 @@ async function* reports(): AsyncGenerator<Report> {
   if (grading) yield evaluateGrades(grading);
   if (items) yield evaluateGenerated(items);
   if (distress) yield evaluateDistress(distress, embedder, options.show === true);
+  if (moderation)
+    yield evaluateModeration(moderation, embedder, {
+      show: options.show === true,
+      isBrief: options.json === true,
+    });
   if (options.tracing) yield evaluateTracing(options.tracing);
   if (options.path) yield evaluatePath();
   if (options.dropout) yield evaluateDropout(options.dropout);
   if (options.recommendations) yield evaluateUsage(options.recommendations, embedder);
   if (options.tracing || options.path || options.dropout || options.recommendations) return;
-  if (collection || course || squad || grading || items || distress) return;
+  if (collection || course || squad || grading || items || distress || moderation) return;
   for await (const [name, report] of ownSets()) yield { ...report, json: { [name]: report.json } };
 }
 

@@ -56,6 +56,14 @@ export async function pagesOf(
   const queries = await demo.call<{ items: { queryId: string }[] }>("ines", "queries.getQueries", {
     courseId,
   });
+  const discussions = await demo.call<typeof queries>("ines", "queries.getQueries", {
+    courseId,
+    kind: "discussion",
+    order: "recent",
+  });
+  const cases = await demo.call<{ items: { caseId: string }[] }>("ines", "moderation.listCases", {
+    courseId,
+  });
   const announced = await demo.call<{ items: { announcementId: string }[] }>(
     "ines",
     "courses.listAnnouncements",
@@ -153,6 +161,12 @@ export async function pagesOf(
     { name: "grading-scheme", who: "ines", path: `${at}/grades/scheme` },
     { name: "queries-instructor", who: "ines", path: `${at}/queries` },
     { name: "queries-student", who: "jonas", path: `${at}/queries` },
+    { name: "forum-poll", who: "lena", path: `${at}/queries/${discussions.items[1]?.queryId}` },
+    { name: "forum-discussion", who: "mira", path: `${at}/queries/${discussions.items[0]?.queryId}` },
+    { name: "forum-start-discussion", who: "ines", path: `${at}/queries/discuss` },
+    { name: "forum-health", who: "ines", path: `${at}/forum-health` },
+    { name: "moderation", who: "ines", path: `${at}/moderation` },
+    { name: "moderation-case", who: "ines", path: `${at}/moderation/${cases.items[0]?.caseId}` },
     { name: "query", who: "ines", path: `${at}/queries/${queries.items[0]?.queryId}` },
     {
       name: "ask",

@@ -15,6 +15,7 @@ import { courses, type DemoCourse, type PersonKey, people, schoolName, shownAcco
 import { seedChat } from "./seed-chat.ts";
 import { seedClasses } from "./seed-classes.ts";
 import { seedDecks } from "./seed-decks.ts";
+import { seedForum } from "./seed-forum.ts";
 import { seedGames } from "./seed-games.ts";
 import { seedQuiz } from "./seed-quiz.ts";
 import { type DemoCalls, seedAnnouncements, seedClassQueries, seedTerms } from "./seed-talk.ts";
@@ -135,6 +136,7 @@ class Seeding {
     await seedAnnouncements(this.calls, code, courseId);
     await seedDecks(this.calls, course, courseId);
     await seedClassQueries(this.calls, code, courseId);
+    await seedForum(this.calls, code, courseId);
     const idOf = (who: PersonKey) => this.#member(who).personId;
     await seedQuiz({ ...this.calls, idOf }, code, courseId);
     await seedGames(this.calls, code, courseId);

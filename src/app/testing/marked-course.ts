@@ -11,6 +11,7 @@ import type { Kernel } from "#kernel/kernel.ts";
 import { addSamplePackage } from "#slices/scorm/fixtures.ts";
 import { makeMarkedChat } from "./marked-chat.ts";
 import { makeMarkedClass } from "./marked-classes.ts";
+import { makeMarkedForum } from "./marked-forum.ts";
 import { makeMarkedGames } from "./marked-games.ts";
 import { makeMarkedPractice } from "./marked-practice.ts";
 import { makeMarkedQuizzes } from "./marked-quizzes.ts";
@@ -312,6 +313,8 @@ export async function makeMarkedCourse(
       ...{ queryId, body: mark("question", state, "answer", readers) },
     });
   }
+
+  await makeMarkedForum(school, courseId, mark);
 
   for (const [state, readers] of [
     ["open", everyone],

@@ -1,9 +1,10 @@
 /** Sorts short texts by what they mean. It learns from a file of examples, with whichever embedding model is in use. */
 import { fileURLToPath } from "node:url";
-import { assert } from "#base/assert.ts";
+import { present } from "#base/assert.ts";
 import type { Embedder } from "../embedder/port.ts";
-import { type Example, readExamples, savedVectors } from "./examples.ts";
-import { type Features, learnFeatures } from "./features.ts";
+import { readExamples, savedVectors } from "./examples.ts";
+import { learnFeatures } from "./features.ts";
+import { mapInSteps } from "./in-steps.ts";
 import { fitRegression, type Predict } from "./regression.ts";
 
 export type TextEmbedder = Pick<Embedder, "model" | "embed">;
@@ -24,52 +25,63 @@ export interface Classifier<Label extends string> {
 /** Small enough that passages of new materials get their turn in between. */
 const batchSize = 32;
 
+/** More examples, from the file of another classifier. `labels` says which of ours each of its labels is. */
+export interface BorrowedExamples<Label extends string> {
+  readonly file: URL;
+  readonly labels: Readonly<Record<string, Label>>;
+}
+
 /** `file` is explained in `examples.ts`. It's read at the first use. */
 export function createClassifier<const Label extends string>(
   file: URL,
   labels: readonly Label[],
+  borrowed: readonly BorrowedExamples<NoInfer<Label>>[] = [],
 ): Classifier<Label> {
-  const path = fileURLToPath(file);
-  let loaded: { readonly examples: readonly Example[]; readonly features: Features } | undefined;
+  const files = [{ file, labels: Object.fromEntries(labels.map((label) => [label, label])) }, ...borrowed];
+  let loading: ReturnType<typeof readFiles> | undefined;
   let bySpelling: Promise<Predict> | undefined;
-  let byMeaning: Fitting | undefined;
+  let byMeaning: { readonly modelId: string; readonly fitting: Promise<Fitting> } | undefined;
 
   function load() {
-    if (loaded !== undefined) return loaded;
-    const examples = readExamples(path);
-    loaded = { examples, features: learnFeatures(examples.map(({ text }) => text)) };
-    return loaded;
+    loading ??= readFiles(files);
+    return loading;
   }
 
-  function fit(embeddings: readonly Float32Array[]): Promise<Predict> {
-    const { examples, features } = load();
-    const vectors = examples.map(({ label, text }, at) => {
-      assert(labels.includes(label as Label), `${path} has the unknown label ${label}`);
-      return { ...features.vectorOf(text, embeddings[at]), label: labels.indexOf(label as Label) };
-    });
+  async function fit(embeddings: readonly Float32Array[]): Promise<Predict> {
+    const { examples, features } = await load();
+    const vectors = await mapInSteps(examples, ({ label, text }, at) => ({
+      ...features.vectorOf(text, embeddings[at]),
+      label: labels.indexOf(label as Label),
+    }));
     const size = { features: features.count(embeddings[0]?.length ?? 0), labels: labels.length };
     return fitRegression(vectors, size);
   }
 
-  async function startFitting(embedder: TextEmbedder): Promise<Fitting | undefined> {
-    const modelId = (await embedder.model())?.id;
-    if (modelId === undefined) return undefined;
-    if (byMeaning?.modelId === modelId) return byMeaning;
-    const texts = load().examples.map(({ text }) => text);
-    const saved = texts.map(savedVectors(path, modelId));
+  async function fitWith(embedder: TextEmbedder, modelId: string): Promise<Fitting> {
+    const { examples } = await load();
+    const lookUps = new Map(
+      files.map((each) => [each.file, savedVectors(fileURLToPath(each.file), modelId)]),
+    );
+    const saved = await mapInSteps(examples, (example) => lookUps.get(example.file)?.(example.text));
+    const texts = examples.map(({ text }) => text);
     const fitting: Fitting = {
-      modelId,
       isQuick: !saved.includes(undefined),
       predict: embedMissing(embedder, texts, saved).then((embeddings) => {
         fitting.isQuick = true;
         if (embeddings !== null) return fit(embeddings);
         // The next call tries again.
-        if (byMeaning === fitting) byMeaning = undefined;
+        if (byMeaning?.modelId === modelId) byMeaning = undefined;
         return null;
       }),
     };
-    byMeaning = fitting;
     return fitting;
+  }
+
+  async function startFitting(embedder: TextEmbedder): Promise<Fitting | undefined> {
+    const modelId = (await embedder.model())?.id;
+    if (modelId === undefined) return undefined;
+    if (byMeaning?.modelId !== modelId) byMeaning = { modelId, fitting: fitWith(embedder, modelId) };
+    return byMeaning.fitting;
   }
 
   return {
@@ -79,8 +91,9 @@ export function createClassifier<const Label extends string>(
       const embeddings = fitted === null ? null : await embedder.embed(texts, "passage");
       if (fitted === null || embeddings === null) bySpelling ??= fit([]);
       const predict = (embeddings && fitted) ?? ((await bySpelling) as Predict);
+      const { features } = await load();
       return texts.map((text, at) => {
-        const probabilities = predict(load().features.vectorOf(text, embeddings?.[at]));
+        const probabilities = predict(features.vectorOf(text, embeddings?.[at]));
         const entries = labels.map((label, index) => [label, probabilities[index]]);
         return Object.fromEntries(entries) as Probabilities<Label>;
       });
@@ -91,8 +104,18 @@ export function createClassifier<const Label extends string>(
   };
 }
 
+async function readFiles(files: readonly BorrowedExamples<string>[]) {
+  const examples = files.flatMap(({ file, labels }) =>
+    readExamples(fileURLToPath(file)).map(({ label, text }) => ({
+      file,
+      text,
+      label: present(labels[label], `a known label instead of ${label} in ${file}`),
+    })),
+  );
+  return { examples, features: await learnFeatures(examples.map(({ text }) => text)) };
+}
+
 interface Fitting {
-  readonly modelId: string;
   /** Whether all examples have their vectors, so that a caller can wait for the result. */
   isQuick: boolean;
   /** Null if the embedder failed. */

@@ -3,6 +3,7 @@
  * Tricks for Efficient Text Classification", 2016). The n-grams carry typos, and languages that the model doesn't know.
  */
 import { foldText } from "#base/folding.ts";
+import { mapInSteps } from "./in-steps.ts";
 import type { SparseVector } from "./regression.ts";
 
 /** A classifier reads only the start of a longer text. */
@@ -23,11 +24,12 @@ export interface Features {
 }
 
 /** The features that these examples have. */
-export function learnFeatures(texts: readonly string[]): Features {
+export async function learnFeatures(texts: readonly string[]): Promise<Features> {
   const positions = new Map<string, number>();
   // Position 0 is the intercept.
-  for (const text of texts)
+  await mapInSteps(texts, (text) => {
     for (const gram of nGrams(text)) positions.set(gram, positions.get(gram) ?? positions.size + 1);
+  });
   const firstDimension = positions.size + 1;
   return {
     count: (dimensions) => firstDimension + dimensions,

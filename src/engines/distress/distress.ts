@@ -15,11 +15,8 @@ export interface DistressCheck {
   readonly doubtful: string | null;
 }
 
-export const distressClassifier = createClassifier(new URL("./distress.examples.txt", import.meta.url), [
-  "crisis",
-  "struggling",
-  "fine",
-]);
+export const distressExamples = new URL("./distress.examples.txt", import.meta.url);
+export const distressClassifier = createClassifier(distressExamples, ["crisis", "struggling", "fine"]);
 
 /** Probabilities of distress. We chose them on `eval/sets/distress-tuning.jsonl`. */
 const thresholds = { noticed: 0.55, doubtful: 0.15 };
@@ -30,7 +27,7 @@ const partWeight = 0.8;
 /** Fewer characters say too little. Four are a whole sentence in Chinese, which has three bytes for each. */
 const partBytesMin = 9;
 /** `Intl.Segmenter` would wait for a capital letter, which many students never type. */
-const sentenceGap = /(?<=[.!?؟;])\s+|(?<=[。！？\n])/u;
+export const sentenceGap = /(?<=[.!?؟;])\s+|(?<=[。！？\n])/u;
 const clauseGap = /[,،，]\s*/u;
 
 /** Never fails: without a working embedder, it goes by patterns and spelling. */

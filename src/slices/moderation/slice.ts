@@ -2,6 +2,7 @@
 import { courseLifeFor } from "#kernel/declare/course-life.ts";
 import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
+import { classifyBacklog, noteNewContent } from "./classifier/backlog.ts";
 import { decideCase } from "./decide-case.ts";
 import { getCase } from "./get-case.ts";
 import { hideContent } from "./hide-content.ts";
@@ -20,6 +21,8 @@ export const moderationSlice = {
   summary: "Reports, flagged posts and what moderators decide about them.",
   operations: [reportContent, listCases, getCase, decideCase, hideContent, summarizeQueue, setSupportContact],
   migrations: [moderation],
+  subscribers: [noteNewContent],
+  schedules: [classifyBacklog],
   tables: moderationTables,
   things: [caseNames],
   course: courseLifeFor<ModerationTables>()({

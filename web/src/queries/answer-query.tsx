@@ -1,4 +1,4 @@
-/** The form for an answer or a follow-up. The browser keeps the draft until it's sent. */
+/** The form for an answer, a follow-up or a reply. The browser keeps the draft until it's sent. */
 
 import { useEffect, useRef, useState } from "react";
 import { AttachmentsField } from "../attachments/attachments-field.tsx";
@@ -6,31 +6,54 @@ import { CallError } from "../client.ts";
 import type { QueryThread } from "../contract.ts";
 import { useCommand } from "../data.ts";
 import { RichTextField } from "../shared/editor/rich-text-field.tsx";
+import type { SurfaceHandle } from "../shared/editor/surface.ts";
 import { Button } from "../ui/button.tsx";
+import { Checkbox } from "../ui/forms/choices.tsx";
 import { Form } from "../ui/forms/form.tsx";
+import { Menu } from "../ui/menu.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
 import { useAttachments } from "./attachments.tsx";
+import { useForumSettings } from "./forum/settings.tsx";
+import type { Answer } from "./posts.tsx";
 import "./messages.ts";
 
 /** How often colleagues are told that someone is still writing. */
 const announceMs = 60_000;
 
+const texts = {
+  answer: { label: "query.answerLabel", send: "query.answer", done: "query.answered" },
+  classmate: { label: "query.answerLabel", send: "query.answer", done: "query.answered" },
+  followUp: { label: "query.followUpLabel", send: "query.followUp", done: "query.followedUp" },
+  reply: { label: "forum.replyLabel", send: "forum.sendReply", done: "forum.replied" },
+} as const;
+
 export interface AnswerFormProps {
   readonly thread: QueryThread;
-  readonly manner: "answer" | "classmate" | "followUp";
+  readonly manner: keyof typeof texts;
+  readonly isStaff: boolean;
+  readonly replyTo: Answer | null;
+  readonly onCancelReply: () => void;
+  /** Gets the page with the new post. */
+  readonly onSent: (thread: QueryThread) => void;
 }
 
-export function AnswerForm({ thread, manner }: AnswerFormProps) {
+export function AnswerForm({ thread, manner, isStaff, replyTo, onCancelReply, onSent }: AnswerFormProps) {
   const text = useText();
-  const { queryId, courseId, answerCount } = thread.query;
+  const { queryId, courseId, answerCount, isOwn, assignmentId } = thread.query;
   const answering = useCommand("queries.answerQuery");
   const following = useCommand("queries.followUpQuery");
   const draft = `answer:${queryId}`;
   const [body, setBody] = useState("");
+  const [isAnonymous, setAnonymous] = useState(false);
+  const mayBeAnonymous = useForumSettings(courseId).allowsAnonymous && !isStaff && !isOwn;
   const files = useAttachments(courseId, draft);
   const announce = useAnnouncing(queryId, manner === "answer");
+  const editor = useRef<SurfaceHandle>(null);
+  useEffect(() => {
+    if (replyTo !== null) editor.current?.focus();
+  }, [replyTo]);
   // The number of answers when the person started to write, so they see new ones before they send theirs.
   const seen = useRef(answerCount);
   useEffect(() => {
@@ -38,10 +61,15 @@ export function AnswerForm({ thread, manner }: AnswerFormProps) {
   }, [body, answerCount]);
 
   async function send(_fields: unknown, key: string) {
-    const input = { queryId, body, attachmentIds: files.ids };
+    const input = { queryId, body, attachmentIds: files.ids, replyTo: replyTo?.answerId };
+    const answersSeen = manner === "reply" ? undefined : seen.current;
     try {
-      if (manner === "followUp") await following.run(input, key);
-      else await answering.run({ ...input, answersSeen: seen.current }, key);
+      // If the course has stopped allowing it, the server refuses. The name must not appear instead.
+      onSent(
+        await (manner === "followUp"
+          ? following.run(input, key)
+          : answering.run({ ...input, answersSeen, anonymous: isAnonymous }, key)),
+      );
     } catch (error) {
       if (error instanceof CallError && error.code === "answered_meanwhile")
         seen.current = Number.MAX_SAFE_INTEGER;
@@ -49,35 +77,80 @@ export function AnswerForm({ thread, manner }: AnswerFormProps) {
     }
     setBody("");
     files.forget();
-    toast(text(manner === "followUp" ? "query.followedUp" : "query.answered"));
+    toast(text(texts[manner].done));
   }
   const others = thread.answering.map(({ name }) => name).join(", ");
+  const isGraded = manner === "reply" && assignmentId !== null && !isStaff;
   return (
     <Form draft={draft} onSubmit={send}>
       {({ isPending }) => (
         <>
           {others !== "" && <Notice tone="warm">{text("query.answering", { names: others })}</Notice>}
+          {replyTo !== null && (
+            <div className="about">
+              <p>{text("forum.replyingTo", { name: replyTo.author?.name ?? text("query.anonymous") })}</p>
+              <Button look="quiet" onPress={onCancelReply}>
+                {text("forum.replyToThread")}
+              </Button>
+            </div>
+          )}
           <RichTextField
-            label={text(manner === "followUp" ? "query.followUpLabel" : "query.answerLabel")}
+            ref={editor}
+            label={text(texts[manner].label)}
             {...(manner === "followUp" && { hint: text("query.followUpHint") })}
-            {...(manner === "classmate" && { hint: text("query.classmateHint") })}
+            {...(isGraded && { hint: text("forum.gradedHint") })}
             name="body"
             value={body}
             onChange={setBody}
             onInput={announce}
-            rows={6}
+            rows={5}
             maxLength={10_000}
             isRequired
           />
           <AttachmentsField of={files} />
-          <div>
+          {(mayBeAnonymous || isAnonymous) && (
+            <Checkbox isSelected={isAnonymous} onChange={setAnonymous}>
+              {text("ask.anonymous")}
+            </Checkbox>
+          )}
+          <div className="row">
             <Button type="submit" look="primary" isPending={isPending} isDisabled={files.isBusy}>
-              {text(manner === "followUp" ? "query.followUp" : "query.answer")}
+              {text(texts[manner].send)}
             </Button>
+            <MentionMenu thread={thread} onMention={(link) => setBody(`${body} ${link}`.trimStart())} />
           </div>
         </>
       )}
     </Form>
+  );
+}
+
+/** Offers the people who have written here under their name. A mention of an anonymous author would give them away. */
+function MentionMenu({
+  thread,
+  onMention,
+}: {
+  readonly thread: QueryThread;
+  readonly onMention: (link: string) => void;
+}) {
+  const text = useText();
+  const posts = [{ ...thread.query, author: thread.query.asker }, ...thread.answers];
+  const people = new Map(
+    posts.flatMap(({ author, anonymous, isOwn }) =>
+      author === null || author.name === "" || anonymous || isOwn ? [] : [[author.personId, author.name]],
+    ),
+  );
+  if (people.size === 0) return null;
+  return (
+    <Menu
+      label={text("forum.mention")}
+      button={{ text: text("forum.mention"), icon: "account" }}
+      actions={[...people].map(([id, name]) => ({
+        id,
+        label: name,
+        run: () => onMention(`[@${name.replaceAll(/[[\]\\*_`<$]/g, "\\$&")}](#person=${id})`),
+      }))}
+    />
   );
 }
 

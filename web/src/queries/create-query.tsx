@@ -1,4 +1,4 @@
-/** Asks the instructors of a course a question. */
+/** Asks the class, the instructors or the tutor a question. */
 
 import { Link, useLocation, useNavigate, useParams } from "@tanstack/react-router";
 import { useState } from "react";
@@ -8,21 +8,27 @@ import { useCommand, useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
 import { isOpen } from "../shared/course/course-context.ts";
 import { RichTextField } from "../shared/editor/rich-text-field.tsx";
+import { useChatSession } from "../tutor/chat/session.ts";
 import { Button } from "../ui/button.tsx";
 import { Checkbox } from "../ui/forms/choices.tsx";
 import { TextField } from "../ui/forms/fields.tsx";
 import { Form } from "../ui/forms/form.tsx";
 import { EmptyState, PageHead } from "../ui/pieces.tsx";
+import { Segments } from "../ui/segments.tsx";
 import { useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
 import { aboutFrom, type QuerySubject, useSubjectTitle } from "./about.tsx";
 import { useAttachments } from "./attachments.tsx";
 import { CourseCrumbs } from "./crumbs.tsx";
+import { CategorySelect, useForumSettings } from "./forum/settings.tsx";
 import { Similar } from "./similar.tsx";
 import "./messages.ts";
 import "./queries.css";
 
 const titleLengthMax = 200;
+/** The longest question that the tutor takes. */
+const tutorLengthMax = 8_000;
+const audiences = ["class", "staff", "tutor"] as const;
 
 /** The address says what the question is about. `#question=…` fills it in. */
 export function AskPage() {
@@ -98,16 +104,36 @@ export function AskForm({ course, subject, begun = "", onAsked, onCancel }: AskF
   const draft = `question:${courseId}${begun.slice(0, titleLengthMax)}`;
   const [body, setBody] = useState(begun);
   const [title, setTitle] = useState(begun.replace(/\p{Cc}.*/su, "").slice(0, titleLengthMax));
-  const [isForClass, setForClass] = useState(false);
+  // People who come from the tutor, a material or an assignment have pressed "Ask your instructor".
+  const [audience, setAudience] = useState<(typeof audiences)[number]>(
+    begun === "" && Object.keys(subject).length === 0 ? "class" : "staff",
+  );
+  const [categoryId, setCategoryId] = useState<string>();
+  const { allowsAnonymous } = useForumSettings(courseId);
+  const { session } = useChatSession(courseId);
+  const navigate = useNavigate();
   const [isAnonymous, setAnonymous] = useState(false);
   const files = useAttachments(courseId, draft);
 
   async function ask(_fields: unknown, key: string) {
+    if (audience === "tutor") {
+      const { materialId, assignmentId } = about;
+      const question = `${title}\n\n${body}`.trim().slice(0, tutorLengthMax);
+      session.open(null);
+      session.ask({ question, selection: "", attachment: null }, { materialId, assignmentId });
+      return navigate({ to: "/courses/$courseId/tutor", params: { courseId } });
+    }
+    const anonymous = audience === "class" && isAnonymous;
     const query = await run(
       {
-        ...{ courseId, title, body, ...about, attachmentIds: files.ids },
-        visibility: isForClass ? "class" : "staff",
-        anonymous: isForClass && isAnonymous,
+        ...about,
+        courseId,
+        title,
+        body,
+        categoryId,
+        attachmentIds: files.ids,
+        visibility: audience,
+        anonymous,
       },
       key,
     );
@@ -119,7 +145,15 @@ export function AskForm({ course, subject, begun = "", onAsked, onCancel }: AskF
     <Form draft={draft} onSubmit={ask}>
       {({ isPending }) => (
         <>
-          <p className="soft">{text("ask.intro", { course: course.title })}</p>
+          <div className="stack-tight">
+            <Segments
+              label={text("ask.whom")}
+              options={audiences.map((value) => ({ value, label: text(`ask.whom.${value}`) }))}
+              value={audience}
+              onChange={setAudience}
+            />
+            <p className="field-hint">{text(`ask.hint.${audience}`)}</p>
+          </div>
           <AboutLine about={about} onForget={() => setAbout({})} />
           <TextField
             label={text("title")}
@@ -136,29 +170,28 @@ export function AskForm({ course, subject, begun = "", onAsked, onCancel }: AskF
             name="body"
             value={body}
             onChange={setBody}
-            rows={8}
+            rows={6}
             maxLength={10_000}
-            isRequired
+            isRequired={audience !== "tutor"}
           />
-          <Similar courseId={courseId} draft={`${title} ${body}`} />
-          <AttachmentsField of={files} />
-          <fieldset className="stack-tight ask-seen">
-            <legend className="field-label">{text("ask.seenBy")}</legend>
-            <Checkbox isSelected={isForClass} onChange={setForClass}>
-              {text("ask.forClass")}
-            </Checkbox>
-            {isForClass && (
+          <Similar courseId={courseId} draft={`${title} ${body}`} about={about} />
+          {audience !== "tutor" && (
+            <>
+              <AttachmentsField of={files} />
+              <CategorySelect courseId={courseId} value={categoryId} onChange={setCategoryId} />
+            </>
+          )}
+          {audience === "class" && (allowsAnonymous || isAnonymous) && (
+            <div className="stack-tight">
               <Checkbox isSelected={isAnonymous} onChange={setAnonymous}>
                 {text("ask.anonymous")}
               </Checkbox>
-            )}
-            <p className="field-hint">
-              {text(isForClass ? (isAnonymous ? "ask.hintAnonymous" : "ask.hintClass") : "ask.hintStaff")}
-            </p>
-          </fieldset>
+              {isAnonymous && <p className="field-hint">{text("ask.hintAnonymous")}</p>}
+            </div>
+          )}
           <div className="row">
             <Button type="submit" look="primary" isPending={isPending} isDisabled={files.isBusy}>
-              {text("ask.submit")}
+              {text(audience === "tutor" ? "ask.submitTutor" : "ask.submit")}
             </Button>
             <Button look="quiet" onPress={onCancel}>
               {text("cancel")}
@@ -174,19 +207,17 @@ export function AskForm({ course, subject, begun = "", onAsked, onCancel }: AskF
 function AboutLine({ about, onForget }: { readonly about: QuerySubject; readonly onForget: () => void }) {
   const text = useText();
   const title = useSubjectTitle(about);
-  const isCourse = about.materialId === undefined && about.assignmentId === undefined;
+  if (about.materialId === undefined && about.assignmentId === undefined) return null;
   const shown = about.page === undefined ? title : text("ask.aboutPage", { title, page: about.page });
   return (
     <div className="about">
       <p>
         <span className="soft">{text("ask.about")}: </span>
-        <strong>{isCourse ? text("ask.wholeCourse") : shown}</strong>
+        <strong>{shown}</strong>
       </p>
-      {!isCourse && (
-        <Button look="quiet" onPress={onForget}>
-          {text("ask.forget")}
-        </Button>
-      )}
+      <Button look="quiet" onPress={onForget}>
+        {text("ask.forget")}
+      </Button>
     </div>
   );
 }

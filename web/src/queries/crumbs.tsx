@@ -17,7 +17,7 @@ export function CourseCrumbs({ course }: { readonly course: Course }) {
         </li>
         <li>
           <Link to="/courses/$courseId/queries" params={params}>
-            {text("queries.title")}
+            {text("forum.title")}
           </Link>
         </li>
       </ol>

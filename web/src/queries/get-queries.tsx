@@ -1,16 +1,19 @@
-/** The list of questions. Instructors see those that have waited longest first; students see their own. */
+/** The forum: one list of questions and discussions. Instructors start with the questions that have waited longest. */
 import { Link, Navigate, useLocation } from "@tanstack/react-router";
 import { type ReactNode, useState } from "react";
 import type { Course, Query } from "../contract.ts";
-import { usePages } from "../data.ts";
+import { usePages, useRead } from "../data.ts";
 import { Paged } from "../frame/loaded.tsx";
 import { isOpen, useCourse } from "../shared/course/course-context.ts";
+import { IconButton } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
-import { EmptyState, PageHead } from "../ui/pieces.tsx";
+import { EmptyState, PageHead, Skeleton } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import { aboutFrom } from "./about.tsx";
+import { CategorySelect, useForumSettings } from "./forum/settings.tsx";
+import { ForumSettingsDialog } from "./forum/update-forum-settings.tsx";
 import { QueryRow } from "./query-row.tsx";
-import { type Shown, StateFilter } from "./state-filter.tsx";
+import { filters, type Shown, StateFilter } from "./state-filter.tsx";
 import "./messages.ts";
 import "./queries.css";
 
@@ -23,48 +26,78 @@ export function QueriesTab({ course }: { readonly course: Course }) {
   const { courseId, mayTeach } = course;
   const search = useLocation({ select: (location) => location.search as Record<string, unknown> });
   const [shown, setShown] = useState<Shown>(mayTeach ? "open" : "all");
+  const [categoryId, setCategoryId] = useState<string>();
+  const [isSettingUp, setSettingUp] = useState(false);
+  const settings = useForumSettings(courseId);
   const mayAsk = course.myRole === "student" && isOpen(course);
   // Other pages link here with `?ask=1` and the subject.
   if (mayAsk && search.ask !== undefined) {
     const about = aboutFrom(search);
     return <Navigate to="/courses/$courseId/queries/new" params={{ courseId }} search={about} replace />;
   }
-  const ask = (
-    <Link to="/courses/$courseId/queries/new" params={{ courseId }} className="button" data-look="primary">
-      <Icon name="plus" />
-      {text("queries.ask")}
-    </Link>
-  );
   return (
-    <section className="stack" aria-label={text("queries.title")}>
+    <section className="stack" aria-label={text("forum.title")}>
       <div className="row row-apart">
-        <StateFilter shown={shown} onChange={setShown} />
+        <div className="row forum-filters">
+          <StateFilter shown={shown} onChange={setShown} />
+          <CategorySelect
+            courseId={courseId}
+            value={categoryId}
+            onChange={setCategoryId}
+            noneLabel={text("forum.allCategories")}
+          />
+        </div>
         <div className="row">
           <Link
             to="/search"
             search={{ kind: "query", course: courseId }}
-            className="button"
+            className="button forum-search"
             data-look="quiet"
+            data-size="icon"
+            aria-label={text("queries.search")}
+            title={text("queries.search")}
           >
             <Icon name="search" />
-            {text("queries.search")}
           </Link>
-          {mayAsk && ask}
+          {course.mayManage && isOpen(course) && settings.version > 0 && (
+            <IconButton icon="settings" label={text("forum.settings")} onPress={() => setSettingUp(true)} />
+          )}
+          {isOpen(course) && (
+            <Link
+              to="/courses/$courseId/queries/discuss"
+              params={{ courseId }}
+              className="button"
+              data-look={mayAsk ? "plain" : "primary"}
+            >
+              {text("discussion.start")}
+            </Link>
+          )}
+          {mayAsk && (
+            <Link
+              to="/courses/$courseId/queries/new"
+              params={{ courseId }}
+              className="button"
+              data-look="primary"
+            >
+              <Icon name="plus" />
+              {text("forum.ask")}
+            </Link>
+          )}
         </div>
       </div>
+      {isSettingUp && (
+        <ForumSettingsDialog courseId={courseId} settings={settings} onClose={() => setSettingUp(false)} />
+      )}
       <QueryList
         courseId={courseId}
+        categoryId={categoryId}
         shown={shown}
         empty={
-          mayTeach ? (
-            <EmptyState icon="query" title={text("queries.empty.staff")} />
-          ) : (
-            <EmptyState
-              icon="query"
-              title={text("queries.empty.student")}
-              hint={text("queries.empty.studentText")}
-            />
-          )
+          <EmptyState
+            icon="query"
+            title={text("forum.empty")}
+            hint={text(mayTeach ? "forum.emptyStaff" : "queries.empty.studentText")}
+          />
         }
       />
     </section>
@@ -103,42 +136,47 @@ export function QueriesPage() {
 
 interface QueryListProps {
   readonly courseId?: string;
+  readonly categoryId?: string | undefined;
   readonly shown: Shown;
   /** The codes of the courses by id, if the list covers several. */
   readonly codes?: ReadonlyMap<string, string>;
   readonly empty: ReactNode;
 }
 
-function QueryList({ courseId, shown, codes, empty }: QueryListProps) {
+function QueryList({ courseId, categoryId, shown, codes, empty }: QueryListProps) {
   const text = useText();
-  const list = usePages("queries.getQueries", {
+  const filter = {
     ...(courseId === undefined ? {} : { courseId }),
-    ...(shown === "all" ? {} : { state: shown }),
-  });
+    ...(categoryId === undefined ? {} : { categoryId }),
+    ...filters[shown],
+  };
+  const hasPins = courseId !== undefined && (shown === "all" || shown === "discussions");
+  const pinned = useRead("queries.getQueries", { ...filter, pinned: true }, { enabled: hasPins });
+  const list = usePages("queries.getQueries", { ...filter, ...(hasPins && { pinned: false }) });
+  // Rows would move under the pointer if the pinned ones came later.
+  if (pinned.isLoading) return <Skeleton />;
   return (
     <Paged of={list}>
-      {(queries: readonly Query[]) => {
-        if (queries.length === 0)
-          return shown === "all" || shown === "open" ? (
-            empty
-          ) : (
-            <EmptyState
-              icon="query"
-              title={text("queries.empty.filtered")}
-              hint={text("queries.empty.filteredText")}
-            />
+      {(others: readonly Query[]) => {
+        // A thread with a new reply can be on two pages for a moment.
+        const queries = new Map(
+          [...(pinned.data?.items ?? []), ...others].map((query) => [query.queryId, query]),
+        );
+        if (queries.size > 0)
+          return (
+            <ul className="list" aria-label={text("queries.list")}>
+              {[...queries.values()].map((query) => (
+                <QueryRow key={query.queryId} query={query} code={codes?.get(query.courseId) ?? null} />
+              ))}
+            </ul>
           );
+        if (shown === "all" && categoryId === undefined) return empty;
         return (
-          <ul className="list" aria-label={text("queries.list")}>
-            {queries.map((query) => (
-              <QueryRow
-                key={query.queryId}
-                query={query}
-                isOwn={query.isOwn}
-                code={codes?.get(query.courseId) ?? null}
-              />
-            ))}
-          </ul>
+          <EmptyState
+            icon="query"
+            title={text(shown === "open" ? "queries.empty.staff" : "queries.empty.filtered")}
+            hint={text("queries.empty.filteredText")}
+          />
         );
       }}
     </Paged>

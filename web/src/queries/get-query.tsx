@@ -1,34 +1,43 @@
-/** A question with its answers. */
-import { Link, useParams } from "@tanstack/react-router";
-import { type ReactNode, useState } from "react";
+/** A question or discussion, with one page of its replies. */
+import { keepPreviousData, useQuery } from "@tanstack/react-query";
+import { Link, useLocation, useNavigate, useParams, useSearch } from "@tanstack/react-router";
+import { useState } from "react";
 import { CallError } from "../client.ts";
 import type { Course, QueryThread } from "../contract.ts";
-import { useCommand, useRead } from "../data.ts";
+import { readQuery, useRead } from "../data.ts";
 import { isOpen } from "../shared/course/course-context.ts";
-import { Markdown } from "../shared/markdown/markdown.tsx";
 import { useArrival } from "../ui/arrival.ts";
-import { Button } from "../ui/button.tsx";
 import { ErrorNotice } from "../ui/notice.tsx";
-import { Avatar, Badge, DateTime, EmptyState, PageHead, Skeleton } from "../ui/pieces.tsx";
+import { Badge, EmptyState, PageHead, Skeleton } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import { SubjectLink } from "./about.tsx";
 import { AnswerForm } from "./answer-query.tsx";
-import { QueryFiles } from "./attachments.tsx";
 import { CourseCrumbs } from "./crumbs.tsx";
-import { EditText } from "./edit-text.tsx";
-import { Revisions } from "./list-revisions.tsx";
+import { useCategoryName } from "./forum/settings.tsx";
+import { type Answer, FirstPost, ReplyPost } from "./posts.tsx";
 import { MergedNotice, QueryActions } from "./query-actions.tsx";
 import { QueryStateBadge } from "./query-state.tsx";
 import "./messages.ts";
 import "./queries.css";
 
+/** `?page=2` shows that page of replies, and `#answer=ID` the page with that reply. */
 export function QueryPage() {
   const { courseId = "", queryId = "" } = useParams({ strict: false });
+  const { page } = useSearch({ strict: false });
+  const answerId = useLocation({ select: ({ hash }) => /^answer=([\da-f-]{36})/.exec(hash)?.[1] });
   const course = useRead("courses.getCourse", { courseId });
-  const thread = useRead("queries.getQuery", { queryId });
+  const input = {
+    queryId,
+    ...(page === undefined ? {} : { page }),
+    ...(answerId === undefined ? {} : { answerId }),
+  };
+  // What people are writing stays in place while another page loads.
+  const thread = useQuery({ ...readQuery("queries.getQuery", input), placeholderData: keepPreviousData });
+  const shown = thread.data?.query.queryId === queryId ? thread.data : undefined;
+  useArrival(course.data !== undefined && shown !== undefined && !thread.isPlaceholderData);
   const error = course.error ?? thread.error;
-  if (course.data !== undefined && thread.data !== undefined)
-    return <Thread course={course.data} thread={thread.data} />;
+  if (course.data !== undefined && shown !== undefined)
+    return <Thread key={queryId} course={course.data} thread={shown} />;
   if (error instanceof CallError && error.status === 404) return <QueryNotFound courseId={courseId} />;
   if (error === null) return <Skeleton lines={4} />;
   return <ErrorNotice error={error} onRetry={() => void Promise.all([course.refetch(), thread.refetch()])} />;
@@ -36,12 +45,30 @@ export function QueryPage() {
 
 function Thread({ course, thread }: { readonly course: Course; readonly thread: QueryThread }) {
   const text = useText();
-  const { query, answers } = thread;
-  const { isOwn, isMerged } = query;
-  useArrival(true);
-  const manner = course.mayTeach ? "answer" : isOwn ? "followUp" : "classmate";
-  const isChangeable = isOpen(course);
-  const mayWrite = isChangeable && (manner === "followUp" || (query.state !== "closed" && !isMerged));
+  const navigate = useNavigate();
+  const { query, answers, endorsedElsewhere } = thread;
+  const { courseId, queryId, isOwn, isMerged, kind } = query;
+  const category = useCategoryName(courseId, query.categoryId);
+  const [replyTo, setReplyTo] = useState<Answer | null>(null);
+  const isDiscussion = kind === "discussion";
+  const manner = isDiscussion ? "reply" : course.mayTeach ? "answer" : isOwn ? "followUp" : "classmate";
+  const mayWrite = isOpen(course) && (manner === "followUp" || (query.state !== "closed" && !isMerged));
+  const post = (answer: Answer) => (
+    <li key={answer.answerId} id={`answer=${answer.answerId}`} tabIndex={-1}>
+      <ReplyPost
+        course={course}
+        thread={thread}
+        answer={answer}
+        onReply={mayWrite ? () => setReplyTo(answer) : null}
+      />
+    </li>
+  );
+  function showSent({ page, answers: sent }: QueryThread) {
+    setReplyTo(null);
+    if (page === thread.page) return;
+    const hash = `answer=${sent.findLast((answer) => answer.isOwn)?.answerId}`;
+    void navigate({ to: "/courses/$courseId/queries/$queryId", params: { courseId, queryId }, hash });
+  }
   return (
     <div className="thread">
       <PageHead
@@ -52,184 +79,83 @@ function Thread({ course, thread }: { readonly course: Course; readonly thread: 
         lead={
           <p className="row soft" role="status">
             <QueryStateBadge query={query} />
-            {query.visibility === "class" && <Badge>{text("queries.forClass")}</Badge>}
+            {query.isPinned && <Badge tone="accent">{text("forum.pinned")}</Badge>}
+            {category !== null && <Badge>{category}</Badge>}
+            {!isDiscussion && (
+              <Badge>{text(query.visibility === "class" ? "queries.forClass" : "forum.private")}</Badge>
+            )}
             {query.sameCount > 0 && <Badge>{text("queries.sames", { count: query.sameCount })}</Badge>}
           </p>
         }
-        actions={isChangeable && <QueryActions thread={thread} mayTeach={course.mayTeach} />}
+        actions={isOpen(course) && <QueryActions thread={thread} mayTeach={course.mayTeach} />}
       />
       <div className="stack">
         <SubjectLink query={query} />
         <MergedNotice thread={thread} mayTeach={course.mayTeach} />
-        <Question thread={thread} isChangeable={isChangeable} mayTeach={course.mayTeach} />
+        <FirstPost course={course} thread={thread} />
+        {endorsedElsewhere.length > 0 && (
+          <ol className="stack" aria-label={text("forum.endorsedElsewhere")}>
+            {endorsedElsewhere.map(post)}
+          </ol>
+        )}
         <section className="stack" aria-labelledby="answers">
-          <h2 id="answers">{text("query.answersTitle")}</h2>
-          {answers.length === 0 && <p className="soft">{text("query.noAnswer")}</p>}
-          {answers.length > 0 && (
-            <ol className="stack">
-              {answers.map((answer) => (
-                <li key={answer.answerId} id={`answer=${answer.answerId}`} tabIndex={-1}>
-                  <AnswerPost
-                    thread={thread}
-                    answer={answer}
-                    mayTeach={course.mayTeach && isChangeable}
-                    isClosed={query.state === "closed" || !isChangeable}
-                  />
-                </li>
-              ))}
-            </ol>
+          <h2 id="answers" tabIndex={-1}>
+            {text(isDiscussion ? "forum.repliesTitle" : "query.answersTitle")}
+          </h2>
+          {answers.length === 0 && (
+            <p className="soft">{text(isDiscussion ? "forum.noReplies" : "query.noAnswer")}</p>
           )}
+          <Pager thread={thread} label={text("forum.pagesAbove")} />
+          {answers.length > 0 && <ol className="stack">{answers.map(post)}</ol>}
+          <Pager thread={thread} label={text("forum.pagesBelow")} />
         </section>
-        {query.state === "closed" && <p className="soft">{text("query.closedHint")}</p>}
-        {mayWrite && <AnswerForm key={query.queryId} thread={thread} manner={manner} />}
+        {query.state === "closed" && (
+          <p className="soft">{text(isDiscussion ? "forum.closedHint" : "query.closedHint")}</p>
+        )}
+        {mayWrite && (
+          <AnswerForm
+            thread={thread}
+            manner={manner}
+            isStaff={course.mayTeach}
+            replyTo={replyTo}
+            onCancelReply={() => setReplyTo(null)}
+            onSent={showSent}
+          />
+        )}
       </div>
     </div>
   );
 }
 
-interface QuestionProps {
+function Pager({
+  thread: { query, page, pageCount },
+  label,
+}: {
   readonly thread: QueryThread;
-  readonly isChangeable: boolean;
-  readonly mayTeach: boolean;
-}
-
-function Question({ thread, isChangeable, mayTeach }: QuestionProps) {
-  const { query, attachments } = thread;
+  readonly label: string;
+}) {
   const text = useText();
-  const [isEditing, setEditing] = useState(false);
-  const { run } = useCommand("queries.editQuery");
-  const { queryId, version } = query;
-  if (isEditing)
-    return (
-      <EditText
-        id={queryId}
-        version={version}
-        title={query.title}
-        body={query.body}
-        onSave={(changed, key) => run({ queryId, ...changed }, key)}
-        onClose={() => setEditing(false)}
-      />
-    );
-  return (
-    <Post
-      name={query.asker?.name ?? text("query.anonymous")}
-      at={query.createdAt}
-      body={query.body}
-      look="question"
-      notes={[
-        ...(query.anonymous && query.asker !== null ? [text("query.anonymousToClass")] : []),
-        ...(query.editedAt === null ? [] : [text("query.edited")]),
-      ]}
+  if (pageCount === 1) return null;
+  const link = (to: number, name: "first" | "previous" | "next" | "last") => (
+    <Link
+      to="/courses/$courseId/queries/$queryId"
+      params={{ courseId: query.courseId, queryId: query.queryId }}
+      search={{ page: to }}
+      hash="answers"
+      className="button"
+      data-look="quiet"
     >
-      <QueryFiles attachments={attachments} />
-      <div className="row">
-        {isChangeable && query.isOwn && query.answerCount === 0 && !query.isMerged && (
-          <Button look="quiet" onPress={() => setEditing(true)}>
-            {text("edit")}
-          </Button>
-        )}
-        {query.editedAt !== null && (query.isOwn || mayTeach) && (
-          <Revisions thread={thread} answerId={null} />
-        )}
-      </div>
-    </Post>
+      {text(`forum.page.${name}`)}
+    </Link>
   );
-}
-
-interface AnswerPostProps {
-  readonly thread: QueryThread;
-  readonly answer: QueryThread["answers"][number];
-  readonly mayTeach: boolean;
-  readonly isClosed: boolean;
-}
-
-function AnswerPost({ thread, answer, mayTeach, isClosed }: AnswerPostProps) {
-  const text = useText();
-  const [isEditing, setEditing] = useState(false);
-  const edit = useCommand("queries.editAnswer");
-  const endorse = useCommand("queries.endorseAnswer");
-  const { answerId, version, authorRole, endorsedBy } = answer;
-  if (isEditing)
-    return (
-      <EditText
-        id={answerId}
-        version={version}
-        body={answer.body}
-        onSave={(changed, key) => edit.run({ answerId, ...changed }, key)}
-        onClose={() => setEditing(false)}
-      />
-    );
   return (
-    <Post
-      name={answer.author?.name ?? text("query.anonymous")}
-      at={answer.createdAt}
-      body={answer.body}
-      look={answer.kind === "follow_up" ? "question" : authorRole === "staff" ? "answer" : "classmate"}
-      notes={[
-        text(`query.by.${authorRole}`),
-        ...(endorsedBy === null ? [] : [text("query.endorsedBy", { name: endorsedBy.name })]),
-        ...(answer.isShared ? [text("query.shared")] : []),
-        ...(answer.editedAt === null ? [] : [text("query.edited")]),
-      ]}
-    >
-      <QueryFiles attachments={answer.attachments} />
-      <ErrorNotice error={endorse.error} />
-      <div className="row">
-        {answer.isOwn && !isClosed && (
-          <Button look="quiet" onPress={() => setEditing(true)}>
-            {text("edit")}
-          </Button>
-        )}
-        {answer.editedAt !== null && (answer.isOwn || mayTeach) && (
-          <Revisions thread={thread} answerId={answerId} />
-        )}
-        {mayTeach && authorRole === "classmate" && (
-          <Button
-            look="quiet"
-            isPending={endorse.isPending}
-            onPress={() =>
-              // The error appears above.
-              void endorse.run({ answerId, endorsed: endorsedBy === null }).catch(() => undefined)
-            }
-          >
-            {text(endorsedBy === null ? "query.endorse" : "query.unendorse")}
-          </Button>
-        )}
-      </div>
-    </Post>
-  );
-}
-
-interface PostProps {
-  readonly name: string;
-  readonly at: number;
-  readonly body: string;
-  readonly look: "question" | "answer" | "classmate";
-  /** Short facts about the text, such as "edited". */
-  readonly notes: readonly string[];
-  readonly children?: ReactNode;
-}
-
-function Post({ name, at, body, look, notes, children }: PostProps) {
-  return (
-    <article className="post" data-kind={look}>
-      <header className="post-head">
-        <Avatar name={name} />
-        <span className="post-lines">
-          <span className="item-title">{name}</span>
-          <span className="faint query-facts">
-            <span>
-              <DateTime at={at} />
-            </span>
-            {notes.map((note) => (
-              <span key={note}>{note}</span>
-            ))}
-          </span>
-        </span>
-      </header>
-      <Markdown source={body} />
-      {children}
-    </article>
+    <nav className="row" aria-label={label}>
+      {page > 2 && link(1, "first")}
+      {page > 1 && link(page - 1, "previous")}
+      <span className="soft">{text("forum.pageOf", { page, pageCount })}</span>
+      {page < pageCount && link(page + 1, "next")}
+      {page < pageCount - 1 && link(pageCount, "last")}
+    </nav>
   );
 }
 

@@ -66,14 +66,17 @@ function Entry({ query }: { readonly query: Query }) {
             <Markdown source={query.body} />
             <Loaded of={thread} lines={2}>
               {({ answers }) =>
-                answers.map(({ answerId, author, authorRole, body }) => (
-                  <div key={answerId} className="material-answer">
-                    <p className="faint">
-                      <bdi>{author?.name ?? text("query.anonymous")}</bdi> · {text(`query.by.${authorRole}`)}
-                    </p>
-                    <Markdown source={body} />
-                  </div>
-                ))
+                answers
+                  .filter(({ isHidden }) => !isHidden)
+                  .map(({ answerId, author, authorRole, body }) => (
+                    <div key={answerId} className="material-answer">
+                      <p className="faint">
+                        <bdi>{author?.name ?? text("query.anonymous")}</bdi> ·{" "}
+                        {text(`query.by.${authorRole}`)}
+                      </p>
+                      <Markdown source={body} />
+                    </div>
+                  ))
               }
             </Loaded>
             <Link to="/courses/$courseId/queries/$queryId" params={{ courseId, queryId }}>

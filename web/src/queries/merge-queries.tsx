@@ -14,7 +14,7 @@ import "./messages.ts";
 export function MergeDialog({ query, onClose }: { readonly query: Query; readonly onClose: () => void }) {
   const text = useText();
   const { courseId, queryId } = query;
-  const open = useRead("queries.getQueries", { courseId, limit: 100 });
+  const open = useRead("queries.getQueries", { courseId, kind: "question", limit: 100 });
   const { run, isPending, error } = useCommand("queries.mergeQueries");
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
 

@@ -1,15 +1,18 @@
-/** What people can do with a question: close it, share it with the class, join it or merge it. */
+/** What people can do with a thread: follow it, close it, share it with the class, join it, pin it or merge it. */
 
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import type { Query, QueryThread } from "../contract.ts";
 import { useCommand } from "../data.ts";
 import { IfOpen } from "../shared/course/if-open.tsx";
+import { FormDialog } from "../shared/form-dialog.tsx";
 import { Button } from "../ui/button.tsx";
-import { ErrorNotice, Notice } from "../ui/notice.tsx";
-import { useText } from "../ui/text.ts";
-import { toast } from "../ui/toast.tsx";
+import { Menu, type MenuAction } from "../ui/menu.tsx";
+import { Notice } from "../ui/notice.tsx";
+import { type MessageKey, useText } from "../ui/text.ts";
+import { CategorySelect, useForumSettings } from "./forum/settings.tsx";
 import { MergeDialog } from "./merge-queries.tsx";
+import { withToast } from "./post-actions.tsx";
 import "./messages.ts";
 
 export interface QueryActionsProps {
@@ -18,99 +21,111 @@ export interface QueryActionsProps {
 }
 
 /** Everything here can be undone, so nothing asks for confirmation. */
-export function QueryActions({ thread: { query }, mayTeach }: QueryActionsProps) {
+export function QueryActions({ thread: { query, isFollowing }, mayTeach }: QueryActionsProps) {
   const text = useText();
-  const [isMerging, setMerging] = useState(false);
-  const { queryId, isOwn, isMerged, visibility, isSameAsMine } = query;
-  const settles = isOwn || mayTeach;
+  const [dialog, setDialog] = useState<"merge" | "category" | null>(null);
+  const same = useCommand("queries.askSameQuery");
+  const follow = useCommand("queries.followQuery");
+  const actions = useMenuActions(query, mayTeach, () => setDialog("category"));
+  const { queryId, isOwn, isMerged, isSameAsMine } = query;
+  const isQuestion = query.kind === "question";
   return (
-    <div className="stack-tight">
-      <div className="row">
-        {settles && !isMerged && <StateAction query={query} />}
-        {!settles && (
-          <Act
-            name="queries.askSameQuery"
-            input={{ queryId, same: !isSameAsMine }}
-            label={text(isSameAsMine ? "query.notSame" : "query.same")}
-            done={text(isSameAsMine ? "query.notSameDone" : "query.sameDone")}
-          />
-        )}
-        {(isOwn || (mayTeach && visibility === "class")) && (
-          <Act
-            name="queries.setQueryVisibility"
-            input={{ queryId, visibility: visibility === "class" ? "staff" : "class" }}
-            label={text(visibility === "class" ? "query.hide" : "query.show")}
-            done={text(visibility === "class" ? "query.hidden" : "query.shown")}
-          />
-        )}
-        {mayTeach && !isMerged && <Button onPress={() => setMerging(true)}>{text("merge.open")}</Button>}
-      </div>
-      {isMerging && <MergeDialog query={query} onClose={() => setMerging(false)} />}
-    </div>
+    <>
+      {isQuestion && !isOwn && !mayTeach && (
+        <Button
+          isPending={same.isPending}
+          onPress={() =>
+            withToast(
+              same.run({ queryId, same: !isSameAsMine }),
+              text(isSameAsMine ? "query.notSameDone" : "query.sameDone"),
+            )
+          }
+        >
+          {text(isSameAsMine ? "query.notSame" : "query.same")}
+        </Button>
+      )}
+      {!(isQuestion && isOwn) && (
+        <Button
+          icon="bell"
+          isPending={follow.isPending}
+          onPress={() =>
+            withToast(
+              follow.run({ queryId, following: !isFollowing }),
+              text(isFollowing ? "forum.unfollowDone" : "forum.followDone"),
+            )
+          }
+        >
+          {text(isFollowing ? "forum.unfollow" : "forum.follow")}
+        </Button>
+      )}
+      {isQuestion && mayTeach && !isMerged && (
+        <Button onPress={() => setDialog("merge")}>{text("merge.open")}</Button>
+      )}
+      {actions.length > 0 && <Menu label={text("forum.threadMenu")} actions={actions} />}
+      {dialog === "merge" && <MergeDialog query={query} onClose={() => setDialog(null)} />}
+      {dialog === "category" && <CategoryDialog query={query} onClose={() => setDialog(null)} />}
+    </>
   );
 }
 
-/** Closes or reopens the question. */
-function StateAction({ query: { queryId, state } }: { readonly query: Query }) {
+function useMenuActions(query: Query, mayTeach: boolean, onChangeCategory: () => void): MenuAction[] {
   const text = useText();
-  return state === "closed" ? (
-    <Act
-      name="queries.reopenQuery"
-      input={{ queryId }}
-      label={text("query.reopen")}
-      done={text("query.reopened")}
-    />
-  ) : (
-    <Act
-      name="queries.closeQuery"
-      input={{ queryId }}
-      label={text("query.close")}
-      done={text("query.closed")}
-    />
-  );
-}
+  const close = useCommand("queries.closeQuery");
+  const reopen = useCommand("queries.reopenQuery");
+  const share = useCommand("queries.setQueryVisibility");
+  const organize = useCommand("queries.organizeQuery");
+  const { allowsAnonymous, categories } = useForumSettings(query.courseId);
+  const { queryId, isPinned } = query;
+  const isQuestion = query.kind === "question";
+  const isAsker = isQuestion && query.isOwn;
+  const actions: MenuAction[] = [];
+  const offer = (label: MessageKey, done: MessageKey, run: () => Promise<unknown>) =>
+    actions.push({ id: label, label: text(label), run: () => withToast(run(), text(done)) });
 
-type ActName =
-  | "queries.closeQuery"
-  | "queries.reopenQuery"
-  | "queries.askSameQuery"
-  | "queries.setQueryVisibility"
-  | "queries.unmergeQuery";
-
-interface ActProps {
-  readonly name: ActName;
-  readonly input: {
-    readonly queryId: string;
-    readonly same?: boolean;
-    readonly visibility?: Query["visibility"];
-  };
-  readonly label: string;
-  readonly done: string;
-}
-
-function Act({ name, input, label, done }: ActProps) {
-  const { run, isPending, error } = useCommand(name);
-  async function act() {
-    try {
-      await run(input as Parameters<typeof run>[0]);
-      toast(done);
-    } catch {
-      // The error appears below the button.
-    }
+  if (mayTeach)
+    offer(isPinned ? "forum.unpin" : "forum.pin", isPinned ? "forum.unpinDone" : "forum.pinDone", () =>
+      organize.run({ queryId, pinned: !isPinned }),
+    );
+  if (mayTeach && categories.length > 0)
+    actions.push({ id: "category", label: text("forum.move"), run: onChangeCategory });
+  if (query.visibility === "class" && (isAsker || (isQuestion && mayTeach)))
+    offer("query.hide", "query.hidden", () => share.run({ queryId, visibility: "staff" }));
+  if (query.visibility === "staff" && isAsker && !query.isHidden) {
+    const shareAs = (anonymous: boolean) => () => share.run({ queryId, visibility: "class", anonymous });
+    offer("query.show", "query.shown", shareAs(false));
+    if (allowsAnonymous) offer("query.showAnonymously", "query.shown", shareAs(true));
   }
+  if ((isAsker || mayTeach) && !query.isMerged) {
+    if (query.state === "closed") offer("query.reopen", "query.reopened", () => reopen.run({ queryId }));
+    else offer("query.close", "query.closed", () => close.run({ queryId }));
+  }
+  return actions;
+}
+
+function CategoryDialog({ query, onClose }: { readonly query: Query; readonly onClose: () => void }) {
+  const text = useText();
+  const { run } = useCommand("queries.organizeQuery");
+  const { courseId, queryId } = query;
+  const { categories } = useForumSettings(courseId);
+  const [categoryId, setCategoryId] = useState(
+    categories.find((each) => each.categoryId === query.categoryId)?.categoryId,
+  );
   return (
-    <div className="stack-tight">
-      <Button isPending={isPending} onPress={() => void act()}>
-        {label}
-      </Button>
-      <ErrorNotice error={error} />
-    </div>
+    <FormDialog
+      title={text("forum.move")}
+      draft={`category:${queryId}`}
+      onSubmit={(_fields, key) => run({ queryId, categoryId: categoryId ?? null }, key)}
+      onClose={onClose}
+    >
+      <CategorySelect courseId={courseId} value={categoryId} onChange={setCategoryId} />
+    </FormDialog>
   );
 }
 
 /** Says if the question was merged, or which ones were merged into it. */
 export function MergedNotice({ thread: { query, merged }, mayTeach }: QueryActionsProps) {
   const text = useText();
+  const unmerge = useCommand("queries.unmergeQuery");
   const { courseId, queryId, isMerged, mergedInto } = query;
   if (isMerged)
     return (
@@ -124,12 +139,12 @@ export function MergedNotice({ thread: { query, merged }, mayTeach }: QueryActio
           )}
           {mayTeach && (
             <IfOpen>
-              <Act
-                name="queries.unmergeQuery"
-                input={{ queryId }}
-                label={text("merge.undo")}
-                done={text("merge.undone")}
-              />
+              <Button
+                isPending={unmerge.isPending}
+                onPress={() => withToast(unmerge.run({ queryId }), text("merge.undone"))}
+              >
+                {text("merge.undo")}
+              </Button>
             </IfOpen>
           )}
         </div>

@@ -1,33 +1,39 @@
-/** A question in a list. */
+/** A thread in a list. */
 import { Link } from "@tanstack/react-router";
 import type { Query } from "../contract.ts";
-import { relativeText } from "../ui/pieces.tsx";
+import { Badge, relativeText } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
+import { useCategoryName } from "./forum/settings.tsx";
 import { QueryStateBadge } from "./query-state.tsx";
 import "./messages.ts";
 import "./queries.css";
 
 export interface QueryRowProps {
   readonly query: Query;
-  readonly isOwn: boolean;
   /** Null if the list is about one course. */
   readonly code: string | null;
 }
 
-export function QueryRow({ query, isOwn, code }: QueryRowProps) {
+export function QueryRow({ query, code }: QueryRowProps) {
   const text = useText();
-  const { courseId, queryId, answerCount, page } = query;
-  const when = relativeText(query.createdAt);
+  const { courseId, queryId, answerCount, page, isOwn } = query;
+  const isDiscussion = query.kind === "discussion";
+  const category = useCategoryName(courseId, query.categoryId);
+  const by = { name: query.asker?.name ?? text("query.anonymous"), when: relativeText(query.createdAt) };
   const facts = [
     code,
-    isOwn
-      ? text("queries.youAsked", { when })
-      : text("queries.by", { name: query.asker?.name ?? text("query.anonymous"), when }),
+    category,
+    isDiscussion
+      ? text(isOwn ? "forum.youPosted" : "forum.postedBy", by)
+      : text(isOwn ? "queries.youAsked" : "queries.by", by),
     page === null ? null : text("queries.onPage", { page }),
-    query.visibility === "class" ? text("queries.forClass") : null,
+    query.isHidden ? text("forum.hidden") : query.visibility === "staff" ? text("forum.private") : null,
     query.sameCount === 0 ? null : text("queries.sames", { count: query.sameCount }),
+    query.voteCount === 0 ? null : text("forum.foundHelpful", { count: query.voteCount }),
     query.isMerged ? text("queries.merged") : null,
-    answerCount === 0 ? null : text("queries.answers", { count: answerCount }),
+    answerCount === 0
+      ? null
+      : text(isDiscussion ? "forum.replies" : "queries.answers", { count: answerCount }),
   ].filter((fact) => fact !== null);
   return (
     <li className="query-row">
@@ -45,6 +51,7 @@ export function QueryRow({ query, isOwn, code }: QueryRowProps) {
           ))}
         </p>
       </div>
+      {query.isPinned && <Badge tone="accent">{text("forum.pinned")}</Badge>}
       <QueryStateBadge query={query} isShort />
     </li>
   );

@@ -8,7 +8,7 @@ import "./messages.ts";
 const tones = { open: "warm", answered: "good", closed: undefined } as const;
 
 export interface QueryStateBadgeProps {
-  readonly query: Pick<Query, "state" | "waitingSince">;
+  readonly query: Pick<Query, "state" | "waitingSince" | "kind" | "hasPoll" | "assignmentId">;
   /** Set this if the page already says what the question is waiting for. */
   readonly isShort?: boolean;
 }
@@ -16,6 +16,14 @@ export interface QueryStateBadgeProps {
 export function QueryStateBadge({ query, isShort = false }: QueryStateBadgeProps) {
   const text = useText();
   const { state, waitingSince } = query;
+  if (query.kind === "discussion" && state !== "closed")
+    return (
+      <Badge>
+        {text(
+          query.assignmentId !== null ? "forum.graded" : query.hasPoll ? "forum.poll" : "forum.discussion",
+        )}
+      </Badge>
+    );
   const tone = tones[state];
   return (
     <Badge {...(tone === undefined ? {} : { tone })}>

@@ -33,6 +33,18 @@ export const queriesRoutes = [
   createRoute({
     getParentRoute: () => column,
     path: "courses/$courseId/queries/$queryId",
+    validateSearch: ({ page }: Readonly<Record<string, unknown>>): { page?: number } =>
+      typeof page === "number" && Number.isInteger(page) && page > 0 ? { page } : {},
     component: lazyRouteComponent(() => import("./get-query.tsx"), "QueryPage"),
+  }),
+  createRoute({
+    getParentRoute: () => column,
+    path: "courses/$courseId/queries/discuss",
+    component: lazyRouteComponent(() => import("./forum/start-discussion.tsx"), "StartDiscussionPage"),
+  }),
+  createRoute({
+    getParentRoute: () => course,
+    path: "forum-health",
+    component: lazyRouteComponent(() => import("./forum/get-forum-health.tsx"), "ForumHealthPage"),
   }),
 ] as const;

@@ -1,25 +1,42 @@
-/** Suggests similar questions and materials while people type, because the answer may already exist. */
+/** Suggests the tutor's answer, similar threads and materials while people type, because the answer may already exist. */
 import { Link } from "@tanstack/react-router";
 import { useRead } from "../data.ts";
+import { lazyPart } from "../lazy-part.ts";
 import { addressOf } from "../shared/links/place-address.ts";
+import type { TutorPreviewProps } from "../tutor/chat/preview.tsx";
 import { useSettled } from "../ui/settled.ts";
 import { labelOf, useText } from "../ui/text.ts";
+import type { QuerySubject } from "./about.tsx";
 import "./messages.ts";
 import "./queries.css";
 
 const pauseMs = 400;
+/** The tutor needs a whole thought, and costs more. */
+const tutorPauseMs = 1_200;
 const charactersMin = 8;
 
-export function Similar({ courseId, draft }: { readonly courseId: string; readonly draft: string }) {
+const TutorPreview = lazyPart<TutorPreviewProps>(
+  async () => (await import("../tutor/chat/preview.tsx")).TutorPreview,
+);
+
+interface SimilarProps {
+  readonly courseId: string;
+  readonly draft: string;
+  readonly about: QuerySubject;
+}
+
+export function Similar({ courseId, draft, about: { materialId, assignmentId } }: SimilarProps) {
   const text = useText();
-  const settled = useSettled(draft.trim().slice(0, 1_500), pauseMs);
+  const typed = draft.trim().slice(0, 1_500);
+  const settled = useSettled(typed, pauseMs);
+  const question = useSettled(typed, tutorPauseMs);
   const isLong = settled.length >= charactersMin;
   const similar = useRead("search.findSimilar", { courseId, text: settled, limit: 5 }, { enabled: isLong });
   const items = isLong ? (similar.data?.items ?? []) : [];
   return (
-    <section aria-label={text("similar.title")} aria-live="polite">
+    <section className="similar stack" aria-label={text("similar.title")} aria-live="polite">
       {items.length > 0 && (
-        <div className="similar stack-tight">
+        <div className="stack-tight">
           <p className="item-title">{text("similar.title")}</p>
           <ul className="stack-tight">
             {items.map((item) => {
@@ -38,6 +55,14 @@ export function Similar({ courseId, draft }: { readonly courseId: string; readon
             })}
           </ul>
         </div>
+      )}
+      {question.length >= charactersMin && (
+        <TutorPreview
+          courseId={courseId}
+          question={question}
+          about={{ materialId, assignmentId }}
+          title={text("similar.tutor")}
+        />
       )}
     </section>
   );

@@ -1,10 +1,18 @@
-import type { Query } from "../contract.ts";
+/** Which threads a list shows. */
+import type { ReadInput } from "../contract.ts";
 import { Segments } from "../ui/segments.tsx";
 import { useText } from "../ui/text.ts";
 import "./messages.ts";
 
-export type Shown = Query["state"] | "all";
-const choices: readonly Shown[] = ["open", "answered", "closed", "all"];
+/** What each choice asks the server for. */
+export const filters = {
+  all: { order: "recent" },
+  open: { state: "open" },
+  discussions: { order: "recent", kind: "discussion" },
+  mine: { order: "recent", whose: "mine" },
+} as const satisfies Record<string, ReadInput<"queries.getQueries">>;
+
+export type Shown = keyof typeof filters;
 
 export interface StateFilterProps {
   readonly shown: Shown;
@@ -16,7 +24,10 @@ export function StateFilter({ shown, onChange }: StateFilterProps) {
   return (
     <Segments
       label={text("show")}
-      options={choices.map((value) => ({ value, label: text(`queries.${value}`) }))}
+      options={(Object.keys(filters) as Shown[]).map((value) => ({
+        value,
+        label: text(`forum.show.${value}`),
+      }))}
       value={shown}
       onChange={onChange}
     />

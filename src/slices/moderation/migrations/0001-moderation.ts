@@ -1,5 +1,6 @@
 /** Cases, reports, what waits for the classifier, and support contacts. */
-import type { Migration } from "#engines/store/port.ts";
+import type { Database, Migration } from "#engines/store/port.ts";
+import { hasMigration } from "#kernel/declare/has-migration.ts";
 
 export const moderation: Migration = {
   name: "moderation/0001-moderation",
@@ -55,3 +56,6 @@ export const moderation: Migration = {
       .addColumn("person_id", "text", (column) => column.notNull()),
   ],
 };
+
+/** False during an upgrade. What is written then isn't classified. */
+export const hasModeration = (database: Database) => hasMigration(database, moderation.name);

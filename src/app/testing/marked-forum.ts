@@ -1,0 +1,22 @@
+/** The forum of the marked course: a discussion with a poll, and a reply that was reported and hidden. */
+import type { MarkedSchool } from "./marked-course.ts";
+import type { Mark } from "./marked-quizzes.ts";
+
+const staff = ["admin", "teacher", "assistant"] as const;
+
+export async function makeMarkedForum({ must }: MarkedSchool, courseId: string, mark: Mark): Promise<void> {
+  const { queryId = "" } = await must("teacher", "queries.startDiscussion", {
+    courseId,
+    title: "A discussion",
+    body: "Vote and reply.",
+    poll: { options: [mark("discussion", "open", "option", [...staff, "student", "classmate"]), "Neither"] },
+  });
+  const { answers } = await must<{ answers: { answerId: string }[] }>("student", "queries.answerQuery", {
+    queryId,
+    body: mark("discussion", "hidden", "reply", [...staff, "student"]),
+  });
+  const content = { courseId, kind: "answer", contentId: answers[0]?.answerId ?? "" };
+  const note = mark("report", "decided", "note", [...staff, "classmate"]);
+  await must("classmate", "moderation.reportContent", { ...content, reason: "spam", note });
+  await must("teacher", "moderation.hideContent", content);
+}

@@ -1,0 +1,147 @@
+/** Reports, flags and decisions, with the forum's posts as content. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
+import { hourMs } from "#base/time-units.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
+import { assignmentsSlice } from "../assignments/slice.ts";
+import type { Persona } from "../courses/fixtures.ts";
+import { eachCourse } from "../courses/testing.ts";
+import { materialsSlice } from "../materials/slice.ts";
+import { noticesSlice } from "../notices/slice.ts";
+import { buildQuery } from "../queries/fixtures.ts";
+import { queriesSlice } from "../queries/slice.ts";
+import { searchSlice } from "../search/slice.ts";
+import { type Concern, reportLimit } from "./schema.ts";
+import { moderationSlice } from "./slice.ts";
+
+const slices = [materialsSlice, assignmentsSlice, moderationSlice, queriesSlice, noticesSlice, searchSlice];
+
+eachCourse("moderation", slices, (built) => {
+  const call = <Name extends OperationName>(who: Persona, name: Name, input: InputOf<Name>) =>
+    built().test.must<OutputOf<Name>>(built().people[who].token, name, input as never);
+  const course = () => ({ courseId: built().course.courseId });
+  async function settle() {
+    // A flag is saved in one round, and its notification is sent in the next.
+    for (let round = 0; round < 3; round++) await built().test.kernel.settle();
+  }
+  /** A new thread with one reply. */
+  async function post(who: Persona, body: string) {
+    built().test.clock.advance(hourMs);
+    const { queryId } = await call("assistant", "queries.startDiscussion", {
+      ...course(),
+      title: "Week 1",
+      body: "Go.",
+    });
+    const contentId = (await call(who, "queries.answerQuery", { queryId, body })).answers[0]?.answerId ?? "";
+    await settle();
+    return { queryId, content: { ...course(), kind: "answer", contentId } };
+  }
+  const casesOf = async (who: Persona, contentId: string, concern: Concern = "abuse") =>
+    (await call(who, "moderation.listCases", { ...course(), concern })).items.filter(
+      (each) => each.contentId === contentId,
+    );
+  const notices = async (who: Persona, caseId: string) =>
+    (await call(who, "notices.listNotices", {})).items.filter(({ subjectId }) => subjectId === caseId).length;
+
+  test("a reported reply stays until a moderator hides it, keeps its evidence, and comes back on undo", async () => {
+    const { queryId, content } = await post("student", "Buy cheap wombat essays here");
+    for (const note of ["An ad", "Again"])
+      await call("classmate", "moderation.reportContent", { ...content, reason: "spam", note });
+    await call("student", "queries.editAnswer", {
+      answerId: content.contentId,
+      version: 1,
+      body: "Wombat facts",
+    });
+    await settle();
+    const [found] = await casesOf("assistant", content.contentId);
+    assert(found !== undefined);
+    assert.deepEqual(
+      [found.text, found.isEdited, found.reports.map(({ note }) => note)],
+      ["Buy cheap wombat essays here", true, ["An ad"]],
+    );
+    const { caseId } = found;
+    assert.equal(await notices("instructor", caseId), 1);
+    const shown = async (who: Persona) => (await call(who, "queries.getQuery", { queryId })).answers[0];
+    const hits = async () => (await call("classmate", "search.search", { text: "wombat" })).items.length;
+    assert.deepEqual([(await shown("classmate"))?.body, await hits()], ["Wombat facts", 1]);
+
+    const { version } = await call("assistant", "moderation.decideCase", {
+      caseId,
+      version: 1,
+      state: "hidden",
+    });
+    await assert.rejects(
+      call("instructor", "moderation.decideCase", { caseId, version: 1, state: "dismissed" }),
+      { code: "decided_meanwhile" },
+    );
+    await settle();
+    const hidden = await shown("classmate");
+    assert.deepEqual([hidden?.body, hidden?.author, await hits()], ["", null, 0]);
+    assert.equal((await shown("student"))?.body, "Wombat facts");
+    await assert.rejects(
+      call("student", "queries.editAnswer", { answerId: content.contentId, version: 2, body: "x" }),
+      { code: "query_hidden" },
+    );
+    await call("assistant", "moderation.decideCase", { caseId, version, state: "open" });
+    assert.equal((await shown("classmate"))?.body, "Wombat facts");
+  });
+
+  test("a hidden thread is gone for the class, and its author can't share it again", async () => {
+    const { queryId } = await buildQuery(built(), { about: { visibility: "class" } });
+    const content = { ...course(), kind: "query", contentId: queryId };
+    await call("assistant", "moderation.hideContent", content);
+    await assert.rejects(call("classmate", "queries.getQuery", { queryId }), { code: "not_found" });
+    await assert.rejects(call("classmate", "moderation.reportContent", { ...content, reason: "spam" }), {
+      code: "not_found",
+    });
+    await assert.rejects(call("student", "queries.setQueryVisibility", { queryId, visibility: "class" }), {
+      code: "query_hidden",
+    });
+    await call("assistant", "moderation.hideContent", { ...content, hidden: false });
+    assert.equal((await call("classmate", "queries.getQuery", { queryId })).query.isHidden, false);
+  });
+
+  test("distress reaches only the support contact, and nothing is hidden", async () => {
+    const { people } = built();
+    await call("instructor", "moderation.setSupportContact", { ...course(), personId: people.assistant.id });
+    const { queryId, content } = await post(
+      "student",
+      "Sorry I missed the lab. I don't want to be alive anymore.",
+    );
+    const [{ caseId = "" } = {}] = await casesOf("assistant", content.contentId, "distress");
+    assert.equal(await notices("assistant", caseId), 1);
+    for (const who of ["instructor", "admin"] as const) {
+      assert.deepEqual(
+        [await casesOf(who, content.contentId, "distress"), await notices(who, caseId)],
+        [[], 0],
+      );
+      await assert.rejects(call(who, "moderation.getCase", { caseId }), { code: "not_found" });
+      assert.doesNotMatch(JSON.stringify(await call(who, "moderation.summarizeQueue", course())), /distress/);
+    }
+    assert.equal((await call("classmate", "queries.getQuery", { queryId })).answers[0]?.isHidden, false);
+  });
+
+  test("abuse asks for a review, and frustration only counts toward the mood", async () => {
+    const rude = await post("student", "Shut up, you idiot. Nobody wants you here.");
+    const tired = await post("classmate", "This assignment is ridiculous, I'm so sick of it.");
+    assert.equal((await casesOf("instructor", rude.content.contentId)).length, 1);
+    assert.deepEqual(await casesOf("instructor", tired.content.contentId), []);
+    const [{ caseId = "" } = {}] = await casesOf("instructor", tired.content.contentId, "frustration");
+    assert.equal(await notices("instructor", caseId), 0);
+    const week = async () => (await call("instructor", "queries.getForumHealth", course())).weeks.at(-1);
+    const { posts, frustrated, questions, unanswered } = (await week()) ?? {};
+    assert.deepEqual([posts, frustrated, questions, unanswered], [5, 1, 1, 1]);
+    await call("instructor", "moderation.decideCase", { caseId, version: 1, state: "dismissed" });
+    assert.equal((await week())?.frustrated, 0);
+  });
+
+  onSqlite().test("an instructor who is reported doesn't see the case, and reports have a limit", async () => {
+    const { content } = await post("instructor", "Read the syllabus.");
+    const report = () => call("student", "moderation.reportContent", { ...content, reason: "other" });
+    for (let sent = 0; sent < reportLimit.attemptsMax; sent++) await report();
+    await assert.rejects(report(), { code: "rate_limited" });
+    assert.deepEqual(await casesOf("instructor", content.contentId), []);
+    assert.equal((await casesOf("admin", content.contentId))[0]?.reports.length, 1);
+  });
+});

@@ -1,0 +1,58 @@
+/** The forum in a real browser: from a question to its endorsed answer, and from a report to its decision. */
+import assert from "node:assert/strict";
+import { after, afterEach, before, test } from "node:test";
+import type { Page } from "playwright-core";
+import { say } from "../app-text.ts";
+import { type Demo, openDemo } from "../demo.ts";
+
+let demo: Demo;
+
+before(async () => {
+  demo = await openDemo();
+});
+afterEach(() => demo.closeTabs());
+after(() => demo?.close());
+
+const phone = { width: 390, height: 844 };
+const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
+
+test("a student asks anonymously on a phone, a classmate answers, and an instructor endorses it", async () => {
+  const asker = await demo.openAs("mira", `/courses/${demo.courseId}/queries`, phone);
+  await asker
+    .getByRole("main")
+    .getByRole("link", { name: say("forum.ask"), exact: true })
+    .click();
+  const title = "Do I need a tripod?";
+  await asker.getByLabel(say("title"), { exact: true }).fill(title);
+  await asker.getByLabel(say("ask.body")).fill("My hands shake when I hold the binoculars.");
+  await asker.getByText(say("ask.anonymous")).click();
+  await press(asker, say("ask.submit"));
+  await asker.getByRole("heading", { level: 1, name: title }).waitFor();
+
+  const classmate = await demo.openAs("lena", asker.url());
+  await classmate.getByText(say("query.anonymous")).waitFor();
+  await classmate.getByRole("textbox", { name: say("query.answerLabel") }).fill("Lean on a wall instead.");
+  await press(classmate, say("query.answer"));
+  const teacher = await demo.openAs("ines", asker.url());
+  await press(teacher, say("query.endorse"));
+  await asker.getByText(say("query.endorsedBy", { name: "" })).waitFor();
+  assert.doesNotMatch(await classmate.getByRole("main").innerText(), /Mira/);
+});
+
+test("a student reports a reply, and a moderator hides it from the queue", async () => {
+  const student = await demo.openAs("lena", `/courses/${demo.courseId}/queries`, phone);
+  await student.getByRole("link", { name: /streetlights/ }).click();
+  const rude = student.getByRole("article").filter({ hasText: "look at the forecast" });
+  await rude.getByRole("button", { name: say("forum.postMenu") }).click();
+  await student.getByRole("menuitem", { name: say("forum.report") }).click();
+  await student.getByLabel(say("reporting.note")).fill("This is mean.");
+  await press(student, say("reporting.send"));
+
+  const teacher = await demo.openAs("ines", `/courses/${demo.courseId}/moderation`);
+  await teacher.getByRole("radio", { name: say("moderation.concern.abuse") }).click();
+  await teacher.getByText("This is mean.").waitFor();
+  await press(teacher, say("moderation.hide"));
+  await teacher.getByText(say("moderation.empty.abuse")).waitFor();
+  await student.getByText(say("forum.hiddenReply")).waitFor();
+  assert.equal(await rude.count(), 0);
+});
