@@ -30,8 +30,8 @@ export async function seedForum({ call }: DemoCalls, code: string, courseId: str
   const { queryId } = await call<{ queryId: string }>("lena", "queries.startDiscussion", {
     courseId,
     categoryId: observing,
-    title: "Where do you go to get away from the streetlights?",
-    body: "I tried the football field behind the library. It's dark enough after ten.",
+    title: "Which observing spots have no streetlights?",
+    body: "The football field behind the library has a good view of the Milky Way.",
   });
   async function reply(who: PersonKey, body: string, more = {}): Promise<string> {
     const thread = await call<{ answers: { answerId: string }[] }>(who, "queries.answerQuery", {
