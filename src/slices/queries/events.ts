@@ -2,7 +2,7 @@
 import { eventType } from "#kernel/declare/event.ts";
 
 type QueryFacts = { queryId: string; courseId: string };
-/** `askerId` is null if the question is anonymous. It's then whoever asked `queryId`. */
+/** `askerId` is null if the question is anonymous. It's then the student who asked `queryId`. */
 type AskerFacts = QueryFacts & { askerId: string | null };
 
 export const queryCreated = eventType<AskerFacts>("query.created");

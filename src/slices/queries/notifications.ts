@@ -112,7 +112,7 @@ function askerOf(queryId: string, askerId: string | null): Occasion["to"] {
   };
 }
 
-/** Who follows the thread of a reply, and whom it responds to. Whoever asked a question hears of answers anyway. */
+/** Who follows the thread of a reply, and whom it responds to. The student who asked a question hears of answers anyway. */
 async function followersOf(database: Database, courseId: string, answerId: string): Promise<string[]> {
   if (!(await hasForum(database))) return [];
   const db = tablesOf<QueriesTables>(database);

@@ -50,9 +50,9 @@ test("a student reports a reply, and a moderator hides it from the queue", async
 
   const teacher = await demo.openAs("ines", `/courses/${demo.courseId}/moderation`);
   await teacher.getByRole("radio", { name: say("moderation.concern.abuse") }).click();
-  await teacher.getByText("This is mean.").waitFor();
-  await press(teacher, say("moderation.hide"));
-  await teacher.getByText(say("moderation.empty.abuse")).waitFor();
+  const reported = teacher.getByRole("article").filter({ hasText: "This is mean." });
+  await reported.getByRole("button", { name: say("moderation.hide") }).click();
+  await reported.waitFor({ state: "detached" });
   await student.getByText(say("forum.hiddenReply")).waitFor();
   assert.equal(await rude.count(), 0);
 });

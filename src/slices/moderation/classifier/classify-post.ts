@@ -42,7 +42,7 @@ const passagesMax = 20;
 /** A decision starts to count from the first cosine, and overrules the classifier from the second. */
 const similarity = { from: 0.6, to: 0.9 };
 
-/** Waits until the examples are embedded with this model. Otherwise the first posts would be judged by spelling alone. */
+/** Waits until the examples are embedded with this model. Otherwise the first posts would be classified by spelling alone. */
 export const prepareClassifier = (embedder: TextEmbedder) => postClassifier.prepare(embedder);
 
 /**
