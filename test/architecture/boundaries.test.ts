@@ -267,7 +267,10 @@ test("only engines name a driver, and only doors and app a protocol's library", 
 test("time, chance and the outside come in through ports, so that a test or the simulator can own them", () => {
   const ambient =
     /\bDate\.now\(|\bnew Date\(\)|\bMath\.random\(|\bsetTimeout\(|\bsetInterval\(|\bfetch\(|\bprocess\.env\b/;
-  const pure = sources.filter((file) => /^src\/(raft|kernel|slices)\//.test(file) && !isTest(file));
+  // A `.browser.ts` file only holds the text of a script for an endpoint's page.
+  const pure = sources.filter(
+    (file) => /^src\/(raft|kernel|slices)\//.test(file) && !isTest(file) && !file.endsWith(".browser.ts"),
+  );
   const wrong = pure.filter((file) =>
     ambient.test(readFileSync(join(root, file), "utf8").replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*/g, "")),
   );

@@ -162,7 +162,7 @@ async function record(step: Step<WebhooksTables>, address: Address, outcome: Out
 
   const isFinal = problem === null || pausedBecause !== null || message.type === testEventType;
   const pauseMs = isFinal ? undefined : retryMs[message.attempts];
-  // Up to a tenth later, so that the messages of an outage don't all come back at once.
+  // Up to a tenth later, so that the messages of an outage don't all come back at the same time.
   const jitter = 1 + (step.random(1)[0] ?? 0) / 2_560;
   await changeMessage(tx, address, {
     ...ended,

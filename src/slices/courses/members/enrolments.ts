@@ -65,7 +65,7 @@ export async function enrol(
 }
 
 /**
- * Enrolls someone who comes by themselves, unless they are in the course. Refuses with `enrolment_ended` or
+ * Enrolls someone who has asked to join, unless they are in the course. Refuses with `enrolment_ended` or
  * `course_full`.
  */
 export async function joinCourseAs(

@@ -14,6 +14,7 @@ import { browserEndpoint, noticePage, parametersOf } from "../protocol/pages.ts"
 import { paths, withQuery } from "../protocol/paths.ts";
 import { foreignText, launchMs, urlLengthMax } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { loginScript } from "./login.browser.ts";
 
 export const statePurpose = "lti-state";
 export const nonceFor = (tokens: TokenSealer, state: string) => tokens.fingerprint(`lti nonce ${state}`);
@@ -45,30 +46,6 @@ export const findIssuer = operation({
     return platform;
   },
 });
-
-/** The frame waits for what an instructor chooses in the new tab, because the platform expects it from the frame. */
-const script = `
-const form = document.forms[0];
-const { nonce, key, next, selection } = form.dataset;
-if (self === top) {
-  localStorage.setItem("lyceum-launch-" + nonce, key);
-  location.replace(next);
-} else {
-  form.hidden = false;
-  const frame = crypto.getRandomValues(new Uint32Array(6)).join("-");
-  form.elements.frame.value = frame;
-  form.addEventListener("submit", async () => {
-    form.hidden = true;
-    document.querySelector("[role=status]").textContent = "Lyceum is open in another tab. To open it again, reload this page.";
-    const url = selection + "?key=" + frame;
-    for (let tries = 0; tries < 3600; tries++) {
-      await new Promise((resolve) => setTimeout(resolve, 1000));
-      const answer = document.hidden ? null : await fetch(url).catch(() => null);
-      if (answer?.status === 200) return location.replace(url);
-      if (answer?.status === 410) return;
-    }
-  });
-}`;
 
 const passedOn = ["iss", "client_id", "login_hint", "lti_message_hint"];
 
@@ -119,7 +96,7 @@ export const loginEndpoint = browserEndpoint({
         ...fields.map(([name, value]) => `<input type="hidden" name="${name}" value="${escapeHtml(value)}">`),
         '<p>This activity opens in its own tab.</p><button>Open Lyceum</button></form><p role="status"></p>',
       ].join(""),
-      script,
+      script: loginScript,
       formAction: "'self'",
       connectSources: "'self'",
     });

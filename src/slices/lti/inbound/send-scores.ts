@@ -86,7 +86,7 @@ async function takeTurn(
   const changed = platform?.enabled === 1 ? await changedScores(run, passback) : [];
   if (platform === undefined || changed.length === 0) return { isDone: true, problem: null };
 
-  // Students whom the platform refuses, such as those who have left, must not always be the ones who get the turn.
+  // Students whom the platform refuses, such as people who have left, must not always be the ones who get the turn.
   const from = (Math.floor(run.now / retryMs) * scoresPerTurnMax) % changed.length;
   const turn = [...changed.slice(from), ...changed.slice(0, from)].slice(0, scoresPerTurnMax);
   const problems: string[] = [];
@@ -178,7 +178,7 @@ async function accessToken(
   ).access_token;
 }
 
-/** A score without points takes back a grade that is hidden again. */
+/** A score without points withdraws a grade that is hidden again. */
 async function send(run: Run, passback: LtiPassbacksTable, token: string, row: LtiPassbackScoresTable) {
   const [scoreGiven, scoreMaximum] = row.sent?.split("/").map((hundredths) => Number(hundredths) / 100) ?? [];
   const url = new URL(passback.line_item_url);

@@ -75,7 +75,7 @@ export const addFirstKey = operation({
 /** Others fetch our keys again when they see an unknown id. The previous key stays published for messages under way. */
 export const rotateKey = operation({
   name: "lti.rotateKey",
-  summary: "Replaces the key that signs LTI messages. Tools and platforms get the new one by themselves.",
+  summary: "Replaces the key that signs LTI messages. Tools and platforms get the new one automatically.",
   kind: "command",
   input: z.strictObject({}),
   output: z.object({}),
