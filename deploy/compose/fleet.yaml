@@ -58,7 +58,9 @@ services:
   seaweedfs:
     image: docker.io/chrislusf/seaweedfs:4.18
     # Only its S3 port asks for credentials, so the others stay inside the container.
-    command: server -dir=/data -ip=127.0.0.1 -ip.bind=127.0.0.1 -volume.max=0 -master.telemetry=false -s3 -s3.ip.bind=0.0.0.0
+    command: >-
+      server -dir=/data -ip=127.0.0.1 -ip.bind=127.0.0.1 -master.volumeSizeLimitMB=256 -volume.max=0
+      -master.telemetry=false -s3 -s3.ip.bind=0.0.0.0
     restart: unless-stopped
     environment: *credentials
     volumes: ["files:/data"]
