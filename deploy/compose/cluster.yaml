@@ -1,4 +1,4 @@
-# Three nodes that form a cluster by themselves, behind a load balancer. See docs/operate/containers.md.
+# Three nodes that form a cluster automatically, behind a load balancer. See docs/operate/containers.md.
 name: lyceum-cluster
 
 x-node: &node

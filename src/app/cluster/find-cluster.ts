@@ -1,5 +1,5 @@
 /**
- * With the setting `peers`, nodes form a cluster by themselves, as containers must. A new node joins any peer that is a
+ * With the setting `peers`, nodes form a cluster automatically, as containers must. A new node joins any peer that is a
  * member. The first peer creates the cluster, but only once all others have said that they have no data. So a first
  * node that has lost its disk never starts a second, empty school while the others are down.
  */
