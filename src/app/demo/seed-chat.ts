@@ -29,7 +29,7 @@ export async function seedChat(
   const { messageId } = await post(
     general,
     "lena",
-    "My shadow at noon gave $\\theta \\approx 7.4^\\circ$. So close!",
+    "My shadow at noon gave $\\theta \\approx 7.4$ degrees. So close!",
   );
   for (const who of ["jonas", "ines"] as const)
     await call(who, "chat.setReaction", { roomId: general, messageId, reaction: "celebrate", isSet: true });

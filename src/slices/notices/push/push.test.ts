@@ -21,7 +21,7 @@ import { mailAfterPushMs, pushDelayMs, pushPauseMs } from "./push-notices.ts";
 
 const slices = [identitySlice({ coursesTaughtBy }), coursesSlice, noticesSlice, chatSlice];
 
-/** A student who has turned on push notifications, and quiet hours off. It's midnight. */
+/** A student who has turned on push notifications, and quiet hours off. It's 1:00 at the school. */
 async function openSchool(t: TestContext, engine: TestEngine) {
   const closing: (() => Promise<void>)[] = [];
   t.after(async () => {
@@ -107,7 +107,7 @@ eachEngine("push notifications", (engine) => {
     await announce("Seen in the app");
     await study("notices.markNoticesRead");
     await wait(pushDelayMs);
-    await study("notices.updateNoticePreferences", { version: 2, quietFrom: 0, quietTo: 7 * 60 });
+    await study("notices.updateNoticePreferences", { version: 2, quietFrom: 0, quietTo: 8 * 60 });
     for (const title of ["Night one", "Night two"]) await announce(title);
     await wait(6 * hourMs);
     assert.deepEqual(titles(), []);
