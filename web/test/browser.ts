@@ -79,7 +79,7 @@ async function start(options: LaunchOptions): Promise<Browser> {
       "--no-first-run",
       "--font-render-hinting=none",
       // A camera, microphone and screen for live classes, whose media server is on this machine.
-      "--use-fake-device-for-media-stream",
+      "--use-fake-device-for-media-stream=fps=5",
       "--use-fake-ui-for-media-stream",
       "--allow-loopback-in-peer-connection",
     ],

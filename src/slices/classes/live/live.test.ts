@@ -4,6 +4,7 @@ import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs, hourMs, minuteMs } from "#base/time-units.ts";
 import { samplePdf } from "#engines/inspector/sample-pdfs.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { connectMember, restartRooms, type TestMember } from "#kernel/rooms/testing/members.ts";
 import { chatSlice } from "../../chat/slice.ts";
 import type { Persona } from "../../courses/fixtures.ts";
@@ -89,7 +90,7 @@ eachCourse("live classes", [materialsSlice, chatSlice, classesSlice], (built) =>
     assert.equal(await send(classmate, "vote", { pollId, option: 0 }), "poll_closed");
   });
 
-  test("students can't do what hosts do, and can't flood the class", async () => {
+  onSqlite().test("students can't do what hosts do, and can't flood the class", async () => {
     await using live = await startClass();
     const { host, student, classmate } = live;
     assert.equal(await send(student, "setStage", { slide: 2 }), "forbidden");

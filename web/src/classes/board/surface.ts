@@ -64,6 +64,8 @@ export class Surface implements DrawingSurface {
       this.#selection,
       new UndoRedoShortcut(editor),
     ]);
+    // Otherwise it draws a frame around the part that it would export.
+    void editor.image.setAutoresizeEnabled(true).apply(editor);
     const root = editor.getRootElement();
     Object.assign(root.style, { height: "100%", minHeight: "0", background: "white" });
     for (const event of [EditorEventType.CommandDone, EditorEventType.CommandUndone])
@@ -125,7 +127,7 @@ export class Surface implements DrawingSurface {
     const toPage = Mat33.translation(Vec2.of(0, -(this.#page - 1) * pageHeight));
     this.#editor.viewport.resetTransform(Mat33.scaling2D(scale).rightMul(toPage));
     // These are in pixels of the screen.
-    this.#pen.setThickness(Math.max(1.5, 5 * scale));
+    this.#pen.setThickness(Math.max(3, 10 * scale));
     this.#text.setFontSize(Math.round(Math.max(14, 48 * scale)));
     void this.#editor.queueRerender();
   }

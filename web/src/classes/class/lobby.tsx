@@ -14,7 +14,6 @@ export function Lobby({ liveClass, onJoin }: { readonly liveClass: LiveClass; re
   const isLive = state === "live";
   return (
     <div className="class-lobby">
-      {hasVideo && <DeviceCheck />}
       <section className="card stack" aria-labelledby="way-in">
         <h2 id="way-in" aria-live="polite">
           {text(isLive ? "classes.lobby.live" : canHost ? "classes.lobby.ready" : "classes.lobby.waiting")}
@@ -51,6 +50,7 @@ export function Lobby({ liveClass, onJoin }: { readonly liveClass: LiveClass; re
           <MeetingLink url={meetingUrl} />
         </div>
       </section>
+      {hasVideo && <DeviceCheck />}
     </div>
   );
 }
