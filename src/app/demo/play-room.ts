@@ -11,7 +11,7 @@ export type Play = (at: number, member: Member, type: string, data?: object) => 
 
 /** `script` runs inside one transaction. It skips the room's policy, so it gives each member their profile itself. */
 export async function playRoom(
-  { store, registry }: Pick<Kernel, "store" | "registry">,
+  { store, registry, newId }: Kernel,
   { name, id }: { readonly name: string; readonly id: string },
   script: (play: Play) => void,
 ): Promise<void> {
@@ -35,7 +35,7 @@ export async function playRoom(
       room.step(state, input as Parameters<Room["step"]>[1], {
         now,
         newId() {
-          createdId = step.newId();
+          createdId = newId(now);
           return createdId;
         },
         save: (change) => changes.push(change),

@@ -109,7 +109,13 @@ async function configureLiveKit(folder: string) {
   };
   await writeFile(
     configFile,
-    JSON.stringify({ port, bind_addresses: ["127.0.0.1"], keys: { lyceum: secret }, rtc }),
+    JSON.stringify({
+      port,
+      bind_addresses: ["127.0.0.1"],
+      keys: { lyceum: secret },
+      room: { auto_create: false },
+      rtc,
+    }),
   );
   async function start() {
     const server = startChildServer({

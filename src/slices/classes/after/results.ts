@@ -1,6 +1,6 @@
 /** The polls and questions of a class with their votes, which are counted each time. */
 import type { Kysely } from "kysely";
-import type { ClassQuestion, PollResult } from "../schema.ts";
+import { type ClassQuestion, type PollResult, questionsMax } from "../schema.ts";
 import type { ClassesTables } from "../tables.ts";
 
 export interface Results {
@@ -34,6 +34,7 @@ export async function loadResults(db: Kysely<ClassesTables>, classId: string): P
     .where("class_id", "=", classId)
     .where("state", "!=", "dismissed")
     .orderBy("id")
+    .limit(questionsMax)
     .execute();
   return {
     polls: polls.map(({ id, question, options }) => ({

@@ -12,7 +12,7 @@ const tickMs = 15_000;
 /** Keeps each commit small in a large class. */
 const countedPerTickMax = 400;
 
-export const removedMessage = "The host has removed you from this class.";
+const removedMessage = "The host has removed you from this class.";
 
 export function newAttendee(row: AttendanceRow, name: string): Attendee {
   return { row, name, upvoted: new Set(), bucketFullAt: 0 };

@@ -143,11 +143,12 @@ export class Call {
     const room = this.#room;
     const own = room.localParticipant;
     const isConnected = room.state === "connected";
+    const isReconnecting = room.state === "reconnecting" || room.state === "signalReconnecting";
     const others = [...room.remoteParticipants.values()];
     const everyone: Participant[] = isConnected ? [...others, own] : others;
     this.#options.onChange({
       isConnected,
-      problem: this.#problem,
+      problem: this.#problem ?? (isReconnecting ? "reconnecting" : null),
       isSoundBlocked: !room.canPlaybackAudio,
       allowed: isConnected ? this.#allowed() : [],
       isOn: {

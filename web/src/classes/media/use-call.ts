@@ -1,6 +1,6 @@
 /** The audio and video of a class, for React. LiveKit's library only loads if the class has them. */
 import type { Track } from "livekit-client";
-import { useEffect, useEffectEvent, useState } from "react";
+import { useEffect, useEffectEvent, useRef, useState } from "react";
 import { toast } from "../../ui/toast.tsx";
 import type { Call } from "./call.ts";
 import { type DeviceKind, deviceProblem, useDeviceChoice } from "./devices.ts";
@@ -22,8 +22,8 @@ export interface Tile {
 
 export interface CallState {
   readonly isConnected: boolean;
-  /** Lyceum can't reach the media server, this browser can't, or another tab has taken over. */
-  readonly problem: "down" | "unreachable" | "elsewhere" | null;
+  /** Lyceum can't reach the media server, this browser can't or has just lost it, or another tab has taken over. */
+  readonly problem: "down" | "unreachable" | "reconnecting" | "elsewhere" | null;
   readonly isSoundBlocked: boolean;
   readonly allowed: readonly Source[];
   readonly isOn: Readonly<Record<Source, boolean>>;
@@ -48,7 +48,16 @@ export function useCall(classId: string, isWanted: boolean): CallState & { reado
   const [actions, setActions] = useState<Call | null>(null);
   const camera = useDeviceChoice("camera");
   const microphone = useDeviceChoice("microphone");
-  const chosenDevices = useEffectEvent(() => ({ camera, microphone }));
+  const isFirstCall = useRef(true);
+  // If the video comes back later in the class, no one's devices may come on by themselves.
+  const chosenDevices = useEffectEvent(() => {
+    const isOn = isFirstCall.current;
+    isFirstCall.current = false;
+    return {
+      camera: { ...camera, isOn: isOn && camera.isOn },
+      microphone: { ...microphone, isOn: isOn && microphone.isOn },
+    };
+  });
   useEffect(() => {
     if (!isWanted) return;
     let call: Call | null = null;
