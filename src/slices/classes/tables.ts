@@ -90,7 +90,7 @@ export interface VoteRow {
   /** The question or poll. */
   subject_id: string;
   person_id: string;
-  /** In a poll, the option, from 0. For a question, 1, or 0 if the vote was taken back. */
+  /** In a poll, the option, from 0. For a question, 1, or 0 if the vote was withdrawn. */
   choice: number;
 }
 

@@ -228,7 +228,7 @@ async function removeStudent(setting: Setting): Promise<void> {
   await choose(host, say("classes.peopleCount", { count: 2 }));
   await button(host, "actionsFor", { name: studentName }).click();
   await host.getByRole("menuitem", { name: say("classes.remove") }).click();
-  // The page would leave by itself. This socket stays until LiveKit ends it.
+  // The page would leave automatically. This socket stays until LiveKit ends it.
   const { url, room, token } = await joinAs(setting);
   const stubborn = await signal(url, token);
   assert(stubborn !== null, "a real token is accepted");

@@ -32,7 +32,7 @@ export const addToMaterials = operation({
   input: z.strictObject({
     classId: classIdField,
     moduleId: moduleIdField.default(null),
-    published: z.boolean().default(false).describe("Whether students can see the page at once."),
+    published: z.boolean().default(false).describe("Whether students can see the page immediately."),
     includesChat: z.boolean().default(true),
     recordingId: materialIdField.optional().describe("A material of the course with the recording."),
   }),

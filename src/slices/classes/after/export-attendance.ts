@@ -8,7 +8,7 @@ import { classIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { withAttendance } from "./list-attendance.ts";
 
-/** One line for each student of the course, including those who were absent. */
+/** One line for each student of the course, including absent ones. */
 export const exportAttendance = operation({
   name: "classes.exportAttendance",
   summary: "Exports the attendance of a live class as CSV.",

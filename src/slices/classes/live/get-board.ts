@@ -26,7 +26,7 @@ export const getBoard = operation({
       .orderBy("revision")
       .orderBy("id")
       .execute();
-    // A whole class asks at once, so the shapes aren't parsed and checked again.
+    // A whole class asks at the same time, so the shapes aren't parsed and checked again.
     return {
       revision: stage?.board_revision ?? 0,
       shapesJson: `[${rows.map(({ shape }) => shape).join(",")}]`,

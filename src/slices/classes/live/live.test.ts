@@ -200,7 +200,7 @@ eachCourse("live classes", [materialsSlice, chatSlice, classesSlice], (built) =>
     assert.equal(await refusalOf("classes.deleteClass", { classId }), "class_is_live");
   });
 
-  test("a class that its hosts have left ends by itself, and is listed as past", async () => {
+  test("a class that its hosts have left ends automatically, and is listed as past", async () => {
     const { test: school, course } = built();
     const classId = await buildClass(built());
     const startsAt = school.clock.now() + dayMs;

@@ -23,7 +23,7 @@ export interface ClassView {
   readonly studentsDraw: boolean;
   readonly presentCount: number;
   readonly handCount: number;
-  /** Hosts, then raised hands in their order, then the rest. */
+  /** Hosts, then raised hands (earliest first), then the rest. */
   readonly people: readonly ListedPerson[];
   /** The open ones, most votes first. They don't say who asked. */
   readonly questions: readonly {

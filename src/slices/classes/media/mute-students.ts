@@ -6,7 +6,7 @@ import { operation } from "../tables.ts";
 import { mediaRefusals, noVideo, withMediaServer } from "./media-calls.ts";
 import { mediaRights } from "./rights.ts";
 
-/** Nothing is stored. It happens in `prepare`, so that the host hears at once if it fails. */
+/** Nothing is stored. It happens in `prepare`, so that the host hears immediately if it fails. */
 export const muteStudents = operation({
   name: "classes.muteStudents",
   summary: "Turns off the microphone of one student in a live class, or of all. They can turn it on again.",

@@ -10,7 +10,7 @@ import type { AttendanceRow, ClassesTables, StageRow } from "../tables.ts";
 export interface MediaRights {
   /** The name of the class's room on the media server. */
   readonly room: string;
-  /** Of those who may be in it, by their id. */
+  /** Of the people who may be in it, by their id. */
   readonly sources: ReadonlyMap<string, readonly MediaSource[]>;
   readonly attendance: ReadonlyMap<string, AttendanceRow>;
 }

@@ -1,5 +1,5 @@
 /**
- * Makes the media server match the tables. A job does it at once after a host's decision. A schedule repeats it for all
+ * Makes the media server match the tables. A job does it immediately after a host's decision. A schedule repeats it for all
  * rooms, which covers what happens elsewhere, such as leaving the course, and any time that the server was down.
  */
 import { isDeepStrictEqual } from "node:util";
@@ -92,7 +92,7 @@ async function expel({ server, write }: Sync, classId: string, room: string, par
 }
 
 /**
- * LiveKit can't revoke a token, and renews it for whoever is connected. So if someone comes back with an old one, the class
+ * LiveKit can't revoke a token, and renews it for anyone who is connected. So if someone comes back with an old one, the class
  * moves to a new room. Everyone else's page asks for a new token, which interrupts them for a moment.
  */
 async function moveClass({ server, write }: Sync, classId: string, room: string): Promise<void> {

@@ -26,7 +26,7 @@ function fingerprint(shape: Shape | null | undefined): string {
 export class BoardSync {
   readonly #surface: DrawingSurface;
   readonly #send: (change: Change) => Promise<unknown>;
-  /** What the editor shows, and the room's shape that this stands for. They differ if the editor has rounded it. */
+  /** What the editor shows, and the room's shape that it was made from. They differ if the editor has rounded it. */
   readonly #shown = new Map<string, { readonly inEditor: string; readonly inRoom: string }>();
   /** Own changes that wait for their turn. Null erases. */
   readonly #unsent = new Map<string, Shape | null>();

@@ -108,7 +108,7 @@ export class Surface implements DrawingSurface {
   replace(id: string, shape: Shape | null): Shape | null {
     const editor = this.#editor;
     const old = editor.image.lookupElement(id);
-    // Applied directly, so that undo only takes back the person's own changes.
+    // Applied directly, so that undo only affects the person's own changes.
     if (old !== null) new Erase([old]).apply(editor);
     const component = shape && componentFrom(shape);
     if (component !== null) void editor.image.addComponent(component).apply(editor);

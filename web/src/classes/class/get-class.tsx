@@ -31,7 +31,7 @@ function ClassDetails({ liveClass }: { readonly liveClass: LiveClass }) {
   const text = useText();
   const { classId, courseId, title, description, state, canHost } = liveClass;
   const [hasJoined, setJoined] = useState(false);
-  // If it's started again, no one's camera may come on by itself.
+  // If it's started again, cameras must not come on automatically.
   if (hasJoined && state === "ended") setJoined(false);
   if (hasJoined && state === "live")
     return <Classroom liveClass={liveClass} onLeave={() => setJoined(false)} />;

@@ -108,7 +108,7 @@ export class Call {
     void this.#room.disconnect();
   }
 
-  /** A device that someone may not use must not come on by itself later. */
+  /** A device that someone may not use must not come on automatically later. */
   #forgetForbidden(): void {
     const allowed = this.#allowed();
     for (const kind of ["microphone", "camera"] as const) this.#wanted[kind] &&= allowed.includes(kind);

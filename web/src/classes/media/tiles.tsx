@@ -9,7 +9,7 @@ import { useText } from "../../ui/text.ts";
 import { useClass } from "../live/class-context.ts";
 import type { Tile } from "./use-call.ts";
 
-/** Hosts and whoever spoke last get a tile. The tiles keep their order, so that faces don't jump around. */
+/** Hosts and the latest speakers get a tile. The tiles keep their order, so that faces don't jump around. */
 export function Tiles({ countMax }: { readonly countMax: number }) {
   const text = useText();
   const { call, view } = useClass();

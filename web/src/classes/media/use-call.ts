@@ -49,7 +49,7 @@ export function useCall(classId: string, isWanted: boolean): CallState & { reado
   const camera = useDeviceChoice("camera");
   const microphone = useDeviceChoice("microphone");
   const isFirstCall = useRef(true);
-  // If the video comes back later in the class, no one's devices may come on by themselves.
+  // If the video comes back later in the class, devices must not come on automatically.
   const chosenDevices = useEffectEvent(() => {
     const isOn = isFirstCall.current;
     isFirstCall.current = false;
