@@ -18,20 +18,20 @@ import {
 import { forumInputs } from "#slices/queries/forum/fixtures.ts";
 import { ssoInputs } from "#slices/sso/testing/matrix-inputs.ts";
 import { scormInputs, transferInputs } from "#slices/transfers/testing/matrix-inputs.ts";
-import { ltiInputs } from "./integrations/matrix-lti.ts";
-import { rosterInputs, webhookInputs } from "./integrations/matrix-rosters.ts";
-import { bankInputs } from "./matrix-bank.ts";
-import { classInputs } from "./matrix-classes.ts";
-import { deckInputs } from "./matrix-decks.ts";
-import { gameInputs } from "./matrix-games.ts";
-import { generationInputs } from "./matrix-generation.ts";
-import { interventionInputs, recommendationInputs } from "./matrix-help.ts";
-import { itemFileInputs } from "./matrix-item-files.ts";
-import { practiceInputs } from "./matrix-practice.ts";
-import { predictionInputs } from "./matrix-predictions.ts";
-import { proposalsInputs } from "./matrix-proposals.ts";
-import { quizInputs } from "./matrix-quizzes.ts";
-import { skillInputs } from "./matrix-skills.ts";
+import { bankInputs } from "./matrix/bank.ts";
+import { classInputs } from "./matrix/classes.ts";
+import { deckInputs } from "./matrix/decks.ts";
+import { gameInputs } from "./matrix/games.ts";
+import { generationInputs } from "./matrix/generation.ts";
+import { interventionInputs, recommendationInputs } from "./matrix/help.ts";
+import { itemFileInputs } from "./matrix/item-files.ts";
+import { ltiInputs } from "./matrix/lti.ts";
+import { practiceInputs } from "./matrix/practice.ts";
+import { predictionInputs } from "./matrix/predictions.ts";
+import { proposalsInputs } from "./matrix/proposals.ts";
+import { quizInputs } from "./matrix/quizzes.ts";
+import { rosterInputs, webhookInputs } from "./matrix/rosters.ts";
+import { skillInputs } from "./matrix/skills.ts";
 
 export interface MatrixSchool {
   /** By the name of the column. */

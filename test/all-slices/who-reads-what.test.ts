@@ -20,7 +20,7 @@ import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { buildPerson, buildSchool, fixturePassword } from "#slices/identity/fixtures.ts";
 import { inputsOf, type Values } from "./every-read.ts";
-import { generationInputs } from "./matrix-generation.ts";
+import { generationInputs } from "./matrix/generation.ts";
 
 const roles = [
   ...["admin", "teacher", "assistant", "student", "classmate", "observer", "parent"],

@@ -160,14 +160,14 @@ test("slices only hold files themselves where their README says why", () => {
   const holding = codeUnder("src/slices/").filter(({ code }) => /\bblobs\.(hold|release)\(/.test(code));
   assert.deepEqual(
     new Set(holding.map(({ file }) => dirname(file).replace("src/slices/", ""))),
-    new Set(["decks/exports", "materials/documents", "materials/material", "models/files"]),
+    new Set(["decks/exports", "materials/documents", "materials/material", "models/files", "scorm/package"]),
     "Use attachments().",
   );
 });
 
 test("the kernel names no slice, and none of their kinds, acts, events or operations", () => {
   // The kernel has its own idea of these.
-  const shared = ["system", "cluster", "person", "course", "answer", "open", "close"];
+  const shared = ["system", "cluster", "person", "course", "answer", "open", "close", "chat"];
   const declared =
     /(?:\bact|(?:notification|actsOn|groupSetUses)\(\{\s*kind|copyChoice\(\{\s*name): "(\w+)"/g;
   const words = sliceCode

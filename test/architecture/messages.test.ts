@@ -22,7 +22,7 @@ test("every message is named by a page, whole or with a part that the page fills
   const builtFrom = [...pages.matchAll(/`([\w.]+\.\w*)\$\{[^`}]*\}([\w.]*)`/g)];
   const isBuilt = (key: string) =>
     builtFrom.some(([, start = "", end = ""]) => key.startsWith(start) && key.endsWith(end));
-  const unnamed = filesUnder(web, /\.json$/).flatMap((file) =>
+  const unnamed = filesUnder(web, /(?<!tsconfig)\.json$/).flatMap((file) =>
     Object.keys(JSON.parse(readFileSync(file, "utf8")) as object)
       .map((key) => key.replace(/_(zero|one|two|few|many|other)$/, ""))
       .filter((key) => !named.has(key) && !isBuilt(key)),

@@ -81,6 +81,8 @@ const notPersonal: Readonly<Record<string, string>> = {
   "assignments.title": "course content",
   "skills.title": "course content",
   "practice_extracts.place": "its place in a material",
+  "chat_rooms.name": "what a room is called",
+  "class_files.file_name": "course content",
   "classes.title": "course content",
   "classes.description": "course content",
   "games.title": "course content",

@@ -38,7 +38,10 @@ export function openMetricsPage(store: Store, figures: () => Promise<Figures>): 
   };
 }
 
-function metricFor({ instrument: { name, help, buckets }, labels }: Measurement): Counter<string> | Histogram<string> {
+function metricFor({
+  instrument: { name, help, buckets },
+  labels,
+}: Measurement): Counter<string> | Histogram<string> {
   const options = { name: `lyceum_${name}`, help, labelNames: Object.keys(labels), registers: [] };
   return buckets === null ? new Counter(options) : new Histogram({ ...options, buckets: [...buckets] });
 }
@@ -46,7 +49,10 @@ function metricFor({ instrument: { name, help, buckets }, labels }: Measurement)
 /** Made again for each page, so that a figure that can't be read now is missing instead of old. */
 function currentMetrics(figures: Figures): (Counter<string> | Gauge<string>)[] {
   const samples = Object.entries(figures).map(([sample, value]) => {
-    const pairs = [...sample.matchAll(/(\w+)="([^"]*)"/g)].map(([, label = "", text = ""]) => [label, text]);
+    const pairs = [...sample.matchAll(/[{,](\w+)="([^"]*)"/g)].map(([, label = "", text = ""]) => [
+      label,
+      text,
+    ]);
     return { name: sample.replace(/\{.*/, ""), labels: Object.fromEntries(pairs), value };
   });
   return [...Map.groupBy(samples, ({ name }) => name)].map(([name, series]) => {

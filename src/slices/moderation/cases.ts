@@ -57,7 +57,7 @@ export async function updateCase(tx: Db, row: CasesTable, changes: Partial<Cases
   return { ...row, ...changes };
 }
 
-/** Puts content in the queue, and tells those who have to look at it. A case that is open or hidden stays as it is. */
+/** Puts content in the queue, and tells the people who have to look at it. A case that is open or hidden stays as it is. */
 export async function openCase(
   step: Step<ModerationTables>,
   address: CaseAddress,

@@ -1,6 +1,6 @@
 /**
  * A push notification, from the button in the settings to the service worker. Browsers only subscribe at their maker's
- * push service, so this proof stands in for that: it decrypts what the school sends, and hands it to the browser. Needs a
+ * push service, so this proof plays that part: it decrypts what the school sends, and hands it to the browser. Needs a
  * full Chromium, because the one for the tests can't show notifications.
  */
 import assert from "node:assert/strict";

@@ -4,7 +4,7 @@ import { openNotification, showNotification } from "./notifications.ts";
 
 declare const self: ServiceWorkerGlobalScope;
 
-// It keeps no state, so a new version can take over at once.
+// It keeps no state, so a new version can take over immediately.
 self.addEventListener("install", (event) => event.waitUntil(self.skipWaiting()));
 self.addEventListener("activate", (event) => event.waitUntil(self.clients.claim()));
 

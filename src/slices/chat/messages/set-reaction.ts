@@ -11,7 +11,7 @@ import { eventFacts, updateMessage } from "./message-store.ts";
 /** Others only see how many have reacted. */
 export const setReaction = operation({
   name: "chat.setReaction",
-  summary: "Adds your reaction to a message, or takes it back.",
+  summary: "Adds your reaction to a message, or removes it.",
   kind: "command",
   isPrivate: true,
   input: z.strictObject({

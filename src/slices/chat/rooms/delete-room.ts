@@ -11,7 +11,7 @@ import { type AnyStep, findRoom } from "./rooms.ts";
 const messagesPerStep = 100;
 const membersPerStep = 300;
 
-/** The room is gone at once. A job deletes its rows. */
+/** The room is gone immediately. A job deletes its rows. */
 export const deleteRoom = operation({
   name: "chat.deleteRoom",
   summary: "Permanently deletes a chat room with its messages and files.",

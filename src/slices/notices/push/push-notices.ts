@@ -15,7 +15,7 @@ import { sendPushJob } from "./send-push.ts";
 
 /** Someone who has the page open has read it by then. */
 export const pushDelayMs = 5_000;
-/** An email that would go out at once waits this long for the push, and is only sent if that has failed. */
+/** An email that would go out immediately waits this long for the push, and is only sent if that has failed. */
 export const mailAfterPushMs = 5 * 60_000;
 /** The time between two pushes to one person. */
 export const pushPauseMs = { urgent: 60_000, minor: 10 * 60_000 } as const;

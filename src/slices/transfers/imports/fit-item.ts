@@ -5,7 +5,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import type { PortableItem, PortableKind } from "#slices/courses/api.ts";
 import { linkPattern } from "../formats/found-item.ts";
 
-/** What each key of the package stands for in the course. Refused items are left out. */
+/** What each key of the package refers to in the course. Refused items are left out. */
 export type Targets = ReadonlyMap<
   string,
   { readonly id: string; readonly path: string; readonly title: string }

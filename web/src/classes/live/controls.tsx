@@ -34,7 +34,7 @@ export function Controls() {
             data-on={isOn}
             onPress={() => void call.actions?.turn(source, !isOn)}
           >
-            {text(`classes.${source}.${isOn ? "stop" : "start"}`)}
+            {isOn ? text(`classes.${source}.stop`) : text(`classes.${source}.start`)}
           </Button>
         );
       })}

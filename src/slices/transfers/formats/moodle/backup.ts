@@ -120,7 +120,7 @@ export const textFormats: Readonly<Record<string, string>> = {
   4: "markdown",
 };
 
-/** A field as HTML. Its format is in the field beside it. */
+/** A field as HTML. Its format is in the field next to it. */
 export function htmlIn(element: Xml, name: string): string {
   const text = element.value(name) ?? "";
   switch (textFormats[element.value(`${name}format`) ?? "1"]) {

@@ -115,7 +115,7 @@ function asMoodleXml(question: Xml, byId: ReadonlyMap<string, Xml>, { storedFile
     const answerId = answer.attribute("id");
     const feedback = answer.value("feedback") ?? "";
     if (type === "gapselect" || type === "ddwtos") {
-      const group = /draggroup";[^;]*?(\d+)"?;/.exec(feedback)?.[1] ?? feedback;
+      const group = /draggroup";[^;]{0,12}?(\d{1,9})"?;/.exec(feedback)?.[1] ?? feedback;
       return tag("selectoption", {}, plain(answer.value("answertext")), fieldTags({ group }));
     }
     // The words for true and false are in the language of the site.
