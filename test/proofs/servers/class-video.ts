@@ -181,6 +181,7 @@ async function hostControls({ host, student, look, print }: Setting): Promise<vo
   await button(host, "classes.screen.start").click();
   await plays(student, say("classes.screenOf", { name: hostName }));
   await button(host, "classes.screen.stop").click();
+  await student.locator(".class-board .imageEditorContainer").waitFor();
   await look(student, "drawing-student");
   await look(host, "drawing-host");
 

@@ -14,6 +14,7 @@ const changes = [
   RoomEvent.ParticipantPermissionsChanged,
   RoomEvent.TrackSubscribed,
   RoomEvent.TrackUnsubscribed,
+  RoomEvent.TrackUnpublished,
   RoomEvent.TrackMuted,
   RoomEvent.TrackUnmuted,
   RoomEvent.LocalTrackPublished,
@@ -52,7 +53,8 @@ export class Call {
       videoCaptureDefaults: preferred(camera),
       audioCaptureDefaults: preferred(microphone),
     });
-    for (const event of changes) this.#room.on(event, () => this.#tell());
+    // Some events come just before the change that they announce.
+    for (const event of changes) this.#room.on(event, () => queueMicrotask(() => this.#tell()));
     this.#room.on(RoomEvent.TrackMuted, ({ source }, { isLocal }) => {
       if (isLocal && source === Track.Source.Microphone) this.#wanted.microphone = false;
     });
