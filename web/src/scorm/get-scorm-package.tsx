@@ -73,7 +73,7 @@ function Details({ one }: { readonly one: Package }) {
           {...opened}
           one={one}
           origin={origin}
-          learner={me}
+          learner={me.person}
           isSaved={isOpen && !mayTeach && me.view === null}
           onClose={() => setOpened(null)}
         />

@@ -14,7 +14,7 @@ export interface PackageFrameProps {
   readonly part: number;
   /** The host for packages. */
   readonly origin: string;
-  readonly learner: { readonly personId: string; readonly name: string };
+  readonly learner: { readonly id: string; readonly name: string };
   /** False for people who teach, and in an archived course. */
   readonly isSaved: boolean;
   readonly startsOver: boolean;
@@ -51,7 +51,7 @@ export function PackageFrame({
       ...attempt,
       path: path + attempt.address,
       title,
-      learnerId: learner.personId,
+      learnerId: learner.id,
       learnerName: learner.name,
       values: startsOver ? [] : attempt.values,
     };
