@@ -37,7 +37,8 @@ export async function securityHeaders(options: {
     // Without HTTPS, this header would lock people out of the school.
     strictTransportSecurity: options.tls ? { maxAge: 31_536_000, includeSubDomains: false } : false,
     referrerPolicy: { policy: "same-origin" },
-    crossOriginOpenerPolicy: { policy: "same-origin" },
+    // Many SCORM packages run in a window that they open. Other sites still get no handle on ours.
+    crossOriginOpenerPolicy: { policy: "same-origin-allow-popups" },
     crossOriginResourcePolicy: { policy: "same-origin" },
     xFrameOptions: { action: "deny" },
   };
