@@ -196,6 +196,7 @@ test("nobody without a session does anything but what says so", async () => {
     "identity.setUpSchool",
     "identity.signIn",
     "identity.studentLogin",
+    "lti.completeLaunch",
     "notices.unsubscribe",
     "sso.beginSignIn",
     "sso.finishSignIn",
