@@ -46,6 +46,7 @@ export function ImportPreview<Apply extends CommandName, Cancel extends CommandN
             value={typed}
             onChange={setTyped}
             isKept={false}
+            isRequired
             inputMode="numeric"
             autoComplete="off"
           />

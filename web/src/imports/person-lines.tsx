@@ -87,8 +87,8 @@ export function PersonLines<Row extends PersonLine>({
     },
   ];
   return (
-    <section className="section stack" aria-labelledby="lines">
-      <h2 id="lines">{text("import.lines")}</h2>
+    <section className="section stack">
+      <h2>{text("import.lines")}</h2>
       <div className="import-filter">
         <Select
           label={text("show")}

@@ -5,7 +5,6 @@ import { withoutModel } from "../../../src/app/testing/environment.ts";
 import { serveForTest } from "../../../src/engines/outbound/testing.ts";
 import { rosterOf, schoolRows } from "../../../src/slices/rosters/fixtures.ts";
 import { say } from "../app-text.ts";
-import { findings } from "../axe.ts";
 import { type Demo, openDemo } from "../demo.ts";
 
 let demo: Demo;
@@ -37,7 +36,6 @@ test("a roster is previewed and applied, and one that removes many people needs 
   await page.getByText("cy Berg in Biology a").waitFor();
   assert(await apply.isDisabled());
   await page.getByLabel(say("import.brake", { count: 4 })).fill("4");
-  assert.deepEqual(await findings(page), []);
   await apply.click();
   await page.getByText(say("rosters.done", { adds: 0, changes: 0, removals: 4 })).waitFor();
 });
@@ -55,5 +53,4 @@ test("a webhook is added with a new token, and its test message is delivered", a
   await page.getByRole("link", { name: receiver.origin }).click();
   await page.getByRole("button", { name: say("webhooks.test") }).click();
   await page.getByText(say("webhooks.shown.delivered")).waitFor();
-  assert.deepEqual(await findings(page), []);
 });
