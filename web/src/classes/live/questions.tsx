@@ -24,10 +24,10 @@ export function Questions() {
                   icon="up"
                   aria-pressed={isOn}
                   data-on={isOn}
-                  aria-label={text("classes.question.upvote", { question, count: votes })}
                   onPress={() => void send("upvote", { questionId, isOn: !isOn })}
                 >
-                  {votes}
+                  {votes}{" "}
+                  <span className="visually-hidden">{text("classes.question.upvote", { question })}</span>
                 </Button>
                 <div className="grow">
                   <p dir="auto">{question}</p>
