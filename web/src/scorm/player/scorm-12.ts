@@ -1,7 +1,9 @@
 /** The player for SCORM 1.2. It's built as a script of its own. */
-import { Scorm12API } from "scorm-again/scorm12";
+import * as library from "scorm-again/scorm12";
 import { play } from "./play.ts";
 
+// The library's types have a default export, but its code has a named one.
+const { Scorm12API } = library as unknown as { readonly Scorm12API: typeof library.default };
 const api = new Scorm12API();
 Object.assign(window, { API: api });
 

@@ -1,7 +1,9 @@
 /** The player for SCORM 2004. It's built as a script of its own. */
-import { Scorm2004API } from "scorm-again/scorm2004";
+import * as library from "scorm-again/scorm2004";
 import { play } from "./play.ts";
 
+// The library's types have a default export, but its code has a named one.
+const { Scorm2004API } = library as unknown as { readonly Scorm2004API: typeof library.default };
 const api = new Scorm2004API();
 Object.assign(window, { API_1484_11: api });
 
