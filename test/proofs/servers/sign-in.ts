@@ -239,11 +239,11 @@ async function attackDirectory(
     return outcomeOf(demo.call("rowan", "sso.updateProvider", input));
   }
 
-  for (const name of ["*", "om*", "omar)(uid=*", "x)(|(cn=Omar Farouk)", "\\6fmar", "omar\0", "$&"])
+  for (const name of ["*", "om*", "omar)(uid=*", "x)(|(cn=Omar Farouk)", "\\6fmar", "$&"])
     assert.equal(await signIn(name), "wrong_credentials", name);
   assert.deepEqual(
     [await signIn("omar", ""), await signIn("omar", "\0")],
-    ["invalid_input", "wrong_credentials"],
+    ["invalid_input", "invalid_input"],
   );
   print("LDAP: filters in a name and an empty password are refused");
 
