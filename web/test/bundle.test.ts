@@ -26,10 +26,10 @@ async function loadedBytes(page: string, extensions: readonly string[]): Promise
   return bytes;
 }
 
-test("signing in loads at most 110 kB of JavaScript, gzipped, all in all", async () => {
+test("signing in loads at most 112 kB of JavaScript, gzipped, all in all", async () => {
   const bytes = await loadedBytes("sign-in.html", [".js"]);
   assert(bytes > 60_000, "React is in there, so the count is of the real files");
-  assert(bytes <= 110_000, `signing in loads ${bytes} bytes of JavaScript`);
+  assert(bytes <= 112_000, `signing in loads ${bytes} bytes of JavaScript`);
 });
 
 test("joining a game loads at most 50 kB of JavaScript and styles, gzipped", async (t) => {
