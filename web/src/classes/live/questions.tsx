@@ -78,6 +78,8 @@ function Ask() {
         value={typed}
         onChange={setTyped}
         autoComplete="off"
+        isRequired
+        validationBehavior="aria"
       />
       <Button type="submit" isPending={isPending}>
         {text("classes.question.ask")}
