@@ -54,3 +54,12 @@ test("large answers and servers that never answer are cut off", async () => {
   await using silent = await serveForTest(() => new Promise(() => {}));
   await assert.rejects(local.request(silent.origin, { timeoutMs: 20 }), { kind: "timeout" });
 });
+
+test("a server that switches to another protocol can't keep a request waiting", async () => {
+  const headers = { connection: "upgrade", upgrade: "websocket" };
+  // The constructor refuses this status.
+  await using server = await serveForTest(() =>
+    Object.defineProperty(new Response(null, { headers }), "status", { value: 101 }),
+  );
+  await assert.rejects(local.request(server.origin), { kind: "unreachable", message: /with HTTP/ });
+});

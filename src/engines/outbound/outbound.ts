@@ -135,6 +135,11 @@ async function send({ url, method, headers, body, signal, bytesMax }: Exchange, 
     })
       .on("response", resolve)
       .on("error", reject)
+      // After a status 101 there is neither a response nor an error, and the signal no longer ends the request.
+      .on("upgrade", (_message, socket) => {
+        socket.destroy();
+        reject(new OutboundFailure("unreachable", `${url.host} didn't answer with HTTP.`));
+      })
       .end(body ?? undefined);
   });
   const chunks: Buffer[] = [];
