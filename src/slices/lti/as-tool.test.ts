@@ -124,6 +124,12 @@ eachStage("Lyceum as a tool", (stage) => {
     const again = await enter(asInstructor);
     assert.equal(again.person.id, admin.id);
     assert.equal(codeOf(await kernel.call(again.token, "lti.listRegistrations", {})), "forbidden");
+    const another = await launch({ sub: "accomplice" });
+    assert.equal(
+      codeOf(await kernel.call(again.token, "lti.linkPlatformAccount", another)),
+      "sign_in_again",
+      "this session can't add a way to sign in either",
+    );
 
     const roles = [
       "http://purl.imsglobal.org/vocab/lis/v2/institution/person#Instructor",

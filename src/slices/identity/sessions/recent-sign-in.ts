@@ -3,20 +3,27 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import { findPerson } from "../people/people.ts";
 import type { IdentityTables } from "../tables.ts";
 
 const recentMs = 10 * 60_000;
 
 export const recentSignInRefusals = { sign_in_again: "forbidden" } as const;
 
-/** Refuses older sessions. For changes to sign-in, which must take more than an unlocked screen. */
+/**
+ * Refuses older sessions. For changes to sign-in, which must take more than an unlocked screen. It also refuses an
+ * admin's session without an admin's rights, such as one from an LTI launch: a new way to sign in would have them.
+ */
 export async function requireRecentSignIn(database: Database, actor: Actor, now: number): Promise<void> {
-  const session = await tablesOf<IdentityTables>(database)
+  const db = tablesOf<IdentityTables>(database);
+  const { sessionId, personId, scope } = personOf(actor);
+  const session = await db
     .selectFrom("sessions")
     .select("opened_at")
-    .where("id", "=", personOf(actor).sessionId)
+    .where("id", "=", sessionId)
     .executeTakeFirst();
-  if (session === undefined || session.opened_at + recentMs <= now)
+  const isLimitedAdmin = scope !== "full" && (await findPerson(db, personId))?.roles.includes("admin");
+  if (session === undefined || session.opened_at + recentMs <= now || isLimitedAdmin)
     throw new Refusal("sign_in_again", "To confirm that it's you, sign in again first.", {
       kind: "forbidden",
     });

@@ -122,7 +122,8 @@ export const acceptPlatformRegistration = operation({
     const found = await askPlatform(services.outbound, input.configurationUrl, { headers });
     const configuration = parseMessage(Configuration, found, "The platform's configuration");
     // Otherwise any site could claim another's issuer, and with it the accounts that are linked to it (§3.4).
-    if (!input.configurationUrl.startsWith(`${configuration.issuer.replace(/\/$/, "")}/`))
+    const issuerUrl = new URL(configuration.issuer).href.replace(/\/?$/, "/");
+    if (!new URL(input.configurationUrl).href.startsWith(issuerUrl))
       throw invalidMessage(
         `The configuration names the issuer ${configuration.issuer}, but isn't from there.`,
       );
