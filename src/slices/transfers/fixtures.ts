@@ -77,6 +77,20 @@ export const canvasFiles: Files = {
     '<topic><title>Your coast</title><text texttype="text/html">&lt;p&gt;Describe it.&lt;/p&gt;</text></topic>',
 };
 
+/** The same course, with a module that opens later and a folder that is locked. */
+export const lockedCanvasFiles: Files = {
+  ...canvasFiles,
+  "imsmanifest.xml": String(canvasFiles["imsmanifest.xml"]).replace(
+    "</resources>",
+    `${resource("home", "webcontent", "wiki_content/home.html")}${resource("marks", "webcontent", "web_resources/Staff/marks.txt")}</resources>`,
+  ),
+  "wiki_content/home.html": '<a href="$IMS-CC-FILEBASE$/Staff/marks.txt">Marks</a>',
+  "web_resources/Staff/marks.txt": "A",
+  "course_settings/files_meta.xml":
+    '<fileMeta><folders><folder path="Staff"><locked>true</locked></folder></folders></fileMeta>',
+  "course_settings/module_meta.xml": `<modules><module identifier="${g("week")}"><unlock_at>2090-01-01T00:00:00</unlock_at></module></modules>`,
+};
+
 const fields = (values: Record<string, string | number>) =>
   Object.entries(values)
     .map(([name, value]) => `<${name}>${escaped(String(value))}</${name}>`)

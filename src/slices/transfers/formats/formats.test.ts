@@ -1,7 +1,7 @@
 /** What the readers find in packages, and that hostile ones are refused. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { canvasFiles, moodleFiles, tarOf, zipOf } from "../fixtures.ts";
+import { canvasFiles, lockedCanvasFiles, moodleFiles, tarOf, zipOf } from "../fixtures.ts";
 import { readInProcess } from "../testing/imports.ts";
 import { linkTo } from "./found-item.ts";
 
@@ -40,6 +40,17 @@ test("a Moodle backup keeps its order, images, links, questions and random draws
     sections: [
       { slots: [{ itemId: truth?.key, points: 2 }, { draw: { pool: { category: ["Tides"] }, count: 1 } }] },
     ],
+  });
+});
+
+test("what Canvas has locked arrives as a draft", async () => {
+  const { items } = await readInProcess(await zipOf(lockedCanvasFiles));
+  const isPublished = Object.fromEntries(items.map((item) => [item.title, item.isPublished]));
+  assert.partialDeepStrictEqual(isPublished, {
+    "home.html": true,
+    "marks.txt": false,
+    "Week 1": false,
+    "sheet.txt": false,
   });
 });
 

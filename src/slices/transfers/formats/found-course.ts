@@ -192,12 +192,17 @@ export class FoundCourse {
     const isSeen = (item: FoundItem) =>
       item.isPublished && this.get(item.moduleKey ?? "")?.isPublished !== false;
     const linked = linksIn(items);
-    const linkedForStudents = linksIn(items.filter(isSeen));
+    const openings = new Map<string | undefined, number>();
+    for (const item of items.filter(isSeen)) {
+      const opensAt = Number(item.settings.opensAt ?? item.settings.availableFrom) || 0;
+      for (const key of linksIn([item])) openings.set(key, Math.min(opensAt, openings.get(key) ?? opensAt));
+    }
     const shown = new Set(items.flatMap(({ images }) => images));
     return [...this.#looseFiles.values()].flatMap(({ item, isListed }) => {
       const isWanted = linked.has(item.key) || (isListed && !shown.has(item.file?.sha256 ?? ""));
       if (!isWanted || this.#items.has(item.key)) return [];
-      return this.add({ ...item, isPublished: item.isPublished && linkedForStudents.has(item.key) });
+      const isPublished = item.isPublished && openings.has(item.key);
+      return this.add({ ...item, isPublished, opensAt: openings.get(item.key) ?? 0 });
     });
   }
 

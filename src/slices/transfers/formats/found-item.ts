@@ -15,6 +15,8 @@ export interface FoundItem {
   /** The SHA-256 of each image that it shows. */
   readonly images: string[];
   isPublished: boolean;
+  /** For a file outside the outline: when the first item that links to it opens, in milliseconds UTC. */
+  readonly opensAt?: number;
   /** The key of its module. Null for the general contents, undefined if the outline doesn't have it. */
   moduleKey: string | null | undefined;
   /** Without a hash, it's the uploaded package itself. */

@@ -33,6 +33,21 @@ eachCourse(
     }
     let first: CourseImport;
 
+    onSqlite().test("a file that only an assignment links to isn't published before that opens", async () => {
+      const exam = await importsInto(built()).preview(
+        await zipOf({
+          ...canvasFiles,
+          "essay/log.html": '<a href="$IMS-CC-FILEBASE$/solutions.txt">The paper</a>',
+          "essay/assignment_settings.xml":
+            "<assignment><unlock_at>2090-01-01T00:00:00</unlock_at></assignment>",
+        }),
+      );
+      const lines = await linesOf(exam);
+      assert.match(String(lines["solutions.txt"]?.notes), /It's a draft/);
+      assert.deepEqual(lines["sheet.txt"]?.notes, []);
+      await as("instructor", "transfers.cancelCourseImport", { importId: exam.importId });
+    });
+
     test("the preview changes nothing, and applying it adds the course with its links repaired", async () => {
       const { preview, apply } = importsInto(built());
       first = await preview(await zipOf(canvasFiles));

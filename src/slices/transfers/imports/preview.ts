@@ -30,6 +30,8 @@ export async function previewCourse(context: Context): Promise<readonly string[]
   const { items } = received;
   for (const item of items) if (isNew(item)) await inspect(context, item, kinds.get(item.kind), received);
 
+  for (const item of items) if (isNew(item)) holdBack(item, context.now);
+
   const ids: string[] = [];
   while (ids.length < items.length)
     ids.push(...(await write(async ({ newId }) => Array.from({ length: 500 }, newId))));
@@ -98,6 +100,13 @@ export async function previewCourse(context: Context): Promise<readonly string[]
 }
 
 const isNew = (item: ReceivedItem) => !item.isRefused && item.earlier === undefined;
+
+/** Files have no dates, so the paper of an exam would be open before the exam is. */
+function holdBack(item: ReceivedItem, now: number): void {
+  if (!item.isPublished || (item.opensAt ?? 0) <= now) return;
+  item.isPublished = false;
+  item.notes.push("It's a draft, because what links to it isn't open yet. Publish it when that opens.");
+}
 
 function fileOf(
   { file }: ReceivedItem,

@@ -13,15 +13,11 @@ export function readCartridge(course: FoundCourse, files: ReadonlyMap<string, Pa
   const cartridge = openCartridge(course, files);
   const own = ownItemsOf(cartridge);
   const banks = own === null ? readBanks(cartridge) : new Map();
-  const locked = new Set(
-    (cartridge.optionalXml("course_settings/files_meta.xml")?.all("file") ?? [])
-      .filter((file) => file.value("locked") === "true" || file.value("unlock_at") !== undefined)
-      .map((file) => file.attribute("identifier")),
-  );
+  const isLocked = readLocks(cartridge);
 
   function addResource(resource: Resource, title: string): FoundItem {
     const { kind, read } = readerOf(cartridge, resource, banks) ?? unknownType(resource);
-    const item = { ...newItem(resource.key, kind, title), isPublished: !locked.has(resource.identifier) };
+    const item = { ...newItem(resource.key, kind, title), isPublished: !isLocked(resource) };
     return course.add(item, own?.readerOf(item.key) ?? read);
   }
 
@@ -38,7 +34,7 @@ export function readCartridge(course: FoundCourse, files: ReadonlyMap<string, Pa
     else if (files.get(resource.path)?.bytes) {
       const file = {
         ...cartridge.fileItem(resource.key, resource.path),
-        isPublished: !locked.has(resource.identifier),
+        isPublished: !isLocked(resource),
       };
       course.offerFile(file, own === null && !dependencies.has(resource.path));
     } else course.ignored.add(`${resource.path} (missing or empty)`);
@@ -48,6 +44,18 @@ export function readCartridge(course: FoundCourse, files: ReadonlyMap<string, Pa
   return [...files.keys()].some((path) => path.startsWith("course_settings/"))
     ? "canvas"
     : "common_cartridge";
+}
+
+/** Canvas locks single files, and folders with all that is in them. */
+function readLocks({ optionalXml }: Cartridge): (resource: Resource) => boolean {
+  const settings = optionalXml("course_settings/files_meta.xml");
+  const locked = (name: string) =>
+    (settings?.all(name) ?? []).filter(
+      (each) => each.value("locked") === "true" || each.value("unlock_at") !== undefined,
+    );
+  const files = new Set(locked("file").map((file) => file.attribute("identifier")));
+  const folders = locked("folder").map((folder) => `web_resources/${folder.attribute("path")}/`.normalize());
+  return ({ identifier, path }) => files.has(identifier) || folders.some((folder) => path.startsWith(folder));
 }
 
 const canvasParts = {
@@ -106,7 +114,10 @@ function readOutline(
         "module",
         parent === null ? title : `${parent.title}: ${title}`,
       );
-      course.add({ ...module, isPublished }, completeModule).notes.push(...moduleNotes(settings));
+      const notes = hasRules(settings)
+        ? ["Its opening date and prerequisites aren't imported, so it's a draft."]
+        : [];
+      course.add({ ...module, notes, isPublished: isPublished && notes.length === 0 }, completeModule);
       for (const child of children) readEntry(child, course.get(module.key) ?? null);
     }
   }
@@ -136,10 +147,10 @@ function readOutline(
   for (const entry of isRoot ? (top[0]?.children("item") ?? []) : top) readEntry(entry, null);
 }
 
-function moduleNotes(settings: Xml | undefined): string[] {
-  const hasRules =
+function hasRules(settings: Xml | undefined): boolean {
+  return (
     settings?.value("unlock_at") !== undefined ||
     settings?.value("require_sequential_progress") === "true" ||
-    (settings?.all("prerequisite").length ?? 0) > 0;
-  return hasRules ? ["Its opening date and prerequisites aren't imported. Set them on its materials."] : [];
+    (settings?.all("prerequisite").length ?? 0) > 0
+  );
 }

@@ -121,5 +121,8 @@ function readCanvasSettings(quiz: FoundItem, canvas: Xml): void {
         : "Its closing date is its due date.",
     );
   if (type.includes("survey")) quiz.notes.push("It was a survey. Here, its questions have correct answers.");
-  if (canvas.value("ip_filter") !== undefined) quiz.notes.push("It's no longer limited to some networks.");
+  if (canvas.value("ip_filter") !== undefined) {
+    quiz.isPublished = false;
+    quiz.notes.push("It's no longer limited to some networks, so it's a draft.");
+  }
 }

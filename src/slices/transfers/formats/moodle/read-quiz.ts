@@ -45,7 +45,10 @@ export function readQuiz(quiz: FoundItem, { activity, bank }: ActivitySource): v
   );
   if (grade > 0 && sum > 0 && sum !== grade)
     quiz.notes.push(`It's worth the ${sum} points of its questions. Moodle scaled them to ${grade}.`);
-  if (activity.value("subnet") !== undefined) quiz.notes.push("It's no longer limited to some networks.");
+  if (activity.value("subnet") !== undefined) {
+    quiz.isPublished = false;
+    quiz.notes.push("It's no longer limited to some networks, so it's a draft.");
+  }
 }
 
 /** Moodle has a bit for each time: right after an attempt, later while the quiz is open, and after it closes. */
