@@ -10,6 +10,7 @@ import { createTestDatabase } from "#engines/store/testing/postgres-cluster.ts";
 import { setUpToken } from "#slices/identity/api.ts";
 import { examine } from "./commands/doctor.ts";
 import { openNode } from "./compose.ts";
+import { masterKeyAt, readMasterKey } from "./master-key.ts";
 import { type Config, ConfigError, readConfig } from "./settings/config.ts";
 import { dataPathsOf } from "./settings/data-paths.ts";
 import { withoutModel } from "./testing/environment.ts";
@@ -75,3 +76,11 @@ for (const engine of ["sqlite", "postgres"] as const) {
     await begin(config);
   });
 }
+
+test("new nodes that share a folder and a process id, as containers do, get the same key", async (t) => {
+  const file = join(await folderFor(t), "master.key");
+  const keys = await Promise.all(
+    Array.from({ length: 8 }, () => masterKeyAt({ file, random: systemRandom, isSchoolNew: true })),
+  );
+  for (const key of keys) assert.deepEqual(key, await readMasterKey(file));
+});

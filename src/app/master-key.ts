@@ -2,6 +2,7 @@
  * The master key encrypts the school's secrets in the store. It's 32 bytes in its own file, which isn't in any backup,
  * so a stolen backup is useless.
  */
+import { randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
 import { chmod, link, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
@@ -92,7 +93,8 @@ export async function keepMasterKey(file: string, key: Uint8Array): Promise<void
 /** Writes the key to another file first, then links it, so that two processes that start together use the same key. */
 async function putKey(file: string, key: Uint8Array): Promise<void> {
   await mkdir(dirname(file), { recursive: true, mode: 0o700 });
-  const aside = `${file}.${process.pid}`;
+  // Not named by the process id, which is 1 in every container that shares the folder.
+  const aside = `${file}.${randomUUID()}`;
   await writeFile(aside, `${Buffer.from(key).toString("base64url")}\n`, { mode: 0o600, flush: true });
   await chmod(aside, 0o600);
   try {
