@@ -130,3 +130,23 @@ tests:
             exp_annotations:
               summary: The last 30 days differ from what the model "passing" was trained on
               runbook: docs/operate/alerts.md#lyceummodeldrifting
+
+  - name: A pod that stays pending is no target. A node that is one only gets LyceumNodeDown.
+    interval: 1m
+    input_series:
+      - series: lyceum_cluster_nodes_unreachable{namespace="pending"}
+        values: 1x10
+      - series: up{job="lyceum",namespace="pending"}
+        values: 1x10
+      - series: lyceum_cluster_nodes_unreachable{namespace="crashed"}
+        values: 1x10
+      - series: up{job="lyceum",namespace="crashed"}
+        values: 0x10
+    alert_rule_test:
+      - alertname: LyceumNodeMissing
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: { namespace: pending, severity: warning }
+            exp_annotations:
+              summary: A member of the cluster can't be reached by the others
+              runbook: docs/operate/alerts.md#lyceumnodemissing

@@ -34,6 +34,7 @@ const helpTexts: Readonly<Record<string, string>> = {
   store_replicas_in_use: "Read replicas that answer and aren't behind.",
   store_replica_reads_total: "Reads of the main process that a replica answered.",
   store_clock_ahead_ms: "How far this node's clock is ahead of PostgreSQL's. Negative if it's behind.",
+  cluster_nodes_unreachable: "Members of the cluster that this node can't reach.",
   fleet_nodes: "Nodes on the same database that are running.",
   fleet_problems: "Problems that the cluster page shows.",
   prediction_auc: "How well a prediction model ranks this school's cases. 0.5 is guessing.",

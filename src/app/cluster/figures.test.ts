@@ -11,6 +11,7 @@ test("only a node that is running can be too slow", async () => {
   const output = { nodes, concerns: [], answeredBy: null };
   const figures = await clusterFigures({ callAs: async () => ({ output, replayed: false }) as never }, disk);
   assert.equal(figures.cluster_follower_behind_seconds_max, 3);
+  assert.equal(figures.cluster_nodes_unreachable, 1);
 });
 
 test("a wrong clock and free disk space have metrics", async () => {

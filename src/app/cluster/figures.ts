@@ -29,6 +29,7 @@ export async function clusterFigures(
   const behindMs = nodes.flatMap((node) => (node.isReachable ? [node.behindMs ?? 0] : []));
   return {
     ...ofDisk,
+    cluster_nodes_unreachable: nodes.filter(({ isReachable }) => !isReachable).length,
     cluster_follower_behind_seconds_max: Math.max(0, ...behindMs) / 1_000,
     cluster_clock_ahead_seconds: clockOffMs / 1_000,
     cluster_clocks_apart_seconds: Math.max(0, ...clocks.map(({ durationMs }) => durationMs)) / 1_000,

@@ -17,6 +17,14 @@ groups:
         annotations:
           summary: The node {{ $labels.instance }} doesn't answer
           runbook: docs/operate/alerts.md#lyceumnodedown
+      # Prometheus doesn't know about a pod that can't be scheduled, or about a blocked peer port. The other nodes do.
+      - alert: LyceumNodeMissing
+        expr: max by (namespace) (lyceum_cluster_nodes_unreachable) > 0 unless on (namespace) up{job="lyceum"} == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: A member of the cluster can't be reached by the others
+          runbook: docs/operate/alerts.md#lyceumnodemissing
       - alert: LyceumOverloaded
         expr: rate(lyceum_calls_shed_total[5m]) > 0 or rate(lyceum_helper_calls_shed_total[5m]) > 0
         for: 10m
