@@ -26,6 +26,12 @@
 {{- if and (or .Values.canary.enabled (eq .Values.autoscaling.metrics "keda")) (not .Values.monitoring.prometheusUrl) }}
 {{- $problems = append $problems "Set monitoring.prometheusUrl. KEDA and the canary get their numbers there." }}
 {{- end }}
+{{- /* Values end up in Git, and in the description of every pod. */}}
+{{- range $name, $value := .Values.settings }}
+{{- if or (has $name (list "tutor-token" "demo-password")) (regexMatch "://[^/]*@" (toString $value)) }}
+{{- $problems = append $problems (printf "The setting %s contains a secret. Put it in your settingsSecret as LYCEUM_%s." $name ($name | upper | replace "-" "_")) }}
+{{- end }}
+{{- end }}
 
 {{- /* Every namespace has this ConfigMap. It isn't found by `helm template` and Argo CD, which can't see Secrets either. */}}
 {{- $namespace := .Release.Namespace }}

@@ -31,9 +31,14 @@ spec:
             limits: { memory: 1Gi }
           envFrom:
             - secretRef: { name: {{ .Values.settingsSecret }} }
-          {{- with .Values.settings }}
-          # So that a misspelled setting stops the upgrade here.
-          env: {{- include "lyceum.settingsEnv" . | trim | nindent 12 }}
+          {{- if or .Values.settings .Values.env }}
+          # So that it reaches the database as the pods do, and a misspelled setting stops the upgrade here.
+          env:
+            {{- include "lyceum.settingsEnv" .Values.settings | trim | nindent 12 }}
+            {{- range $name, $value := .Values.env }}
+            - name: {{ $name }}
+              value: {{ $value | quote }}
+            {{- end }}
           {{- end }}
           volumeMounts:
             - { name: tmp, mountPath: /tmp }

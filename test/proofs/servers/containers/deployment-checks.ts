@@ -36,12 +36,14 @@ function checkChart(workbench: Workbench): void {
   const monitored = render(workbench, valuesFile("canary"));
   assert.match(monitored, /kind: PrometheusRule.*- alert: /s);
   assert.match(monitored, /grafana_dashboard.*"panels"/s);
+  assert.match(render(workbench, valuesFile("fleet"), "--show-only=templates/migrate.yaml"), /name: OTEL_/);
 
   for (const [wrong, message] of [
     ["publicUrl=", /Set publicUrl/],
     ["publicUrl=https://school.example/lms", /publicUrl.*does not match/],
     ["cluster.replicas=2", /replicas.*must be one of/],
     ["cluster.replica=3", /'replica' not allowed/],
+    ["settings.smtp-url=smtps://school:secret@mail.example", /smtp-url contains a secret/],
     ["size=fleet", /Set settingsSecret/],
     ["fleet.web.minReplicas=20", /fleet.web.minReplicas must be between/],
     ["canary.enabled=true", /A canary needs size: fleet/],
