@@ -62,6 +62,8 @@ export const classesPerson = personLifeFor<ClassesTables>()({
       theirs: ["person_id"],
       shown: "Votes in live classes",
       erase: eraseVote,
+      // Polls promise that no one sees who chose what.
+      isPrivate: true,
     },
     class_shapes: {
       key: ["class_id", "id"],

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { seesClass } from "../policy.ts";
+import { followsClass } from "../policy.ts";
 import { ClassQuestion, classIdField, PollResult } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { loadResults } from "./results.ts";
@@ -12,6 +12,6 @@ export const getClassResults = operation({
   priority: "low",
   input: z.strictObject({ classId: classIdField }),
   output: z.object({ polls: z.array(PollResult), questions: z.array(ClassQuestion) }),
-  policy: seesClass,
+  policy: followsClass,
   handle: ({ input, db }) => loadResults(db, input.classId),
 });

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
-import { seesClass } from "../policy.ts";
+import { followsClass } from "../policy.ts";
 import { classIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { seenSlides } from "./files.ts";
@@ -15,7 +15,7 @@ export const downloadSlides = operation({
   returns: "blob",
   input: z.strictObject({ classId: classIdField }),
   output: FileReference,
-  policy: seesClass,
+  policy: followsClass,
   async handle({ found, db }) {
     const slides = await seenSlides(db, found);
     if (slides === null) throw new Refusal("not_found", "This class has no slides yet.");

@@ -1,6 +1,7 @@
 /** Who is in a class and for how long, raised hands, and what hosts do about one person. */
 import { minuteMs } from "#base/time-units.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { removedMessage } from "../policy.ts";
 import { attendeesMax } from "../schema.ts";
 import type { AttendanceRow } from "../tables.ts";
 import type { MessageData } from "./messages.ts";
@@ -11,8 +12,6 @@ const graceMs = 3 * minuteMs;
 const tickMs = 15_000;
 /** Keeps each commit small in a large class. */
 const countedPerTickMax = 400;
-
-const removedMessage = "The host has removed you from this class.";
 
 export function newAttendee(row: AttendanceRow, name: string): Attendee {
   return { row, name, upvoted: new Set(), bucketFullAt: 0 };

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { stageOfClass } from "../class/classes.ts";
-import { seesClass } from "../policy.ts";
+import { followsClass } from "../policy.ts";
 import { classIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 
@@ -14,7 +14,7 @@ export const getBoard = operation({
     revision: z.int(),
     shapesJson: z.string().describe("A list of shapes, from back to front, as in the room's events."),
   }),
-  policy: seesClass,
+  policy: followsClass,
   // A node that is behind could miss a change whose event the page has missed too.
   strong: () => true,
   async handle({ input: { classId }, db }) {

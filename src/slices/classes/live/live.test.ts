@@ -134,14 +134,17 @@ eachCourse("live classes", [materialsSlice, chatSlice, classesSlice], (built) =>
     assert.equal(await draw(classmate, [line("more", long)]), null);
   });
 
-  test("a removed student loses the room and the chat until a host lets them back in", async () => {
+  test("a removed student loses the room, the chat and the whiteboard until a host lets them back in", async () => {
     await using live = await startClass();
     const { classId, roomId, host, student } = live;
     await send(host, "remove", { personId: student.id, isRemoved: true });
     assert.equal(student.ended?.code, "removed");
     assert.equal((await connect(classId, "student")).ended?.code, "removed");
     assert.notEqual(await refusalOf("chat.postMessage", { roomId, text: "Hi" }, "student"), null);
+    for (const name of ["classes.getBoard", "classes.getClassResults", "classes.downloadSlides"])
+      assert.equal(await refusalOf(name, { classId }, "student"), "forbidden");
     await send(host, "remove", { personId: student.id, isRemoved: false });
+    await call("classes.getBoard", { classId }, "student");
     const again = await connect(classId, "student");
     assert.equal(again.ended, null);
     again.close();
