@@ -210,6 +210,8 @@ eachCourse("the forum", slices, (built) => {
     const { queryId } = await start("instructor");
     for (let sent = 0; sent < postLimit.attemptsMax; sent++) await reply("student", { queryId, body: "Hi" });
     await assert.rejects(reply("student", { queryId, body: "Hi" }), { code: "rate_limited" });
+    const shared = { queryId: (await buildQuery(built())).queryId, visibility: "class" } as const;
+    await assert.rejects(call("student", "queries.setQueryVisibility", shared), { code: "rate_limited" });
     built().test.clock.advance(minuteMs + 1);
     await reply("student", { queryId, body: "Hi" });
   });
