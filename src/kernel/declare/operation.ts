@@ -103,7 +103,10 @@ export interface CommandContext<Tables, Input, Facts, Found = unknown>
   readonly slices: readonly Slice[];
   /** Tells the audit trail who is asking, if only the command itself finds that out. */
   readonly identified: (who: Identified) => void;
-  /** Leaves this call out of the audit trail, unless it's refused. For what pages send automatically, such as autosaves. */
+  /**
+   * Leaves this call out of the audit trail, unless it's refused. For what pages send automatically, such as autosaves,
+   * and for what admins must not know has happened.
+   */
   readonly skipAudit: () => void;
 }
 

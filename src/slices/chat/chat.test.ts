@@ -5,6 +5,7 @@ import { systemRandom } from "#base/random.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { stepsOf } from "#kernel/declare/step.ts";
 import { connectMember } from "#kernel/rooms/testing/members.ts";
+import { tokenOf } from "#kernel/testing.ts";
 import type { Persona } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { moderationSlice } from "../moderation/slice.ts";
@@ -165,7 +166,7 @@ eachCourse("chat", [moderationSlice, noticesSlice, chatSlice], (built) => {
   });
 
   test("direct messages follow the school's rule, and no one else can read them", async () => {
-    const { openRoom, post, call, outcome } = chatOf(built());
+    const { openRoom, post, call, outcome, exported } = chatOf(built());
     const {
       people,
       course: { courseId },
@@ -178,6 +179,12 @@ eachCourse("chat", [moderationSlice, noticesSlice, chatSlice], (built) => {
     assert.deepEqual(await notified("instructor", roomId), ["chat_direct_message"]);
     for (const who of ["admin", "assistant", "classmate"] as const)
       assert.equal(await outcome(who, "chat.listMessages", { roomId }), "not_found");
+    assert((await exported("instructor", "instructor")).includes("chat_direct_message"));
+    assert(!(await exported("admin", "instructor")).includes(roomId));
+    const view = { viewerId: people.admin.id, courseId: null };
+    const viewing = tokenOf({ ...people.instructor.actor, view });
+    for (const name of ["notices.listNotices", "notices.countNotices"])
+      assert(!JSON.stringify(await built().test.must(viewing, name, {})).includes(roomId));
 
     await call("admin", "chat.updateChatSettings", { directMessages: "everyone" });
     const ofStudents = { roomId: await openRoom("student", toClassmate), text: "Hi" };
@@ -194,7 +201,7 @@ eachCourse("chat", [moderationSlice, noticesSlice, chatSlice], (built) => {
   });
 
   test("a hidden message disappears from open pages, and only its readers can report a direct one", async () => {
-    const { createRoom, openRoom, post, listen, call, outcome } = chatOf(built());
+    const { createRoom, openRoom, post, listen, call, outcome, exported } = chatOf(built());
     const content = { courseId: built().course.courseId, kind: "chat_message" };
     const roomId = await createRoom();
     const { messageId } = await post("student", roomId, "Something rude");
@@ -216,6 +223,8 @@ eachCourse("chat", [moderationSlice, noticesSlice, chatSlice], (built) => {
     await call("student", "moderation.reportContent", { ...direct, reason: "abuse" });
     const cases = await call("instructor", "moderation.listCases", { courseId: content.courseId });
     assert.match(JSON.stringify(cases), /Something worse/);
+    assert.doesNotMatch(await exported("assistant", "assistant"), /moderation\/cases/);
+    assert.match(await exported("student", "student"), /moderation\/cases\.json/);
   });
 
   test("someone who is banned from an embedded room hears nothing more of it", async () => {

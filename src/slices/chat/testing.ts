@@ -31,6 +31,12 @@ export function chatOf({ test, people, course: { courseId } }: BuiltCourse) {
     messages: async (who: Persona, roomId: string, range: JsonObject = {}) =>
       (await call<{ messages: ChatMessage[] }>(who, "chat.listMessages", { roomId, ...range })).messages,
 
+    /** All texts in the export of someone's data. */
+    async exported(who: Persona, whose: Persona): Promise<string> {
+      const { exportId = "" } = await call(who, "identity.exportPerson", { personId: people[whose].id });
+      return JSON.stringify(await call(who, "identity.getPersonExport", { exportId }));
+    },
+
     /** Listens to the room's topic through the kernel, without a socket. */
     async listen(who: Persona, roomId: string, after?: string) {
       const received: LiveMessage[] = [];

@@ -120,6 +120,9 @@ eachCourse("moderation", slices, (built) => {
       assert.doesNotMatch(JSON.stringify(await call(who, "moderation.summarizeQueue", course())), /distress/);
     }
     assert.equal((await call("classmate", "queries.getQuery", { queryId })).answers[0]?.isHidden, false);
+    await call("assistant", "moderation.decideCase", { caseId, version: 1, state: "dismissed" });
+    const { exportId } = await call("admin", "identity.exportPerson", { personId: people.assistant.id });
+    assert(!JSON.stringify(await call("admin", "identity.getPersonExport", { exportId })).includes(caseId));
   });
 
   test("abuse asks for a review, and frustration only counts toward the mood", async () => {

@@ -62,6 +62,8 @@ export const moderationNotifications = [
   notification({
     kind: "support_requested",
     about: caseSubject,
+    // Its time would point to the post.
+    isPrivate: true,
     when: on([supportRequested], ({ courseId, caseId: id }, position) => ({
       courseId,
       id,

@@ -1,6 +1,26 @@
 /** Cases are erased with their author, and reports with their reporter. */
-import { personLifeFor, rowErasureFor } from "#kernel/declare/person-life.ts";
+import { personLifeFor, personSectionFor, rowErasureFor } from "#kernel/declare/person-life.ts";
+import { isPerson } from "#kernel/declare/policy.ts";
 import type { ModerationTables } from "./tables.ts";
+
+/** Leaves out what was only reported. A direct message has one reader, so its case would say who reported it. */
+const moderatedPosts = personSectionFor<ModerationTables>()({
+  name: "cases",
+  title: "Posts that were flagged or hidden",
+  async page({ db, personId, actor }, { limit, offset }) {
+    if (!isPerson(actor, personId)) return { rows: [] };
+    const rows = await db
+      .selectFrom("moderation_cases")
+      .select(["course_id", "kind", "content_id", "concern", "state", "body", "flagged_text"])
+      .where("author_id", "=", personId)
+      .where((row) => row("flagged_text", "is not", null).or("state", "=", "hidden"))
+      .orderBy("id")
+      .limit(limit)
+      .offset(offset)
+      .execute();
+    return { rows };
+  },
+});
 
 /** The notes of its reports are about the author too. */
 const eraseCase = rowErasureFor<ModerationTables>()(async ({ tx, count }, [id = ""], personId) => {
@@ -27,13 +47,13 @@ const eraseCase = rowErasureFor<ModerationTables>()(async ({ tx, count }, [id = 
 
 /** Both are private, because they can say that someone was in distress. */
 export const moderationPerson = personLifeFor<ModerationTables>()({
+  sections: [moderatedPosts],
   tables: {
     moderation_cases: {
       key: ["id"],
       theirs: ["author_id"],
       authored: ["decided_by"],
-      shown: "Posts that were reported or flagged",
-      leaveOut: ["decided_by", "is_example", "version"],
+      shown: { by: moderatedPosts.name },
       erase: eraseCase,
       isPrivate: true,
     },

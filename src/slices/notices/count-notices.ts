@@ -1,5 +1,7 @@
 import { z } from "zod";
+import { isToldToOthers } from "#kernel/access/view.ts";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";
+import { selectNotices } from "./select-notices.ts";
 import { operation } from "./tables.ts";
 
 /** We count up to this number. After that, people see "more than". */
@@ -20,11 +22,10 @@ export const countNotices = operation({
     }),
   }),
   policy: signedIn,
-  async handle({ actor, db }) {
-    const rows = await db
-      .selectFrom("notices")
+  async handle({ actor, db, slices }) {
+    const reader = { personId: personOf(actor).personId, isForOthers: isToldToOthers(actor) };
+    const rows = await selectNotices(db, slices, reader)
       .select("subject_id")
-      .where("person_id", "=", personOf(actor).personId)
       .where("read_at", "is", null)
       .limit(countMax)
       .execute();

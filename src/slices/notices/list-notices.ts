@@ -1,9 +1,11 @@
 import { z } from "zod";
+import { isToldToOthers } from "#kernel/access/view.ts";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";
 import { describe } from "./describe.ts";
 import { kindNames } from "./kinds.ts";
 import { Notice } from "./schema.ts";
+import { selectNotices } from "./select-notices.ts";
 import { operation } from "./tables.ts";
 
 /** Lists your notifications, newest first. If you can no longer see the subject, the title is missing. */
@@ -18,11 +20,8 @@ export const listNotices = operation({
   output: pageOf(Notice),
   policy: signedIn,
   async handle({ input, actor, db, now, slices }) {
-    let select = db
-      .selectFrom("notices")
-      .selectAll()
-      .where("person_id", "=", personOf(actor).personId)
-      .where("kind", "in", kindNames(slices));
+    const reader = { personId: personOf(actor).personId, isForOthers: isToldToOthers(actor) };
+    let select = selectNotices(db, slices, reader).selectAll().where("kind", "in", kindNames(slices));
     if (input.unread) select = select.where("read_at", "is", null);
     const page = await pageById(select, input, "newest first");
     return {

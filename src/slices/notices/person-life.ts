@@ -1,17 +1,33 @@
 /** Deletes notifications with the person's account. */
-import { personLifeFor } from "#kernel/declare/person-life.ts";
+import { personLifeFor, personSectionFor } from "#kernel/declare/person-life.ts";
+import { isPerson } from "#kernel/declare/policy.ts";
 import { mergeInNotices } from "./merge-person.ts";
+import { selectNotices } from "./select-notices.ts";
 import type { NoticesTables } from "./tables.ts";
+
+const receivedNotices = personSectionFor<NoticesTables>()({
+  name: "notices",
+  title: "Notices",
+  async page({ db, slices, personId, actor }, { limit, offset }) {
+    const rows = await selectNotices(db, slices, { personId, isForOthers: !isPerson(actor, personId) })
+      .select(["id", "kind", "course_id", "subject_id", "created_at", "read_at"])
+      .orderBy("id")
+      .limit(limit)
+      .offset(offset)
+      .execute();
+    return { rows };
+  },
+});
 
 export const noticesPerson = personLifeFor<NoticesTables>()({
   merge: mergeInNotices,
+  sections: [receivedNotices],
   tables: {
     notices: {
       key: ["id"],
       theirs: ["person_id"],
-      shown: "Notices",
+      shown: { by: receivedNotices.name },
       unique: [["person_id", "event_key"]],
-      leaveOut: ["event_key", "mail_at", "mail_as", "mail_id"],
     },
     notice_mails: { key: ["id"], theirs: ["person_id"], shown: "Notification emails" },
     notice_preferences: {

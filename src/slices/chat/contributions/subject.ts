@@ -62,6 +62,7 @@ export const chatNotifications = [
     kind: "chat_direct_message",
     about: roomSubject,
     when: whenAddressed({ isDirect: true }),
+    isPrivate: true,
     mail: "digest",
     line: (title) => `New message from ${title}`,
     because: "someone wrote to you",

@@ -86,7 +86,7 @@ export async function roomNames(
   const nameOf = await namesOf(database, partners.values());
   return (room) => {
     if (room.kind === "direct") return nameOf(partners.get(room.id) ?? "") || "Former member";
-    return room.name || (groups.get(room.group_id ?? "")?.name ?? "");
+    return room.name || (groups.get(room.group_id ?? "")?.name ?? "Former group");
   };
 }
 

@@ -50,6 +50,8 @@ export interface NotificationKind {
   meantFor?(database: Database, courseId: string, personIds: readonly string[]): Promise<readonly string[]>;
   /** When it's emailed by default: soon if people have to act on it, otherwise in the digest. */
   readonly mail: "at_once" | "digest";
+  /** Only the reader may know that they got one. It's left out of an admin's export, and of a view as the reader. */
+  readonly isPrivate?: true;
   /** The line in an email, given the subject's title. */
   line(title: string): string;
   /** Completes "You're getting this email because". */
