@@ -150,7 +150,10 @@ async function walk({
     await student.getByLabel(say("title"), { exact: true }).fill(question);
     await student.getByLabel(say("ask.body")).fill("I read page 30 twice and still wonder.");
     await student.getByRole("button", { name: say("ask.submit"), exact: true }).click();
-    await student.getByRole("listitem").getByText(question).click();
+    await student
+      .getByRole("list", { name: say("queries.list"), exact: true })
+      .getByText(question)
+      .click();
     await student.getByRole("link", { name: say("queries.open") }).click();
     await student.getByRole("heading", { level: 1, name: question }).waitFor();
     await student.getByRole("link", { name: /page 30/ }).waitFor();
