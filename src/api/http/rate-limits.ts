@@ -45,7 +45,9 @@ export async function addRateLimits(
     },
     timeWindow: windowMs,
     keyGenerator(request) {
-      const token = request.routeOptions.config.hasOwnCredentials ? null : cookies.credentialsOf(request).token;
+      const token = request.routeOptions.config.hasOwnCredentials
+        ? null
+        : cookies.credentialsOf(request).token;
       return callerOf(token, request.ip);
     },
     max: (_request, caller) => limitOf(caller, limits),

@@ -14,11 +14,15 @@ after(() => node.close());
 const { url } = node.addresses.http;
 
 function post(path: string, bearer: string | null, input: object): Promise<Response> {
-  const headers = { "content-type": "application/json", ...(bearer && { authorization: `Bearer ${bearer}` }) };
+  const headers = {
+    "content-type": "application/json",
+    ...(bearer && { authorization: `Bearer ${bearer}` }),
+  };
   return fetch(`${url}/api/v1/${path}`, { method: "POST", headers, body: JSON.stringify(input) });
 }
 const json = async (response: Promise<Response>) => (await (await response).json()) as Record<string, string>;
-const whoAmI = (bearer: string) => fetch(`${url}/api/v1/identity/who-am-i`, { headers: { authorization: `Bearer ${bearer}` } });
+const whoAmI = (bearer: string) =>
+  fetch(`${url}/api/v1/identity/who-am-i`, { headers: { authorization: `Bearer ${bearer}` } });
 const askToken = (form: Record<string, string>) =>
   json(fetch(`${url}/oauth/token`, { method: "POST", body: new URLSearchParams(form) }));
 
@@ -29,16 +33,33 @@ const { token = "" } = await json(post("identity/set-up-school", null, setUp));
 test("an OAuth library gets tokens with client credentials, until the client is revoked", async () => {
   const input = { name: "Reports", oauthClient: true, readOnly: true };
   const { clientId = "", secret = "" } = await json(post("identity/create-access-token", token, input));
-  const options = { algorithm: "oauth2", execute: [oauth.allowInsecureRequests] } satisfies oauth.DiscoveryRequestOptions;
-  const client = await oauth.discovery(new URL(url), clientId, undefined, oauth.ClientSecretBasic(secret), options);
+  const options = {
+    algorithm: "oauth2",
+    execute: [oauth.allowInsecureRequests],
+  } satisfies oauth.DiscoveryRequestOptions;
+  const client = await oauth.discovery(
+    new URL(url),
+    clientId,
+    undefined,
+    oauth.ClientSecretBasic(secret),
+    options,
+  );
   const { access_token: issued, expires_in: seconds = 0 } = await oauth.clientCredentialsGrant(client);
   assert(seconds > 3_000 && seconds < 4_000);
   assert.equal((await whoAmI(issued)).status, 200);
-  assert.equal((await post("identity/set-time-zone", issued, { timeZone: "UTC" })).status, 403, "it can only read");
+  assert.equal(
+    (await post("identity/set-time-zone", issued, { timeZone: "UTC" })).status,
+    403,
+    "it can only read",
+  );
   assert.equal((await whoAmI(secret)).status, 401, "the secret isn't a token");
 
   const form = { grant_type: "client_credentials", client_id: clientId, client_secret: secret };
-  assert.equal((await askToken({ ...form, client_secret: issued })).error, "invalid_client", "a token isn't a secret");
+  assert.equal(
+    (await askToken({ ...form, client_secret: issued })).error,
+    "invalid_client",
+    "a token isn't a secret",
+  );
   assert.equal((await askToken({ ...form, client_id: "another" })).error, "invalid_client");
   assert.equal((await askToken({ ...form, scope: "grades" })).error, "invalid_scope");
   assert.equal((await askToken({ ...form, grant_type: "password" })).error, "unsupported_grant_type");
@@ -58,11 +79,19 @@ test("a code only goes to this computer, and works once, with its verifier and i
   assert.equal((await post("identity/authorize-cli", token, { ...asked, codeChallenge: "" })).status, 400);
 
   const { code = "" } = await json(post("identity/authorize-cli", token, asked));
-  const grant = { grant_type: "authorization_code", client_id: "lyceum-cli", code, redirect_uri: asked.redirectUri };
+  const grant = {
+    grant_type: "authorization_code",
+    client_id: "lyceum-cli",
+    code,
+    redirect_uri: asked.redirectUri,
+  };
   assert.equal((await askToken(grant)).error, "invalid_request");
   assert.equal((await askToken({ ...grant, code_verifier: asked.codeChallenge })).error, "invalid_grant");
   const right = { ...grant, code_verifier: verifier };
-  assert.equal((await askToken({ ...right, redirect_uri: "http://127.0.0.1:5001/callback" })).error, "invalid_grant");
+  assert.equal(
+    (await askToken({ ...right, redirect_uri: "http://127.0.0.1:5001/callback" })).error,
+    "invalid_grant",
+  );
   assert.equal((await whoAmI((await askToken(right)).access_token ?? "")).status, 200);
   assert.equal((await askToken(right)).error, "invalid_grant");
 });

@@ -9,7 +9,9 @@ import type { SamlFunctions } from "./saml-thread.ts";
 const deadlineMs = 30_000;
 
 /** It starts with the first response, and doesn't keep the process alive. */
-const thread = createThread<SamlFunctions>(new URL("./saml-thread.ts", import.meta.url), { heapMebibytesMax: 256 });
+const thread = createThread<SamlFunctions>(new URL("./saml-thread.ts", import.meta.url), {
+  heapMebibytesMax: 256,
+});
 const turns = createLimiter({
   atOnceMax: 1,
   waitingMax: 256,

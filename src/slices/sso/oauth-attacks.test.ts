@@ -10,7 +10,12 @@ import { codeOf, openSsoSchool, publicUrl } from "./testing/school.ts";
 
 const school = await openSsoSchool({ after });
 const [honest, hostile] = [await openOauthProvider({ after }), await openOauthProvider({ after })];
-const rules = { domains: ["lindenhof.example"], createsAccounts: true, linksByEmail: true, defaultRole: "student" };
+const rules = {
+  domains: ["lindenhof.example"],
+  createsAccounts: true,
+  linksByEmail: true,
+  defaultRole: "student",
+};
 const ada = { sub: "ada", email: school.student.email, email_verified: true };
 const mallory = { sub: "mallory", email: "mallory@lindenhof.example", email_verified: true };
 const providerId = await school.connect("oidc", { ...honest.settings, rules }, honest.as(ada));
@@ -57,7 +62,10 @@ test("code injection: a stolen code is useless in the thief's own attempt", asyn
 
 test("login CSRF: an attacker's callback doesn't sign the victim in", async () => {
   const [victim, attacker] = [await school.begin(providerId), await school.begin(providerId)];
-  assert.equal(await finish(await school.tokensOf(victim, honest.as(mallory)(attacker.url))), "attempt_ended");
+  assert.equal(
+    await finish(await school.tokensOf(victim, honest.as(mallory)(attacker.url))),
+    "attempt_ended",
+  );
 });
 
 test("an attacker can't collect a sign-in that they lured someone into", async () => {
@@ -74,7 +82,9 @@ test("mix-up: the honest provider's code never reaches a hostile one", async () 
   forwarded.searchParams.set("redirect_uri", `${publicUrl}/sso/${providerId}/callback`);
   const before = hostile.received.length;
   assert.equal(await school.comeBack(honest.as(ada)(forwarded.href)), "/sso/finish#ended");
-  const named = await school.signIn(hostileId, (url) => ({ url: `${honest.as(ada)(url).url}&iss=${honest.issuer}` }));
+  const named = await school.signIn(hostileId, (url) => ({
+    url: `${honest.as(ada)(url).url}&iss=${honest.issuer}`,
+  }));
   assert.equal(codeOf(named), "provider_failed");
   assert.equal(hostile.received.length, before);
 });
@@ -91,7 +101,10 @@ test("an unverified or look-alike address gets no one's account", async () => {
     codeOf(await school.signIn(providerId, honest.as({ sub: "thief", ...claims }, tampering)));
   assert.equal(await tryAs({ email, email_verified: false }), "email_unverified");
   assert.equal(await tryAs({ email, email_verified: "false" }), "email_unverified");
-  assert.equal(await tryAs({ email, email_verified: false }, { userInfo: { ...mallory, sub: "thief" } }), "email_unverified");
+  assert.equal(
+    await tryAs({ email, email_verified: false }, { userInfo: { ...mallory, sub: "thief" } }),
+    "email_unverified",
+  );
   assert.equal(await tryAs({ email: "zo\u200be@lindenhof.example", email_verified: true }), "no_email");
   assert.equal(await tryAs({ email: "zoe@evil.lindenhof.example", email_verified: true }), "other_domain");
 });
@@ -116,9 +129,15 @@ test("a callback leaks nothing, and only leads to our own page", async () => {
 
 test("an issuer in a private network is refused, and a secret doesn't follow a new address", async () => {
   const { connection, secret } = honest.settings;
-  const inside = await school.update(providerId, { connection: { ...connection, url: "https://169.254.169.254" }, secret });
+  const inside = await school.update(providerId, {
+    connection: { ...connection, url: "https://169.254.169.254" },
+    secret,
+  });
   assert.match("failure" in inside ? inside.failure.message : "", /private network/);
-  assert.equal(codeOf(await school.update(providerId, { connection: hostile.settings.connection })), "invalid_input");
+  assert.equal(
+    codeOf(await school.update(providerId, { connection: hostile.settings.connection })),
+    "invalid_input",
+  );
 });
 
 test("an attempt expires", async () => {

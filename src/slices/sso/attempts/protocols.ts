@@ -25,7 +25,8 @@ export async function verifyResponse(
   provider: StoredProvider,
   { state, response }: { readonly state: string; readonly response: string },
 ): Promise<Profile> {
-  if (provider.protocol === "saml") return acceptSamlInThread(samlClient(services, provider), state, response);
+  if (provider.protocol === "saml")
+    return acceptSamlInThread(samlClient(services, provider), state, response);
   const client = oauthClient(services, provider);
   const handshake = handshakeOf(services, state);
   if (provider.protocol === "github")

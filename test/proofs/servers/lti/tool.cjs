@@ -56,7 +56,9 @@ lti.onConnect(async (token, _request, response) => {
   );
 });
 
-lti.onDeepLinking((_token, _request, response) => response.send(form(response, "/choose", "Add the parallax lab")));
+lti.onDeepLinking((_token, _request, response) =>
+  response.send(form(response, "/choose", "Add the parallax lab")),
+);
 
 lti.app.post("/choose", async (_request, response) => {
   const item = {

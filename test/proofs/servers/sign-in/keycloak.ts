@@ -64,7 +64,10 @@ export async function openKeycloak(folder: string, cleanUp: AsyncDisposableStack
       const properties = ["email", "firstName", "lastName"].map((name) =>
         mapper("saml", "saml-user-property-mapper", { "user.attribute": name, "attribute.name": name }),
       );
-      const groups = mapper("saml", "saml-group-membership-mapper", { "attribute.name": "groups", "full.path": "false" });
+      const groups = mapper("saml", "saml-group-membership-mapper", {
+        "attribute.name": "groups",
+        "full.path": "false",
+      });
       await manage("POST", `/${realm}/clients`, { ...client, protocolMappers: [...properties, groups] });
       return client.attributes;
     },
@@ -77,9 +80,17 @@ async function start(folder: string, cleanUp: AsyncDisposableStack): Promise<str
   const url = `http://localhost:${port}`;
   const server = startChildServer({
     name: "Keycloak",
-    command: [findPrograms(["kc.sh"])["kc.sh"], "start-dev", "--db=dev-mem", "--http-host=127.0.0.1", `--http-port=${port}`],
+    command: [
+      findPrograms(["kc.sh"])["kc.sh"],
+      "start-dev",
+      "--db=dev-mem",
+      "--http-host=127.0.0.1",
+      `--http-port=${port}`,
+    ],
     logFile: join(folder, "keycloak.log"),
-    spawnOptions: { env: { ...process.env, KC_BOOTSTRAP_ADMIN_USERNAME: "admin", KC_BOOTSTRAP_ADMIN_PASSWORD: "admin" } },
+    spawnOptions: {
+      env: { ...process.env, KC_BOOTSTRAP_ADMIN_USERNAME: "admin", KC_BOOTSTRAP_ADMIN_PASSWORD: "admin" },
+    },
     isReady: () => answers(`${url}/realms/master`),
   });
   cleanUp.defer(async () => void (await server.stop()));

@@ -34,13 +34,17 @@ userPassword: ${directoryPassword}
 export async function openLdap(folder: string, cleanUp: AsyncDisposableStack) {
   const { slapd } = findPrograms(["slapd"]);
   const root = join(dirname(slapd), "../..");
-  const [config, data, cert, key, ldif] = ["slapd.conf", "ldap", "cert.pem", "key.pem", "people.ldif"].map((name) =>
-    join(folder, name),
+  const [config, data, cert, key, ldif] = ["slapd.conf", "ldap", "cert.pem", "key.pem", "people.ldif"].map(
+    (name) => join(folder, name),
   ) as [string, string, string, string, string];
   const subject = ["-subj", "/CN=localhost", "-addext", "subjectAltName=DNS:localhost"];
-  execFileSync("openssl", ["req", "-x509", "-newkey", "rsa:2048", "-nodes", "-keyout", key, "-out", cert, ...subject], {
-    stdio: "ignore",
-  });
+  execFileSync(
+    "openssl",
+    ["req", "-x509", "-newkey", "rsa:2048", "-nodes", "-keyout", key, "-out", cert, ...subject],
+    {
+      stdio: "ignore",
+    },
+  );
   await mkdir(data);
   await writeFile(ldif, entries);
   const lines = [
@@ -62,7 +66,15 @@ export async function openLdap(folder: string, cleanUp: AsyncDisposableStack) {
   const [port = 0, securePort] = await freePorts(2);
   const server = startChildServer({
     name: "OpenLDAP",
-    command: [slapd, "-d", "0", "-f", config, "-h", `ldap://127.0.0.1:${port} ldaps://127.0.0.1:${securePort}`],
+    command: [
+      slapd,
+      "-d",
+      "0",
+      "-f",
+      config,
+      "-h",
+      `ldap://127.0.0.1:${port} ldaps://127.0.0.1:${securePort}`,
+    ],
     logFile: join(folder, "slapd.log"),
     isReady: () => isListening(port),
   });
