@@ -3,7 +3,7 @@ import { Link } from "@tanstack/react-router";
 import { UploadField } from "../attachments/upload-field.tsx";
 import { Paged, type PagedProps } from "../frame/loaded.tsx";
 import { useUploads } from "../shared/files/upload-queue.ts";
-import { DateTime } from "../ui/pieces.tsx";
+import { Badge, DateTime } from "../ui/pieces.tsx";
 import { type AnyImport, ImportState } from "./import-view.tsx";
 import "./imports.css";
 import { useText } from "../ui/text.ts";
@@ -33,7 +33,7 @@ export function ImportUpload({ accept, hint, onUploaded }: ImportUploadProps) {
   );
 }
 
-type Listed = AnyImport & { readonly madeBy?: { readonly name: string } };
+type Listed = AnyImport & { readonly madeBy?: { readonly name: string }; readonly undo?: string | null };
 
 export interface EarlierImportsProps<Item> {
   readonly of: PagedProps<{ readonly items: readonly Item[] }>["of"];
@@ -66,7 +66,11 @@ export function EarlierImports<Item extends Listed>({
                       <DateTime at={item.madeAt} />
                     </p>
                   </div>
-                  <ImportState state={item.state} />
+                  {item.undo === "done" ? (
+                    <Badge>{text("import.undone")}</Badge>
+                  ) : (
+                    <ImportState state={item.state} />
+                  )}
                 </li>
               ))}
             </ul>

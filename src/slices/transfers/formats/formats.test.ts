@@ -62,6 +62,13 @@ const pageWith = async (html: string) =>
 test("videos become links, tables that arrange a page are unwrapped, and tables of data stay", async () => {
   const video = await pageWith('<iframe title="Waves" src="//www.youtube.com/embed/ab-1?rel=0"></iframe>');
   assert.equal(video?.text, "[Waves](https://www.youtube.com/watch?v=ab-1)");
+  const inTool = await pageWith(
+    '<p>Watch:</p><iframe src="$CANVAS_COURSE_REFERENCE$/external_tools/retrieve?url=https%3A%2F%2Fvideo.example%2Flti"></iframe>',
+  );
+  assert.deepEqual(
+    [inTool?.text, inTool?.notes],
+    ["Watch:", ["Content from an external tool is left out: video.example"]],
+  );
   const layout = await pageWith(
     "<table><tr><td><h2>One</h2><p>Text</p></td><td>Side</td></tr><tr><td>a</td><td>b</td></tr></table>",
   );
@@ -70,6 +77,21 @@ test("videos become links, tables that arrange a page are unwrapped, and tables 
     "<table><tr><th>Day</th><th>Tide</th></tr><tr><td>Mon</td><td>6:10</td></tr></table>",
   );
   assert.equal(data?.text, "| Day | Tide |\n| --- | --- |\n| Mon | 6:10 |");
+});
+
+test("a New Quiz is published if its assignment is, and is for everyone", async () => {
+  const published = "<workflow_state>published</workflow_state>";
+  for (const [assignment, isPublished] of [
+    [published, true],
+    ["<workflow_state>unpublished</workflow_state>", false],
+    [`${published}<only_visible_to_overrides>true</only_visible_to_overrides>`, false],
+  ] as const) {
+    const settings = `<quiz><available>false</available><assignment>${assignment}</assignment></quiz>`;
+    const { items } = await readInProcess(
+      await zipOf({ ...canvasFiles, "quiz/assessment_meta.xml": settings }),
+    );
+    assert.equal(items.find(({ kind }) => kind === "quiz")?.isPublished, isPublished, assignment);
+  }
 });
 
 test("no address in a page reaches a script or a file outside the package", async () => {

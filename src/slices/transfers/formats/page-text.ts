@@ -71,6 +71,13 @@ function linkToPlayer(element: Element, reading: Reading): void {
   const inner = DomUtils.findOne(({ name }) => name === "source" || name === "embed", element.children);
   const address = attribs.src ?? attribs.data ?? inner?.attribs.src;
   if (!address) return;
+  // Canvas launches a tool, such as Panopto, in this frame. Its address does nothing without that launch.
+  if (address.includes("/external_tools/retrieve")) {
+    const tool = URL.parse(new URLSearchParams(address.split("?")[1]).get("url") ?? "");
+    reading.note(`Content from an external tool is left out: ${tool?.host ?? excerpt(address, 100)}`);
+    DomUtils.removeElement(element);
+    return;
+  }
   const label =
     attribs.title?.trim() || `Open the ${element.name === "audio" ? "recording" : "embedded content"}`;
   reading.note(`Embedded content becomes a link: ${excerpt(attribs.title?.trim() || address, 100)}`);

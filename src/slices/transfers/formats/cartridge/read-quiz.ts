@@ -112,8 +112,17 @@ function readCanvasSettings(quiz: FoundItem, canvas: Xml): void {
     reviewAnswers: hidesResults ? "never" : "after_submit",
     reviewSolutions: showsKey ? keyTime : "never",
   });
-  if (canvas.value("available") === "false" || canvas.value("only_visible_to_overrides") === "true")
+  // New Quizzes are never "available". Their assignment says whether they're published.
+  const isPublished =
+    canvas.value("available") !== "false" ||
+    canvas.child("assignment")?.value("workflow_state") === "published";
+  if (!isPublished) quiz.isPublished = false;
+  if (
+    [canvas, canvas.child("assignment")].some((each) => each?.value("only_visible_to_overrides") === "true")
+  ) {
     quiz.isPublished = false;
+    quiz.notes.push("It was only for some students, so it's a draft.");
+  }
   if (dueAt !== null && dueAt !== lockAt)
     quiz.notes.push(
       lockAt === null
@@ -125,4 +134,8 @@ function readCanvasSettings(quiz: FoundItem, canvas: Xml): void {
     quiz.isPublished = false;
     quiz.notes.push("It's no longer limited to some networks, so it's a draft.");
   }
+  if (canvas.value("require_lockdown_browser") === "true")
+    quiz.notes.push("It no longer needs LockDown Browser.");
+  if (canvas.value("cant_go_back") === "true")
+    quiz.notes.push("Students can now go back to earlier questions.");
 }

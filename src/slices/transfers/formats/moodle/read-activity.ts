@@ -85,11 +85,20 @@ function readLesson(item: FoundItem, { activity, backup, context }: ActivitySour
     backup.addText(item, html, { context, area: "page_contents", itemId: id });
   }
   item.notes.push("The lesson becomes one page, without its branches, answers and grade.");
+  if (activity.value("usepassword") === "1" || moodleTime(activity, "available") !== null) {
+    item.isPublished = false;
+    item.notes.push("Its password and opening date aren't imported, so it's a draft.");
+  }
 }
 
 /** Students' entries are their work, so they stay behind. */
 function readGlossary(item: FoundItem, { activity, backup, context }: ActivitySource): void {
-  for (const entry of activity.all("entry").filter((each) => each.value("teacherentry") === "1")) {
+  const entries = activity.all("entry").filter((each) => each.value("teacherentry") === "1");
+  if (entries.length === 0)
+    throw new Unconvertible(
+      "The backup has no entries by instructors. Moodle only includes a glossary's entries with the enrolled users.",
+    );
+  for (const entry of entries) {
     const html = heading(2, entry.value("concept")) + htmlIn(entry, "definition");
     backup.addText(item, html, { context, area: "entry", itemId: entry.attribute("id") ?? "" });
   }
@@ -107,7 +116,14 @@ function readResource(item: FoundItem, { backup, context }: ActivitySource): voi
   item.file = main === undefined ? null : backup.fileItem(main).file;
   if (main === undefined || item.file === null)
     throw new Unconvertible("Its file is empty, or missing from the backup.");
-  if (/\.html?$/i.test(main.name)) {
+  const start = backup.files.get(main.storedAt)?.document?.toString("latin1", 0, 100) ?? "";
+  if (/\.html?$/i.test(main.name) || /^\W{0,9}<(!doctype )?html/i.test(start)) {
+    if (all.some(({ name }) => name.endsWith(".js"))) {
+      item.isPublished = false;
+      item.notes.push(
+        "Its scripts don't run in a page, so it's a draft. If it's an interactive lesson, import it as a SCORM package.",
+      );
+    }
     // Lyceum only offers HTML files as downloads, and their images would be missing.
     const folder = main.path.slice(0, -main.name.length);
     const html = documentText(backup.files.get(main.storedAt)).replaceAll(
