@@ -11,7 +11,8 @@ import { NumberField } from "../../ui/forms/number-field.tsx";
 import { useText } from "../../ui/text.ts";
 import { classPath, type ListedClass } from "../classes.ts";
 
-const quarterHourMs = 15 * 60_000;
+const minuteMs = 60_000;
+const quarterHourMs = 15 * minuteMs;
 
 interface ClassFormProps {
   readonly courseId: string;
@@ -30,12 +31,13 @@ export function ClassForm({ courseId, edited, onClose }: ClassFormProps) {
   if (timeZone === undefined) return null;
 
   const save = async (fields: Readonly<Record<string, string>>, key: string) => {
+    const startsAt = instantOf(fields.startsAt ?? "", timeZone, edited?.startsAt) ?? 0;
     const details = {
       title: fields.title ?? "",
       description: fields.description ?? "",
       meetingUrl: fields.meetingUrl ?? "",
-      startsAt: instantOf(fields.startsAt ?? "", timeZone, edited?.startsAt) ?? 0,
-      endsAt: instantOf(fields.endsAt ?? "", timeZone, edited?.endsAt) ?? 0,
+      startsAt,
+      endsAt: startsAt + numberIn(fields.minutes ?? "") * minuteMs,
     };
     if (edited !== null)
       return update.run({ classId: edited.classId, version: edited.version, ...details }, key);
@@ -67,11 +69,12 @@ export function ClassForm({ courseId, edited, onClose }: ClassFormProps) {
         timeZone={timeZone}
         isRequired
       />
-      <CourseDateField
-        label={text("classes.ends")}
-        name="endsAt"
-        at={edited?.endsAt ?? soon + 4 * quarterHourMs}
-        timeZone={timeZone}
+      <NumberField
+        label={text("classes.minutes")}
+        name="minutes"
+        min={1}
+        max={12 * 60}
+        defaultValue={String(edited === null ? 60 : Math.ceil((edited.endsAt - edited.startsAt) / minuteMs))}
         isRequired
       />
       {edited === null && (
