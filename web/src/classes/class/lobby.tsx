@@ -47,7 +47,8 @@ export function Lobby({ liveClass, onJoin }: { readonly liveClass: LiveClass; re
               {text("classes.start")}
             </Button>
           )}
-          <MeetingLink url={meetingUrl} />
+          {/* Otherwise, students who go straight to the meeting would count as absent. */}
+          <MeetingLink url={meetingUrl} onOpen={isLive ? onJoin : undefined} />
         </div>
       </section>
       {hasVideo && <DeviceCheck />}
@@ -55,12 +56,17 @@ export function Lobby({ liveClass, onJoin }: { readonly liveClass: LiveClass; re
   );
 }
 
+interface MeetingLinkProps {
+  readonly url: string;
+  readonly onOpen?: (() => void) | undefined;
+}
+
 /** Opens the meeting in another program, if the class has one. */
-export function MeetingLink({ url }: { readonly url: string }) {
+export function MeetingLink({ url, onOpen }: MeetingLinkProps) {
   const text = useText();
   if (url === "") return null;
   return (
-    <a className="button" data-look="plain" href={url} target="_blank" rel="noreferrer">
+    <a className="button" data-look="plain" href={url} target="_blank" rel="noreferrer" onClick={onOpen}>
       <Icon name="camera" />
       <span>{text("classes.openMeeting", { host: new URL(url).hostname })}</span>
     </a>
