@@ -37,8 +37,12 @@ export function NoticePreferencesPage() {
         path={<Link to="/notices">{text("notices.title")}</Link>}
         lead={<p className="soft prose">{text("noticePreferences.lead")}</p>}
       />
-      <PushSection />
-      <Loaded of={preferences}>{(data) => <PreferencesForm key={data.version} preferences={data} />}</Loaded>
+      <div className="stack-wide">
+        <PushSection />
+        <Loaded of={preferences}>
+          {(data) => <PreferencesForm key={data.version} preferences={data} />}
+        </Loaded>
+      </div>
     </>
   );
 }
