@@ -129,7 +129,7 @@ export async function talk({ host, student, look }: Journey): Promise<void> {
     .fill("Is a nearer star's parallax larger?");
   await button(host, "classes.poll.open").click();
   await student.getByRole("button", { name: "Yes", exact: true }).click();
-  await host.getByText(say("classes.votes", { count: 1 })).waitFor();
+  await host.getByText(say("classes.votes", { count: 1 }), { exact: true }).waitFor();
   await choose(host, say("classes.questionCount", { count: 1 }));
   await look(host, "poll-host");
   await look(student, "poll-student");
