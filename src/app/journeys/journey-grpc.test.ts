@@ -29,7 +29,8 @@ before(async () => {
 });
 
 after(async () => {
-  client.close();
+  // If the client could not connect, the node must still close, or the process would never end.
+  client?.close();
   await opened.close();
 });
 
