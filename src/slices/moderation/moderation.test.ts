@@ -139,6 +139,24 @@ eachCourse("moderation", slices, (built) => {
     assert.equal((await week())?.frustrated, 0);
   });
 
+  test("a report about the only instructor goes to admins, and other reports don't", async () => {
+    async function report(author: Persona) {
+      const { content } = await post(author, "See the syllabus.");
+      await call("classmate", "moderation.reportContent", { ...content, reason: "other" });
+      await settle();
+      return (await casesOf("admin", content.contentId))[0]?.caseId ?? "";
+    }
+    assert.equal(await notices("admin", await report("student")), 0);
+    const caseId = await report("instructor");
+    assert.deepEqual([await notices("instructor", caseId), await notices("assistant", caseId)], [0, 1]);
+    const { items } = await call("admin", "notices.listNotices", {});
+    assert.partialDeepStrictEqual(items, [
+      { title: "A post needs review", path: `/courses/${course().courseId}/moderation/${caseId}` },
+    ]);
+    await call("admin", "moderation.getCase", { caseId });
+    assert.equal((await call("admin", "courses.getCourse", course())).mayTeach, true);
+  });
+
   onSqlite().test("an instructor who is reported doesn't see the case, and reports have a limit", async () => {
     const { content } = await post("instructor", "Read the syllabus.");
     const report = () => call("student", "moderation.reportContent", { ...content, reason: "other" });

@@ -2,7 +2,14 @@
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import type { ThingKind } from "#kernel/declare/things.ts";
-import { loadAccessByCourse, notification, type Subject, staffRoles } from "#slices/courses/api.ts";
+import {
+  courseStaff,
+  loadAccessByCourse,
+  membersOfCourse,
+  notification,
+  type Subject,
+} from "#slices/courses/api.ts";
+import { activeAdminIds } from "#slices/identity/api.ts";
 import { reviewRequested, supportRequested } from "./events.ts";
 import { concernsSeenBy, isCaseSeen } from "./policy.ts";
 import { supportContactOf } from "./support-contact.ts";
@@ -45,19 +52,35 @@ export const caseNames: ThingKind = {
     ),
 };
 
+/** The people who teach the course. Admins too, if it has no instructor other than the author. */
+async function reviewersOf(database: Database, courseId: string, caseId: string): Promise<string[]> {
+  const [row] = await casesWithIds(database, [caseId]);
+  if (row === undefined) return [];
+  const instructors = await membersOfCourse(database, {
+    courseId,
+    roles: ["instructor"],
+    after: "",
+    limit: 2,
+  });
+  const hasAnother = instructors.personIds.some((id) => id !== row.author_id);
+  const admins = hasAnother ? [] : await activeAdminIds(database);
+  return [...new Set([...(await courseStaff(database, courseId)), ...admins])];
+}
+
 export const moderationNotifications = [
   notification({
     kind: "review_requested",
     about: caseSubject,
+    reachesNonMembers: true,
     when: on([reviewRequested], ({ courseId, caseId: id }, position) => ({
       courseId,
       id,
-      to: { roles: staffRoles },
+      to: { people: (database) => reviewersOf(database, courseId, id) },
       oncePer: position,
     })),
     mail: "at_once",
     line: (title) => title,
-    because: "you teach the course",
+    because: "you can moderate the course",
   }),
   notification({
     kind: "support_requested",

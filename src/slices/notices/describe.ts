@@ -18,12 +18,12 @@ export function readerOf({ id, roles }: Person): Actor {
   return { kind: "person", personId: id, sessionId: "", roles, scope: "full" };
 }
 
-/** The notifications from the actor's courses, and the subjects that the actor can open, by the notification's id. */
+/** The notifications from the actor's courses or for non-members, and the subjects that the actor can open, by the notification's id. */
 export async function subjectsSeen(viewing: Viewing, rows: readonly NoticeRow[]) {
   const attended = new Set(
     (await coursesOf(viewing.database, viewing.actor)).map(({ courseId }) => courseId),
   );
-  const own = rows.filter((row) => attended.has(row.course_id));
+  const own = rows.filter((row) => attended.has(row.course_id) || row.declared.reachesNonMembers);
   const seen = await lookUp(
     Map.groupBy(own, ({ declared }) => declared.about),
     (about, ids) => about.seenBy(viewing, ids),
