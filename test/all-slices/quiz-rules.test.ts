@@ -6,6 +6,7 @@ import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs, minuteMs } from "#base/time-units.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
+import { chatOf } from "#slices/chat/testing.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
@@ -173,6 +174,44 @@ eachCourse("rules of quizzes", others, (built) => {
     // Nothing would ever end it.
     await buildAttempt(built(), await newQuiz({ timeLimitMinutes: 60, attemptsMax: null }));
     assert.equal(await isClosed(), false);
+  });
+
+  test("an exam closes chat and the forum for the student, except for private questions", async () => {
+    const chat = chatOf(built());
+    const roomId = await chat.createRoom();
+    const directId = await chat.openRoom("student", { personId: built().people.instructor.id });
+    const question = { ...inCourse(), title: "Question 1", body: "Is it Mars?" };
+    const shared = await call("queries.createQuery", { ...question, visibility: "class" }, "classmate");
+    const listener = await chat.listen("student", roomId);
+    const quizId = await newQuiz({ timeLimitMinutes: 60, attemptsMax: 1 });
+    const attemptId = await buildAttempt(built(), quizId, { isOpen: true });
+
+    await chat.post("classmate", roomId, "It's Mars");
+    assert.equal((await listener.until("refused"))[0]?.code, "closed_book");
+    assert.deepEqual(await listener.messages(0), []);
+    listener.close();
+    const { queryId } = await call("queries.createQuery", question, "student");
+    await call("queries.answerQuery", { queryId, body: "I can't tell you." });
+    await call("queries.followUpQuery", { queryId, body: "Is there a typo?" }, "student");
+    const listed = await call("queries.getQueries", {}, "student");
+    assert.deepEqual(
+      listed.items.map((each) => each.queryId),
+      [queryId],
+    );
+    const ways: [OperationName, JsonObject][] = [
+      ["chat.listRooms", inCourse()],
+      ["chat.listMessages", { roomId }],
+      ["chat.listMessages", { roomId: directId }],
+      ["chat.postMessage", { roomId, text: "Hello" }],
+      ["queries.getQuery", { queryId: shared.queryId }],
+      ["queries.answerQuery", { queryId: shared.queryId, body: "Yes." }],
+      ["queries.createQuery", { ...question, visibility: "class" }],
+      ["queries.setQueryVisibility", { queryId, visibility: "class" }],
+      ["queries.startDiscussion", question],
+    ];
+    for (const [name, input] of ways) assert.equal(await outcome(name, input), "closed_book", name);
+    await call("quizzes.submitAttempt", { attemptId }, "student");
+    for (const [name, input] of ways) assert.equal(await outcome(name, input), "ok", name);
   });
 
   onSqlite().test("a password can't be tested before a quiz opens, or with an attempt that is over", async () => {

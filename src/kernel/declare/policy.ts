@@ -4,6 +4,7 @@
  */
 import type { Database } from "#engines/store/port.ts";
 import { type Reasons, withPersonFact, withReasons, withSchoolRoles } from "../access/explain-policy.ts";
+import type { Contributors } from "../contributions/point.ts";
 import type { Actor, Person, SchoolRole } from "./actor.ts";
 import { Refusal } from "./errors.ts";
 
@@ -36,6 +37,8 @@ export interface Question<Input> {
   readonly now: number;
   /** Whether to spend queries on facts that only explain, such as how someone was enrolled. */
   readonly inDetail?: boolean;
+  /** All slices, for rules that they contribute, such as an exam. Every call of an operation and every topic has them. */
+  readonly slices?: Contributors;
 }
 
 /** A question from a person or from Lyceum itself. */

@@ -154,7 +154,7 @@ export interface Admitted {
 
 /** Identifies the actor and checks the policy. Throws its refusal. */
 export async function admit(
-  { authenticator, restoredCopy }: Pick<ReadParts, "authenticator" | "restoredCopy">,
+  { authenticator, restoredCopy, slices }: Pick<ReadParts, "authenticator" | "restoredCopy" | "slices">,
   database: Database,
   operation: RegisteredOperation,
   asked: Asker & { readonly input: JsonObject },
@@ -162,7 +162,7 @@ export async function admit(
   const actor = await identify(authenticator, database, asked);
   restoredCopy?.demandOpen(operation, actor);
   const { input, now } = asked;
-  return { actor, found: await authorize(operation, { actor, input, database, now }) };
+  return { actor, found: await authorize(operation, { actor, input, database, now, slices }) };
 }
 
 /** Returns what the policy found. Throws if it says no, or if the operation would change something that is closed. */

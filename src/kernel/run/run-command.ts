@@ -185,7 +185,13 @@ async function runHandler(
   try {
     const output = await tx.attempt(async () => {
       if (prepared.refusal !== null) throw prepared.refusal;
-      const found = await authorize(operation, { actor, input, database: tx.database, now });
+      const found = await authorize(operation, {
+        actor,
+        input,
+        database: tx.database,
+        now,
+        slices: parts.slices,
+      });
       return storedOutput(operation, await operation.handle({ ...context, found } as never));
     });
     return { outcome: { output }, events, who, isAudited };

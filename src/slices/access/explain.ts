@@ -33,7 +33,7 @@ export async function explain(
   const rules: DecidedRule[] = [];
   const facts: Fact[] = [];
   for (const { act, operation, input } of asked) {
-    const question = { actor, input: input as never, database: db, now, inDetail: true };
+    const question = { actor, input: input as never, database: db, now, slices, inDetail: true };
     const decision = await operation.policy.decide(question);
     acts.push({
       act,

@@ -55,7 +55,7 @@ export function listAccessWith(things: readonly ThingKind[]) {
           id: input.id,
           personId,
         })) {
-          const question = { actor: asking, input: about as never, database: db, now };
+          const question = { actor: asking, input: about as never, database: db, now, slices };
           decided.push({ act, ...outcome(await asked.policy.decide(question), asked, person) });
         }
         const [first] = decided;

@@ -5,6 +5,7 @@ import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/pagin
 import { assignmentIdField } from "#slices/assignments/api.ts";
 import { courseIdField, coursesOf, loadCourseAccess, teaches } from "#slices/courses/api.ts";
 import { materialIdField } from "#slices/materials/api.ts";
+import { closedAmong } from "#slices/search/api.ts";
 import { hasForum } from "./migrations/0003-forum.ts";
 import { listsQueries } from "./policy.ts";
 import { queriesOf, viewerIn } from "./queries.ts";
@@ -13,7 +14,8 @@ import { operation, type QueriesTable, type QueriesTables } from "./tables.ts";
 
 /**
  * Lists questions, longest waiting first. Instructors get all questions of their courses, students their own and those
- * shared with the class. Without a course, admins get what they'd see if they weren't admins.
+ * shared with the class. Without a course, admins get what they'd see if they weren't admins. During closed-book
+ * work, students only get their private questions of that course.
  */
 export const getQueries = operation({
   name: "queries.getQueries",
@@ -42,7 +44,7 @@ export const getQueries = operation({
   }),
   output: pageOf(Query),
   policy: listsQueries,
-  async handle({ input, actor, db }) {
+  async handle({ input, actor, db, now, slices }) {
     const { taught, studied } = await visibleCourses(db, actor, input.courseId);
     if (taught.length + studied.length === 0) return { items: [], nextCursor: null };
     const personId = actor.kind === "person" ? actor.personId : "";
@@ -62,6 +64,14 @@ export const getQueries = operation({
               ]
             : []),
         ]),
+      );
+    const closed = await closedAmong(
+      { database: db, actor, now, slices },
+      studied.map((courseId) => ({ courseId })),
+    );
+    for (const { courseId } of closed)
+      select = select.where((each) =>
+        each.or([each("course_id", "!=", courseId), each("visibility", "=", "staff")]),
       );
     // Merged questions only appear in the lists of the students who asked them.
     select = select.where((each) =>

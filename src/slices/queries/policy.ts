@@ -1,6 +1,7 @@
 /**
  * Who may ask, see and answer questions. A question is between the student who asked and the instructors. If the
  * student shares it with the class, other students can see and answer it. Observers see none.
+ * During closed-book work, a student only has their private questions.
  */
 import { withFact } from "#kernel/access/explain-policy.ts";
 import { allow, type Decision, denyForbidden, denyNotFound, isPerson } from "#kernel/declare/policy.ts";
@@ -8,12 +9,14 @@ import {
   type CourseAccess,
   coursePolicy,
   courseRow,
+  type FoundRow,
   only,
   optionalCoursePolicy,
   studies,
   takesPart,
   teaches,
 } from "#slices/courses/api.ts";
+import { unlessClosedBook } from "#slices/search/api.ts";
 import type { Visibility } from "./schema.ts";
 import type { QueriesTables } from "./tables.ts";
 
@@ -23,6 +26,9 @@ export interface QueryFacts {
   readonly visibility: Visibility;
   readonly isDiscussion?: boolean;
 }
+
+/** The input of a command that says who can see a question. */
+type ForAudience = { readonly visibility: Visibility };
 
 const unseen = denyNotFound("query");
 
@@ -76,9 +82,12 @@ export function decideTeach(access: CourseAccess, facts: QueryFacts): Decision {
 }
 
 /** Students of the course. */
-export const asksInCourse = coursePolicy(
-  "is a student of the course",
-  only(studies, "Only students of the course can ask questions."),
+export const asksInCourse = unlessClosedBook(
+  coursePolicy<{ readonly courseId: string } & ForAudience>(
+    "is a student of the course",
+    only(studies, "Only students of the course can ask questions."),
+  ),
+  (_found, { visibility }) => visibility !== "class",
 );
 
 /** Everyone who can ask or answer questions in the course. */
@@ -86,6 +95,9 @@ export const writesInCourse = coursePolicy(
   "is a student of the course or teaches it",
   only(takesPart, "Observers of a course can't ask or answer questions."),
 );
+
+/** The same people, for what the whole class sees. */
+export const writesToClass = unlessClosedBook(writesInCourse);
 
 /** Everyone for the questions they may see. For one course, people who can ask or answer there. */
 export const listsQueries = optionalCoursePolicy(
@@ -102,12 +114,13 @@ const answerRows = queryRows.child({
 });
 
 function ofQuery(claim: string, decide: (access: CourseAccess, facts: QueryFacts) => Decision) {
-  return queryRows.policy(claim, ({ row, access }, { actor }) => {
+  const policy = queryRows.policy(claim, ({ row, access }, { actor }) => {
     const { visibility } = row;
     const isOwn = isPerson(actor, row.asker_id);
     const decision = decide(access, { isOwn, visibility, isDiscussion: row.kind === "discussion" });
     return withFact(decision, "query", row.id, { own: isOwn, visibility });
   });
+  return unlessClosedBook(policy, ({ row }) => row.visibility === "staff");
 }
 
 /** The same decision for what discussions don't have, such as follow-ups. */
@@ -124,7 +137,7 @@ function ofAnswer(
   claim: string,
   decide: (access: CourseAccess, facts: QueryFacts & { readonly isAuthor: boolean }) => Decision,
 ) {
-  return answerRows.policy(claim, ({ row, parent, access }, { actor }) => {
+  const policy = answerRows.policy(claim, ({ row, parent, access }, { actor }) => {
     const { visibility } = parent;
     const isOwn = isPerson(actor, parent.asker_id);
     const isAuthor = isPerson(actor, row.author_id);
@@ -132,6 +145,7 @@ function ofAnswer(
     const decision = seen.allowed ? decide(access, { isOwn, isAuthor, visibility }) : seen;
     return withFact(decision, "answer", row.id, { own: isAuthor, ownQuery: isOwn, visibility });
   });
+  return unlessClosedBook(policy, ({ parent }) => parent.visibility === "staff");
 }
 
 /** The student who asked, instructors, and classmates if it is shared with the class. */
@@ -156,7 +170,13 @@ export const followsUp = ofQuery(asksOn.claim, onlyInQuestions(decideOwn));
 export const settlesQuery = ofQuery("asked the question, or teaches its course", decideSettle);
 
 /** The same people, for who can see a question. */
-export const sharesQuery = ofQuery(settlesQuery.claim, onlyInQuestions(decideSettle));
+export const sharesQuery = unlessClosedBook<
+  { readonly queryId: string } & ForAudience,
+  FoundRow<QueriesTables["queries"]>
+>(
+  ofQuery(settlesQuery.claim, onlyInQuestions(decideSettle)),
+  (_found, { visibility }) => visibility !== "class",
+);
 
 /** Students of the course who see it and didn't ask it. */
 export const asksTheSame = ofQuery(

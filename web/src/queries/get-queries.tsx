@@ -7,6 +7,7 @@ import { Paged } from "../frame/loaded.tsx";
 import { isOpen, useCourse } from "../shared/course/course-context.ts";
 import { IconButton } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
+import { Notice } from "../ui/notice.tsx";
 import { EmptyState, PageHead, Skeleton } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import { aboutFrom } from "./about.tsx";
@@ -30,6 +31,8 @@ export function QueriesTab({ course }: { readonly course: Course }) {
   const [isSettingUp, setSettingUp] = useState(false);
   const settings = useForumSettings(courseId);
   const mayAsk = course.myRole === "student" && isOpen(course);
+  const closed = useRead("tutor.getTutorStatus", { courseId }, { enabled: mayAsk }).data?.closed;
+  const pause = closed?.code === "closed_book" ? closed.message : null;
   // Other pages link here with `?ask=1` and the subject.
   if (mayAsk && search.ask !== undefined) {
     const about = aboutFrom(search);
@@ -62,7 +65,7 @@ export function QueriesTab({ course }: { readonly course: Course }) {
           {course.mayManage && isOpen(course) && settings.version > 0 && (
             <IconButton icon="settings" label={text("forum.settings")} onPress={() => setSettingUp(true)} />
           )}
-          {isOpen(course) && (
+          {isOpen(course) && pause === null && (
             <Link
               to="/courses/$courseId/queries/discuss"
               params={{ courseId }}
@@ -87,6 +90,12 @@ export function QueriesTab({ course }: { readonly course: Course }) {
       </div>
       {isSettingUp && (
         <ForumSettingsDialog courseId={courseId} settings={settings} onClose={() => setSettingUp(false)} />
+      )}
+      {pause !== null && (
+        <Notice>
+          <p>{pause}</p>
+          <p>{text("forum.closedBook")}</p>
+        </Notice>
       )}
       <QueryList
         courseId={courseId}

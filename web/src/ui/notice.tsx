@@ -39,6 +39,8 @@ export function ErrorNotice({ error, shownFields = [], onRetry, children }: Erro
   const text = useText();
   if (error === null || error === undefined) return null;
   const failure = error instanceof CallError ? error : null;
+  // A pause for an exam isn't an error, and trying again doesn't help.
+  if (failure?.code === "closed_book") return <Notice>{failure.message}</Notice>;
   const problems = failure?.problems ?? [];
   const unshown = [...new Set(problems.filter(({ field }) => !shownFields.includes(field)).map(problemText))];
   if (problems.length > 0 && unshown.length === 0)

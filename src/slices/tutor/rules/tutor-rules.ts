@@ -133,7 +133,7 @@ async function closedBookMessage(
   });
   const withoutDate = isExam ? "you've submitted your last attempt" : "it's graded";
   const until = endsAt === null ? withoutDate : format.format(endsAt);
-  return `“${title}” is closed book. The tutor and search are paused in its course until ${until}.`;
+  return `“${title}” is closed book. The tutor, search, chat and class discussions are paused in its course until ${until}.`;
 }
 
 function refusal(code: keyof typeof rulesRefusals, message: string): Refusal {
