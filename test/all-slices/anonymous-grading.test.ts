@@ -280,6 +280,8 @@ function comparable({ scenes, known }: World, line: string): string {
     .replaceAll(/"(joinCode|lastFour)":"[^"]*"/g, '"$1":"<random>"')
     // Versions of anonymous work. Like ids, they are equal or not, and say nothing else.
     .replaceAll(/\b4[567]\d{14}\b/g, "<version>");
+  // A cartridge names its items after their ids, without dashes or as hashes.
+  if (line.startsWith("transfers.exportCourse")) text = text.replaceAll(/[0-9a-f]{24,}/g, "<identifier>");
   for (const [at, { disguises }] of scenes.entries())
     for (const [shown, meant] of disguises) text = text.replaceAll(shown, `${meant} in ${at}`);
   return text.replaceAll(

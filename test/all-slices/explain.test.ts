@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { slices } from "#app/slices.ts";
 import type { Fact } from "#kernel/access/explain-policy.ts";
+import { systemOnly } from "#kernel/declare/policy.ts";
 import { parseInput } from "#kernel/declare/problems.ts";
 import { actsOn } from "#kernel/declare/things.ts";
 import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
@@ -44,7 +45,8 @@ async function foundBy(name: string, actorName: string) {
 test("every read that is not for anyone says what it found, whoever asks", async () => {
   const unsaid: string[] = [];
   for (const { name, kind, policy } of kernel.kernel.registry.operations) {
-    if (kind === "command" || policy.claim === "anyone") continue;
+    // No person can call what only Lyceum itself may, so no page explains it.
+    if (kind === "command" || policy.claim === "anyone" || policy === systemOnly) continue;
     for (const actor of ["admin", "teacher", "student", "outsider"]) {
       const { facts, rules } = await foundBy(name, actor);
       if (facts.length + rules.length === 0) unsaid.push(`${name} as ${actor}`);

@@ -9,11 +9,17 @@ const axe = readFileSync(new URL(import.meta.resolve("axe-core/axe.min.js")), "u
 export async function findings(page: Page): Promise<string[]> {
   if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(axe);
   const results = await page.evaluate(() =>
-    (globalThis as unknown as { axe: { run(options: object): Promise<AxeResults> } }).axe.run({
-      runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"],
-      // What passes is not written down.
-      resultTypes: ["violations"],
-    }),
+    (
+      globalThis as unknown as { axe: { run(context: object, options: object): Promise<AxeResults> } }
+    ).axe.run(
+      // React Aria keeps an announcement for some seconds, even when the button that it names is gone.
+      { exclude: ["[data-live-announcer]"] },
+      {
+        runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"],
+        // What passes is not written down.
+        resultTypes: ["violations"],
+      },
+    ),
   );
   return results.violations.flatMap(({ id, nodes }) =>
     nodes.map((node) => `${id}: ${node.html.slice(0, 160)}`),

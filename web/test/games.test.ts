@@ -35,13 +35,22 @@ async function look(page: Page, name: string): Promise<void> {
   const folder = process.env.SCREENSHOTS;
   if (folder !== undefined)
     await page.screenshot({ path: join(folder, `${name}.png`), animations: "disabled" });
-  const overflows = await page.evaluate(() => {
-    const stage = document.querySelector(".host-stage");
-    return (
-      document.documentElement.scrollWidth > innerWidth ||
-      (stage !== null && stage.scrollHeight > stage.clientHeight + 1)
-    );
-  });
+  // After a reload, the text is fitted to the stage a moment after it appears.
+  const fitting = page.waitForFunction(
+    () => {
+      const stage = document.querySelector(".host-stage");
+      return (
+        document.documentElement.scrollWidth <= innerWidth &&
+        (stage === null || stage.scrollHeight <= stage.clientHeight + 1)
+      );
+    },
+    null,
+    { timeout: 5_000, polling: 100 },
+  );
+  const overflows = await fitting.then(
+    () => false,
+    () => true,
+  );
   for (const found of [...(await findings(page)), ...(overflows ? ["doesn't fit"] : [])])
     problems.push(`${name}: ${found}`);
 }

@@ -1,6 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { notByToken } from "#kernel/declare/policy.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { personById } from "#slices/identity/api.ts";
 import { seesClass } from "../policy.ts";
@@ -24,7 +25,8 @@ export const joinMedia = operation({
     sources: z.array(z.enum(["microphone", "camera", "screen"])).describe("What you may send."),
     token: z.string(),
   }),
-  policy: seesClass,
+  // LiveKit renews the token for as long as the connection lasts.
+  policy: notByToken(seesClass),
   refusals: { ...mediaRefusals, not_in_class: "failed_precondition" },
   async prepare({ input, actor, now, read, services }) {
     const { room } = await read((db) => requireRights(db, input.classId, changedBy(actor), now));

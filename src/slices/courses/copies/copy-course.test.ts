@@ -99,7 +99,7 @@ eachCourse("copying a course", slices, (built) => {
     }>("instructor", "courses.previewCourseCopy", { courseId: source(), shiftDays: 20 });
     assert.equal(preview.shiftDays, 21);
     const counted = preview.counts.map(({ choice, items }) => `${choice} ${items}`);
-    assert.deepEqual(counted, ["outline 2", "materials 1", "assignments 1"]);
+    assert.deepEqual(counted, ["outline 2", "materials 1", "assignments 1", "discussions 0"]);
     const newDue = Date.parse("2026-11-09T08:00:00Z");
     assert.deepEqual(preview.dates, [{ title: "Measure", field: "due_at", at: dueAt, newAt: newDue }]);
 

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { notByToken } from "#kernel/declare/policy.ts";
 import { packagePath } from "#kernel/files/served-package.ts";
 import { opensPackage } from "../policy.ts";
 import { packageIdField } from "../schema.ts";
@@ -15,7 +16,7 @@ export const openScormPackage = operation({
     indexSha256: z.string(),
     path: z.string().describe("Add the path of a file to it."),
   }),
-  policy: opensPackage,
+  policy: notByToken(opensPackage),
   handle: async ({ found: { row } }) => ({ archiveSha256: row.sha256, indexSha256: row.index_sha256 }),
   secrets: { path: ({ output, now, services }) => packagePath(services.tokens, output, now) },
 });

@@ -69,7 +69,8 @@ export function openBackup(course: FoundCourse, files: ReadonlyMap<string, Packe
   }
 
   function linkedItem(address: string, area: FileArea): string | undefined {
-    const [, kind, id = ""] = /^\$@(\w+?)(?:VIEWBYID\w*|BYID)\*(\d+)/.exec(percentDecoded(address)) ?? [];
+    const [, kind, id = ""] =
+      /^\$@(\w{1,40}?)(?:VIEWBYID\w{0,40}|BYID)\*(\d+)/.exec(percentDecoded(address)) ?? [];
     if (kind === "COURSE") return "";
     if (kind !== undefined) return keyOf(kind === "COURSESECTION" ? "section" : "activity", id);
     const file = storedFileAt(address, area);
