@@ -39,6 +39,8 @@ export interface IndexedKind {
   path(thing: { readonly courseId: string; readonly id: string }): string;
   /** The events after which to index a thing again, and its id. */
   readonly changed: EventRule<string>;
+  /** Set if `changes` can take 100 ms for one thing. It then gets one at a time, so that requests have their turn. */
+  readonly hasLongTexts?: true;
   /** The new contents of the index for these things. Missing ones are removed from it. */
   changes(database: Database, sourceIds: readonly string[]): Promise<readonly SourceChange[]>;
   /** The next ids after `after`, of everything or of one course, in order. */

@@ -26,6 +26,7 @@ export const indexedMaterials = searchable({
   kind,
   path: materialSubject.path,
   changed: on(materialChanges, ({ materialId }) => materialId),
+  hasLongTexts: true,
   async changes(database, sourceIds) {
     const rows = await tablesOf<MaterialsTables>(database)
       .selectFrom("materials")

@@ -12,7 +12,7 @@ import { readSources } from "./read-sources.ts";
 
 /** Things to index at a time. */
 const chunkMax = 100;
-/** Things to read before requests get their turn. The longest page takes up to 60 ms on a slow core. */
+/** Things to read before requests get their turn. */
 const readAtOnce = 2;
 
 export const indexEvents: LocalSubscriber = {
@@ -82,9 +82,10 @@ async function readInSteps(
   ids: readonly string[],
 ): Promise<SourceChange[]> {
   const changes: SourceChange[] = [];
-  for (let from = 0; from < ids.length; from += readAtOnce) {
+  const count = kind.hasLongTexts ? 1 : readAtOnce;
+  for (let from = 0; from < ids.length; from += count) {
     if (from > 0) await nextTurn();
-    const some = ids.slice(from, from + readAtOnce);
+    const some = ids.slice(from, from + count);
     changes.push(...(await read((database) => readSources(kind, some, { database, log }))));
   }
   return changes;
