@@ -83,7 +83,7 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   await look(student, "down-student");
   print("LiveKit was killed: the page says so, and a game starts anyway");
   livekit = await start();
-  await choose(host, say("classes.shows.people"));
+  await host.getByRole("radio", { name: say("classes.shows.people"), exact: true }).click();
   await seeAndHear(setting, "LiveKit is back, and without a click both see and hear each other");
 
   await removeStudent(setting);
