@@ -202,10 +202,13 @@ function comparable({ say }: Side, outcome: Outcome): JsonValue {
 
 /** These describe the calls themselves, with their doors and programs. So we only compare that there is an answer. */
 const aboutCalls = ["identity.getPersonExport", "system.exportAuditEntries"];
+/** Archives with ids inside, which differ between the schools. We compare their sizes. */
+const withIds = ["transfers.exportCourse"];
 
 function takenOf({ say }: Side, { name }: RegisteredOperation, taken: Taken): JsonValue {
   if ("code" in taken) return { code: taken.code };
   if (aboutCalls.includes(name)) return taken.files.map(({ fileName }) => fileName);
+  if (withIds.includes(name)) return taken.files.map(({ fileName, bytes }) => ({ fileName, bytes }));
   return taken.files.map(
     ({ fileName, bytes, sha256, text }): JsonValue =>
       text === undefined ? { fileName, bytes, sha256 } : say(text),
