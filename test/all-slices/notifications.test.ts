@@ -36,13 +36,15 @@ test("every kind reaches the people who teach a draft course, and no one else", 
   const names = new Map(Object.entries(school.people).map(([name, { id }]) => [id, name]));
   await school.setCourseState("courses.unpublishCourse");
 
-  for (const { kind, about } of notification.of(slices)) {
+  for (const { kind, about, reachesNonMembers } of notification.of(slices)) {
     const news = newsOf(kind, { courseId, id: await idOf(about), oncePer: "test" });
     const { value: told } = await store.read((database) =>
       whoToTell({ database, slices, now }, news, [...names.keys()]),
     );
     // The teacher created the course, so no one added them.
     const staff = ["assistant", "double", ...(kind === "enrolment_started" ? [] : ["teacher"])];
-    assert.deepEqual(told.map((id) => names.get(id)).sort(), staff, kind);
+    // Admins can open every course, but only get the kinds that ask for it.
+    const admins = reachesNonMembers ? ["admin"] : [];
+    assert.deepEqual(told.map((id) => names.get(id)).sort(), [...admins, ...staff], kind);
   }
 });
