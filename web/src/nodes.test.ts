@@ -19,4 +19,8 @@ test("a page leaves a node that isn't ready, but not one that is only busy", asy
   assert.equal(await nodeAfterCall(), "http://c");
   ready.clear();
   assert.equal(await nodeAfterCall(), "http://c", "no other node is better");
+  // Other test files share this module, and expect it to be at the first node.
+  ready.add("/readyz");
+  assert.equal(await nodeAfterCall(), "");
+  askAlso([]);
 });
