@@ -52,7 +52,7 @@ services:
   filebeat:
     profiles: [logs]
     image: docker.io/elastic/filebeat:8.19.0
-    # Only root can read Docker's logs. The configuration belongs to whoever cloned it.
+    # Only root can read Docker's logs. The configuration belongs to the user who cloned the repository.
     user: root
     command: [filebeat, -e, --strict.perms=false]
     restart: unless-stopped
