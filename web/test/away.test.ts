@@ -10,7 +10,7 @@ import type { Page, Route } from "playwright-core";
 import type { PersonKey } from "../../src/app/demo/school.ts";
 import { pagesOf } from "./all-pages.ts";
 import { beginningOf, say } from "./app-text.ts";
-import { bigPdf } from "./big-pdf.ts";
+import { bigPdf } from "./content/big-pdf.ts";
 import { type Demo, openDemo } from "./demo.ts";
 import { openSettled } from "./settled.ts";
 

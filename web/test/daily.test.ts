@@ -9,6 +9,7 @@ import { beginningOf, say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";
 import { goTo, placeLink } from "./navigation/go-to.ts";
 import { openSettled } from "./settled.ts";
+import { soon } from "./soon.ts";
 
 let demo: Demo;
 
@@ -28,7 +29,7 @@ test("the keyboard begins at the top of a course's page and keeps its place, and
   assert(box !== null && box.x >= 0 && box.x + box.width <= 390, "the part that is open is in sight");
   await page.keyboard.press("Tab");
   const focused = page.locator(":focus");
-  assert.equal(await focused.textContent(), say("skip"));
+  await soon(async () => assert.equal(await focused.textContent(), say("skip")));
 
   // The focus follows a material into another module, and stays in the list when the material is removed.
   await goTo(page, "contents");

@@ -13,6 +13,7 @@ import { people } from "../../src/app/demo/school.ts";
 import { say } from "./app-text.ts";
 import { findings } from "./axe.ts";
 import { type Demo, demoPassword, openDemo } from "./demo.ts";
+import { soon } from "./soon.ts";
 
 const phone = { width: 390, height: 720 };
 const projector = { width: 1280, height: 720 };
@@ -251,7 +252,9 @@ test("a class plays a whole game, through refreshes, and the results count", asy
   await look(host, "27-report");
   await host.getByRole("radio", { name: say("games.view.players") }).click();
   const points = (await mira.locator(".player-bar b").innerText()).split(" ")[0];
-  assert.match(await host.getByRole("row", { name: /Mira/ }).innerText(), new RegExp(`${points}\\s+3 / 3`));
+  await soon(async () =>
+    assert.match(await host.getByRole("row", { name: /Mira/ }).innerText(), new RegExp(`${points}\\s+3 / 3`)),
+  );
   await look(host, "28-report-players");
   await mira.goto(`/courses/${demo.courseId}/grades`);
   await mira.getByText("Reading the sky").waitFor();

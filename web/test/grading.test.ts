@@ -8,6 +8,7 @@ import type { Page } from "playwright-core";
 import { beginningOf, say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";
 import { quizPagesOf } from "./quiz-pages.ts";
+import { soon } from "./soon.ts";
 
 let demo: Demo;
 
@@ -206,15 +207,17 @@ test("two graders with stale tabs: each sees what the other did, and nothing typ
         assert.ok(y > 0 && y < 860, `it is in sight, not at ${y}`);
         for (const theirs of ["Saved by Inês Carvalho", "10 of 10", "Method: good", "Clear and short."])
           await tomas.page.locator(".grade-theirs").getByText(theirs).first().waitFor();
-        assert.equal(await tomas.feedback.innerText(), "Say why it is noon.");
+        await soon(async () => assert.equal(await tomas.feedback.innerText(), "Say why it is noon."));
         assert.equal(
           await tomas.page
             .getByRole("textbox", { name: say("grading.note", { criterion: "Method" }) })
             .inputValue(),
           "Which noon?",
         );
-        assert.ok(await levelOn(tomas.page, 0).isChecked());
-        assert.ok(await tomas.page.getByRole("button", { name: say("save"), exact: true }).isDisabled());
+        await soon(async () => assert.ok(await levelOn(tomas.page, 0).isChecked()));
+        await soon(async () =>
+          assert.ok(await tomas.page.getByRole("button", { name: say("save"), exact: true }).isDisabled()),
+        );
       }
       await tomas.page.getByRole("button", { name: say("keepMine") }).click();
       await tomas.save();
@@ -226,10 +229,10 @@ test("two graders with stale tabs: each sees what the other did, and nothing typ
     await ines.feedback.fill("Clear and short. And why?");
     await ines.save();
     await ines.page.locator(".grade-theirs").getByText("Say why it is noon.").waitFor();
-    assert.equal(await ines.feedback.innerText(), "Clear and short. And why?");
+    await soon(async () => assert.equal(await ines.feedback.innerText(), "Clear and short. And why?"));
     await ines.page.getByRole("button", { name: say("useTheirs") }).click();
-    assert.equal(await ines.feedback.innerText(), "Say why it is noon.");
-    assert.ok(await levelOn(ines.page, 0).isChecked());
+    await soon(async () => assert.equal(await ines.feedback.innerText(), "Say why it is noon."));
+    await soon(async () => assert.ok(await levelOn(ines.page, 0).isChecked()));
   });
 
   const { work } = await demo.call<{ work: { grade: { points: number; feedback: string } } }>(
@@ -276,8 +279,10 @@ test("an instructor sees the assignment as a student would, hand-in form include
   const banner = page.getByRole("region", { name: say("view.previewTitle") });
   await banner.waitFor();
   await page.getByText(say("submit.looking")).waitFor();
-  assert.ok(await page.getByRole("button", { name: say("submit.handIn"), exact: true }).isDisabled());
-  assert.ok(await page.getByRole("button", { name: /^Choose/ }).isDisabled());
+  await soon(async () =>
+    assert.ok(await page.getByRole("button", { name: say("submit.handIn"), exact: true }).isDisabled()),
+  );
+  await soon(async () => assert.ok(await page.getByRole("button", { name: /^Choose/ }).isDisabled()));
   assert.equal(await page.getByRole("button", { name: say("extensions.title") }).count(), 0);
   await banner.getByRole("button", { name: say("view.endPreview") }).click();
   await page.getByRole("button", { name: say("extensions.title") }).waitFor();

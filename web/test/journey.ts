@@ -10,7 +10,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { beginningOf, say } from "./app-text.ts";
-import { bigPdf } from "./big-pdf.ts";
+import { bigPdf } from "./content/big-pdf.ts";
+import { soon } from "./soon.ts";
 import { type Wait, waitsOf } from "./waits.ts";
 
 /** A school with the demo's people, as a browser reaches it. */
@@ -113,7 +114,7 @@ async function walk({
     await row.getByText(say("assignments.draft")).waitFor();
     await row.getByRole("switch").press("Space");
     await row.getByText(say("assignments.draft")).waitFor({ state: "detached" });
-    assert.match((await row.textContent()) ?? "", /40 pages/);
+    await soon(async () => assert.match((await row.textContent()) ?? "", /40 pages/));
   });
 
   await step("sets an assignment that students see", async () => {
@@ -170,11 +171,13 @@ async function walk({
     // What is in the draft is there after a reload, as it would be on another device.
     await student.reload();
     await student.getByText(say("submit.notYet")).waitFor();
-    assert.equal(await student.getByLabel(say("submit.answer")).innerText(), "Read slowly.");
+    await soon(async () =>
+      assert.equal(await student.getByLabel(say("submit.answer")).innerText(), "Read slowly."),
+    );
     await student.getByRole("button", { name: say("submit.handIn"), exact: true }).click();
     const receipt = student.getByRole("status").filter({ hasText: say("submit.attempt", { attempt: 1 }) });
     await receipt.waitFor();
-    assert.match((await receipt.textContent()) ?? "", new RegExp(sha256));
+    await soon(async () => assert.match((await receipt.textContent()) ?? "", new RegExp(sha256)));
   });
 
   await step("the instructor answers the query from home", async () => {

@@ -6,6 +6,7 @@ import type { ReadOutput } from "../src/contract.ts";
 import { say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";
 import { openSettled } from "./settled.ts";
+import { soon } from "./soon.ts";
 
 let demo: Demo;
 let courseId: string;
@@ -132,7 +133,7 @@ test("a page follows whether people can see it, and keeps what they typed", asyn
   await page.getByRole("heading", { name: "Sundial" }).waitFor({ state: "detached" });
   await notFound.waitFor();
   await publish(true, 2);
-  assert.equal(await answer.innerText(), "Half a thought");
+  await soon(async () => assert.equal(await answer.innerText(), "Half a thought"));
 });
 
 test("a page catches up after a node from before live updates has answered it", async () => {
@@ -185,7 +186,7 @@ test("an answer that arrives doesn't move the field that someone types in", asyn
   await demo.call("tomas", "queries.answerQuery", { queryId, body: "A faster answer" });
   await page.getByText("A faster answer").waitFor();
   assert.ok(Math.abs((await top()) - begun) < 2);
-  assert.equal(await page.locator(":focus").innerText(), "Half a thought");
+  await soon(async () => assert.equal(await page.locator(":focus").innerText(), "Half a thought"));
 });
 
 test("the dialogs that release grades and results count what happens meanwhile", async () => {

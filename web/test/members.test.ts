@@ -5,6 +5,7 @@ import { after, afterEach, before, test } from "node:test";
 import { people } from "../../src/app/demo/school.ts";
 import { say } from "./app-text.ts";
 import { type Demo, demoPassword, openDemo } from "./demo.ts";
+import { soon } from "./soon.ts";
 
 let demo: Demo;
 let at: string;
@@ -57,7 +58,7 @@ test("the join code fills itself in when it was scanned, and nobody comes in whi
   await page.getByRole("button", { name: say("people.codeTurnOff") }).click();
   await page.getByText(say("people.codeIsOff")).waitFor();
   const rowan = await demo.openAs("rowan", `/join?code=${code}`);
-  assert.equal(await rowan.getByLabel(say("join.code")).inputValue(), code);
+  await soon(async () => assert.equal(await rowan.getByLabel(say("join.code")).inputValue(), code));
   await rowan.getByRole("button", { name: say("join.submit"), exact: true }).click();
   await rowan.getByText(/join code/).waitFor();
   await page.getByRole("button", { name: say("people.codeTurnOn") }).click();

@@ -7,6 +7,7 @@ import { setTimeout } from "node:timers/promises";
 import type { Page } from "playwright-core";
 import { say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";
+import { soon } from "./soon.ts";
 
 /** Longer than the pause after which what was typed narrows the list. */
 const slowChunkMs = 600;
@@ -90,7 +91,7 @@ test("an admin makes one account of two, after seeing what comes of it and typin
   await page.getByText(say("merge.roles", { roles: "Instructor, Student" })).waitFor();
   if (pictures !== "") await page.screenshot({ path: join(pictures, "merge.png"), fullPage: true });
   const merge = page.getByRole("button", { name: say("merge.do") });
-  assert(await merge.isDisabled());
+  await soon(async () => assert(await merge.isDisabled()));
   await page.getByLabel(say("merge.typeName", { name: "Jonas Twice" })).fill("jonas twice");
   await merge.click();
   await page.getByText(say("merge.doneTitle")).waitFor();
@@ -122,7 +123,7 @@ test("people are narrowed in the address, and all other sessions end on the acco
   await jonas.getByText(/other sessions? ended/).waitFor();
   await jonas.getByText(say("sessions.inUse")).waitFor();
   await elsewhere.getByText(say("signIn.again")).waitFor({ timeout: 15_000 });
-  assert.equal(await elsewhere.locator("[name=joinCode]").inputValue(), "ABCD");
+  await soon(async () => assert.equal(await elsewhere.locator("[name=joinCode]").inputValue(), "ABCD"));
 });
 
 test("a time zone of one's own on the account page, and the school's for everybody else", async () => {

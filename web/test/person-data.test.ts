@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";
+import { soon } from "./soon.ts";
 
 let demo: Demo;
 
@@ -28,7 +29,7 @@ test("an admin erases somebody, and sees what that removes before and after", as
   await dialog.getByRole("cell", { name: say("data.area.assignments") }).waitFor();
   await dialog.getByRole("cell", { name: say("data.area.quizzes") }).waitFor();
   const begin = dialog.getByRole("button", { name: say("data.erase") });
-  assert(await begin.isDisabled(), "nothing is erased before the address is typed");
+  await soon(async () => assert(await begin.isDisabled(), "nothing is erased before the address is typed"));
   await dialog.getByLabel(say("data.confirmEmail")).fill(jonas.email);
   await begin.click();
   await dialog.getByText(say("data.erased", { name: "Jonas Weber" })).waitFor();

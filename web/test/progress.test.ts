@@ -7,6 +7,7 @@ import type { Page } from "playwright-core";
 import type { ReadOutput } from "../src/contract.ts";
 import { beginningOf, say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";
+import { soon } from "./soon.ts";
 
 type Enrolment = ReadOutput<"courses.listEnrolments">["items"][number];
 
@@ -213,7 +214,9 @@ test("an edit stays with its student and its version when the table changes unde
   await page.keyboard.type("5");
   typing.resolve();
   await cell(page, /^Amina Haddad, Oral exam/).waitFor({ state: "detached" });
-  assert.match((await page.locator(":focus").getAttribute("aria-label")) ?? "", /Lena Fischer/);
+  await soon(async () =>
+    assert.match((await page.locator(":focus").getAttribute("aria-label")) ?? "", /Lena Fischer/),
+  );
   await page.keyboard.press("Enter");
   await page.getByText(say("grid.conflict")).waitFor();
   await cell(page, /^Lena Fischer, Oral exam: 19/).waitFor();

@@ -5,6 +5,7 @@ import { pagesOf } from "./all-pages.ts";
 import { say } from "./app-text.ts";
 import { type Demo, demoPassword, openDemo } from "./demo.ts";
 import { openSettled } from "./settled.ts";
+import { soon } from "./soon.ts";
 
 let demo: Demo;
 
@@ -59,7 +60,7 @@ test("after a reload, a file only counts as incomplete if it didn't reach the dr
     await page.reload();
     await page.getByText(say("submit.notYet")).waitFor();
     const submit = page.getByRole("button", { name: say("submit.handIn"), exact: true });
-    assert.equal(await submit.isEnabled(), arrives);
+    await soon(async () => assert.equal(await submit.isEnabled(), arrives));
   }
 });
 
@@ -86,7 +87,9 @@ test("an expired session is renewed on top of the page, and the form there is as
   await page.getByLabel(say("signIn.password")).fill(demoPassword);
   await page.getByRole("button", { name: say("signIn.title"), exact: true }).click();
   await page.getByText(say("signIn.again")).waitFor({ state: "detached" });
-  assert.equal(await dialog.getByLabel(say("title"), { exact: true }).inputValue(), "Tides");
+  await soon(async () =>
+    assert.equal(await dialog.getByLabel(say("title"), { exact: true }).inputValue(), "Tides"),
+  );
   await dialog.getByRole("button", { name: say("courses.create") }).click();
   await page.getByRole("heading", { level: 1, name: "Tides" }).waitFor();
 });
@@ -103,11 +106,11 @@ test("a draft can be discarded and brought back, and is gone once its writer sig
   await page.keyboard.press("Escape");
   await open();
   await page.getByText(say("draft.restored")).waitFor();
-  assert.equal(await title.inputValue(), "Clouds");
+  await soon(async () => assert.equal(await title.inputValue(), "Clouds"));
   await page.getByRole("button", { name: say("draft.discard") }).click();
-  assert.equal(await title.inputValue(), "");
+  await soon(async () => assert.equal(await title.inputValue(), ""));
   await page.getByRole("button", { name: say("draft.undo") }).click();
-  assert.equal(await title.inputValue(), "Clouds");
+  await soon(async () => assert.equal(await title.inputValue(), "Clouds"));
 
   // A second tab of the same person leaves with the first.
   const other = await page.context().newPage();

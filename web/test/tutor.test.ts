@@ -12,6 +12,7 @@ import { startModelServer } from "#engines/chat/testing/model-server.ts";
 import { passTrials } from "#slices/models/testing.ts";
 import { say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";
+import { soon } from "./soon.ts";
 
 const question = "What is parallax?";
 const offTopic = "Who won the football & rugby championships?";
@@ -36,7 +37,7 @@ test("the tutor quotes the course, the citation opens, and an off-topic question
   }
   await button("tutor.ask").click();
   await ask(question);
-  assert.match(await panel.getByRole("blockquote").first().innerText(), /parallax/i);
+  await soon(async () => assert.match(await panel.getByRole("blockquote").first().innerText(), /parallax/i));
   await button("chat.rating.helpful").click();
 
   await panel
@@ -62,7 +63,9 @@ test("the tutor quotes the course, the citation opens, and an off-topic question
     .nth(1)
     .getByRole("link", { name: say("chat.askInstructor") })
     .click();
-  assert.equal(await page.getByRole("main").getByLabel(say("title")).inputValue(), offTopic);
+  await soon(async () =>
+    assert.equal(await page.getByRole("main").getByLabel(say("title")).inputValue(), offTopic),
+  );
 
   await page.goto(`/courses/${courseId}/tutor`);
   await page.getByRole("article").getByText(offTopic).waitFor();

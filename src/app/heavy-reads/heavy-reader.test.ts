@@ -161,14 +161,15 @@ for (const engine of ["sqlite", "postgres"] as const) {
   test(`a heavy read answers and refuses as this process would (${engine})`, async (t) => {
     const { admin, call, callNear, far, near, readers } = await openSchool(t, { engine });
     assert.deepEqual(readers.processes(), [], "nothing is started before it is wanted");
+    // Positions aren't compared, because PostgreSQL's moves with every write to any of its databases.
     assert.deepEqual(
-      await call(admin, listEntries, { limit: 10 }),
-      await callNear(admin, listEntries, { limit: 10 }),
+      (await call(admin, listEntries, { limit: 10 })).output,
+      (await callNear(admin, listEntries, { limit: 10 })).output,
     );
     const system = { kind: "system", name: "test" } as const;
     assert.deepEqual(
-      await far.callAs(system, countTo, { end: 5 }),
-      await near.callAs(system, countTo, { end: 5 }),
+      (await far.callAs(system, countTo, { end: 5 })).output,
+      (await near.callAs(system, countTo, { end: 5 })).output,
     );
     const asks = [
       { token: null, input: {}, kind: "unauthenticated" },

@@ -8,7 +8,7 @@ import { degrees, PDFArray, PDFDict, PDFDocument, PDFHexString, PDFName } from "
 import type { Locator, Page } from "playwright-core";
 import { isThorough } from "../../../src/base/thorough.ts";
 import { say } from "../app-text.ts";
-import { bigPdf } from "../big-pdf.ts";
+import { bigPdf } from "../content/big-pdf.ts";
 import { type Demo, openDemo } from "../demo.ts";
 import { joinSchool } from "./join-school.ts";
 

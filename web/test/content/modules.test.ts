@@ -5,6 +5,7 @@ import type { Locator, Page } from "playwright-core";
 import { say } from "../app-text.ts";
 import { findings } from "../axe.ts";
 import { type Demo, openDemo } from "../demo.ts";
+import { soon } from "../soon.ts";
 
 let demo: Demo;
 before(async () => {
@@ -215,5 +216,5 @@ test("a page that has been open since before an upgrade loads the new code, and 
   await page.getByRole("link", { name: "Orion" }).waitFor();
   assert.equal(reloads, 1);
   await page.goBack();
-  assert.equal(await title.inputValue(), "Why is it dark at night?");
+  await soon(async () => assert.equal(await title.inputValue(), "Why is it dark at night?"));
 });

@@ -6,6 +6,7 @@ import { serveForTest } from "../../../src/engines/outbound/testing.ts";
 import { rosterOf, schoolRows } from "../../../src/slices/rosters/fixtures.ts";
 import { say } from "../app-text.ts";
 import { type Demo, openDemo } from "../demo.ts";
+import { soon } from "../soon.ts";
 
 let demo: Demo;
 
@@ -34,7 +35,7 @@ test("a roster is previewed and applied, and one that removes many people needs 
   await page.getByRole("link", { name: say("integration.rosters") }).click();
   await upload(["bo"]);
   await page.getByText("cy Berg in Biology a").waitFor();
-  assert(await apply.isDisabled());
+  await soon(async () => assert(await apply.isDisabled()));
   await page.getByLabel(say("import.brake", { count: 4 })).fill("4");
   await apply.click();
   await page.getByText(say("rosters.done", { adds: 0, changes: 0, removals: 4 })).waitFor();
@@ -48,7 +49,9 @@ test("a webhook is added with a new token, and its test message is delivered", a
   await dialog.getByLabel(say("webhooks.url")).fill(receiver.origin);
   await dialog.getByText("enrolment.started").click();
   await dialog.getByRole("button", { name: say("webhooks.add") }).click();
-  assert.match(await page.getByRole("textbox", { name: say("webhooks.secret") }).inputValue(), /^whsec_/);
+  await soon(async () =>
+    assert.match(await page.getByRole("textbox", { name: say("webhooks.secret") }).inputValue(), /^whsec_/),
+  );
   await page.getByRole("button", { name: say("webhooks.done") }).click();
   await page.getByRole("link", { name: receiver.origin }).click();
   await page.getByRole("button", { name: say("webhooks.test") }).click();

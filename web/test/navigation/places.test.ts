@@ -6,6 +6,7 @@ import { say } from "../app-text.ts";
 import { findings } from "../axe.ts";
 import { type Demo, openDemo } from "../demo.ts";
 import { openSettled } from "../settled.ts";
+import { soon } from "../soon.ts";
 import { goTo, placeLink } from "./go-to.ts";
 
 let demo: Demo;
@@ -61,7 +62,7 @@ test("on a phone, the places stay one tap away inside an assignment, and the tut
   await goTo(page, "assignments");
   await page.getByRole("link", { name: "How far is the thumb?" }).click();
   await page.getByRole("heading", { level: 1, name: "How far is the thumb?" }).waitFor();
-  assert.equal(await placeLink(page, "work").getAttribute("aria-current"), "page");
+  await soon(async () => assert.equal(await placeLink(page, "work").getAttribute("aria-current"), "page"));
   await goTo(page, "tutor");
   assert(((await page.locator(".chat").boundingBox())?.height ?? 0) > 0.75 * 844);
   await page.getByRole("link", { name: say("nav.courses"), exact: true }).click();
@@ -101,7 +102,7 @@ test("the palette reaches tabs, things and pages by name, and only those that on
   await page.getByRole("heading", { level: 1, name: "How far is the thumb?" }).waitFor();
   await open("audit", /^Search everything/);
   await page.waitForURL("**/search?*");
-  assert.equal(await page.locator("#search-field").inputValue(), "audit");
+  await soon(async () => assert.equal(await page.locator("#search-field").inputValue(), "audit"));
   await page.keyboard.press("Control+k");
   await page.getByRole("listbox").waitFor();
   assert.deepEqual(await findings(page), []);

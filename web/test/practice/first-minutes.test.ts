@@ -5,6 +5,7 @@ import { after, before, test } from "node:test";
 import { updateSkillsNow } from "../../../src/slices/skills/api.ts";
 import { findings } from "../axe.ts";
 import { type Demo, openDemo } from "../demo.ts";
+import { soon } from "../soon.ts";
 
 let demo: Demo;
 before(async () => {
@@ -79,7 +80,9 @@ test("a new student sets goals, finds their level, practices with the tutor's he
   // A reload continues with the next question.
   await page.reload();
   await button("I don't know").waitFor();
-  assert.equal(await page.getByRole("progressbar").getAttribute("aria-valuenow"), "1");
+  await soon(async () =>
+    assert.equal(await page.getByRole("progressbar").getAttribute("aria-valuenow"), "1"),
+  );
 
   await link("Close").click();
   await link("Study flashcards").waitFor();
