@@ -36,35 +36,32 @@ export async function workThatCounts(
 ): Promise<ReadonlyMap<string, CountedWork>> {
   const counted = new Map<string, CountedWork>();
   if (studentIds?.length === 0 || ("length" in assignments && assignments.length === 0)) return counted;
-  const latest = () => {
-    const select = db
-      .selectFrom("submissions")
-      .innerJoin("submission_attempts", (join) =>
-        join
-          .onRef("submission_attempts.submission_id", "=", "submissions.id")
-          .onRef("submission_attempts.attempt", "=", "submissions.attempt"),
-      )
-      .select([
-        "submissions.assignment_id as assignmentId",
-        "submissions.id as submissionId",
-        "submissions.group_id as groupId",
-        "submissions.withdrawn_at as withdrawnAt",
-        "submission_attempts.received_at as receivedAt",
-      ]);
-    return "length" in assignments
-      ? select.where("submissions.assignment_id", "in", assignments)
-      : // By the assignment: that is what the index begins with.
-        select.where("submissions.assignment_id", "in", (each) =>
-          each
-            .selectFrom("assignments")
-            .select("assignments.id")
-            .where("assignments.course_id", "=", assignments.courseId),
-        );
-  };
-  const own = latest()
-    .select("submissions.student_id as studentId")
-    .where("submissions.group_id", "is", null);
-  const shared = latest()
+  const anyLatest = db
+    .selectFrom("submissions")
+    .innerJoin("submission_attempts", (join) =>
+      join
+        .onRef("submission_attempts.submission_id", "=", "submissions.id")
+        .onRef("submission_attempts.attempt", "=", "submissions.attempt"),
+    )
+    .select([
+      "submissions.assignment_id as assignmentId",
+      "submissions.id as submissionId",
+      "submissions.group_id as groupId",
+      "submissions.withdrawn_at as withdrawnAt",
+      "submission_attempts.received_at as receivedAt",
+    ]);
+  // By the assignment: that is what the index begins with.
+  const latest = anyLatest.where(
+    "submissions.assignment_id",
+    "in",
+    "length" in assignments
+      ? assignments
+      : db.selectFrom("assignments").select("id").where("course_id", "=", assignments.courseId),
+  );
+  const isSome = studentIds !== undefined;
+  const ids = studentIds ?? [];
+  const own = latest.select("submissions.student_id as studentId").where("submissions.group_id", "is", null);
+  const shared = latest
     .innerJoin("submission_members", (join) =>
       join
         .onRef("submission_members.submission_id", "=", "submissions.id")
@@ -74,7 +71,7 @@ export async function workThatCounts(
     .where("submissions.group_id", "is not", null);
   // If a student leaves and the group then submits again, the student keeps the grade for the attempt they took part
   // in. It is as old as that attempt.
-  const graded = latest()
+  const graded = (ids.length === 1 ? anyLatest : latest)
     .innerJoin("grades", "grades.submission_id", "submissions.id")
     .innerJoin("submission_attempts as graded", (join) =>
       join
@@ -86,8 +83,6 @@ export async function workThatCounts(
       "grades.released_at as releasedAt",
       "graded.received_at as gradedReceivedAt",
     ]);
-  const isSome = studentIds !== undefined;
-  const ids = studentIds ?? [];
   const parts = [
     ...(await own.$if(isSome, (each) => each.where("submissions.student_id", "in", ids)).execute()),
     ...(await shared.$if(isSome, (each) => each.where("submission_members.student_id", "in", ids)).execute()),
@@ -98,11 +93,13 @@ export async function workThatCounts(
       : [assignments.courseId];
   const grades = await graded
     .$if(isSome, (each) => each.where("grades.student_id", "in", ids))
-    // The index of a student's grades begins with the course. Without it, this reads the work of the whole class.
+    // One student's grades are found by their course. Given the assignments too, SQLite would read the whole class's.
     .$if(ids.length === 1, (each) => each.where("grades.course_id", "in", courseIds))
     .execute();
+  const asked = "length" in assignments ? new Set(assignments) : null;
   const work = new Map<string, Part>(parts.map((part) => [partKey(part), part]));
   for (const { gradedReceivedAt: receivedAt, releasedAt, ...row } of grades) {
+    if (asked?.has(row.assignmentId) === false) continue;
     const grade = { releasedAt, receivedAt };
     work.set(partKey(row), { ...(work.get(partKey(row)) ?? { ...row, receivedAt }), grade });
   }
