@@ -79,6 +79,7 @@ export async function openCourse(
     topics: async () => documents.slice(0, 3).map(({ title }) => title),
     schoolFacts: async () => ({
       timeZone: "UTC",
+      language: "en",
       instructors: [],
       work: [],
       total: null,

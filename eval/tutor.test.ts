@@ -261,6 +261,7 @@ test("dates and grades come from the school, office hours from the syllabus, and
     clock: new ManualClock(Date.UTC(2026, 0, 5)),
     schoolFacts: async () => ({
       timeZone: "Asia/Tokyo",
+      language: "en",
       instructors: ["Ada"],
       total: "80%",
       paths: { work: "/work", grades: "/grades" },

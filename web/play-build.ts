@@ -2,9 +2,11 @@
  * The pages under `/play` are built apart from the app, because a whole hall opens them at the same moment on slow
  * phones. They get their own style sheet, and Preact, which runs the same components at a seventh of React's size.
  */
+
 import react from "@vitejs/plugin-react";
 import { build, type InlineConfig, type Plugin } from "vite";
 import { reloadIfIncomplete } from "./reload-if-incomplete.ts";
+import { translationsBuild } from "./translations-build.ts";
 
 const preact = [
   { find: /^react(-dom)?$/, replacement: "preact/compat" },
@@ -24,7 +26,7 @@ export function playBuild(): Plugin {
         logLevel,
         configFile: false,
         publicDir: false,
-        plugins: [react(), reloadIfIncomplete()],
+        plugins: [react(), reloadIfIncomplete(), translationsBuild()],
         resolve: { alias: preact },
         build: {
           outDir,

@@ -1,4 +1,5 @@
 /** Builds the web app. There are two entries, so that the sign-in page stays small. */
+
 import { fileURLToPath } from "node:url";
 import react from "@vitejs/plugin-react";
 import { defineConfig } from "vite";
@@ -6,12 +7,13 @@ import { chunks } from "./chunks.ts";
 import { playBuild } from "./play-build.ts";
 import { reloadIfIncomplete } from "./reload-if-incomplete.ts";
 import { serviceWorkerBuild } from "./service-worker-build.ts";
+import { translationsBuild } from "./translations-build.ts";
 
 const root = fileURLToPath(new URL(".", import.meta.url));
 
 export default defineConfig({
   root,
-  plugins: [react(), chunks(), reloadIfIncomplete(), playBuild(), serviceWorkerBuild()],
+  plugins: [react(), chunks(), reloadIfIncomplete(), translationsBuild(), playBuild(), serviceWorkerBuild()],
   build: {
     outDir: "dist",
     emptyOutDir: true,

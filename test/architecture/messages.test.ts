@@ -7,6 +7,11 @@ import { importsOf, root, filesUnder as sourcesUnder } from "./imports.ts";
 
 const web = resolve(import.meta.dirname, "../../web/src");
 
+/** Translations have the same keys. `npm run translations` checks those. */
+function englishCatalogs(): string[] {
+  return filesUnder(web, /[\\/]en[\\/][^\\/]+\.json$/);
+}
+
 function filesUnder(folder: string, ending: RegExp): string[] {
   return readdirSync(folder, { recursive: true, encoding: "utf8" })
     .filter((file) => ending.test(file))
@@ -22,7 +27,7 @@ test("every message is named by a page, whole or with a part that the page fills
   const builtFrom = [...pages.matchAll(/`([\w.]+\.\w*)\$\{[^`}]*\}([\w.]*)`/g)];
   const isBuilt = (key: string) =>
     builtFrom.some(([, start = "", end = ""]) => key.startsWith(start) && key.endsWith(end));
-  const unnamed = filesUnder(web, /(?<!tsconfig)\.json$/).flatMap((file) =>
+  const unnamed = englishCatalogs().flatMap((file) =>
     Object.keys(JSON.parse(readFileSync(file, "utf8")) as object)
       .map((key) => key.replace(/_(zero|one|two|few|many|other)$/, ""))
       .filter((key) => !named.has(key) && !isBuilt(key)),
@@ -31,7 +36,7 @@ test("every message is named by a page, whole or with a part that the page fills
 });
 
 test("no two messages have the same key, because the one that loads last would replace the other", () => {
-  const messages = filesUnder(web, /\.json$/).flatMap((file) =>
+  const messages = englishCatalogs().flatMap((file) =>
     // Not parsed, because that would hide a key that is repeated in one file.
     [...readFileSync(file, "utf8").matchAll(/^\s*"([^"]+)":/gm)].map(([, key]) => ({ key, file })),
   );
@@ -41,12 +46,14 @@ test("no two messages have the same key, because the one that loads last would r
 
 test("a page loads the catalog of each message that it names, whichever page was open before", () => {
   const catalogs = new Map(
-    filesUnder(web, /(?<!labels)\.json$/).flatMap((file) =>
-      Object.keys(JSON.parse(readFileSync(file, "utf8")) as object).map((key) => [
-        key.replace(/_(zero|one|two|few|many|other)$/, ""),
-        file,
-      ]),
-    ),
+    englishCatalogs()
+      .filter((file) => !file.endsWith("labels.json"))
+      .flatMap((file) =>
+        Object.keys(JSON.parse(readFileSync(file, "utf8")) as object).map((key) => [
+          key.replace(/_(zero|one|two|few|many|other)$/, ""),
+          file,
+        ]),
+      ),
   );
   const modules = new Map(sourcesUnder("web/src").map((file) => [file, describeModule(file)]));
   const missing = new Set<string>();

@@ -15,7 +15,7 @@ import { openPagesWhereTheyAre } from "./late-pages.ts";
 import app from "./messages/en/app.json";
 import { pause } from "./patience.ts";
 import { applyScheme } from "./ui/scheme.ts";
-import { addMessages, locale, markPage } from "./ui/text.ts";
+import { addMessages, locale, markPage, translationsLoaded } from "./ui/text.ts";
 
 /** Drawing a page once is faster than drawing it for each answer. After this time, people see placeholders. */
 const blankMsMax = 200;
@@ -34,7 +34,7 @@ const loaded = Promise.allSettled([
   ...(isInFrame ? loadFrame(cacheReader) : []),
   router.load(),
 ]);
-await Promise.race([loaded, pause(blankMsMax)]);
+await Promise.all([translationsLoaded, Promise.race([loaded, pause(blankMsMax)])]);
 createRoot(root).render(
   <StrictMode>
     <I18nProvider locale={locale}>

@@ -2,6 +2,7 @@
  * The typed client for all operations. The session is in a cookie that scripts can't read. Commands carry a key, so
  * sending one again after a lost answer never runs it twice.
  */
+
 import { eventsOf } from "../../src/base/stream-events.ts";
 import { reportConnection } from "./connection.ts";
 import type {
@@ -15,6 +16,7 @@ import type {
   StreamName,
   StreamPiece,
 } from "./contract.ts";
+import { language } from "./language.ts";
 import { fetchFromNodes, hasMoved } from "./nodes.ts";
 import { callPausesMs, pause, spread } from "./patience.ts";
 
@@ -60,8 +62,11 @@ export function isDenied(error: unknown): boolean {
   return error instanceof CallError && [403, 404].includes(error.status) && error.code !== "unknown";
 }
 
-/** Proves that the request comes from our own page, because other sites can't set this header. */
-export const sessionHeaders = { "lyceum-session": "cookie" } as const;
+/**
+ * The first proves that the request comes from our own page, because other sites can't set it. The second asks for the
+ * server's texts in the page's language.
+ */
+export const sessionHeaders = { "lyceum-session": "cookie", "accept-language": language } as const;
 
 /** Don't wait longer than this, even if a server asks for it. */
 const hintMsMax = 10_000;

@@ -1,6 +1,10 @@
 /** Errors in HTTP: RFC 9457 problem documents, in the same form for all errors. */
+
 import type { FastifyReply, FastifyRequest } from "fastify";
+import type { Language } from "#base/languages.ts";
+import { translator } from "#engines/translations/translations.ts";
 import { type Failure, failureTable, type Problem, Refusal, toFailure } from "#kernel/declare/errors.ts";
+import { acceptedLanguage } from "./language.ts";
 
 export const problemMediaType = "application/problem+json; charset=utf-8";
 
@@ -60,21 +64,31 @@ export function sendProblem(
     .code(status)
     .header("content-type", problemMediaType)
     .header("cache-control", "no-store")
-    .send(JSON.stringify(problemDocument(failure, { status, title: row.title, requestId: request.id })));
+    .send(
+      JSON.stringify(
+        problemDocument(
+          failure,
+          { status, title: row.title, requestId: request.id },
+          acceptedLanguage(request),
+        ),
+      ),
+    );
 }
 
 /** A failure as a problem document. */
 export function problemDocument(
   failure: Failure,
   facts: { readonly status: number; readonly title: string; readonly requestId: string },
+  language: Language,
 ): ProblemDocument {
+  const translate = translator(language);
   return {
     type: `/docs#problem-${failure.code}`,
     title: facts.title,
     status: facts.status,
-    detail: failure.message,
+    detail: translate(failure.message),
     code: failure.code,
-    problems: failure.problems,
+    problems: failure.problems.map(({ field, message }) => ({ field, message: translate(message) })),
     requestId: facts.requestId,
     ...(failure.retryAfterMs === null ? {} : { retryAfterMs: failure.retryAfterMs }),
   };

@@ -21,6 +21,7 @@ import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import { wantsStrong } from "./consistency.ts";
 import { archiveUrl } from "./files/archives.ts";
 import { contentDisposition } from "./files/content-disposition.ts";
+import { translatedFor } from "./language.ts";
 import type { PositionCookies } from "./position.ts";
 import { queryReader } from "./query-input.ts";
 import { clientLeft, sendStream } from "./send-stream.ts";
@@ -111,7 +112,7 @@ function readRoute(parts: RouteParts, operation: RegisteredOperation): Route {
       operation.returns === "blobs" ? await withUrls(parts, answer.output, await ticketed()) : answer.output;
     return operation.returns === "text" && !prefersJson(request.headers.accept)
       ? sendText(request, reply, answer.output as TextFile)
-      : sendRead(request, reply, output);
+      : sendRead(request, reply, translatedFor(request, operation.output, output));
   };
 }
 
@@ -131,7 +132,7 @@ function commandRoute(parts: RouteParts, operation: RegisteredOperation): Route 
     return reply
       .header("content-type", "application/json; charset=utf-8")
       .header("cache-control", "no-store")
-      .send(JSON.stringify(output));
+      .send(JSON.stringify(translatedFor(request, operation.output, output)));
   };
 }
 
@@ -151,7 +152,7 @@ function streamRoute(parts: RouteParts, operation: RegisteredOperation): Route {
       origin: originOf(request),
       signal: clientLeft(reply),
     });
-    await sendStream(parts, reply, answer);
+    await sendStream(parts, reply, answer, operation.output);
     return reply;
   };
 }

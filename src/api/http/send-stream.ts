@@ -1,7 +1,9 @@
 /** Sends a streamed answer as server-sent events, no faster than the client reads them. */
+
 import { once } from "node:events";
 import { PassThrough } from "node:stream";
 import type { FastifyReply } from "fastify";
+import type { z } from "zod";
 import type { Clock } from "#base/clock.ts";
 import { eventText, heartbeat, heartbeatMs, type StreamEvent } from "#base/stream-events.ts";
 import { failureTable, toFailure } from "#kernel/declare/errors.ts";
@@ -9,6 +11,7 @@ import type { Log } from "#kernel/declare/log.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import { positionText } from "#kernel/run/position.ts";
 import type { StreamAnswer } from "#kernel/streams/run-stream.ts";
+import { acceptedLanguage, translatedFor } from "./language.ts";
 import { problemDocument } from "./problem.ts";
 
 /** How long a client can take to read the rest of a stream that has ended. */
@@ -27,6 +30,7 @@ export async function sendStream(
   { kernel, clock, log }: { readonly kernel: Kernel; readonly clock: Clock; readonly log: Log },
   reply: FastifyReply,
   answer: StreamAnswer,
+  pieceSchema: z.ZodType,
 ): Promise<void> {
   const body = new PassThrough();
   const send = (event: StreamEvent) => body.write(eventText(event));
@@ -44,7 +48,7 @@ export async function sendStream(
     .send(body);
   try {
     for await (const data of answer.pieces)
-      if (!send({ event: "piece", data }))
+      if (!send({ event: "piece", data: translatedFor(reply.request, pieceSchema, data) }))
         // If the stream has ended, asking for the next piece throws the reason.
         await once(body, "drain", { signal: answer.ended }).catch(() => {});
     send({ event: "end", data: { position: positionText(answer.position(), kernel.store) } });
@@ -54,7 +58,10 @@ export async function sendStream(
     if (failure.kind === "bug")
       log("error", "a stream failed because of a bug", { requestId, path: routeOptions.url, err });
     const { http: status, title } = failureTable[failure.kind];
-    send({ event: "error", data: problemDocument(failure, { status, title, requestId }) });
+    send({
+      event: "error",
+      data: problemDocument(failure, { status, title, requestId }, acceptedLanguage(reply.request)),
+    });
   } finally {
     stopHeartbeats();
     body.end();

@@ -2,6 +2,7 @@
  * Policies decide who can do what. They run inside the command's transaction or on the read's snapshot, so that the
  * check and the action see the same data. What isn't allowed is denied.
  */
+import { translatable } from "#base/languages.ts";
 import type { Database } from "#engines/store/port.ts";
 import { type Reasons, withPersonFact, withReasons, withSchoolRoles } from "../access/explain-policy.ts";
 import type { Contributors } from "../contributions/point.ts";
@@ -135,9 +136,15 @@ export const systemOnly = signedInPolicy("is Lyceum itself", ({ actor }) =>
   allowIf(actor.kind === "system", "Only Lyceum itself can do this."),
 );
 
+const roleNames: Readonly<Record<SchoolRole, string>> = {
+  admin: translatable("admins"),
+  instructor: translatable("instructors"),
+  student: translatable("students"),
+};
+
 /** People with one of these school-wide roles. */
 export function hasRole(...roles: readonly SchoolRole[]): Policy<unknown> {
-  const names = roles.map((role) => `${role}s`);
+  const names = roles.map((role) => roleNames[role]);
   return signedInPolicy(`is one of the school's ${names.join(" or ")}`, ({ actor }) => {
     const hasOne = actor.kind === "system" || actor.roles.some((role) => roles.includes(role));
     return withSchoolRoles(allowIf(hasOne, `Only ${names.join(" and ")} can do this.`), actor);

@@ -1,5 +1,7 @@
 /** Explains what is wrong with an input, field by field, for the person who sent it. */
+
 import type { z } from "zod";
+import { translatable } from "#base/languages.ts";
 import { type Problem, Refusal } from "./errors.ts";
 
 const problemsMax = 20;
@@ -58,17 +60,17 @@ function problemsOf(issue: z.core.$ZodIssue): Problem[] {
 
 function sentenceOf(issue: z.core.$ZodIssue): string {
   switch (issue.code) {
-    case "invalid_type":
-      return issue.input === undefined
-        ? `Required. Must be ${kindOf(issue.expected)}.`
-        : `Must be ${kindOf(issue.expected)}.`;
+    case "invalid_type": {
+      const expectation = types[issue.expected] ?? `Must be ${issue.expected}.`;
+      return issue.input === undefined ? `${translatable("Required.")} ${expectation}` : expectation;
+    }
     case "too_small":
       // Schemas can have their own messages.
       if (!issue.message.startsWith("Too small")) return ended(issue.message);
-      return `Must ${measure(issue.origin, "at least", issue.minimum, issue.inclusive ?? true)}.`;
+      return limitSentence(issue.origin, true, issue.minimum, issue.inclusive);
     case "too_big":
       if (!issue.message.startsWith("Too big")) return ended(issue.message);
-      return `Must ${measure(issue.origin, "at most", issue.maximum, issue.inclusive ?? true)}.`;
+      return limitSentence(issue.origin, false, issue.maximum, issue.inclusive);
     case "invalid_value":
       return `Must be one of: ${issue.values.map(String).join(", ")}.`;
     case "invalid_format":
@@ -91,24 +93,27 @@ function ended(message: string): string {
   return message.endsWith(".") ? message : `${message}.`;
 }
 
-function kindOf(expected: string): string {
-  const kinds: Record<string, string> = {
-    string: "text",
-    number: "a number",
-    int: "a whole number",
-    boolean: "true or false",
-    object: "an object",
-    array: "a list",
-    record: "an object",
-  };
-  return kinds[expected] ?? expected;
-}
+/** Whole sentences, here and below, so that they can be translated. */
+const types: Readonly<Record<string, string>> = {
+  string: "Must be text.",
+  number: "Must be a number.",
+  int: "Must be a whole number.",
+  boolean: "Must be true or false.",
+  object: "Must be an object.",
+  array: "Must be a list.",
+  record: "Must be an object.",
+};
 
-function measure(origin: string, bound: string, limit: number | bigint, inclusive: boolean): string {
-  const exact = inclusive ? "" : " (but not equal to it)";
-  if (origin === "string")
-    return `have ${bound} ${limit} ${limit === 1 ? "character" : "characters"}${exact}`;
+function limitSentence(
+  origin: string,
+  isMinimum: boolean,
+  count: number | bigint,
+  isInclusive = true,
+): string {
+  const bound = isMinimum ? "at least" : "at most";
+  if (origin === "string") return `Must have ${bound} ${count} ${count === 1 ? "character" : "characters"}.`;
   if (origin === "array" || origin === "set")
-    return `have ${bound} ${limit} ${limit === 1 ? "entry" : "entries"}${exact}`;
-  return `be ${bound} ${limit}${exact}`;
+    return `Must have ${bound} ${count} ${count === 1 ? "entry" : "entries"}.`;
+  const limit = count;
+  return `Must be ${bound} ${limit}${isInclusive ? "" : " (but not equal to it)"}.`;
 }

@@ -3,6 +3,7 @@
  * browser might run as a download (`http/files.ts`). A file whose name says something else than its contents is
  * refused: it's damaged, or the wrong one.
  */
+import { translatable } from "#base/languages.ts";
 import { type Problem, Refusal } from "../declare/errors.ts";
 import type { Services } from "../declare/services.ts";
 import type { UploadedBlob } from "./held-blobs.ts";
@@ -19,15 +20,19 @@ const office = "application/vnd.openxmlformats-officedocument";
 const openDocument = "application/vnd.oasis.opendocument";
 
 export const fileKinds = {
-  pdf: { label: "a PDF", mediaTypes: ["application/pdf"], endings: ["pdf"] },
-  png: { label: "a PNG image", mediaTypes: ["image/png", "image/apng"], endings: ["png", "apng"] },
-  jpeg: { label: "a JPEG image", mediaTypes: ["image/jpeg"], endings: ["jpg", "jpeg"] },
-  gif: { label: "a GIF image", mediaTypes: ["image/gif"], endings: ["gif"] },
-  webp: { label: "a WebP image", mediaTypes: ["image/webp"], endings: ["webp"] },
+  pdf: { label: translatable("a PDF"), mediaTypes: ["application/pdf"], endings: ["pdf"] },
+  png: {
+    label: translatable("a PNG image"),
+    mediaTypes: ["image/png", "image/apng"],
+    endings: ["png", "apng"],
+  },
+  jpeg: { label: translatable("a JPEG image"), mediaTypes: ["image/jpeg"], endings: ["jpg", "jpeg"] },
+  gif: { label: translatable("a GIF image"), mediaTypes: ["image/gif"], endings: ["gif"] },
+  webp: { label: translatable("a WebP image"), mediaTypes: ["image/webp"], endings: ["webp"] },
   // Programs, data and notes have many extensions. Their bytes only show that they are text.
-  text: { label: "a text file", mediaTypes: ["text/plain", "text/markdown"], endings: [] },
+  text: { label: translatable("a text file"), mediaTypes: ["text/plain", "text/markdown"], endings: [] },
   document: {
-    label: "an office document",
+    label: translatable("an office document"),
     mediaTypes: [
       `${office}.wordprocessingml.document`,
       `${office}.spreadsheetml.sheet`,
@@ -38,10 +43,18 @@ export const fileKinds = {
     ],
     endings: ["docx", "xlsx", "pptx", "odt", "ods", "odp"],
   },
-  zip: { label: "a ZIP archive", mediaTypes: ["application/zip"], endings: ["zip"] },
-  epub: { label: "an EPUB book", mediaTypes: ["application/epub+zip"], endings: ["epub"] },
-  audio: { label: "an audio file", mediaTypes: ["audio/mpeg", "audio/ogg"], endings: ["mp3", "ogg"] },
-  video: { label: "a video", mediaTypes: ["video/mp4", "video/webm"], endings: ["mp4", "webm"] },
+  zip: { label: translatable("a ZIP archive"), mediaTypes: ["application/zip"], endings: ["zip"] },
+  epub: { label: translatable("an EPUB book"), mediaTypes: ["application/epub+zip"], endings: ["epub"] },
+  audio: {
+    label: translatable("an audio file"),
+    mediaTypes: ["audio/mpeg", "audio/ogg"],
+    endings: ["mp3", "ogg"],
+  },
+  video: {
+    label: translatable("a video"),
+    mediaTypes: ["video/mp4", "video/webm"],
+    endings: ["mp4", "webm"],
+  },
 } as const satisfies Record<string, FileKind>;
 
 export type FileKindName = keyof typeof fileKinds;

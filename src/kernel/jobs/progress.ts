@@ -1,6 +1,8 @@
 /** The progress of a job, as part of a slice's own read. That read's policy decides who sees it. */
+
 import { z } from "zod";
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import type { EventLogTables, JobsTable } from "../events/event-log-tables.ts";
 
 export const jobStateField = z
@@ -13,7 +15,7 @@ export const JobProgress = z
     id: z.string(),
     state: jobStateField,
     fraction: z.number().nullable().meta({ description: "From 0 to 1. Null if the job hasn't said." }),
-    sentence: z.string().nullable().meta({ description: 'How far the job is, such as "40 of 120 grades".' }),
+    sentence: serverText.nullable().meta({ description: 'How far the job is, such as "40 of 120 grades".' }),
   })
   .meta({ id: "JobProgress" });
 export type JobProgress = z.output<typeof JobProgress>;

@@ -1,5 +1,8 @@
 /** One client's connection to a room, whatever carries it. */
+
 import type { Clock } from "#base/clock.ts";
+import type { Language } from "#base/languages.ts";
+import { type Translate, translator } from "#engines/translations/translations.ts";
 import { Refusal, toFailure } from "../declare/errors.ts";
 import type { Log } from "../declare/log.ts";
 import type { Member } from "../declare/room.ts";
@@ -31,6 +34,8 @@ export interface ConnectionParts {
 export interface Client extends Visitor {
   /** The origins of the school's nodes. */
   readonly nodes: readonly string[];
+  /** The language of refusals. Default: English. */
+  readonly language?: Language;
 }
 
 const noMember: Member = { id: "", profile: null };
@@ -43,6 +48,7 @@ export class RoomConnection implements Attendee, RightsListener {
   number = 0;
   isJoined = false;
   isEnded = false;
+  readonly translate: Translate;
   readonly #parts: ConnectionParts;
   readonly #wire: RoomWire;
   readonly #openedAt: number;
@@ -56,6 +62,7 @@ export class RoomConnection implements Attendee, RightsListener {
     this.#parts = parts;
     this.#client = client;
     this.#wire = wire;
+    this.translate = translator(client.language ?? "en");
     this.#openedAt = parts.clock.monotonic();
     parts.connections.add(this);
   }
@@ -101,7 +108,7 @@ export class RoomConnection implements Attendee, RightsListener {
     const { kind, code, message, retryAfterMs } = toFailure(error);
     if (kind === "bug")
       this.#parts.log("error", "a connection to a room failed because of a bug", { err: error });
-    const end: RoomMessage = { type: "end", code, message, retryAfterMs };
+    const end: RoomMessage = { type: "end", code, message: this.translate(message), retryAfterMs };
     this.#parts.outbox.add(this.#wire, JSON.stringify(end), null);
     this.closed();
   }

@@ -2,8 +2,10 @@
  * The rooms that this process has clients in. It finds their owners, passes messages on, and keeps each one until it's
  * acknowledged. So clients stay connected when an owner dies, and their messages keep the time at which they arrived.
  */
+
 import type { Clock } from "#base/clock.ts";
 import { type Bus, nodeOf } from "#engines/bus/port.ts";
+import type { Translate } from "#engines/translations/translations.ts";
 import type { Leadership } from "../cluster/leadership.ts";
 import { Refusal, Unavailable } from "../declare/errors.ts";
 import type { Member } from "../declare/room.ts";
@@ -21,6 +23,8 @@ const ownerlessTicksMax = 20;
 export interface Attendee {
   readonly roomId: string;
   readonly member: Member;
+  /** Puts a refusal into the client's language. */
+  readonly translate: Translate;
   /** Messages without an acknowledgement, by id. */
   readonly pending: Map<string, Sent>;
   /** The last `seq` that it got. */
@@ -223,7 +227,10 @@ function deliver(room: OpenRoom, { seq, now, view, isViewChanged, events, person
     attendee.isJoined = true;
     attendee.after = seq;
     for (const { id } of acks ?? []) attendee.pending.delete(id);
-    const ending = acks === undefined ? "}" : `,"acks":${JSON.stringify(acks)}}`;
+    const translated = acks?.map((ack) =>
+      ack.message ? { ...ack, message: attendee.translate(ack.message) } : ack,
+    );
+    const ending = translated === undefined ? "}" : `,"acks":${JSON.stringify(translated)}}`;
     attendee.send(isFirst ? first : shared, fields + ending);
   }
   if (shared === head) return;

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { decodeCursor, encodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import type { ThingKind } from "#kernel/declare/things.ts";
 import { CourseRole, membersOfCourse, rolesIn, staffRoles } from "#slices/courses/api.ts";
 import { actorOfPerson, peopleByIds } from "#slices/identity/api.ts";
@@ -14,7 +15,7 @@ const AccessLine = z
     name: z.string(),
     role: CourseRole.nullable(),
     sees: z.boolean().meta({ description: "Whether the person can see that it exists." }),
-    reason: z.string().nullable().meta({ description: "Why the person can't see it. Null if they can." }),
+    reason: serverText.nullable().meta({ description: "Why the person can't see it. Null if they can." }),
     may: z.array(ActName).meta({ description: "Everything the person can do with it." }),
   })
   .meta({ id: "AccessLine" });

@@ -1,7 +1,9 @@
 /** The API's types for access. Times are milliseconds UTC. */
+
 import { z } from "zod";
 import { declaredKinds } from "#kernel/contributions/declared-kinds.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { actsOn } from "#kernel/declare/things.ts";
 
 /** Operations without tables of their own. They ask the policies of other slices. */
@@ -38,8 +40,7 @@ export const DecidedAct = z
   .object({
     act: actField.nullable().meta({ description: "Null if you asked about an operation by name." }),
     allowed: z.boolean(),
-    reason: z
-      .string()
+    reason: serverText
       .nullable()
       .meta({ description: "The message that the person gets instead. Null if allowed." }),
     rule: z.string().meta({ description: "Who is allowed to do it, in words." }),
@@ -53,7 +54,7 @@ export const DecidedRule = z
     act: actField.nullable(),
     rule: z.string(),
     allowed: z.boolean(),
-    reason: z.string().nullable(),
+    reason: serverText.nullable(),
   })
   .meta({ id: "DecidedRule" });
 export type DecidedRule = z.output<typeof DecidedRule>;

@@ -2,11 +2,14 @@
  * Writes items as iCalendar (RFC 5545). All times are in UTC and a series is written as single events, so programs
  * can't repeat them in the wrong time zone. The text doesn't depend on when it was written.
  */
+
 import ical, { ICalCalendarMethod, ICalEventTransparency } from "ical-generator";
+import type { Language } from "#base/languages.ts";
+import { translator } from "#engines/translations/translations.ts";
 import { dateMeanings } from "#slices/courses/api.ts";
 import type { CalendarItem } from "./schema.ts";
 
-const words = { event: "", due: "Due: ", closes: "Closes: ", opens: "Opens: " } as const;
+const words = { event: "", due: "Due:", closes: "Closes:", opens: "Opens:" } as const;
 
 /** How often programs should check for updates. */
 const refreshSeconds = 3_600;
@@ -15,7 +18,9 @@ const refreshSeconds = 3_600;
 export function iCalendarOf(
   items: readonly CalendarItem[],
   courses: readonly { readonly courseId: string; readonly code: string }[],
+  language: Language = "en",
 ): string {
+  const translate = translator(language);
   const codes = new Map(courses.map(({ courseId, code }) => [courseId, code]));
   const calendar = ical({
     name: "Lyceum",
@@ -29,7 +34,7 @@ export function iCalendarOf(
     calendar.createEvent({
       id: `${item.kind}-${item.subjectId}@lyceum`,
       sequence: item.version - 1,
-      summary: `${codes.get(item.courseId) ?? ""} ${words[meaning]}${item.title}`.trim(),
+      summary: [codes.get(item.courseId), translate(words[meaning]), item.title].filter(Boolean).join(" "),
       start: new Date(item.startsAt),
       end: new Date(item.endsAt ?? item.startsAt),
       stamp: new Date(item.updatedAt),

@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { anyone } from "#kernel/declare/policy.ts";
+import { anyone, personOf } from "#kernel/declare/policy.ts";
 import { TextFile } from "#kernel/files/text-file.ts";
-import { personById } from "#slices/identity/api.ts";
+import { languageOf, personById } from "#slices/identity/api.ts";
 import { hashOfToken } from "./feed-secret.ts";
 import { iCalendarOf } from "./icalendar.ts";
 import { gatherItems } from "./items.ts";
@@ -55,7 +55,7 @@ export const readFeed = operation({
     return {
       fileName: "lyceum.ics",
       mediaType: "text/calendar",
-      text: iCalendarOf(items, courses),
+      text: iCalendarOf(items, courses, await languageOf(db, personOf(actor).personId)),
     };
   },
 });

@@ -1,7 +1,10 @@
 /** The API's types for courses, and all limits. */
+
 import { z } from "zod";
 import { declaredKinds, kindsMax } from "#kernel/contributions/declared-kinds.ts";
+import { languageField } from "#kernel/declare/language-field.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
 import { copyChoicesOf } from "./contributions/course-setup.ts";
 
@@ -147,6 +150,7 @@ export const Course = z
     createdAt: z.int().meta({ description: "Milliseconds UTC." }),
     updatedAt: z.int().meta({ description: "Milliseconds UTC." }),
     timeZone: z.string().meta({ description: "The course's time zone, such as Europe/Vienna." }),
+    language: languageField.meta({ description: "The language of the course's content." }),
     state: CourseState.meta({
       description: "Only the people who teach a draft can see it. An archived course can't be changed.",
     }),
@@ -213,7 +217,7 @@ export const CourseCopy = z
       .int()
       .nullable()
       .meta({ description: "The total number of items. Null until they are counted." }),
-    reason: z.string().nullable().meta({ description: "Why it failed. Otherwise null." }),
+    reason: serverText.nullable().meta({ description: "Why it failed. Otherwise null." }),
     askedAt: z.int().meta({ description: "Milliseconds UTC." }),
     endedAt: z.int().nullable().meta({ description: "Milliseconds UTC. Null until it's done." }),
     notes: copyNotesField,

@@ -87,6 +87,7 @@ import { announcementsInFull } from "./migrations/0007-announcements-in-full.ts"
 import { waysIn } from "./migrations/0008-ways-in.ts";
 import { copyNotes } from "./migrations/0009-copy-notes.ts";
 import { images } from "./migrations/0010-images.ts";
+import { language } from "./migrations/0011-language.ts";
 import { coursesNotifications } from "./notifications.ts";
 import { createModule } from "./outline/create-module.ts";
 import { createSection } from "./outline/create-section.ts";
@@ -212,6 +213,7 @@ export const coursesSlice = {
     waysIn,
     copyNotes,
     images,
+    language,
   ],
   tables: coursesTables,
   things: coursesThings,

@@ -1,4 +1,5 @@
 /** The tables of the courses slice. */
+import type { Language } from "#base/languages.ts";
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import type { TextAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
 import { jobFor } from "#kernel/declare/job.ts";
@@ -23,6 +24,8 @@ export interface CoursesTable {
   join_code_off: 0 | 1;
   /** An IANA time zone. Null for older courses, which use the school's. */
   time_zone: string | null;
+  /** The language of its content. Null for English, and missing during the upgrade that adds it. */
+  language?: Language | null | undefined;
   /** 0 for a draft, which only instructors can see. */
   published: 0 | 1;
   /** 1 while it is being copied. No one can see it then. */

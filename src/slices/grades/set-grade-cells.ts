@@ -1,6 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
+import { translatable } from "#base/languages.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { changedBy, courseIdField } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
@@ -124,11 +125,12 @@ async function changedMeanwhile(
     .executeTakeFirst();
   const people = await peopleByIds(tx, last === undefined ? [studentId] : [studentId, last.changed_by]);
   const column = book.columns.find((each) => each.columnId === columnId);
-  const who = people.get(last?.changed_by ?? "")?.name ?? "Somebody";
+  const who = people.get(last?.changed_by ?? "")?.name ?? translatable("Somebody");
+  const student = people.get(studentId)?.name ?? translatable("this student");
   const mark = last?.hundredths_after == null ? "no grade" : `${last.hundredths_after / 100} points`;
   return new Refusal(
     "stale_version",
-    `${who} changed "${column?.title ?? ""}" for ${people.get(studentId)?.name ?? "this student"} in the meantime, to ${mark}${last?.excused_after === 1 ? ", excused" : ""}. Check the new value, then try again.`,
+    `${who} changed "${column?.title ?? ""}" for ${student} in the meantime, to ${mark}${last?.excused_after === 1 ? ", excused" : ""}. Check the new value, then try again.`,
     { kind: "conflict" },
   );
 }

@@ -1,4 +1,5 @@
 /** What other slices and the composition root may use from identity. */
+import type { Language } from "#base/languages.ts";
 import { MailRefused } from "#engines/mail/port.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Person as Viewer } from "#kernel/declare/actor.ts";
@@ -42,6 +43,7 @@ export { syncedPeople } from "./imports/synced-people.ts";
 export { mailsInvitation } from "./invitations/invitations-by-mail.ts";
 export { inviteAgain, inviteNewcomer } from "./invitations/newcomers.ts";
 export { type FoundPerson, peopleByEmails, peoplePageOf } from "./people/found-people.ts";
+export { languageOf } from "./people/language.ts";
 export { foldEmail, inOrderOfName, nameKey } from "./people/names.ts";
 export { signedInThemselves } from "./policy.ts";
 export type { Person, TaughtCourse } from "./schema.ts";
@@ -107,6 +109,8 @@ export interface SchoolSettings {
   readonly isDemo: boolean;
   /** The default time zone of courses, with its IANA name. */
   readonly timeZone: string;
+  /** The default for people and for new courses. */
+  readonly language: Language;
 }
 
 /** The school's settings. Null before the setup. */
@@ -118,6 +122,7 @@ export async function schoolSettings(database: Database): Promise<SchoolSettings
     instructorsCreateCourses: school.instructors_create_courses === 1,
     isDemo: school.demo === 1,
     timeZone: school.time_zone,
+    language: school.language ?? "en",
   };
 }
 
@@ -140,7 +145,7 @@ export type MailingStep = Pick<Step<never>, "now" | "newId" | "enqueue"> & { rea
 
 /**
  * Emails `text` to a person, in the caller's transaction, once per `key`. Only for texts without secrets, because they
- * are stored until they are sent. For links that let someone in, use `sendToPerson`.
+ * are stored until they are sent. Write English: it is translated then. For links that let someone in, use `sendToPerson`.
  */
 export async function mailPerson(
   { tx, ...step }: MailingStep,

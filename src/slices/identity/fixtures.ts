@@ -205,6 +205,7 @@ export const matrixInputs = {
   }),
   "identity.getErasure": (school) => ({ erasureId: school.student.id }),
   "identity.listErasures": () => ({}),
+  "identity.setLanguage": () => ({ language: "en" }),
   "identity.setTimeZone": () => ({ timeZone: "Europe/Vienna" }),
   "identity.erasePrivateData": (school) => ({ personId: school.student.id, table: "none", keys: [] }),
   "identity.rotateKeys": () => ({}),

@@ -3,6 +3,7 @@
 import { z } from "zod";
 import { cleanAddress, cleanLine } from "#base/folding.ts";
 import { schoolRoles } from "#kernel/declare/actor.ts";
+import { languageField } from "#kernel/declare/language-field.ts";
 import { Branding } from "./school/branding.ts";
 
 export const nameLengthMax = 200;
@@ -105,6 +106,7 @@ export const School = z
       .boolean()
       .meta({ description: "Whether the school sends email. If not, admins pass links on." }),
     timeZone: z.string().meta({ description: "The default for courses." }),
+    language: languageField.meta({ description: "The default for people and for new courses." }),
     closedSince: z.int().nullable().meta({
       description:
         "When the school was restored from a backup, while only admins can sign in. Otherwise null.",

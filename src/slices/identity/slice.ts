@@ -38,6 +38,7 @@ import { limitedTokens } from "./migrations/0013-limited-tokens.ts";
 import { storageLimits } from "./migrations/0014-storage-limits.ts";
 import { branding } from "./migrations/0015-branding.ts";
 import { externalIdentities } from "./migrations/0016-external-identities.ts";
+import { languages } from "./migrations/0017-languages.ts";
 import { authorizeCli } from "./oauth/authorize-cli.ts";
 import { oauthEndpoints } from "./oauth/endpoints.ts";
 import { issueClientToken } from "./oauth/issue-client-token.ts";
@@ -57,6 +58,7 @@ import { confirmEmail } from "./people/confirm-email.ts";
 import { getPerson } from "./people/get-person.ts";
 import { listPeople } from "./people/list-people.ts";
 import { refoldPeople } from "./people/refold-people.ts";
+import { setLanguage } from "./people/set-language.ts";
 import { setPersonActive } from "./people/set-person-active.ts";
 import { setTimeZone } from "./people/set-time-zone.ts";
 import { updatePerson } from "./people/update-person.ts";
@@ -161,6 +163,7 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
       getPasswordReset,
       resetPassword,
       setTimeZone,
+      setLanguage,
       rotateKeys,
       erasePrivateData,
       completeSignInWith(coursesTaughtBy),
@@ -208,6 +211,7 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
       storageLimits,
       branding,
       externalIdentities,
+      languages,
     ],
     tables: identityTables,
     things: identityThings,

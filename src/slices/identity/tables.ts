@@ -1,4 +1,5 @@
 /** The tables of the identity slice: people, their roles, and how they sign in. */
+import type { Language } from "#base/languages.ts";
 import type { SchoolRole, SessionScope } from "#kernel/declare/actor.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
@@ -27,6 +28,8 @@ export interface SchoolTable {
   /** See `Branding`. Null until they are first set, and missing during the upgrade that adds them. */
   color?: string | null | undefined;
   logo?: string | null | undefined;
+  /** Null for English, and missing during the upgrade that adds it. */
+  language?: Language | null | undefined;
 }
 
 export interface PeopleTable {
@@ -48,6 +51,8 @@ export interface PeopleTable {
   version: number;
   /** The account that this one was merged into. A merged account stays closed. */
   merged_into: string | null;
+  /** Null for the school's, and missing during the upgrade that adds it. */
+  language?: Language | null;
 }
 
 export interface PersonRolesTable {
@@ -361,7 +366,7 @@ export interface IdentityTables {
 /** All tables, with the columns that contain personal data. */
 export const identityTables: Readonly<Record<keyof IdentityTables, TableFacts>> = {
   school: { personal: [] },
-  people: { personal: ["name", "name_key", "search_key", "email", "password_hash"] },
+  people: { personal: ["name", "name_key", "search_key", "email", "password_hash", "language"] },
   person_roles: { personal: [] },
   person_merges: { personal: ["from_name"] },
   sessions: { personal: ["place", "device"] },

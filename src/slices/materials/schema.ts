@@ -1,7 +1,9 @@
 /** The API's types for materials, and all limits. */
+
 import { z } from "zod";
 import { documentFormats } from "#engines/inspector/port.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
 import { CourseName, idField, MaterialLock, PersonName } from "#slices/courses/api.ts";
@@ -221,7 +223,7 @@ export const MaterialDocument = z
     state: z.enum(["waiting", "ready", "failed"]).meta({
       description: "`waiting` shortly after the upload, `failed` if the document couldn't be read.",
     }),
-    problem: z.string().nullable().meta({ description: "Why the document couldn't be read." }),
+    problem: serverText.nullable().meta({ description: "Why the document couldn't be read." }),
     isCut: z
       .boolean()
       .meta({ description: "Whether something was left out, such as long sheets or unusual images." }),

@@ -1,4 +1,5 @@
 /** Who is notified of cases. Notifications and emails never contain the text or a name. */
+import { translatable } from "#base/languages.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import type { ThingKind } from "#kernel/declare/things.ts";
@@ -33,7 +34,10 @@ const caseSubject: Subject = {
       for (const row of byCourse.get(courseId) ?? [])
         if (isCaseSeen(row, actor, concerns))
           seen.set(row.id, {
-            title: row.concern === "distress" ? "A student may need support" : "A post needs review",
+            title:
+              row.concern === "distress"
+                ? translatable("A student may need support")
+                : translatable("A post needs review"),
           });
     }
     return seen;

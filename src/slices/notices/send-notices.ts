@@ -1,9 +1,19 @@
 /** Sends notification emails. The text is written at the last moment, with what the reader may see then. */
+
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import type { Language } from "#base/languages.ts";
+import { translator } from "#engines/translations/translations.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { lanes } from "#kernel/declare/job.ts";
-import { type Person, personById, schoolSettings, sendToPerson, timeZonesOf } from "#slices/identity/api.ts";
+import {
+  languageOf,
+  type Person,
+  personById,
+  schoolSettings,
+  sendToPerson,
+  timeZonesOf,
+} from "#slices/identity/api.ts";
 import { describe, readerOf } from "./describe.ts";
 import { kindNamed } from "./kinds.ts";
 import { mailText, type WordedNotice } from "./mail-text.ts";
@@ -21,7 +31,7 @@ export const sendNotices = job({
     const { tokens } = services;
     const content = await read((db) => contentOf(db, services.slices, mailId, now));
     if (content === null) return { mailId, told: 0 };
-    const { person, timeZone, notices, isDigest, schoolName } = content;
+    const { person, notices } = content;
     const kinds = [...new Set(notices.map(({ kind }) => kind))];
     const token = await sealUnsubscribe(tokens, { personId: person.id, kinds }, now);
     const links = {
@@ -30,7 +40,7 @@ export const sendNotices = job({
     };
     await sendToPerson(services, person, {
       key: mailId,
-      ...mailText({ person, timeZone, notices, isDigest, schoolName, links }),
+      ...mailText({ ...content, links }),
       headers: { "List-Unsubscribe": `<${links.unsubscribe}>` },
     });
     return { mailId, told: notices.length };
@@ -55,6 +65,7 @@ function findMail(db: Kysely<NoticesTables>, id: string) {
 interface Content {
   readonly person: Person;
   readonly timeZone: string;
+  readonly language: Language;
   readonly notices: readonly WordedNotice[];
   readonly isDigest: boolean;
   readonly schoolName: string;
@@ -79,12 +90,23 @@ async function contentOf(
     .orderBy("id")
     .execute();
   const reader = readerOf(person);
+  const language = await languageOf(db, person.id);
+  const translate = translator(language);
   const notices = (await describe({ database: db, actor: reader, now }, slices, rows)).flatMap((notice) => {
     const { line, because } = kindNamed(slices, notice.kind);
-    return notice.title === null ? [] : [{ ...notice, line: line(notice.title), because }];
+    return notice.title === null
+      ? []
+      : [{ ...notice, line: translate(line(notice.title)), because: translate(because) }];
   });
   if (notices.length === 0) return null;
   const school = await schoolSettings(db);
   const timeZone = (await timeZonesOf(db, [person.id])).get(person.id) ?? "UTC";
-  return { person, timeZone, notices, isDigest: mail.is_digest === 1, schoolName: school?.name ?? "Lyceum" };
+  return {
+    person,
+    timeZone,
+    language,
+    notices,
+    isDigest: mail.is_digest === 1,
+    schoolName: school?.name ?? "Lyceum",
+  };
 }

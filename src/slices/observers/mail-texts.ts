@@ -13,8 +13,7 @@ export function observedMail({ observer, origin }: ObserverLink): MailText {
     subject: `${observer.name} can now see how you're doing`,
     text: `${observer.name} can now see how you're doing in your courses. ${how}
 
-They can see what is due, what you've submitted and read, and your released grades with feedback. They can't see your
-drafts, your questions or other students, and they can't change anything.
+They can see what is due, what you've submitted and read, and your released grades with feedback. They can't see your drafts, your questions or other students, and they can't change anything.
 
 You can stop this at any time in your account settings.`,
   };

@@ -17,7 +17,7 @@ const taskSubject: Subject = {
   },
 };
 
-const tell = (kind: string, event: typeof stepStopped, outcome: string) =>
+const tell = (kind: string, event: typeof stepStopped, line: (title: string) => string) =>
   notification({
     kind,
     about: taskSubject,
@@ -28,11 +28,11 @@ const tell = (kind: string, event: typeof stepStopped, outcome: string) =>
       oncePer,
     })),
     mail: "digest",
-    line: (title) => `Grading with AI ${outcome}: ${title}`,
+    line,
     because: "you started it",
   });
 
 export const proposalsNotifications = [
-  tell("proposals_ready", longStepFinished, "is ready for you"),
-  tell("proposals_stopped", stepStopped, "has stopped"),
+  tell("proposals_ready", longStepFinished, (title) => `Grading with AI is ready for you: ${title}`),
+  tell("proposals_stopped", stepStopped, (title) => `Grading with AI has stopped: ${title}`),
 ];

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import type { SourceProgress } from "#engines/text-index/port.ts";
 import { type ReadableSource, searchable } from "#kernel/declare/indexed-source.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
 import { readableOf } from "./access.ts";
 import { ResultKind, sourcesMax } from "./schema.ts";
@@ -17,7 +18,7 @@ const SourceState = z
     percent: z.int().nullable().meta({
       description: "How much can be found by meaning, while that is being prepared. Otherwise null.",
     }),
-    problem: z.string().nullable().meta({ description: "Why the file couldn't be read, and what to do." }),
+    problem: serverText.nullable().meta({ description: "Why the file couldn't be read, and what to do." }),
   })
   .meta({ id: "SourceState" });
 type SourceState = z.output<typeof SourceState>;

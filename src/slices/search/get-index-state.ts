@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { hasRole } from "#kernel/declare/policy.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { eventLogEnd } from "#kernel/events/event-log-ends.ts";
 import { operation } from "./tables.ts";
 
@@ -30,7 +31,7 @@ export const getIndexState = operation({
         .string()
         .nullable()
         .meta({ description: "The name of the embedding model. Null if it's turned off." }),
-      modelProblem: z.string().nullable().meta({
+      modelProblem: serverText.nullable().meta({
         description: "Why the model doesn't work, and what to do. Until then, only words are found.",
       }),
     })

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { encodeCursor, offsetOf, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { coursesOf } from "#slices/courses/api.ts";
 import type { Search } from "./access.ts";
 import { closedAmong, closedBookRefusals, requireOpenBook } from "./closed-books.ts";
@@ -33,7 +34,7 @@ export const search = operation({
     }),
     index: IndexProgress,
     paused: z
-      .array(z.string())
+      .array(serverText)
       .meta({ description: "Says why, for each of your courses that was left out." }),
   }),
   recheckMs: ({ index }) => (index.isReading || !index.isCurrent ? 4_000 : null),

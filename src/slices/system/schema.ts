@@ -1,7 +1,9 @@
 /** The API's types for the system slice. Times are milliseconds UTC. */
+
 import { z } from "zod";
 import type { Database } from "#engines/store/port.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { type JobEntry, jobNamed, recipientOf } from "#kernel/jobs/job-admin.ts";
 import { JobProgress, jobStateField } from "#kernel/jobs/progress.ts";
@@ -20,10 +22,10 @@ export const Job = z
     state: jobStateField,
     attempt: z.int().nonnegative().meta({ description: "The number of attempts so far." }),
     dueAt: instant.meta({ description: "The job doesn't start before this time." }),
-    reason: z.string().nullable().meta({ description: "Why the last attempt failed. Null if it didn't." }),
+    reason: serverText.nullable().meta({ description: "Why the last attempt failed. Null if it didn't." }),
     createdAt: instant,
     finishedAt: instant.nullable().meta({ description: "When the job was done, parked or canceled." }),
-    title: z.string().meta({ description: 'What the job does, for people: "Copy a course".' }),
+    title: serverText.meta({ description: 'What the job does, for people: "Copy a course".' }),
     fraction: JobProgress.shape.fraction,
     sentence: JobProgress.shape.sentence,
     recipient: z

@@ -1,5 +1,7 @@
 /** The API's types for imports of courses, and their limits. */
+
 import { z } from "zod";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { importStates } from "#kernel/imports/tables.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
 import { idField, portableKinds } from "#slices/courses/api.ts";
@@ -50,7 +52,7 @@ export const CourseImport = z
     format: CourseFormat.nullable(),
     title: z.string().describe("The title of the course in the package."),
     state: z.enum(importStates).meta({ id: "CourseImportState" }),
-    problem: z.string().nullable().describe("Why the package couldn't be read, or the import stopped."),
+    problem: serverText.nullable().describe("Why the package couldn't be read, or the import stopped."),
     ignoredColumns: z.array(z.string()).describe("What belongs to no item and isn't imported."),
     total: z.int(),
     exact: z.int(),
@@ -79,9 +81,9 @@ export const CourseImportLine = z
     title: z.string(),
     place: z.string().describe("Its module, or the category of a question."),
     outcome: Fidelity,
-    notes: z.array(z.string()),
+    notes: z.array(serverText),
     status: LineStatus,
-    reason: z.string().nullable().describe("Why it wasn't added, or was kept."),
+    reason: serverText.nullable().describe("Why it wasn't added, or was kept."),
     path: z.string().nullable().describe("Its page in the web app, while the course has it."),
   })
   .meta({ id: "CourseImportLine" });

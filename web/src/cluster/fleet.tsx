@@ -3,7 +3,7 @@ import type { ClusterState } from "../contract.ts";
 import { Notice } from "../ui/notice.tsx";
 import { Badge, bytesText, relativeText } from "../ui/pieces.tsx";
 import { type Column, Table } from "../ui/table.tsx";
-import { useText } from "../ui/text.ts";
+import { locale, useText } from "../ui/text.ts";
 
 type FleetState = NonNullable<ClusterState["fleet"]>;
 type Node = FleetState["nodes"][number];
@@ -57,7 +57,11 @@ function Nodes({ nodes }: { readonly nodes: readonly Node[] }) {
     { title: text("fleet.roles"), cell: ({ roles }) => roles.join(", ") },
     { title: text("cluster.version"), cell: ({ version }) => version },
     { title: text("fleet.started"), cell: ifHeard(({ startedAt }) => relativeText(startedAt)) },
-    { title: text("fleet.sockets"), align: "end", cell: ifHeard(({ sockets }) => sockets.toLocaleString()) },
+    {
+      title: text("fleet.sockets"),
+      align: "end",
+      cell: ifHeard(({ sockets }) => sockets.toLocaleString(locale)),
+    },
     { title: text("fleet.memory"), align: "end", cell: ifHeard(({ memoryBytes }) => bytesText(memoryBytes)) },
   ];
   return <Table caption={text("cluster.nodes")} columns={columns} rows={nodes} keyOf={({ name }) => name} />;

@@ -29,6 +29,7 @@ import { Palette } from "./palette/palette.tsx";
 import { PaletteButton } from "./palette/palette-button.tsx";
 import { SecondStepBanner } from "./second-step-banner.tsx";
 import { SignInAgain } from "./sign-in-again.tsx";
+import { useLanguage } from "./use-language.ts";
 import { ViewBanner } from "./view-banner.tsx";
 
 const courseLinksMax = 12;
@@ -69,6 +70,7 @@ function FrameOf({ me }: { readonly me: Me }) {
   const text = useText();
   // Must run before any form reads its draft.
   useState(() => openDraftsOf(me.view === null ? me.person.id : null));
+  useLanguage(me);
   useRenewal(me);
   useNodes();
   useKeptFocus();

@@ -1,4 +1,5 @@
 /** The person's own account. */
+
 import { useState } from "react";
 import { command } from "../client.ts";
 import { countDrafts, forgetDraftsAtSignOut } from "../drafts.ts";
@@ -17,6 +18,7 @@ import { useText } from "../ui/text.ts";
 import { AccessTokensSection } from "./access-tokens/access-tokens.tsx";
 import { LinkedAccountsSection } from "./external/list-external-identities.tsx";
 import { ChangePasswordSection } from "./passwords/change-password.tsx";
+import { LanguageChoice } from "./people/set-language.tsx";
 import { OwnDataSection } from "./personal-data/export-person.tsx";
 import "./messages.ts";
 import { PasskeysSection } from "./passkeys/passkeys-section.tsx";
@@ -73,6 +75,7 @@ function Profile() {
           {text("account.since")} <DateTime at={person.addedAt} dateOnly />. {text("account.changeHint")}
         </p>
         <div className="stack" style={{ maxInlineSize: "24rem" }}>
+          <LanguageChoice />
           <TimeZoneChoice />
           <SchemeChoice />
         </div>

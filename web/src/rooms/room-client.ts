@@ -1,5 +1,7 @@
 /** The connection to a room. It imports no code, so that small pages can use it. See `docs/operate/live.md`. */
+
 import type { RoomMessage, RoomName, RoomRequest, Rooms } from "../contract.ts";
+import { language } from "../language.ts";
 
 /** Why a message or the connection was refused. */
 export interface RoomRefusal {
@@ -123,7 +125,9 @@ export function connectToRoom<Name extends RoomName>(
   }
 
   function connect(): void {
-    const opened = new WebSocket(`${origins[0]?.replace(/^http/, "ws")}/api/v1/rooms`);
+    const opened = new WebSocket(
+      `${origins[0]?.replace(/^http/, "ws")}/api/v1/rooms${language === "en" ? "" : `?language=${language}`}`,
+    );
     socket = opened;
     isClockKnown = false;
     opened.onopen = () => {

@@ -1,9 +1,12 @@
 /**
- * All text comes from the message catalogs. A missing English text doesn't compile. There are two locales for tests:
- * `en-XA` makes every text longer and adds accents, and `ar-XB` also reads from right to left.
+ * All text comes from the message catalogs. English comes with the code, and a missing English text doesn't compile.
+ * Another language is one more file, and what it lacks is shown in English. There are two locales for tests: `en-XA`
+ * makes every text longer and adds accents, and `ar-XB` also reads from right to left.
  */
 import { createInstance } from "i18next";
 import { useSyncExternalStore } from "react";
+import { directionOf, isolated } from "../../../src/base/languages.ts";
+import { language } from "../language.ts";
 import basic from "../messages/en/basic.json";
 
 type PluralFree<Key extends string> =
@@ -26,13 +29,16 @@ const accents = new Map(
 const i18n = createInstance();
 const listeners = new Set<() => void>();
 
-/** The current locale, as BCP 47. */
+/** The locale for `Intl`, as BCP 47: the language, with the region that the browser names for it. */
 export const locale = chosenLocale();
 
+/** Small numbers have no separators, because they can be years or line numbers. */
+const numbers = new Intl.NumberFormat(locale, { useGrouping: "min2", maximumSignificantDigits: 15 });
+
 void i18n.init({
-  lng: locale,
+  lng: isPseudo(locale) ? locale : language,
   fallbackLng: "en",
-  // The catalogs come with the code, so there's nothing to wait for.
+  // We load the catalogs ourselves, so there's nothing to wait for.
   initAsync: false,
   keySeparator: false,
   nsSeparator: false,
@@ -40,6 +46,9 @@ void i18n.init({
   resources: {},
 });
 addMessages(basic);
+
+/** Each entry waits for this before it draws anything. */
+export const translationsLoaded = loadTranslations();
 
 /** Each page adds the catalogs it needs. */
 export function addMessages(english: Catalogue): void {
@@ -57,7 +66,7 @@ export function addMessages(english: Catalogue): void {
 
 /** Fills in `values`. `count` selects the plural form. */
 export function text(key: MessageKey, values: MessageValues = {}): string {
-  return i18n.t(key, values) as string;
+  return i18n.t(key, optionsFor(values)) as string;
 }
 
 /**
@@ -66,7 +75,7 @@ export function text(key: MessageKey, values: MessageValues = {}): string {
  */
 export function labelOf(key: `${string}.${string}`, values: MessageValues = {}): string {
   const defaultValue = key.slice(key.lastIndexOf(".") + 1).replaceAll("_", " ");
-  return i18n.t(key, { ...values, defaultValue }) as string;
+  return i18n.t(key, { ...optionsFor(values), defaultValue }) as string;
 }
 
 /** Returns `text`, and updates the component when catalogs are added. */
@@ -79,8 +88,27 @@ export function useText(): Text {
 
 /** Sets the page's language and direction. */
 export function markPage(): void {
-  document.documentElement.lang = locale;
-  document.documentElement.dir = locale.startsWith("ar") ? "rtl" : "ltr";
+  document.documentElement.lang = new Intl.Locale(locale).baseName;
+  document.documentElement.dir = locale === "ar-XB" ? "rtl" : directionOf(language);
+}
+
+/** The build names each language's file in the HTML. If it can't be loaded, the page still works in English. */
+async function loadTranslations(): Promise<void> {
+  const file = document.querySelector<HTMLMetaElement>(`meta[name=catalog-${language}]`)?.content;
+  if (file === undefined) return;
+  const translations: unknown = await fetch(file)
+    .then((response) => (response.ok ? response.json() : {}))
+    .catch(() => ({}));
+  i18n.addResourceBundle(language, "translation", translations);
+}
+
+/** i18next selects the plural form by `count`, and fills in what `replace` has. */
+function optionsFor(values: MessageValues): object {
+  const shown = Object.entries(values).map(([name, value]) => [
+    name,
+    typeof value === "number" ? numbers.format(value) : isolated(value, language),
+  ]);
+  return { ...values, replace: Object.fromEntries(shown) };
 }
 
 function subscribe(listener: () => void): () => void {
@@ -93,8 +121,14 @@ function chosenLocale(): string {
   if (asked !== null && isPseudo(asked)) sessionStorage.setItem(localeKey, asked);
   const kept = asked ?? sessionStorage.getItem(localeKey);
   if (kept !== null && isPseudo(kept)) return kept;
-  // Follow the reader's kind of English for dates and numbers. Some systems return names that aren't valid BCP 47.
-  return navigator.languages.find((language) => /^en(-[a-z\d]+)*$/i.test(language)) ?? "en";
+  // Some systems return names that aren't valid BCP 47.
+  const regional = new RegExp(`^${language}(-[a-z\\d]+)*$`, "i");
+  const tag = navigator.languages.find((each) => regional.test(each)) ?? language;
+  // Titles, course codes and the server's texts have these digits and this calendar too.
+  return new Intl.Locale(
+    tag,
+    language === "ar" ? { numberingSystem: "latn", calendar: "gregory" } : {},
+  ).toString();
 }
 
 function isPseudo(name: string): boolean {

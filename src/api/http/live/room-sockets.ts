@@ -2,6 +2,7 @@
  * `/api/v1/rooms`: one WebSocket for one room. Thousands of phones open it in the same second, so its handshake doesn't
  * take the way of other requests. It has the same limit for each address, and the same rules for cookies.
  */
+
 import { type IncomingMessage, STATUS_CODES } from "node:http";
 import type { Socket } from "node:net";
 import proxyAddress from "@fastify/proxy-addr";
@@ -10,6 +11,7 @@ import { failureTable, Refusal, toFailure } from "#kernel/declare/errors.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import type { Client } from "#kernel/rooms/connection.ts";
 import { roomRequestLimits } from "#kernel/rooms/protocol.ts";
+import { socketLanguage } from "../language.ts";
 import { HttpRefusal } from "../problem.ts";
 import type { RateLimits } from "../rate-limits.ts";
 import type { RequestCounts } from "../request-counts.ts";
@@ -64,7 +66,12 @@ export function roomSockets(clients: Clients, parts: RoomSocketParts): Upgrade {
     } as const;
     const credentials = cookies.credentialsOf(page);
     cookies.refuseForeignPage(page, credentials);
-    return { session: credentials.token, address, nodes: sisters.origins() };
+    return {
+      session: credentials.token,
+      address,
+      nodes: sisters.origins(),
+      language: socketLanguage(request),
+    };
   }
 
   function accept(client: Client, ...[request, stream, head]: Parameters<Upgrade>): void {

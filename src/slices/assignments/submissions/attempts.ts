@@ -1,6 +1,7 @@
 /** Attempts and their files. The first file is in the attempt's own row. */
 
 import type { Kysely } from "kysely";
+import { translatable } from "#base/languages.ts";
 import { attachments } from "#kernel/attachments/attachments.ts";
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
@@ -45,7 +46,7 @@ export async function requireRoomForFiles(
     (await attemptRows.sumBytes(db, earlier)) + (await furtherFiles.sumBytes(db, earlier)),
     Math.max(attemptBytesMax, largestAttemptsKept * assignment.files_max * assignment.file_bytes_max),
     {
-      files: "The files in your earlier attempts",
+      files: translatable("The files in your earlier attempts"),
       advice: "Nothing was submitted. Ask your instructor to allow more or larger files.",
     },
   );

@@ -1,6 +1,7 @@
 /** The API's types and limits for drafts, submissions, their receipts and their grades. */
 
 import { z } from "zod";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { idField, PersonName, WorkState } from "#slices/courses/api.ts";
 import { pointsMaxMax } from "../assignment/settings-schema.ts";
@@ -121,7 +122,7 @@ export const MyTerms = z
       description: "The percentage deducted if you submit now. 0 if you're on time.",
     }),
     mayHandIn: z.boolean(),
-    whyNot: z.string().nullable().meta({ description: "Why you can't submit. Null if you can." }),
+    whyNot: serverText.nullable().meta({ description: "Why you can't submit. Null if you can." }),
     mayWithdraw: z.boolean().meta({ description: "Whether you can withdraw your submission." }),
     members: z
       .array(PersonName)

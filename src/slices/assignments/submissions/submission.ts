@@ -2,6 +2,7 @@
  * The life of a submission as a state machine: submitted, graded, released, and some of that again. A step returns the
  * next state or throws the refusal that the person sees.
  */
+import { translatable } from "#base/languages.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { attemptsMax, type Withdrawal } from "../assignment/settings-schema.ts";
 import { fromHundredths } from "../grading/points.ts";
@@ -51,7 +52,9 @@ export function handIn(state: SubmissionState | null, allowance: Allowance): Sub
 }
 
 function attemptsText(count: number): string {
-  return count === 1 ? "the only attempt for this assignment" : `all ${count} attempts`;
+  return count === 1
+    ? translatable("the only attempt for this assignment")
+    : translatable(`all ${count} attempts`);
 }
 
 export interface WithdrawalTerms {

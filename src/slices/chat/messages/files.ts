@@ -1,4 +1,5 @@
 /** Files of messages: added first, then sent with the text. */
+import { translatable } from "#base/languages.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { textAttachments, unsentFilesMax } from "#kernel/attachments/text-attachments.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
@@ -15,7 +16,7 @@ export const chatFiles = textAttachments<ChatTables, ChatFilesTable>({
   },
   ownStorage: {
     bytesMax: async (db) => (await loadStorageLimits(db)).questionBytesMax,
-    files: "Your files in this course's chat",
+    files: translatable("Your files in this course's chat"),
     advice: "Delete a message with a file, or share a link instead.",
   },
   unusable: { field: "attachmentIds", message: "One of these files is no longer available. Add it again." },

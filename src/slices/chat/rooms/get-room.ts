@@ -3,6 +3,7 @@ import { present } from "#base/assert.ts";
 import type { Database } from "#engines/store/port.ts";
 import { isView, readOnly } from "#kernel/access/view.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { archivedSince, teaches } from "#slices/courses/api.ts";
 import { isInRoom } from "../policy.ts";
 import { ChatRoom, roomIdField } from "../schema.ts";
@@ -18,7 +19,7 @@ export const getRoom = operation({
   input: z.strictObject({ roomId: roomIdField }),
   output: z.object({
     room: ChatRoom,
-    whyReadOnly: z.string().nullable().meta({ description: "Null if you can write in it." }),
+    whyReadOnly: serverText.nullable().meta({ description: "Null if you can write in it." }),
     mayModerate: z.boolean().meta({ description: "Whether you can hide other people's messages." }),
   }),
   policy: isInRoom,

@@ -1,4 +1,5 @@
 /** What the heartbeats say about a fleet. Decided here for the app, the command line, `lyceum doctor` and the metrics. */
+import { translatable } from "#base/languages.ts";
 import { minuteMs } from "#base/time-units.ts";
 import { judgeClocks } from "../clocks.ts";
 import { diskFreeBytesMin } from "../concerns.ts";
@@ -73,7 +74,7 @@ function engineProblems(engines: readonly Engine[]): Problem[] {
     .filter(({ problem }) => problem !== null)
     .map((engine) => ({
       level: engine.kind === "replica" ? "warn" : "error",
-      title: `${namesText(engine.failingNodes)} can't use ${engineText(engine)}`,
+      title: translatable(`${namesText(engine.failingNodes)} can't use ${engineText(engine)}`),
       advice: `${withoutEngine[engine.kind]} The nodes keep trying. Their last error: ${engine.problem?.replace(/\.$/, "")}.`,
     }));
 }
@@ -83,7 +84,7 @@ function roleProblems(nodes: readonly KnownNode[]): Problem[] {
     .filter(([role]) => !nodes.some(({ roles }) => roles.includes(role)))
     .map(([role, effect]) => ({
       level: "error",
-      title: `No ${role} node is running`,
+      title: translatable(`No ${role} node is running`),
       advice: `${effect} Start one with: lyceum serve --roles ${role}`,
     }));
 }
@@ -92,11 +93,11 @@ function nodeProblems({ name, isSilent, diskFreeBytes }: KnownNode): Problem[] {
   if (isSilent) {
     const advice =
       "It has crashed, or it can't write to the database. Check its log. If it stays down, it leaves this list after an hour.";
-    return [{ level: "warn", title: `${name} isn't responding`, advice }];
+    return [{ level: "warn", title: translatable(`${name} isn't responding`), advice }];
   }
   if (diskFreeBytes >= diskFreeBytesMin) return [];
   const advice = "Free up space, or its search index will fall behind.";
-  return [{ level: "warn", title: `${name} is running out of disk space`, advice }];
+  return [{ level: "warn", title: translatable(`${name} is running out of disk space`), advice }];
 }
 
 /** Each node can reach a bus, but it isn't the same one. */
@@ -138,12 +139,16 @@ function versionProblems(nodes: readonly KnownNode[]): Problem[] {
   if (versions.length < 2) return [];
   const where = versions.map(([version, some]) => `${version} on ${namesText(some.map(({ name }) => name))}`);
   const advice = `You have ${where.join("; ")}. Update the other nodes. Until then, some requests can fail.`;
-  return [{ level: "warn", title: "An update is under way", advice }];
+  return [{ level: "warn", title: translatable("An update is under way"), advice }];
 }
 
 function storeProblems(nodes: readonly KnownNode[]): Problem[] {
   const warnings = new Set(nodes.flatMap((node) => node.warnings));
-  return Array.from(warnings, (advice) => ({ level: "warn", title: "The database needs attention", advice }));
+  return Array.from(warnings, (advice) => ({
+    level: "warn",
+    title: translatable("The database needs attention"),
+    advice,
+  }));
 }
 
 const namesMax = 3;

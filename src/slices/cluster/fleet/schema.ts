@@ -1,5 +1,7 @@
 /** The API's types for a fleet: the nodes that share a PostgreSQL database, and the engines that they use. */
+
 import { z } from "zod";
+import { serverText } from "#kernel/declare/server-text.ts";
 
 export const EngineKind = z.enum(["database", "replica", "storage", "bus", "tutor"]).meta({
   id: "FleetEngineKind",
@@ -12,7 +14,7 @@ const engineFields = {
   product: z.string().meta({ description: "Such as PostgreSQL or NATS." }),
   address: z.string().meta({ description: "Where it is, without credentials." }),
   latencyMs: z.number().nullable().meta({ description: "How long it took to answer. Null if unknown." }),
-  problem: z.string().nullable().meta({ description: "Why it can't be used. Null if all is well." }),
+  problem: serverText.nullable().meta({ description: "Why it can't be used. Null if all is well." }),
 };
 
 export const FleetEngine = z
@@ -47,8 +49,8 @@ export const FleetProblem = z
       id: "FleetProblemLevel",
       description: "error: people are affected, or will be soon.",
     }),
-    title: z.string().meta({ description: "What is wrong." }),
-    advice: z.string().meta({ description: "What that means, and what to do." }),
+    title: serverText.meta({ description: "What is wrong." }),
+    advice: serverText.meta({ description: "What that means, and what to do." }),
   })
   .meta({ id: "FleetProblem" });
 
@@ -72,6 +74,6 @@ export const NodeReport = z.object({
   diskFreeBytes: z.number(),
   engines: z.array(z.object(engineFields)),
   /** Whole sentences from its store. */
-  warnings: z.array(z.string()),
+  warnings: z.array(serverText),
 });
 export type NodeReport = z.output<typeof NodeReport>;

@@ -1,8 +1,10 @@
 /** What students have to read. The progress slice counts it, and shows where they left off. */
+
 import { z } from "zod";
 import type { Database } from "#engines/store/port.ts";
 import { contributionPoint } from "#kernel/contributions/point.ts";
 import type { Person } from "#kernel/declare/actor.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import type { ContentsPosition } from "./contents.ts";
 import type { Subject } from "./subject.ts";
 import type { ClassQuestion } from "./work.ts";
@@ -22,7 +24,7 @@ export const MaterialLock = z
       .meta({ description: "The material to read first. Null if it's a draft." }),
     assignmentId: z.string().nullable(),
     groupIds: z.array(z.string()).meta({ description: "The groups that can open it." }),
-    reason: z.string().meta({ description: "The reason as a sentence, and what unlocks the material." }),
+    reason: serverText.meta({ description: "The reason as a sentence, and what unlocks the material." }),
   })
   .meta({ id: "MaterialLock" });
 export type MaterialLock = z.output<typeof MaterialLock>;

@@ -53,6 +53,7 @@ export function courseOf(row: TimedCourse, actor: Actor, role: CourseRole | null
     createdAt: row.created_at,
     updatedAt: row.updated_at,
     timeZone: row.time_zone,
+    language: row.language ?? "en",
     state: stateOf(row),
   };
 }

@@ -1,7 +1,9 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
+import type { Language } from "#base/languages.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { languageField } from "#kernel/declare/language-field.ts";
 import { preparedForRow } from "#kernel/declare/prepared.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { timeZoneField } from "#kernel/declare/time-zone-field.ts";
@@ -39,6 +41,9 @@ export const createCourse = operation({
       .default(true)
       .meta({ description: "False for a draft, which only the people who teach it can see." }),
     timeZone: timeZoneField.optional().meta({ description: "Default: the school's time zone." }),
+    language: languageField
+      .optional()
+      .meta({ description: "The language of its content. Default: the school's." }),
   }),
   output: Course,
   policy: mayCreateCourses,
@@ -73,6 +78,7 @@ export const createCourse = operation({
 type NewCourse = Pick<CoursesTable, "code" | "term" | "title" | "summary"> & {
   readonly published: boolean;
   readonly timeZone?: string | undefined;
+  readonly language?: Language | undefined;
 };
 
 /** Adds a course without people. Refuses with `course_code_taken`. */
@@ -100,8 +106,11 @@ export async function addCourse(
   };
   const [inserted] = await insertCourse(tx, row);
   if (inserted === undefined) throw await codeTaken(tx, row.code, row.term);
+  const language = input.language ?? school?.language ?? "en";
+  // Not part of the insert, so that English courses can be created during the upgrade that adds the column.
+  if (language !== "en") await tx.updateTable("courses").set({ language }).where("id", "=", row.id).execute();
   emit(courseCreated, { courseId: row.id });
-  return row;
+  return { ...row, language };
 }
 
 /** The refusal if another course in the term has this code. */

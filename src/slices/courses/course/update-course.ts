@@ -1,5 +1,7 @@
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
+import type { Language } from "#base/languages.ts";
+import { languageField } from "#kernel/declare/language-field.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { timeZoneField } from "#kernel/declare/time-zone-field.ts";
 import { courseUpdated } from "../events.ts";
@@ -22,7 +24,7 @@ import { foldKey } from "./keys.ts";
 /** Changes the given fields. Refuses if someone else has changed the course in the meantime. */
 export const updateCourse = operation({
   name: "courses.updateCourse",
-  summary: "Changes a course's code, term, title, description or time zone.",
+  summary: "Changes a course's code, term, title, description, time zone or language.",
   kind: "command",
   input: z.strictObject({
     courseId: courseIdField,
@@ -32,6 +34,7 @@ export const updateCourse = operation({
     title: titleField.optional(),
     summary: summaryField.optional(),
     timeZone: timeZoneField.optional(),
+    language: languageField.optional(),
   }),
   output: Course,
   policy: managesCourse,
@@ -52,7 +55,7 @@ export const updateCourse = operation({
 
 type CourseChanges = {
   readonly [Field in "code" | "term" | "title" | "summary" | "timeZone"]?: string | undefined;
-};
+} & { readonly language?: Language | undefined };
 
 /** Saves the next version of a course. Refuses with `course_code_taken`. */
 export async function changeCourse(
@@ -70,6 +73,7 @@ export async function changeCourse(
     title: cleanLine(input.title ?? row.title),
     summary: input.summary ?? row.summary,
     time_zone: input.timeZone ?? row.time_zone,
+    language: input.language,
     ...nextVersion(row, by, now),
   };
   const other = await tx

@@ -1,5 +1,7 @@
 /** The API's types for imports of members, and their limits. */
+
 import { z } from "zod";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { importStates } from "#kernel/imports/tables.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
 import { CourseRole, idField } from "../schema.ts";
@@ -30,8 +32,7 @@ export const MemberImport = z
     courseId: z.string(),
     fileName: z.string(),
     state: z.enum(importStates).meta({ id: "RosterImportState" }),
-    problem: z
-      .string()
+    problem: serverText
       .nullable()
       .meta({ description: "Why the file couldn't be read, or why the import stopped." }),
     ignoredColumns: z.array(z.string()),
@@ -77,10 +78,9 @@ export const MemberImportRow = z
     email: z.string(),
     role: CourseRole.nullable(),
     group: z.string().nullable(),
-    reason: z
-      .string()
+    reason: serverText
       .nullable()
       .meta({ description: "What changes, what is wrong, or why nothing changes." }),
-    skipped: z.string().nullable().meta({ description: "Why the line was skipped." }),
+    skipped: serverText.nullable().meta({ description: "Why the line was skipped." }),
   })
   .meta({ id: "RosterRow" });

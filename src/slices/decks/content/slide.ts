@@ -1,6 +1,8 @@
 /** A typed slide. People and models only fill these fields with text, with the marks of `marks.ts`. Nothing in them is ever run. */
+
 import { z } from "zod";
 import { withoutPiles } from "#base/folding.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 
 /** Each kind is a field of `Slide`, and a slide has exactly one of them. A cover is a title slide. */
 export const slideKinds = [
@@ -167,6 +169,6 @@ export function listedPoints({ bullets, code }: Slide): SlidePoint[] {
 }
 
 export const SlideRepair = z
-  .object({ what: z.string(), why: z.string() })
+  .object({ what: serverText, why: serverText })
   .meta({ id: "SlideRepair", description: "What Lyceum changed in a slide, and why." });
 export type SlideRepair = z.output<typeof SlideRepair>;

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import { teachesExport } from "../policy.ts";
@@ -12,7 +13,7 @@ export const getDeckExport = operation({
   summary: "Says how far the export of a deck is, and what the file leaves out.",
   kind: "read",
   input: z.strictObject({ exportId: exportIdField }),
-  output: z.object({ file: FileReference.nullable(), warnings: z.array(z.string()), job: jobField }),
+  output: z.object({ file: FileReference.nullable(), warnings: z.array(serverText), job: jobField }),
   policy: teachesExport,
   handle: async ({ found: { row }, db }) => ({
     file: fileOfExport(row),

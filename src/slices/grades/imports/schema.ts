@@ -1,5 +1,7 @@
 /** The API's types for imports of grades, and their limits. */
+
 import { z } from "zod";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { importStates } from "#kernel/imports/tables.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
 import { PersonName } from "#slices/courses/api.ts";
@@ -34,7 +36,7 @@ export const GradeImport = z
     courseId: z.string(),
     fileName: z.string(),
     state: z.enum(importStates).meta({ id: "GradeImportState" }),
-    problem: z.string().nullable().meta({ description: "Why the file couldn't be read." }),
+    problem: serverText.nullable().meta({ description: "Why the file couldn't be read." }),
     ignoredColumns: z.array(z.string()),
     exportedAt: z.int().nullable().meta({
       description:
@@ -75,8 +77,8 @@ export const GradeImportCell = z
     hereBy: z.string().meta({ description: "Who set the current value. Empty if no one did." }),
     hereAt: z.int().nullable().meta({ description: "When it was set, in milliseconds UTC." }),
     choice: ImportChoice.nullable(),
-    reason: z.string().nullable(),
-    skipped: z.string().nullable().meta({ description: "Why the cell was skipped." }),
+    reason: serverText.nullable(),
+    skipped: serverText.nullable().meta({ description: "Why the cell was skipped." }),
   })
   .meta({ id: "GradeImportCell" });
 export type GradeImportCell = z.output<typeof GradeImportCell>;

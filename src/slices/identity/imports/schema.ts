@@ -1,5 +1,7 @@
 /** The API's types for imports of people. */
+
 import { z } from "zod";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { importStates } from "#kernel/imports/tables.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
 import { roleField } from "../schema.ts";
@@ -17,7 +19,7 @@ export const PeopleImport = z
     id: z.string(),
     fileName: z.string(),
     state: z.enum(importStates).meta({ id: "ImportState" }),
-    problem: z.string().nullable().meta({ description: "Why the file couldn't be read." }),
+    problem: serverText.nullable().meta({ description: "Why the file couldn't be read." }),
     ignoredColumns: z.array(z.string()),
     deactivateMissing: z.boolean(),
     rowsRead: count.meta({ description: "The number of lines read so far." }),
@@ -52,11 +54,10 @@ export const PeopleImportRow = z
     name: z.string(),
     email: z.string(),
     roles: z.array(roleField),
-    reason: z
-      .string()
+    reason: serverText
       .nullable()
       .meta({ description: "What changes, what is wrong, or why nothing changes." }),
-    skipped: z.string().nullable().meta({ description: "Why the line was skipped." }),
+    skipped: serverText.nullable().meta({ description: "Why the line was skipped." }),
   })
   .meta({ id: "PeopleImportRow" });
 

@@ -1,14 +1,16 @@
 /**
  * The texts of identity's own emails. Plain text, because every program shows it and links can't hide where they lead.
+ * They are translated when they are sent, except for their dates.
  */
-
-const day = new Intl.DateTimeFormat("en-GB", { dateStyle: "long", timeZone: "UTC" });
-
-const moment = new Intl.DateTimeFormat("en-GB", { dateStyle: "long", timeStyle: "short", timeZone: "UTC" });
+import { type Language, serverLocale, translatable } from "#base/languages.ts";
 
 interface Reader {
   readonly name: string;
   readonly schoolName: string;
+}
+
+interface DatedReader extends Reader {
+  readonly language: Language;
 }
 
 interface Text {
@@ -16,62 +18,63 @@ interface Text {
   readonly text: string;
 }
 
-export function invitationMail(reader: Reader, link: string, expiresAt: number): Text {
-  return letter(reader, `Your account at ${reader.schoolName}`, [
+export function invitationMail(reader: DatedReader, link: string, expiresAt: number): Text {
+  return letter(reader, translatable(`Your account at ${reader.schoolName}`), [
     `You've been added to ${reader.schoolName}. Choose a password to get started:`,
     link,
-    `This link works once and expires on ${day.format(expiresAt)}. Don't share it: anyone who has it can sign in as you.`,
+    `This link works once and expires on ${dateText(expiresAt, reader)}. Don't share it: anyone who has it can sign in as you.`,
   ]);
 }
 
 export function passwordResetMail(reader: Reader, link: string): Text {
-  return letter(reader, `Reset your password for ${reader.schoolName}`, [
+  return letter(reader, translatable(`Reset your password for ${reader.schoolName}`), [
     "Someone asked to reset your password. If it was you, choose a new one here:",
     link,
     "This link works once and expires in an hour. If it wasn't you, ignore this email. Your password stays the same.",
   ]);
 }
 
-export function confirmAddressMail(reader: Reader, link: string, expiresAt: number): Text {
-  return letter(reader, "Confirm your email address", [
+export function confirmAddressMail(reader: DatedReader, link: string, expiresAt: number): Text {
+  return letter(reader, translatable("Confirm your email address"), [
     `${reader.schoolName} wants to use this address for your account. Confirm it here. You'll then sign in with it:`,
     link,
-    `This link expires on ${day.format(expiresAt)}. If you don't know ${reader.schoolName}, ignore this email.`,
+    `This link expires on ${dateText(expiresAt, reader)}. If you don't know ${reader.schoolName}, ignore this email.`,
   ]);
 }
 
 export function addressChangedMail(reader: Reader, address: string): Text {
-  return letter(reader, "Your email address was changed", [
+  return letter(reader, translatable("Your email address was changed"), [
     `The email address of your account at ${reader.schoolName} is now ${address}. We won't write to this address again.`,
     "If you didn't expect this, contact your school right away.",
   ]);
 }
 
 export function accountMergedMail(reader: Reader, address: string): Text {
-  return letter(reader, `Your accounts at ${reader.schoolName} were merged`, [
+  return letter(reader, translatable(`Your accounts at ${reader.schoolName} were merged`), [
     `Someone, probably you, asked to reset the password for this address. Its account was merged into your other one: sign in with ${address}.`,
     "If you don't know that password, reset it using that address.",
   ]);
 }
 
 export function passwordChangedMail(reader: Reader): Text {
-  return letter(reader, "Your password was changed", [
+  return letter(reader, translatable("Your password was changed"), [
     `The password of your account at ${reader.schoolName} was reset with a link, and you were signed out everywhere.`,
     "If this wasn't you, contact your school right away.",
   ]);
 }
 
 export function accountLinkedMail(reader: Reader, provider: string): Text {
-  return letter(reader, `${provider} was linked to your account`, [
+  return letter(reader, translatable(`${provider} was linked to your account`), [
     `You can now sign in to ${reader.schoolName} with ${provider}.`,
     "If this wasn't you, unlink it in the settings of your account, and contact your school right away.",
   ]);
 }
 
-export function newDeviceMail(reader: Reader, { device, place, at }: NewDevice): Text {
-  return letter(reader, "New sign-in to your account", [
+export function newDeviceMail(reader: DatedReader, { device, place, at }: NewDevice): Text {
+  const time = dateText(at, reader, { timeStyle: "short" });
+  return letter(reader, translatable("New sign-in to your account"), [
     `Your account at ${reader.schoolName} was just used on a new device:`,
-    `${device}, from ${place}, ${moment.format(at)} (UTC)`,
+    translatable(`${device}, from ${place}, ${time} (UTC)`),
     "If this was you, there's nothing to do. If not, change your password now. This signs out all other devices. Then check the settings of your account.",
   ]);
 }
@@ -82,6 +85,10 @@ interface NewDevice {
   readonly at: number;
 }
 
+function dateText(at: number, { language }: DatedReader, time: Intl.DateTimeFormatOptions = {}): string {
+  return new Date(at).toLocaleString(serverLocale(language), { dateStyle: "long", timeZone: "UTC", ...time });
+}
+
 function letter({ name, schoolName }: Reader, subject: string, paragraphs: readonly string[]): Text {
-  return { subject, text: `${[`Hello ${name},`, ...paragraphs, schoolName].join("\n\n")}\n` };
+  return { subject, text: `${[translatable(`Hello ${name},`), ...paragraphs, schoolName].join("\n\n")}\n` };
 }

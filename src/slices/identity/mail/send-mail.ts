@@ -1,12 +1,15 @@
 /** Sends queued emails (`mails.ts`), each once, at a limited rate. */
+
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { type Mail, MailRefused } from "#engines/mail/port.ts";
+import { translator } from "#engines/translations/translations.ts";
 import { FinalFailure, lanes } from "#kernel/declare/job.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import { invitationLink } from "../invitations/invitations.ts";
 import { resetLink } from "../passwords/password-resets.ts";
 import { confirmationLink } from "../people/email-changes.ts";
+import { languageOf } from "../people/language.ts";
 import { findSchool } from "../school/school.ts";
 import { type IdentityTables, job, type MailKind } from "../tables.ts";
 import {
@@ -40,11 +43,12 @@ export const sendMail = job({
     const draft = await read((db) => draftOf(db, mailId, now));
     if (draft === null) return { sent: false };
     const { subject, text } = await wordsOf(draft, services);
+    const translate = translator(draft.language);
     const mail: Mail = {
       to: addressOf(draft),
       toName: draft.name,
-      subject,
-      text,
+      subject: translate(subject),
+      text: translate(text),
       messageId: `${mailId}@${services.mailer.domain}`,
     };
     try {
@@ -104,7 +108,8 @@ async function draftOf(db: Db, mailId: string, now: number) {
   const school = await findSchool(db);
   if (row === undefined || school === null || row.sentAt !== null || row.active !== 1) return null;
   const about = await aboutOf(db, row, now);
-  return about === null ? null : { ...row, about, schoolName: school.name };
+  if (about === null) return null;
+  return { ...row, about, schoolName: school.name, language: await languageOf(db, row.personId) };
 }
 
 /** What the email's link opens, or null if it is no longer open. Emails without a link don't have this. */

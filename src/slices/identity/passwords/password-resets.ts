@@ -46,7 +46,7 @@ export function countRequest(
     { key: `resets from ${place}`, limit: perNetwork },
   ];
   const retryAfterMs = Math.max(...counters.map(({ key, limit }) => limiter.wait(key, limit, now) ?? 0));
-  if (retryAfterMs > 0) throw tooManyAttempts("Too many password resets", retryAfterMs);
+  if (retryAfterMs > 0) throw tooManyAttempts("Too many password resets.", retryAfterMs);
   for (const { key } of counters) limiter.count(key, now);
 }
 

@@ -5,6 +5,7 @@
 
 import crypto from "node:crypto";
 import { promisify } from "node:util";
+import { translatable } from "#base/languages.ts";
 import { currentCaller } from "#engines/caller.ts";
 import { createLimiter } from "#engines/limiter.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
@@ -80,11 +81,11 @@ export function requireStrong(password: string, email: string): void {
   const [mailbox] = email.split("@");
   const weakness =
     [...password].length < passwordLengthMin
-      ? `has fewer than ${passwordLengthMin} characters`
+      ? translatable(`has fewer than ${passwordLengthMin} characters`)
       : commonPasswords.has(folded) || new Set(folded).size <= 2
-        ? "is too common"
+        ? translatable("is too common")
         : folded === email || folded === mailbox
-          ? "is your email address"
+          ? translatable("is your email address")
           : null;
   if (weakness !== null)
     throw new Refusal(

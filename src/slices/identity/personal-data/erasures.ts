@@ -1,8 +1,10 @@
 /** Reads erasures for the operations. */
+
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import type { JobType } from "#kernel/declare/job.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import type { ErasedShare } from "#kernel/person/person-erasure.ts";
 import type { IdentityTables, PersonErasuresTable } from "../tables.ts";
@@ -44,7 +46,7 @@ export const Erasure = z
     remains: z.array(ErasureRemains).meta({
       description: "When the erasure is done: where traces of the person remain, and until when.",
     }),
-    reason: z.string().nullable().meta({ description: "Why the erasure couldn't be finished." }),
+    reason: serverText.nullable().meta({ description: "Why the erasure couldn't be finished." }),
     askedAt: z.int(),
     confirmedAt: z.int().nullable(),
     endedAt: z.int().nullable(),

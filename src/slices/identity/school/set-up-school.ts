@@ -2,6 +2,7 @@ import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
 import { ownTimeZone } from "#base/time-zone.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { languageField } from "#kernel/declare/language-field.ts";
 import { anyone } from "#kernel/declare/policy.ts";
 import { timeZoneField } from "#kernel/declare/time-zone-field.ts";
 import { schoolSetUp } from "../events.ts";
@@ -30,6 +31,7 @@ export const setUpSchool = operation({
     timeZone: timeZoneField
       .optional()
       .meta({ description: "The school's time zone. Default: the server's." }),
+    language: languageField.optional().meta({ description: "The school's language. Default: English." }),
   }),
   output: SignedIn,
   policy: anyone,
@@ -65,6 +67,7 @@ export const setUpSchool = operation({
         instructors_create_courses: 1,
         demo: 0,
         time_zone: facts.timeZone,
+        language: input.language,
         set_up_at: now,
         version: 1,
         two_step_required_for: "nobody",

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { languageField } from "#kernel/declare/language-field.ts";
 import { hasRole } from "#kernel/declare/policy.ts";
 import { timeZoneField } from "#kernel/declare/time-zone-field.ts";
 import { demandSignIn } from "../access-tokens/admins-by-token.ts";
@@ -21,6 +22,7 @@ export const updateSchool = operation({
     name: nameField.optional(),
     instructorsCreateCourses: z.boolean().optional(),
     timeZone: timeZoneField.optional(),
+    language: languageField.optional(),
     twoStepRequiredFor: twoStepRequirementField.optional(),
     ...StorageLimits.partial().shape,
     ...Branding.partial().shape,
@@ -30,6 +32,7 @@ export const updateSchool = operation({
     instructorsCreateCourses: z.boolean(),
     version: z.int(),
     timeZone: z.string(),
+    language: languageField,
     twoStepRequiredFor: twoStepRequirementField,
     ...StorageLimits.shape,
   }),
@@ -72,12 +75,22 @@ export const updateSchool = operation({
         attempt_bytes_max: input.attemptBytesMax,
         color: input.color,
         logo: input.logo,
+        language: input.language,
         version,
       })
       .where("id", "=", schoolId)
       .returningAll()
       .executeTakeFirstOrThrow();
     emit(schoolUpdated, {});
-    return { name, instructorsCreateCourses, version, timeZone, twoStepRequiredFor, ...storageLimits(saved) };
+    const language = saved.language ?? "en";
+    return {
+      name,
+      instructorsCreateCourses,
+      version,
+      timeZone,
+      language,
+      twoStepRequiredFor,
+      ...storageLimits(saved),
+    };
   },
 });

@@ -78,7 +78,7 @@ export function beginAnonymous(limiter: AttemptLimiter, place: string, now: numb
 function begin(limiter: AttemptLimiter, counters: readonly Counter[], now: number): () => void {
   const waits = counters.map(({ key, ...limit }) => limiter.wait(key, limit, now) ?? 0);
   const retryAfterMs = Math.max(...waits);
-  if (retryAfterMs > 0) throw tooManyAttempts("Too many attempts to sign in", retryAfterMs);
+  if (retryAfterMs > 0) throw tooManyAttempts("Too many attempts to sign in.", retryAfterMs);
   for (const { key } of counters) limiter.count(key, now);
   return () => {
     for (const { key } of counters) limiter.takeBack(key, now);
@@ -124,8 +124,9 @@ export function placeOf(address: string | null): string {
 }
 
 /** The refusal, with the time to wait in words. */
-export function tooManyAttempts(what: string, retryAfterMs: number): Refusal {
+export function tooManyAttempts(reason: string, retryAfterMs: number): Refusal {
   const seconds = Math.ceil(retryAfterMs / 1_000);
-  const wait = seconds < 90 ? `${seconds} seconds` : `${Math.ceil(seconds / 60)} minutes`;
-  return new Refusal("rate_limited", `${what}. Try again in ${wait}.`, { retryAfterMs });
+  const minutes = Math.ceil(seconds / 60);
+  const advice = seconds < 90 ? `Try again in ${seconds} seconds.` : `Try again in ${minutes} minutes.`;
+  return new Refusal("rate_limited", `${reason} ${advice}`, { retryAfterMs });
 }

@@ -9,6 +9,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import { sessionRevoked } from "../events.ts";
 import { newDeviceMail } from "../mail/mail-texts.ts";
 import { type MailStep, postMail } from "../mail/mails.ts";
+import { languageOf } from "../people/language.ts";
 import { deviceLengthMax, type Session, sessionsPerPersonMax } from "../schema.ts";
 import { schoolId } from "../school/school.ts";
 import type { IdentityTables, SessionsTable, SignedInBy } from "../tables.ts";
@@ -73,7 +74,8 @@ async function tellOfNewDevice(step: MailStep, session: SessionsTable): Promise<
     .executeTakeFirst();
   if (reader === undefined) return;
   const { device, place, opened_at: at } = session;
-  const { subject, text: body } = newDeviceMail(reader, { device, place, at });
+  const language = await languageOf(step.tx, session.person_id);
+  const { subject, text: body } = newDeviceMail({ ...reader, language }, { device, place, at });
   const key = `new device ${session.id}`;
   await postMail(step, { personId: session.person_id, key, kind: "message", subject, body });
 }

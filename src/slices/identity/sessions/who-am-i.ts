@@ -1,8 +1,10 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { previewedStudentId, type SchoolRole } from "#kernel/declare/actor.ts";
+import { languageField } from "#kernel/declare/language-field.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import type { CoursesTaughtBy } from "../courses-taught.ts";
+import { chosenLanguage } from "../people/language.ts";
 import { findPerson } from "../people/people.ts";
 import { signedInPerson } from "../policy.ts";
 import { Person, roleField, Session } from "../schema.ts";
@@ -24,6 +26,9 @@ export function whoAmIWith(coursesTaughtBy: CoursesTaughtBy) {
         scope: z.enum(["full", "student", "faculty"]),
         timeZone: z.string().nullable().meta({
           description: "The person's own time zone. Null if they use the school's.",
+        }),
+        language: languageField.nullable().meta({
+          description: "The person's own language. Null if they use the school's.",
         }),
         session: Session.nullable().meta({ description: "Null for an access token." }),
         view: z
@@ -73,6 +78,8 @@ export function whoAmIWith(coursesTaughtBy: CoursesTaughtBy) {
         roles: [...roles],
         scope,
         timeZone: zone?.time_zone ?? null,
+        // People who view the school as someone else keep reading their own language.
+        language: await chosenLanguage(db, view?.viewerId ?? personId),
         session: session === undefined ? null : sessionOfRow(session),
         secondStepDue:
           session === undefined || view !== undefined

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { ItemResponse, ItemScore, ItemSolution, ShownItem } from "../item/answering.ts";
 import { ItemContent, tidied } from "../item/content.ts";
@@ -29,7 +30,7 @@ export const tryItem = operation({
     response: ItemResponse.optional(),
   }),
   pieces: {
-    problem: z.object({ field: z.string(), message: z.string() }),
+    problem: z.object({ field: z.string(), message: serverText }),
     trial: z
       .object({
         shown: ShownItem,

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { itemVersions, poolQuery } from "../bank/look-ups.ts";
 import { ItemFidelity, ItemFormat } from "../formats/format.ts";
 import { editsBank } from "../policy.ts";
@@ -7,7 +8,7 @@ import { operation } from "../tables.ts";
 import { choiceFields } from "./chosen-items.ts";
 
 const ItemExportLine = z
-  .object({ itemId: z.string(), title: z.string(), outcome: ItemFidelity, notes: z.array(z.string()) })
+  .object({ itemId: z.string(), title: z.string(), outcome: ItemFidelity, notes: z.array(serverText) })
   .meta({ id: "ItemExportLine" });
 
 /** The report of an export. Each question is written, read back and compared. */

@@ -1,5 +1,7 @@
 /** The API's types for imports of questions, and their limits. */
+
 import { z } from "zod";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { importStates } from "#kernel/imports/tables.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
 import { idField } from "#slices/courses/api.ts";
@@ -18,7 +20,7 @@ export const ItemImport = z
     fileName: z.string(),
     format: ItemFormat.nullable(),
     state: z.enum(importStates).meta({ id: "ItemImportState" }),
-    problem: z.string().nullable().describe("Why the file couldn't be read."),
+    problem: serverText.nullable().describe("Why the file couldn't be read."),
     ignoredColumns: z
       .array(z.string())
       .describe("What belongs to no question and isn't imported, such as quiz settings."),
@@ -42,9 +44,9 @@ export const ItemImportLine = z
     place: z.string().describe("Where it is in the file."),
     title: z.string(),
     outcome: ItemFidelity,
-    notes: z.array(z.string()),
+    notes: z.array(serverText),
     isDuplicate: z.boolean(),
-    skipped: z.string().nullable().describe("Why it wasn't added."),
+    skipped: serverText.nullable().describe("Why it wasn't added."),
     item: NewItem.nullable().describe("What will be added. Null if it's refused or already added."),
     itemId: z.string().nullable().describe("The new question in the bank."),
   })

@@ -1,7 +1,9 @@
 /** Connects a course on a platform to one here. Everyone who comes from there is then enrolled with their role. */
+
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { allowIf, both, type Policy } from "#kernel/declare/policy.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { courseIdField, courseRow, idField, manages, managesCourse, only } from "#slices/courses/api.ts";
 import { updateLaunch } from "../launches/launches.ts";
 import { claim } from "../protocol/claims.ts";
@@ -73,7 +75,7 @@ export const listConnections = operation({
         connectionId: z.string(),
         platformName: z.string(),
         title: z.string(),
-        problem: z.string().nullable().meta({ description: "Why grades can't be sent there right now." }),
+        problem: serverText.nullable().meta({ description: "Why grades can't be sent there right now." }),
       }),
     ),
   }),

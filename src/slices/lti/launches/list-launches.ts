@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { denyNotFound, hasRole, refusalOfDecision } from "#kernel/declare/policy.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { courseNames, idField } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import { operation } from "../tables.ts";
@@ -13,7 +14,7 @@ const Launch = z
     registrationName: z.string().meta({ description: "The tool or platform. Empty if it was removed." }),
     messageType: z.string(),
     state: z.enum(["started", "sent", "verified", "opened", "returned", "failed"]),
-    problem: z.string().nullable().meta({ description: "The check that failed." }),
+    problem: serverText.nullable().meta({ description: "The check that failed." }),
     personName: z.string().nullable(),
     courseTitle: z.string().nullable(),
   })

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { type Machine, ModelFileError } from "#engines/model-files/port.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { seesModels } from "../policy.ts";
 import { type ModelKind, modelKindField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -11,7 +12,7 @@ const ModelDownload = z
     machineId: z.string(),
     machine: z.string().meta({ description: "A node, or the tutoring server." }),
     bytesDone: z.int(),
-    problem: z.string().nullable().meta({ description: "Why it has stopped. It's tried again later." }),
+    problem: serverText.nullable().meta({ description: "Why it has stopped. It's tried again later." }),
   })
   .meta({ id: "ModelDownload", description: "A machine that doesn't have the whole file yet." });
 
@@ -20,13 +21,13 @@ const OpenModel = z
     name: z.string().meta({ description: "For `models.pullModel`." }),
     title: z.string(),
     about: z
-      .object({ publisher: z.string(), summary: z.string(), license: z.string(), url: z.string() })
+      .object({ publisher: z.string(), summary: serverText, license: z.string(), url: z.string() })
       .nullable()
       .meta({ description: "Null for a file that isn't in Lyceum's list." }),
     bytes: z.int().meta({ description: "The size of the file." }),
     memoryBytes: z.int().meta({ description: "About how much memory it needs." }),
     isRecommended: z.boolean().meta({ description: "The best fit for the machine." }),
-    obstacle: z.string().nullable().meta({ description: "Why the machine can't take it." }),
+    obstacle: serverText.nullable().meta({ description: "Why the machine can't take it." }),
     state: z.enum(["available", "downloading", "downloaded", "in_use"]),
     sha256: z
       .string()
@@ -56,7 +57,7 @@ export const listModels = operation({
       .object({ name: z.string(), memoryBytes: z.int(), cores: z.int() })
       .nullable()
       .meta({ description: "The node that answers, or the tutoring server. Null if that can't be reached." }),
-    problem: z.string().nullable().meta({ description: "Why there is no machine." }),
+    problem: serverText.nullable().meta({ description: "Why there is no machine." }),
     models: z.array(OpenModel),
   }),
   policy: seesModels,

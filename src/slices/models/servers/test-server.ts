@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { failureKinds, ModelFailure } from "#engines/chat/port.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { managesModels } from "../policy.ts";
 import { requireTables } from "../rules/rules.ts";
 import { million, ServerInput } from "../schema.ts";
@@ -31,7 +32,7 @@ export const testServer = operation({
       .meta({ description: "Something that not every model can do." }),
     search: z.object({ results: z.int() }).meta({ description: "What a web search found." }),
     failure: z
-      .object({ kind: z.enum(failureKinds), message: z.string(), detail: z.string() })
+      .object({ kind: z.enum(failureKinds), message: serverText, detail: z.string() })
       .meta({ description: "Why the test stopped, and what the server said." }),
   },
   policy: managesModels,

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { failureKinds, ModelFailure } from "#engines/chat/port.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import { seesModels } from "../policy.ts";
 import { type TrialOutcome, testStateField, trialOutcomeField } from "../schema.ts";
@@ -13,14 +14,14 @@ import { allTrials, type Trial } from "./trial.ts";
 const TrialReport = z
   .object({
     ability: z.string(),
-    title: z.string(),
+    title: serverText,
     outcome: trialOutcomeField
       .nullable()
       .meta({ description: "Null until it's tried. Only `passed` switches it on." }),
     isPending: z.boolean().meta({ description: "Whether it still has to be tried, or tried again." }),
     quality: z.string().meta({ description: "The result in plain words." }),
     tried: z.int().meta({ description: "The number of cases. A trial stops once the model has failed." }),
-    mistakes: z.array(z.string()).meta({ description: "What went wrong, for each case that did." }),
+    mistakes: z.array(serverText).meta({ description: "What went wrong, for each case that did." }),
     seconds: z.number().meta({ description: "The model's average time for a case." }),
   })
   .meta({ id: "TrialReport", description: "How the model did at one task." });
@@ -36,7 +37,7 @@ export const getTest = operation({
     state: testStateField.nullable().meta({ description: "Null until a test has started." }),
     endedAt: z.int().nullable().meta({ description: "In milliseconds UTC." }),
     failure: z
-      .object({ kind: z.enum(failureKinds), message: z.string(), detail: z.string() })
+      .object({ kind: z.enum(failureKinds), message: serverText, detail: z.string() })
       .nullable()
       .meta({ description: "Why the test is paused, and what the server said." }),
     job: jobField,

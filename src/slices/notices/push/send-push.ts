@@ -1,12 +1,14 @@
 /** Sends one push message to one device. The text is written at the last moment, with what the reader may see then. */
+
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import type { PushMessage } from "#base/push-message.ts";
+import { translator } from "#engines/translations/translations.ts";
 import { sendPush } from "#engines/web-push/web-push.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { actorOfSession, personById } from "#slices/identity/api.ts";
+import { actorOfSession, languageOf, personById } from "#slices/identity/api.ts";
 import { describe, readerOf } from "../describe.ts";
 import { kindNamed } from "../kinds.ts";
 import { nextDigest } from "../mail-time.ts";
@@ -103,11 +105,12 @@ async function messageFor(
     .where("read_at", "is", null)
     .orderBy("id", "desc")
     .execute();
+  const translate = translator(await languageOf(db, personId));
   const notices = (await describe({ database: db, actor: readerOf(person), now }, slices, rows)).flatMap(
     ({ title, path, ...notice }) =>
       title === null || path === null
         ? []
-        : [{ ...notice, path, line: kindNamed(slices, notice.kind).line(title) }],
+        : [{ ...notice, path, line: translate(kindNamed(slices, notice.kind).line(title)) }],
   );
   const [latest] = notices;
   if (latest === undefined) return null;
@@ -118,7 +121,7 @@ async function messageFor(
     return { title: shortened(line), body: shortened(course.title), path, tag, noticeId, subjectIds };
   }
   const lines = notices.slice(0, linesMax).map(({ line }) => shortened(line));
-  const title = `${notices.length} new notifications`;
+  const title = translate(`${notices.length} new notifications`);
   return { title, body: lines.join("\n"), path: "/notices", tag, noticeId: null, subjectIds };
 }
 

@@ -1,5 +1,6 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { eventRetentionMs, readEvents } from "#kernel/events/event-log.ts";
 import { eventLogEnd } from "#kernel/events/event-log-ends.ts";
 import { seesPredictions } from "../policy.ts";
@@ -17,7 +18,7 @@ const Delivery = z
       .nullable()
       .meta({ description: "When the oldest event that isn't sent will be deleted." }),
     deliveredAt: instantField.nullable(),
-    problem: z.string().nullable().meta({ description: "Why the last attempt failed." }),
+    problem: serverText.nullable().meta({ description: "Why the last attempt failed." }),
     failingSince: instantField.nullable(),
     gapFoundAt: instantField.nullable().meta({
       description: "When it last found that events had been deleted, after 30 days, before they were sent.",

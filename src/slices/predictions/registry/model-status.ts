@@ -1,6 +1,8 @@
 /** What is known about a model here. The page and the metrics both read this. */
+
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { jobField, jobProgress } from "#kernel/jobs/progress.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import {
@@ -38,9 +40,9 @@ const PredictionVersion = z
 export const PredictionModel = z
   .object({
     model: z.string(),
-    title: z.string(),
-    description: z.string(),
-    exampleNoun: z.string(),
+    title: serverText,
+    description: serverText,
+    exampleNoun: serverText,
     activeVersionId: z
       .string()
       .nullable()

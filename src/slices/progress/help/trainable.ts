@@ -1,4 +1,5 @@
 /** Lets the school train the model on its own past courses. */
+import { translatable } from "#base/languages.ts";
 import { courseOffering, type GradeStanding, liveCourseIds, studentEnrolments } from "#slices/courses/api.ts";
 import type { ExampleSource, TrainableModel } from "#slices/predictions/api.ts";
 import { totalsOf } from "../sources.ts";
@@ -20,10 +21,10 @@ const studentsAtOnce = 100;
 
 export const helpModel: TrainableModel<HelpParameters> = {
   name: "who-needs-help",
-  title: "Who needs help",
+  title: translatable("Who needs help"),
   description:
     "Forecasts who will fail or leave a course, from submissions and grades. Instructors see an order and reasons, never a percentage.",
-  exampleNoun: "forecasts in past courses",
+  exampleNoun: translatable("forecasts in past courses"),
   format: 1,
   featureNames,
   parametersSchema: HelpParameters,

@@ -1,5 +1,6 @@
 /** Files of questions and answers: added first, then sent with the text. */
 
+import { translatable } from "#base/languages.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { textAttachments, unsentFilesMax } from "#kernel/attachments/text-attachments.ts";
 import { loadStorageLimits } from "#slices/identity/api.ts";
@@ -15,7 +16,7 @@ export const queryFiles = textAttachments<QueriesTables, QueryAttachmentsTable>(
   },
   ownStorage: {
     bytesMax: async (db) => (await loadStorageLimits(db)).questionBytesMax,
-    files: "Your files in this course's questions and answers",
+    files: translatable("Your files in this course's questions and answers"),
     advice: "Share a link to the file instead.",
   },
   unusable: {

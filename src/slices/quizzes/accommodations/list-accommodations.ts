@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { fromHundredths } from "#slices/assignments/api.ts";
 import { courseIdField, idField, teachesCourse } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
@@ -12,7 +13,7 @@ const Accommodation = z
   .object({
     accommodationId: z.string(),
     name: z.string(),
-    warnings: z.array(z.string()).describe("What has no effect on the quiz that you named."),
+    warnings: z.array(serverText).describe("What has no effect on the quiz that you named."),
     ...accommodationFields,
   })
   .meta({ id: "QuizAccommodation" });

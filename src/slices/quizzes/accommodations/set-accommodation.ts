@@ -1,6 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { toHundredths } from "#slices/assignments/api.ts";
 import { changedBy, courseIdField, roleOf, teachesCourse } from "#slices/courses/api.ts";
 import { attemptsOf } from "../attempts/attempts.ts";
@@ -23,7 +24,7 @@ export const setAccommodation = operation({
   input: Input,
   output: z.object({
     accommodationId: z.string(),
-    warnings: z.array(z.string()).describe("Where it has no effect."),
+    warnings: z.array(serverText).describe("Where it has no effect."),
   }),
   policy: teachesCourse,
   async handle({ input, found, actor, tx, now, newId, emit }) {

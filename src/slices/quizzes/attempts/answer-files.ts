@@ -1,6 +1,7 @@
 /** The files that students upload as answers. */
 
 import type { Kysely } from "kysely";
+import { translatable } from "#base/languages.ts";
 import { attachments } from "#kernel/attachments/attachments.ts";
 import { requireOwnStorage } from "#kernel/attachments/own-storage.ts";
 import { loadStorageLimits } from "#slices/identity/api.ts";
@@ -25,7 +26,7 @@ export async function requireRoomForFiles(
     .where("id", "!=", attempt.id);
   const { attemptBytesMax } = await loadStorageLimits(db);
   requireOwnStorage(await answerFiles.sumBytes(db, { attempt_id: others }), attemptBytesMax, {
-    files: "The files in your earlier attempts",
+    files: translatable("The files in your earlier attempts"),
     advice: "Ask your instructor how to send this file.",
   });
 }

@@ -1,5 +1,7 @@
 /** Which changes to a quiz are allowed. Once students have started, everyone must be asked and scored alike. */
+
 import type { Kysely } from "kysely";
+import { translatable } from "#base/languages.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import type { QuizzesTables } from "../tables.ts";
 import type { QuizSettings } from "./settings-schema.ts";
@@ -22,7 +24,10 @@ export async function requireUnattempted(
   consequence: string,
 ): Promise<void> {
   if ((await anyAttempt(db, quizId).executeTakeFirst()) !== undefined)
-    throw new Refusal("quiz_has_attempts", `Students have started this quiz, so ${consequence}`);
+    throw new Refusal(
+      "quiz_has_attempts",
+      translatable(`Students have started this quiz, so ${consequence}`),
+    );
 }
 
 const scoringSettings = ["feedback", "triesMax", "tryPenaltyPercent", "asksCertainty"] as const;
@@ -34,7 +39,7 @@ export async function requireFair(
   { before, after }: { readonly before: QuizSettings; readonly after: QuizSettings },
 ): Promise<void> {
   if (scoringSettings.some((name) => before[name] !== after[name]))
-    await requireUnattempted(db, quizId, "you can't change its feedback, tries or certainty.");
+    await requireUnattempted(db, quizId, translatable("you can't change its feedback, tries or certainty."));
   if ((after.timeLimitMinutes ?? Infinity) >= (before.timeLimitMinutes ?? Infinity)) return;
   if ((await anyAttempt(db, quizId).where("submitted_at", "is", null).executeTakeFirst()) !== undefined)
     throw invalidField("timeLimitMinutes", "You can't shorten the time while students are taking the quiz.");

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { translatable } from "#base/languages.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { quizDeleted } from "../events.ts";
 import { teachesQuiz } from "../policy.ts";
@@ -20,7 +21,7 @@ export const deleteQuiz = operation({
     await removeQuiz(
       context,
       quiz,
-      "you can't delete it. To remove it from the gradebook, make it a practice quiz.",
+      translatable("you can't delete it. To remove it from the gradebook, make it a practice quiz."),
     );
     return {};
   },

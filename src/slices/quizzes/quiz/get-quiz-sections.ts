@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { ItemType, listedItems } from "#slices/items/api.ts";
 import { teachesQuiz } from "../policy.ts";
 import { quizIdField, warningsField } from "../schema.ts";
@@ -21,7 +22,7 @@ export const getQuizSections = operation({
   input: z.strictObject({ quizId: quizIdField }),
   output: z.object({
     sections: z.array(QuizSection.extend({ slots: z.array(ShownSlot) }).meta({ id: "QuizSection" })),
-    problems: z.array(z.string()).meta({ description: "Empty if the quiz can be published." }),
+    problems: z.array(serverText).meta({ description: "Empty if the quiz can be published." }),
     version: z.int(),
     warnings: warningsField,
   }),

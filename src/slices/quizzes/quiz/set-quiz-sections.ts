@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
+import { translatable } from "#base/languages.ts";
 import { versionField } from "#slices/courses/api.ts";
 import { quizRows, teachesQuiz } from "../policy.ts";
 import { quizIdField, SavedQuiz } from "../schema.ts";
@@ -34,7 +35,9 @@ export const setQuizSections = operation({
       await requireUnattempted(
         tx,
         quizId,
-        "its questions and points are fixed. You can still correct or drop a question by regrading.",
+        translatable(
+          "its questions and points are fixed. You can still correct or drop a question by regrading.",
+        ),
       );
       await requireReady(tx, saved);
     }

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { translatable } from "#base/languages.ts";
 import { versionField } from "#slices/courses/api.ts";
 import { quizPublished, quizUnpublished, quizUpdated } from "../events.ts";
 import { quizRows, teachesQuiz } from "../policy.ts";
@@ -47,7 +48,11 @@ export const updateQuiz = operation({
     if (saved.published > row.published || saved.graded > row.graded) await requireReady(tx, saved);
     if (saved.published > row.published) emit(quizPublished, { quizId, courseId });
     if (saved.published < row.published) {
-      await requireUnattempted(tx, quizId, "you can't unpublish it. Set a closing date instead.");
+      await requireUnattempted(
+        tx,
+        quizId,
+        translatable("you can't unpublish it. Set a closing date instead."),
+      );
       emit(quizUnpublished, { quizId, courseId });
     }
     return { quizId, version: saved.version, warnings: await quizWarnings(tx, saved) };

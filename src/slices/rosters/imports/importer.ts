@@ -1,6 +1,8 @@
 /** Imports a OneRoster file, with a brake before many people are removed. */
+
 import { z } from "zod";
 import { dayMs } from "#base/time-units.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { importer, importFields } from "#kernel/imports/importer.ts";
 import { importStates } from "#kernel/imports/tables.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
@@ -26,7 +28,7 @@ export const RosterImport = z
     importId: z.string(),
     fileName: z.string(),
     state: z.enum(importStates).meta({ id: "OneRosterImportState" }),
-    problem: z.string().nullable().meta({ description: "Why the file couldn't be read." }),
+    problem: serverText.nullable().meta({ description: "Why the file couldn't be read." }),
     ignoredColumns: z.array(z.string()),
     rowsRead: z.int(),
     rowsApplied: z.int(),

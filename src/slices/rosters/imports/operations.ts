@@ -1,8 +1,10 @@
 /** The steps of importing a roster. Programs can do them all with an admin's access token, for example every night. */
+
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { hasRole } from "#kernel/declare/policy.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { fileRefusals, requireKind } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { reportLinesMax, reportPiece } from "#kernel/imports/csv.ts";
@@ -71,11 +73,10 @@ const RosterLine = z
     personId: z.string().nullable(),
     name: z.string(),
     email: z.string(),
-    reason: z
-      .string()
+    reason: serverText
       .nullable()
       .meta({ description: "What changes, what is wrong, or why nothing changes." }),
-    skipped: z.string().nullable().meta({ description: "Why the line wasn't applied." }),
+    skipped: serverText.nullable().meta({ description: "Why the line wasn't applied." }),
   })
   .meta({ id: "OneRosterLine" });
 

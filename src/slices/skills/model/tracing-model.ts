@@ -1,4 +1,5 @@
 /** Declares knowledge tracing to the model registry, which trains, tests and switches it. */
+import { translatable } from "#base/languages.ts";
 import { liveCourseIds } from "#slices/courses/api.ts";
 import type { TrainableModel } from "#slices/predictions/api.ts";
 import { classAnswers, countClassAnswers } from "../mastery/class-answers.ts";
@@ -10,7 +11,7 @@ import { chanceOf, shippedWeights, trainWeights, Weights } from "./weights.ts";
 
 export const tracingModel: TrainableModel<Weights> = {
   name: "skill-mastery",
-  title: "Skill mastery",
+  title: translatable("Skill mastery"),
   description:
     "Forecasts whether a student's next answer will be right, for their skill map and the class dashboard.",
   exampleNoun: "answers",

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { personOf } from "#kernel/declare/policy.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { roleField } from "#slices/identity/api.ts";
 import { managesProviders, requireProvider } from "../providers/providers.ts";
 import { providerIdField } from "../schema.ts";
@@ -34,7 +35,7 @@ export const getTestResult = operation({
       signIn: TestedSignIn.nullable().meta({
         description: "Null without a successful test in the last hour.",
       }),
-      failure: z.string().nullable().meta({ description: "Why the test failed." }),
+      failure: serverText.nullable().meta({ description: "Why the test failed." }),
     })
     .meta({ id: "ProviderTestResult" }),
   policy: managesProviders,

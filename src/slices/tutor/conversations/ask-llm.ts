@@ -2,6 +2,7 @@ import { z } from "zod";
 import { histogram } from "#engines/telemetry/measurements.ts";
 import { Refusal, toFailure } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { studies } from "#slices/courses/api.ts";
 import { modelCommands, modelsFor, type NoModelReason } from "#slices/models/api.ts";
 import { answer } from "../answer.ts";
@@ -43,7 +44,7 @@ export const askLlm = operation({
     turn: z
       .object({ conversationId: z.string(), turnId: z.string() })
       .meta({ description: "Comes first. Use these ids to follow up, or to rate the answer." }),
-    note: z.string().meta({ description: "Why the school's chat model wasn't used this time." }),
+    note: serverText.meta({ description: "Why the school's chat model wasn't used this time." }),
     saved: z.boolean().meta({ description: "Comes last. False if the answer couldn't be stored." }),
   },
   commands: [storeTurn, ...modelCommands],

@@ -1,5 +1,6 @@
 /** Files and photos that people ask about: added first, then sent with the question. */
 
+import { translatable } from "#base/languages.ts";
 import { textAttachments, unsentFilesMax } from "#kernel/attachments/text-attachments.ts";
 import { loadStorageLimits } from "#slices/identity/api.ts";
 import type { TutorAttachmentsTable, TutorTables } from "../tables.ts";
@@ -19,7 +20,7 @@ export const tutorFiles = textAttachments<TutorTables, TutorAttachmentsTable>({
   },
   ownStorage: {
     bytesMax: async (db) => (await loadStorageLimits(db)).tutorBytesMax,
-    files: "Your files for the tutor in this course",
+    files: translatable("Your files for the tutor in this course"),
     advice: "Delete conversations that you no longer need.",
   },
   unusable: unusableFile,

@@ -1,5 +1,7 @@
 /** Conversations and their turns in the API, and their limits. */
+
 import { z } from "zod";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { courseIdField, idField } from "#slices/courses/api.ts";
 import { Choice, Citation, Flag, Link, OutsideSource, Stage, Verdict } from "../pipeline/pieces.ts";
@@ -59,7 +61,7 @@ export const Attachment = z
 
 export const Answer = z
   .object({
-    text: z.string().meta({ description: "Markdown." }),
+    text: serverText.meta({ description: "Markdown." }),
     explanation: z.string().meta({ description: "Markdown that a chat model wrote. Can be empty." }),
     citations: z.array(Citation),
     outside: z.array(OutsideSource),

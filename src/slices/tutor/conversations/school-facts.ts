@@ -1,9 +1,10 @@
 /** What the tutor knows about due dates, grades and instructors. The slices that own them decide what is visible. */
+import { translatable } from "#base/languages.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { dueWork, membersOfCourse } from "#slices/courses/api.ts";
 import { gradesOfStudent } from "#slices/grades/api.ts";
-import { peopleByIds, timeZonesOf } from "#slices/identity/api.ts";
+import { languageOf, peopleByIds, timeZonesOf } from "#slices/identity/api.ts";
 import type { SchoolFacts, WorkFact } from "../pipeline/tools.ts";
 import type { Reading } from "./turns.ts";
 
@@ -26,8 +27,10 @@ export async function schoolFacts(
   const gradeIn = (id: string) => {
     const column = columns.find(({ columnId }) => columnId === id);
     const cell = cells.find(({ columnId }) => columnId === id);
-    if (cell?.isExcused === true) return "excused";
-    return column === undefined || cell?.points == null ? null : `${cell.points} of ${column.pointsMax}`;
+    if (cell?.isExcused === true) return translatable("excused");
+    return column === undefined || cell?.points == null
+      ? null
+      : translatable(`${cell.points} of ${column.pointsMax}`);
   };
   const due = await gather(await dueWork.ready(database, slices), async ({ about, ofPerson }) =>
     (await ofPerson(database, { personId, courseIds: [courseId], now })).map(
@@ -58,6 +61,7 @@ export async function schoolFacts(
   const letter = total?.letter == null ? "" : ` (${total.letter})`;
   return {
     timeZone: (await timeZonesOf(database, [personId])).get(personId) ?? "UTC",
+    language: await languageOf(database, personId),
     instructors: [...(await peopleByIds(database, personIds)).values()].map(({ name }) => name),
     work: [...due, ...onlyInGradebook],
     total: total?.percent == null ? null : `${Number(total.percent.toFixed(2))}%${letter}`,

@@ -1,5 +1,7 @@
 /** Answers questions about the course itself from the school's data. No model ever sees a grade. */
+
 import { dueText } from "#base/due-text.ts";
+import { translatable } from "#base/languages.ts";
 import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
 import { searchTerms } from "#slices/search/api.ts";
 import type { Link, Pieces, Verdict } from "../pipeline/pieces.ts";
@@ -76,7 +78,7 @@ function replyTo(topic: SchoolTopic, facts: SchoolFacts, named: readonly WorkFac
       links: named.map(linkTo),
     };
   if (topic === "instructor") {
-    const names = new Intl.ListFormat("en").format(facts.instructors.map(asMarkdown));
+    const names = new Intl.ListFormat(facts.language).format(facts.instructors.map(asMarkdown));
     const text =
       names === ""
         ? "This course has no instructor yet."
@@ -91,7 +93,7 @@ function replyTo(topic: SchoolTopic, facts: SchoolFacts, named: readonly WorkFac
   if (topic === "schedule" && named.length === 0)
     return {
       text: "Look for the time and place in your calendar. If it's not there, ask your instructor.",
-      links: [{ label: "Calendar", path: "/calendar" }],
+      links: [{ label: translatable("Calendar"), path: "/calendar" }],
     };
   const byDate = facts.work.toSorted((a, b) => (a.dueAt ?? Number.MAX_VALUE) - (b.dueAt ?? Number.MAX_VALUE));
   const upcoming = byDate.filter(({ dueAt }) => (dueAt ?? now) >= now);
@@ -99,7 +101,7 @@ function replyTo(topic: SchoolTopic, facts: SchoolFacts, named: readonly WorkFac
     .filter((work) => !upcoming.includes(work))
     .filter(({ submittedAt, grade }) => topic === "submitted" || (submittedAt === null && grade === null));
   const work = named.length > 0 ? named : [...upcoming, ...past.reverse()];
-  const time = (at: number) => dueText(at, { own: facts.timeZone, course: facts.timeZone });
+  const time = (at: number) => dueText(at, { own: facts.timeZone, course: facts.timeZone }, facts.language);
   const lines = work.map(({ title, dueAt, submittedAt }) => {
     const due = dueAt === null ? "has no due date" : `${dueAt < now ? "was" : "is"} due ${time(dueAt)}`;
     const state =
@@ -112,26 +114,29 @@ function replyTo(topic: SchoolTopic, facts: SchoolFacts, named: readonly WorkFac
       : "";
   return {
     text: how + (list(lines) || "Nothing is due for you in this course right now."),
-    links: [...work.slice(0, listedMax).map(linkTo), { label: "All assignments", path: facts.paths.work }],
+    links: [
+      ...work.slice(0, listedMax).map(linkTo),
+      { label: translatable("All assignments"), path: facts.paths.work },
+    ],
   };
 }
 
 function grades({ work, total, paths }: SchoolFacts, named: readonly WorkFact[]): Reply {
   const graded = work.filter(({ grade }) => grade !== null).sort((a, b) => (b.dueAt ?? 0) - (a.dueAt ?? 0));
   const lines = (named.length > 0 ? named : graded).map(
-    ({ title, grade }) => `**${asMarkdown(title)}**: ${asMarkdown(grade ?? "not graded yet")}`,
+    ({ title, grade }) => `**${asMarkdown(title)}**: ${asMarkdown(grade ?? translatable("not graded yet"))}`,
   );
   const overall = total === null ? "" : `Your grade in this course so far is **${asMarkdown(total)}**.`;
   const paragraphs = named.length > 0 ? [list(lines), overall] : [overall, list(lines)];
   return {
     text: paragraphs.join("\n\n").trim() || "You have no grades in this course yet.",
-    links: [...named.map(linkTo), { label: "Grades", path: paths.grades }],
+    links: [...named.map(linkTo), { label: translatable("Grades"), path: paths.grades }],
   };
 }
 
 function list(lines: readonly string[]): string {
   if (lines.length <= 1) return lines.join("");
-  const rest = lines.length > listedMax ? [`and ${lines.length - listedMax} more`] : [];
+  const rest = lines.length > listedMax ? [translatable(`and ${lines.length - listedMax} more`)] : [];
   return [...lines.slice(0, listedMax), ...rest].map((line) => `- ${line}`).join("\n");
 }
 

@@ -1,5 +1,7 @@
 /** The pieces that an answer arrives in. */
+
 import { z } from "zod";
+import { serverText } from "#kernel/declare/server-text.ts";
 import type { PieceSchema } from "#kernel/declare/stream.ts";
 import { StageName } from "./stage-names.ts";
 
@@ -48,7 +50,7 @@ export const Choice = z
 export type Choice = z.output<typeof Choice>;
 
 export const Link = z
-  .object({ label: z.string(), path: z.string() })
+  .object({ label: serverText, path: z.string() })
   .meta({ description: "A page of the school, such as an assignment or the grades." });
 export type Link = z.output<typeof Link>;
 
@@ -86,7 +88,7 @@ export type Verdict = z.output<typeof Verdict>;
 
 export const answerPieces = {
   stage: Stage,
-  text: z.string().meta({
+  text: serverText.meta({
     description: "More of the answer, in Markdown. Quotations are block quotes. No model wrote it.",
   }),
   provisional: z.object(Verdict.shape).meta({
@@ -100,10 +102,10 @@ export const answerPieces = {
     .string()
     .meta({ description: "More of the chat model's explanation, in Markdown. Show it above the text." }),
   retraction: z
-    .object({ reason: z.string() })
+    .object({ reason: serverText })
     .meta({ description: "The model failed. Discard what came after `provisional`, except the stages." }),
   restart: z
-    .object({ reason: z.string() })
+    .object({ reason: serverText })
     .meta({ description: "Discard everything so far except the stages. Another answer follows." }),
   citation: Citation,
   outside: OutsideSource,

@@ -1,5 +1,7 @@
 /** What `answer()` works with. The caller binds the tools to one person and one course. */
+
 import type { Clock } from "#base/clock.ts";
+import type { Language } from "#base/languages.ts";
 import type { ChatImage, ChatModel } from "#engines/chat/port.ts";
 import type { TextEmbedder } from "#engines/classifier/classifier.ts";
 import type { DistressCheck } from "#engines/distress/distress.ts";
@@ -78,6 +80,8 @@ export interface OutlineEntry {
 /** What the school knows about the course, as this person may see it. */
 export interface SchoolFacts {
   readonly timeZone: string;
+  /** The language of dates and lists. The sentences around them are translated when they are read. */
+  readonly language: Language;
   readonly instructors: readonly string[];
   readonly work: readonly WorkFact[];
   /** The grade so far, such as "87% (B+)". Null if there is none or it's hidden. */

@@ -1,4 +1,5 @@
 /** Lets students test themselves: in a round of practice, or by recalling what a term means and then looking it up. */
+import { translatable } from "#base/languages.ts";
 import { plainText } from "#base/plain-text.ts";
 import { definedTermsIn } from "#engines/prose/defined-terms.ts";
 import type { Passage } from "#slices/search/api.ts";
@@ -33,7 +34,11 @@ export async function* offerPractice(
       "Here's a short round, with feedback after each answer. It isn't graded.",
     );
     yield {
-      link: { label: round.title === "" ? "Start practice" : `Practice “${round.title}”`, path: round.path },
+      link: {
+        label:
+          round.title === "" ? translatable("Start practice") : translatable(`Practice “${round.title}”`),
+        path: round.path,
+      },
     };
     return verdict;
   }

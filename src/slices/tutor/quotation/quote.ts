@@ -90,7 +90,7 @@ export async function* quote(
     const isComplete = relevant.length > more.length;
     const choices = isSure ? meaningsOf(evidence, [...quoted, ...further]) : [];
     const paragraphs = quoted.flatMap((excerpt, at) => [
-      `${introduction(excerpt, at, { outcome, isGuess }, evidence)} [${at + 1}]:`,
+      introduction(excerpt, at + 1, { outcome, isGuess }, evidence),
       blockQuote(excerpt.parts),
     ]);
     if (!isExplained) paragraphs.unshift(...limitation(evidence, options));
@@ -253,23 +253,27 @@ function exampleFor([best]: readonly Excerpt[], others: readonly Excerpt[]): Exc
 
 function introduction(
   { passage, parts }: Excerpt,
-  at: number,
+  number: number,
   { outcome, isGuess }: { readonly outcome: Outcome; readonly isGuess: boolean },
   evidence: Evidence,
 ): string {
-  if (at > 0) return parts[0]?.kind === "code" ? "An example" : "The course also says";
+  if (number > 1)
+    return parts[0]?.kind === "code" ? `An example [${number}]:` : `The course also says [${number}]:`;
   if (outcome === "closest") {
     const name = missingName(evidence.question, evidence.retrieved);
     const doubt = name
       ? `I didn't find "${asMarkdown(name)}" in the materials`
       : "I'm not sure the course covers this";
-    return `${doubt}. This is the closest I found`;
+    return `${doubt}. This is the closest I found [${number}]:`;
   }
-  if (passage.kind === courseAnswerKind) return "Your instructor answered a similar question";
-  if (passage.kind === endorsedAnswerKind) return "Your instructor endorsed this answer in the forum";
+  if (passage.kind === courseAnswerKind) return `Your instructor answered a similar question [${number}]:`;
+  if (passage.kind === endorsedAnswerKind)
+    return `Your instructor endorsed this answer in the forum [${number}]:`;
   if ((evidence.isSameTopic || evidence.wish === "example") && parts.some(({ kind }) => kind === "code"))
-    return "Here's an example from the course";
-  return isGuess ? "This may be what you're looking for" : "This is what the course says";
+    return `Here's an example from the course [${number}]:`;
+  return isGuess
+    ? `This may be what you're looking for [${number}]:`
+    : `This is what the course says [${number}]:`;
 }
 
 /** The start of an excerpt as it's stored. Lists and tables are stored in another form than they are shown. */

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { belongsToCourse, courseIdField } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import { tutorRules } from "./tutor-rules.ts";
@@ -13,7 +14,7 @@ export const getTutorStatus = operation({
     closed: z
       .object({
         code: z.string().meta({ description: "`tutor_off` or `closed_book`." }),
-        message: z.string(),
+        message: serverText,
       })
       .nullable()
       .meta({ description: "Why you can't use it now. Null if you can." }),

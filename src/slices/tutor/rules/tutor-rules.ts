@@ -11,7 +11,7 @@ import {
   studies,
   type Viewing,
 } from "#slices/courses/api.ts";
-import { timeZonesOf } from "#slices/identity/api.ts";
+import { languageOf, timeZonesOf } from "#slices/identity/api.ts";
 import { closedBookRefusals } from "#slices/search/api.ts";
 import { defaultSwitches, type StageSwitches } from "../pipeline/stage-names.ts";
 import type { TutorTables } from "../tables.ts";
@@ -123,7 +123,7 @@ async function closedBookMessage(
   const { title, endsAt, isExam } = exam;
   const { personId } = personOf(actor);
   const timeZone = (await timeZonesOf(database, [personId])).get(personId);
-  const format = new Intl.DateTimeFormat("en-US", {
+  const format = new Intl.DateTimeFormat(await languageOf(database, personId), {
     timeZone,
     month: "short",
     day: "numeric",

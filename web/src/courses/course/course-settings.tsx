@@ -8,6 +8,7 @@ import { ExternalId } from "../../rosters/set-external-id.tsx";
 import { AccessLink } from "../../shared/access-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
+import { languageName } from "../../ui/language-names.ts";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { bytesText, PageHead } from "../../ui/pieces.tsx";
 import { ProgressBar } from "../../ui/progress.tsx";
@@ -134,6 +135,7 @@ function Facts({ course }: { readonly course: Course }) {
     [text("courses.code"), course.code],
     [text("courses.term"), course.term],
     [text("timeZone"), course.timeZone],
+    [text("settings.language"), languageName(course.language)],
   ] as const;
   return (
     <section className="section" aria-labelledby="facts">

@@ -8,16 +8,17 @@ import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { changedFields, contestedFields } from "../../ui/forms/changed-fields.ts";
+import { Select } from "../../ui/forms/choices.tsx";
 import { ConflictNotice } from "../../ui/forms/conflict-notice.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form, notSent } from "../../ui/forms/form.tsx";
+import { languageOptions } from "../../ui/language-names.ts";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "../course-pages.css";
 import "../messages.ts";
 
-const fieldNames = ["title", "code", "term", "summary", "timeZone"] as const;
-type Fields = Record<(typeof fieldNames)[number], string>;
+type Fields = Pick<Course, "title" | "code" | "term" | "summary" | "timeZone" | "language">;
 
 export interface UpdateCourseDialogProps {
   readonly course: Course;
@@ -69,7 +70,7 @@ function CourseForm({ course, onClose }: { readonly course: Course; readonly onC
     setTheirs(null);
   }
 
-  const field = (name: keyof Fields) => ({
+  const field = (name: Exclude<keyof Fields, "language">) => ({
     name,
     value: values[name],
     onChange: (value: string) => setValues((before) => ({ ...before, [name]: value })),
@@ -99,6 +100,14 @@ function CourseForm({ course, onClose }: { readonly course: Course; readonly onC
             maxLength={64}
             isRequired
           />
+          <Select
+            label={text("settings.language")}
+            name="language"
+            options={languageOptions()}
+            value={values.language}
+            onChange={(language) => setValues((before) => ({ ...before, language }))}
+          />
+          <p className="field-hint">{text("settings.languageHint")}</p>
           <div className="dialog-actions">
             <Button onPress={onClose}>{text("cancel")}</Button>
             <Button type="submit" look="primary" isPending={isPending} isDisabled={theirs !== null}>
@@ -133,6 +142,7 @@ function Conflict({ theirs, course, onKeepMine, onUseTheirs }: ConflictProps) {
     term: text("courses.term"),
     summary: text("description"),
     timeZone: text("timeZone"),
+    language: text("settings.language"),
   };
   return (
     <ConflictNotice title={text("course.changedTitle")} onKeepMine={onKeepMine} onUseTheirs={onUseTheirs}>
@@ -150,6 +160,6 @@ function Conflict({ theirs, course, onKeepMine, onUseTheirs }: ConflictProps) {
   );
 }
 
-function fieldsOf({ title, code, term, summary, timeZone }: Course): Fields {
-  return { title, code, term, summary, timeZone };
+function fieldsOf({ title, code, term, summary, timeZone, language }: Course): Fields {
+  return { title, code, term, summary, timeZone, language };
 }

@@ -7,7 +7,7 @@ import "./standings.css";
 import "./messages.ts";
 import type { ReactNode } from "react";
 import { createRoot } from "react-dom/client";
-import { markPage } from "../../ui/text.ts";
+import { markPage, translationsLoaded } from "../../ui/text.ts";
 import { digitsIn } from "../paths.ts";
 import { EnterCode } from "./enter-code.tsx";
 import { LivePlayer } from "./live-player.tsx";
@@ -31,4 +31,6 @@ if (window !== parent)
   document.head.append(Object.assign(document.createElement("base"), { target: "_blank" }));
 const root = document.getElementById("root");
 if (root === null) throw new Error("play.html has no element with the id root");
-void pageAt(location.pathname).then((page) => createRoot(root).render(page));
+void Promise.all([pageAt(location.pathname), translationsLoaded]).then(([page]) =>
+  createRoot(root).render(page),
+);

@@ -1,7 +1,9 @@
 /** Sets up the school and its first admin. The server prints the one-time link to this page. */
+
 import { useEffect, useState } from "react";
 import { CallError, command, read } from "../../client.ts";
 import type { School } from "../../contract.ts";
+import { language } from "../../language.ts";
 import { useAddressToken } from "../../shared/gate/address-token.ts";
 import { Gate } from "../../shared/gate/gate.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -61,7 +63,7 @@ function SetUpForm({ token }: { readonly token: string }) {
     setInvalid(null);
     const { schoolName = "", name = "", password = "" } = fields;
     const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
-    const input = { setUpToken: token, schoolName, name, email, password, timeZone };
+    const input = { setUpToken: token, schoolName, name, email, password, timeZone, language };
     try {
       const signedIn = await besideField(
         { weak_password: "password" },

@@ -6,12 +6,14 @@ import { CallError } from "../../client.ts";
 import type { School } from "../../contract.ts";
 import { useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { showLanguage } from "../../language.ts";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";
 import { ConflictNotice } from "../../ui/forms/conflict-notice.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form, notSent } from "../../ui/forms/form.tsx";
 import { TimeZoneSelect } from "../../ui/forms/time-zone-select.tsx";
+import { languageOptions } from "../../ui/language-names.ts";
 import { PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { timeZoneText } from "../../ui/time-zone-text.ts";
@@ -81,12 +83,14 @@ function Settings({ school, onReload }: SettingsProps) {
   const [mayCreate, setMayCreate] = useState(school.instructorsCreateCourses);
   const [twoStep, setTwoStep] = useState(school.twoStepRequiredFor);
   const [timeZone, setTimeZone] = useState(school.timeZone);
+  const [language, setLanguage] = useState(school.language);
   const [storage, setStorage] = useState(storageTexts(school));
   const [isOutdated, setOutdated] = useState(false);
   const isChanged =
     name !== start.name ||
     mayCreate !== start.instructorsCreateCourses ||
     timeZone !== start.timeZone ||
+    language !== start.language ||
     twoStep !== start.twoStepRequiredFor ||
     storageFields.some((field) => storage[field] !== storageTexts(start)[field]);
 
@@ -100,6 +104,7 @@ function Settings({ school, onReload }: SettingsProps) {
         ...(name === start.name ? {} : { name }),
         ...(mayCreate === start.instructorsCreateCourses ? {} : { instructorsCreateCourses: mayCreate }),
         ...(timeZone === start.timeZone ? {} : { timeZone }),
+        ...(language === start.language ? {} : { language }),
         ...(twoStep === start.twoStepRequiredFor ? {} : { twoStepRequiredFor: twoStep }),
         ...storageChanges(storage, start),
       });
@@ -107,6 +112,7 @@ function Settings({ school, onReload }: SettingsProps) {
       setName(saved.name);
       setStorage(storageTexts(saved));
       toast(text("school.saved"));
+      showLanguage({ school: saved.language });
       return undefined;
     } catch (error) {
       if (!(error instanceof CallError) || error.code !== "version_conflict") throw error;
@@ -122,6 +128,7 @@ function Settings({ school, onReload }: SettingsProps) {
     if (!keepMine || mayCreate === start.instructorsCreateCourses)
       setMayCreate(school.instructorsCreateCourses);
     if (!keepMine || timeZone === start.timeZone) setTimeZone(school.timeZone);
+    if (!keepMine || language === start.language) setLanguage(school.language);
     if (!keepMine || twoStep === start.twoStepRequiredFor) setTwoStep(school.twoStepRequiredFor);
     setStorage(storageTexts({ ...school, ...(keepMine ? storageChanges(storage, start) : {}) }));
     setStart(school);
@@ -164,6 +171,13 @@ function Settings({ school, onReload }: SettingsProps) {
               <Checkbox isSelected={mayCreate} onChange={setMayCreate}>
                 {text("school.instructorsCreate")}
               </Checkbox>
+              <Select
+                label={text("school.language")}
+                options={languageOptions()}
+                value={language}
+                onChange={setLanguage}
+              />
+              <p className="field-hint">{text("school.languageHint")}</p>
               <TimeZoneSelect
                 label={text("school.timeZone")}
                 value={timeZone}
@@ -200,6 +214,7 @@ function hasSameSettings(one: School, other: School): boolean {
     "name",
     "instructorsCreateCourses",
     "timeZone",
+    "language",
     "twoStepRequiredFor",
     ...storageFields,
   ] as const;

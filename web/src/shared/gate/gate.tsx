@@ -3,8 +3,10 @@
 import { type ReactNode, useEffect, useState } from "react";
 import { read } from "../../client.ts";
 import type { School } from "../../contract.ts";
+import { showLanguage } from "../../language.ts";
 import { SchoolMark } from "../../ui/mark.tsx";
 import { useText } from "../../ui/text.ts";
+import { LanguagePicker } from "./language-picker.tsx";
 import "./gate.css";
 
 export interface GateProps {
@@ -25,6 +27,10 @@ export function Gate({ school: known, children }: GateProps) {
     );
   }, [known]);
   const school = known ?? loaded;
+  const schoolLanguage = school?.isSetUp ? school.language : undefined;
+  useEffect(() => {
+    if (schoolLanguage !== undefined) showLanguage({ school: schoolLanguage });
+  }, [schoolLanguage]);
   return (
     <div className="gate">
       <header className="gate-art">
@@ -37,6 +43,7 @@ export function Gate({ school: known, children }: GateProps) {
       </header>
       <main className="gate-form" id="main">
         {children}
+        <LanguagePicker />
       </main>
     </div>
   );

@@ -6,6 +6,7 @@
 import type { Token, Tokens } from "marked";
 import { createElement, Fragment, type ReactNode, useMemo } from "react";
 import { ColoredCode } from "../code/colored-code.tsx";
+import { useContentLanguage } from "../course/content-language.ts";
 import { Formula } from "./formula.tsx";
 import { headingLevels } from "./heading-levels.ts";
 import { MarkdownImage } from "./markdown-image.tsx";
@@ -35,9 +36,14 @@ const fetchedImagesMax = 40;
 
 export function Markdown(props: MarkdownProps) {
   const tokens = useMemo(() => tokensOf(props.source), [props.source]);
+  const language = useContentLanguage();
   // A text that fills the page must not skip heading levels. Elsewhere, its headings go below those around it.
   const levelOf = props.hasAnchors ? headingLevels() : (depth: number) => Math.min(depth + 1, 6);
-  return <div className="markdown prose">{nodesOf(tokens, { ...props, levelOf, fetched: new Set() })}</div>;
+  return (
+    <div className="markdown prose" {...language}>
+      {nodesOf(tokens, { ...props, levelOf, fetched: new Set() })}
+    </div>
+  );
 }
 
 /** Tokens never move, so their index is a safe key. */

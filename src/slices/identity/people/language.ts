@@ -1,0 +1,21 @@
+/** Which language a person reads. */
+import type { Language } from "#base/languages.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { findSchool } from "../school/school.ts";
+import type { IdentityTables } from "../tables.ts";
+
+/** Null if they haven't chosen one. */
+export async function chosenLanguage(database: Database, personId: string): Promise<Language | null> {
+  // All columns, because this one is missing during the upgrade that adds it.
+  const person = await tablesOf<IdentityTables>(database)
+    .selectFrom("people")
+    .selectAll()
+    .where("id", "=", personId)
+    .executeTakeFirst();
+  return person?.language ?? null;
+}
+
+/** The language in which to write to a person: their own, or the school's. */
+export async function languageOf(database: Database, personId: string): Promise<Language> {
+  return (await chosenLanguage(database, personId)) ?? (await findSchool(database))?.language ?? "en";
+}
