@@ -13,7 +13,7 @@ export function writtenAnew(markdown: string): string {
 export function rendered(markdown: string): string {
   return show(tokensOf(markdown))
     .replaceAll(wordJoiner, "")
-    .replaceAll(/ (?=<\/(?:list_item|paragraph)>)/g, "")
+    .replaceAll(/[ \u00a0](?=<\/(?:list_item|paragraph)>)/g, "")
     .replaceAll(/<(strong|em|del)><\/\1>|<\/(strong|em|del)>( ?)<\2>/g, "$3");
 }
 
