@@ -36,7 +36,7 @@ import { keepCertificateFresh } from "./cluster/renewal.ts";
 import { openControlSocket } from "./control-socket.ts";
 import { createHeavyReaders } from "./heavy-reads/heavy-reader.ts";
 import { jobFigures, type Load, loadOf } from "./load.ts";
-import { masterKeyAt, requireSchoolKey } from "./master-key.ts";
+import { masterKeyAt, masterKeysAt, requireSchoolKey } from "./master-key.ts";
 import { answerMove, untilSchoolIsHere, watchForDeparture } from "./move/node-side.ts";
 import { openBlobs, requireSchoolFiles } from "./open-blobs.ts";
 import { openLimiter, openOwnBus, openSharedBus } from "./open-bus.ts";
@@ -121,9 +121,10 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       random,
       isSchoolNew: isNew(config, paths),
     });
+    const masterKeys = masterKeysAt(paths.masterKey);
     const seen: { cluster: Cluster | null } = { cluster: null };
     const membership = await openMembership({
-      ...{ config, paths, masterKey, clock, random, log },
+      ...{ config, paths, masterKey, masterKeys, clock, random, log },
       cluster: () => seen.cluster,
     });
     if (membership !== null) opened.push(() => membership.transport.close());
@@ -143,7 +144,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
     opened.push(watchForDeparture(store, clock, left.resolve));
     const { cluster } = store;
     seen.cluster = cluster;
-    const ownBlobs = await openBlobs({ config, store, clock, random, log });
+    const ownBlobs = await openBlobs({ config, store, masterKeys, clock, random, log });
     opened.push(() => ownBlobs.close());
     const group =
       membership === null || cluster === null || "folder" in ownBlobs
@@ -172,6 +173,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
         config.databaseUrl === null
           ? { engine: "sqlite", folder: paths.store }
           : { engine: "postgres", url: config.databaseUrl, replicaUrls: config.databaseReplicaUrls },
+      textKeys: masterKeys.texts,
       clock,
       log,
     });
@@ -210,6 +212,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       slices: parts.slices ?? slices,
       authenticator: createAuthenticator(tokens),
       tokens,
+      textKeys: masterKeys.texts,
       limiter: openLimiter(config, bus, clock),
       hasSearchAndModels: needs.searchAndModels,
       isDraining: () => isDraining,
@@ -226,7 +229,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       logArchive: config.logArchive === null ? null : { keepMs: logArchiveKeepMs(config) },
     });
     opened.push(() => kernel.close());
-    await requireSchoolKey(store, masterKey, { file: paths.masterKey, isMadeNow: !isKeyThere });
+    await requireSchoolKey(store, masterKeys, { file: paths.masterKey, isMadeNow: !isKeyThere });
     await requireSchoolFiles(ownBlobs, { config, store, log });
     const announcer = cluster === null ? null : createAnnouncer({ cluster, peers, clock, log });
     if (announcer !== null) opened.push(() => announcer.close());

@@ -66,18 +66,40 @@ const nodeCommands: readonly NodeCommand[] = [
   },
   {
     name: "backup",
-    summary: "Backs up everything except the master key into one file. The school can keep running.",
+    summary:
+      "Backs up everything except the master key into one encrypted file. The school can keep running.",
     takes: { operand: "file", findsSchool: true },
     run: async (config, { operand }) => (await import("./commands/backup.ts")).backup(config, operand, say),
   },
   {
     name: "restore",
     summary: "Restores a backup into an empty data folder or database, optionally up to a later time (--to).",
-    takes: { operand: "file", flags: { to: "value", "files-from": "value" } },
+    takes: { operand: "file", flags: { to: "value", "files-from": "value", "key-from": "value" } },
     async run(config, { operand, flags }) {
       const { restore } = await import("./commands/restore.ts");
-      return restore(config, { file: operand, to: flags.to, filesFrom: flags["files-from"] }, say);
+      return restore(
+        config,
+        { file: operand, to: flags.to, filesFrom: flags["files-from"], keyFrom: flags["key-from"] },
+        say,
+      );
     },
+  },
+  {
+    name: "decrypt",
+    summary: "Turns a backup into a plain tar archive, or a stored file into what was uploaded.",
+    takes: { operand: "file", flags: { output: "value" }, findsSchool: true },
+    run: async (config, { operand, flags }) =>
+      (await import("./encryption/commands.ts")).decrypt(
+        config,
+        { file: operand, output: flags.output },
+        say,
+      ),
+  },
+  {
+    name: "master-key add",
+    summary: "Starts a key rotation: adds a new key to the master key file, and says what to do next.",
+    takes: { findsSchool: true },
+    run: async (config) => (await import("./encryption/commands.ts")).addMasterKey(config, say),
   },
   {
     name: "move",

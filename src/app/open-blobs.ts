@@ -1,4 +1,5 @@
 /** Opens the files from the settings: in shared storage, or in the node's own folder. */
+
 import { existsSync } from "node:fs";
 import type { Clock } from "#base/clock.ts";
 import type { Random } from "#base/random.ts";
@@ -7,8 +8,10 @@ import { folderBucket } from "#engines/blobs/bucket/folder.ts";
 import type { Bucket } from "#engines/blobs/bucket/port.ts";
 import { type LocalBlobs, openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import { StorageUnavailable } from "#engines/blobs/port.ts";
+import type { MasterKeys } from "#engines/encryption/keys.ts";
 import type { Store } from "#engines/store/port.ts";
 import type { Log } from "#kernel/declare/log.ts";
+import { blobEncryptionOf } from "#kernel/encryption/current-key.ts";
 import { usedBlobsOf } from "#kernel/files/collector.ts";
 import { openSharedBlobStore, type SharedBlobStore } from "#kernel/files/shared/open.ts";
 import { recordedStorage, WrongStorage } from "#kernel/files/shared/school-folder.ts";
@@ -20,6 +23,7 @@ export type OpenedBlobs = LocalBlobs | SharedBlobStore;
 export interface BlobOptions {
   readonly config: Config;
   readonly store: Store;
+  readonly masterKeys: MasterKeys;
   readonly clock: Clock;
   readonly random: Random;
   readonly log: Log;
@@ -35,9 +39,11 @@ export async function openBlobs(options: BlobOptions): Promise<OpenedBlobs> {
   const { config, store, clock, random, log } = options;
   const paths = dataPathsOf(config);
   const address = storageAddressOf(config);
+  const encryption = blobEncryptionOf(store, options.masterKeys);
   if (address === null)
     return openLocalBlobStore({
       folder: paths.blobs,
+      encryption: { ...encryption, cacheFolder: paths.fileCache },
       usedBlobs: (names) => usedBlobsOf(store, names),
       clock,
       random,
@@ -45,7 +51,7 @@ export async function openBlobs(options: BlobOptions): Promise<OpenedBlobs> {
     });
   if (existsSync(paths.clusterNote)) throw clusterHasOwnFiles();
   const bucket = await openBucket(address, log);
-  return openSharedBlobStore({ store, bucket, clock, random, log, cacheFolder: paths.fileCache });
+  return openSharedBlobStore({ store, bucket, encryption, clock, random, log, cacheFolder: paths.fileCache });
 }
 
 export async function openBucket(address: StorageAddress, log: Log): Promise<Bucket> {

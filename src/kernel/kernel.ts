@@ -13,6 +13,7 @@ import type { Bus } from "#engines/bus/port.ts";
 import { asCaller, background as lyceumItself } from "#engines/caller.ts";
 import type { Models } from "#engines/chat/models.ts";
 import { type Embedder, noEmbedder } from "#engines/embedder/port.ts";
+import type { Keys } from "#engines/encryption/keys.ts";
 import type { Mailer } from "#engines/mail/port.ts";
 import { createOutbound } from "#engines/outbound/outbound.ts";
 import type { Store } from "#engines/store/port.ts";
@@ -32,6 +33,7 @@ import type { Actor } from "./declare/actor.ts";
 import type { Log } from "./declare/log.ts";
 import type { AttemptLimiter, FileInspector, Services, TokenSealer } from "./declare/services.ts";
 import type { Slice } from "./declare/slice.ts";
+import { storeWithTextKeys } from "./encryption/encrypted-texts.ts";
 import { hasOnlyCopies } from "./files/only-copies.ts";
 import { type CountDownload, createOpenDownloads } from "./files/open-downloads.ts";
 import { createLive, type Live } from "./live/live.ts";
@@ -82,6 +84,8 @@ export interface KernelParts {
   readonly slices: readonly Slice[];
   readonly authenticator: Authenticator;
   readonly tokens: TokenSealer;
+  /** For the columns that are encrypted. */
+  readonly textKeys: Keys;
   readonly limiter: AttemptLimiter;
   readonly clock: Clock;
   readonly random: Random;
@@ -178,7 +182,7 @@ export interface Kernel {
 
 /** Updates the schema and returns the kernel. Nothing runs yet. */
 export async function openKernel(given: KernelParts): Promise<Kernel> {
-  const parts = { ...given, store: tracedStore(given.store) };
+  const parts = { ...given, store: storeWithTextKeys(tracedStore(given.store), given.textKeys) };
   const { store, blobs, tokens, limiter, inspector, mailer, textIndex, publicUrl, clock, random } = parts;
   const registry = createRegistry(parts.slices);
   const migrations = migrationsOf(parts.slices);
@@ -191,6 +195,7 @@ export async function openKernel(given: KernelParts): Promise<Kernel> {
   const services: Services = {
     blobs,
     tokens,
+    masterKeyIds: () => parts.textKeys.all().map(({ id }) => id),
     limiter,
     inspector,
     mailer,

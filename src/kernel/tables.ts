@@ -1,4 +1,5 @@
 /** The kernel's own tables: their migrations, in order, and the columns with personal data. */
+
 import { moveMigration } from "#engines/store/move/move-table.ts";
 import type { Migration } from "#engines/store/port.ts";
 import { keyringMigrations } from "./access/keyring.ts";
@@ -6,6 +7,7 @@ import { openingMigrations } from "./access/restored-copy.ts";
 import { auditMigrations } from "./audit/audit.ts";
 import { idempotencyMigrations } from "./audit/idempotency-records.ts";
 import type { Slice, TableFacts } from "./declare/slice.ts";
+import { encryptionMigration } from "./encryption/tables.ts";
 import { eventLogMigrations, jobQueuesMigration } from "./events/event-log-tables.ts";
 import { blobMigrations } from "./files/blob-holds.ts";
 import { sharedStorageMigration } from "./files/shared/tables.ts";
@@ -22,6 +24,7 @@ export const kernelMigrations: readonly Migration[] = [
   roomsMigration,
   sharedStorageMigration,
   moveMigration,
+  encryptionMigration,
 ];
 
 /** The tables that the kernel creates. Idempotency records can contain names. They are kept for days and erased by actor. */
@@ -40,6 +43,8 @@ export const kernelTables: Readonly<Record<string, TableFacts>> = {
   upload_chunks: { personal: [] },
   school_move: { personal: [] },
   kernel_keys: { personal: [] },
+  master_keys: { personal: [] },
+  encryption_progress: { personal: [] },
   kernel_openings: { personal: [] },
   room_leases: { personal: [] },
   room_receipts: { personal: [] },

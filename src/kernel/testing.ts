@@ -15,6 +15,7 @@ import { type Random, seededRandom } from "#base/random.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import type { Bus } from "#engines/bus/port.ts";
 import { openTestModels } from "#engines/chat/testing/test-models.ts";
+import { masterKeysFrom } from "#engines/encryption/keys.ts";
 import { createFileInspector } from "#engines/inspector/inspector.ts";
 import { createRecordingMailer, type RecordingMailer } from "#engines/mail/testing/recording-mailer.ts";
 import { createOutbound } from "#engines/outbound/outbound.ts";
@@ -78,6 +79,8 @@ export interface TestKernelOptions {
   readonly random?: Random;
   /** For kernels on the same store, which must open each other's tokens. Default: from `random`. */
   readonly masterKey?: Uint8Array;
+  /** The master keys that rotations have added. A test can add more at any time. */
+  readonly laterKeys?: readonly Uint8Array[];
   /** The way to other kernels on the same store. */
   readonly bus?: Bus;
   /** An embedding model, which the caller closes. Default: none. */
@@ -108,7 +111,8 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
   const inspector = createFileInspector();
   const mailer = createRecordingMailer();
   const textIndex = openTextIndex({ folder: join(folder, "text-index") });
-  const keyring = createKeyring({ store, masterKey: options.masterKey ?? random.bytes(32), clock, random });
+  const masterKey = options.masterKey ?? random.bytes(32);
+  const keyring = createKeyring({ store, masterKey, clock, random });
   const tokens = createTokenSealer({ keyring, random });
   const languageModels = openTestModels(clock, join(folder, "models"), options.modelHub);
   const parts: KernelParts = {
@@ -126,6 +130,7 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
     slices: options.slices,
     authenticator: options.authenticator?.(tokens) ?? actorAuthenticator,
     tokens,
+    textKeys: masterKeysFrom(() => [masterKey, ...(options.laterKeys ?? [])]).texts,
     limiter: createAttemptLimiter(),
     clock,
     random,

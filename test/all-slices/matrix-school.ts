@@ -593,6 +593,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       getBackup: {},
       openSchool: {},
       checkFiles: {},
+      activateMasterKey: {},
       listJobs: {},
       retryJob: { jobId: courseId },
       cancelJob: { jobId: courseId },

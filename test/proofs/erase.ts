@@ -1,18 +1,23 @@
 /**
  * Erases someone who left something in every slice, on one node and on three. After all retention times have passed and
  * each node has restarted, no data folder may contain a byte of them: no name, address, word or file. Only their id may
- * remain, in the audit trail.
+ * remain, in the audit trail. Encryption hides nothing from the search: files are decrypted, and the ciphertext of their
+ * private texts must be gone too.
  */
+
 import assert from "node:assert/strict";
 import fs from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { setTimeout as sleep } from "node:timers/promises";
+import { sql } from "kysely";
+import { masterKeysAt } from "#app/master-key.ts";
+import { dataPathsOf } from "#app/settings/data-paths.ts";
 import { systemClock } from "#base/clock.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { openTestCluster, type TestCluster } from "../../src/app/testing/test-cluster.ts";
 import { erase, type LeftBehind, leaderOf, liveInSchool } from "./erase/person.ts";
-import { countOf, searchFolder } from "./erase/search.ts";
+import { countOf, type Found, searchDecrypted, searchFolder } from "./erase/search.ts";
 import type { ProofOptions } from "./run.ts";
 
 const day = 24 * 3_600_000;
@@ -42,8 +47,13 @@ async function proveOn(nodes: number, mark: string): Promise<string> {
     await cluster.settled(nodes);
     const person = await liveInSchool(cluster, mark);
     await untilIndexed(cluster, mark);
-    const before = searchFolder(cluster.folder, person.words);
-    for (const part of ["state.db", "log", "blobs", "outbox", "text-index"])
+    const keys = masterKeysAt(dataPathsOf(leaderOf(cluster).config).masterKey).files;
+    const search = (words: readonly string[]) => searchDecrypted(cluster.folder, words, keys);
+    const ciphertexts = await ciphertextsOf(cluster, person);
+    for (const each of ciphertexts)
+      assert(searchFolder(cluster.folder, [each]).places.size > 0, "before, it's stored");
+    const before = await search(person.words);
+    for (const part of ["state.db", "log", join("blobs", "blobs"), "outbox", "text-index"])
       assert(
         [...before.places.keys()].some((place) => place.includes(part)),
         `before, the words stand in ${part}`,
@@ -60,12 +70,12 @@ async function proveOn(nodes: number, mark: string): Promise<string> {
     const members = [...cluster.members];
     for (const member of members) await cluster.stop(member);
 
-    const words = [...person.words, person.email];
-    const after = searchFolder(cluster.folder, words);
+    const words = [...person.words, person.email, ...ciphertexts];
+    const after = await search(words);
     assert.deepEqual([...after.places], [], "no byte of any file holds a word of theirs");
     const logs = logged.filter((line) => words.some((word) => line.includes(word)));
     assert.deepEqual(logs, [], "no line of the log does");
-    const withId = [...searchFolder(cluster.folder, [person.id]).places.keys()];
+    const withId = [...(await search([person.id])).places.keys()];
     // A node that was behind when the others restarted may have got a snapshot, which is a copy of the database.
     const databases = withId.filter((place) => place.endsWith("state.db"));
     const snapshots = withId.filter((place) => /[\\/]snapshots[\\/][^\\/]+\.db$/.test(place));
@@ -78,7 +88,7 @@ async function proveOn(nodes: number, mark: string): Promise<string> {
     const [ids = 0] = [...databases, ...snapshots].map((place) =>
       idsInAudit(join(cluster.folder, place), person),
     );
-    assertShared(cluster.folder, person);
+    assertShared(await search([person.sharedFile]));
     const removed = (report.shares as { removed: number }[]).reduce((sum, share) => sum + share.removed, 0);
     return (
       `erasing on ${nodes === 1 ? "one node" : `${nodes} nodes`}: ${removed} rows gone; ${after.files} files of ` +
@@ -88,6 +98,17 @@ async function proveOn(nodes: number, mark: string): Promise<string> {
   } finally {
     await cluster.close();
   }
+}
+
+/** The start of what is stored for their message and their question to the tutor. A longer piece could span two pages. */
+async function ciphertextsOf(cluster: TestCluster, { id }: LeftBehind): Promise<string[]> {
+  const { value } = await leaderOf(cluster).node.kernel.store.read((database) =>
+    sql<{ text: string }>`select body as text from chat_messages where author_id = ${id}
+      union all select question from tutor_turns where person_id = ${id}
+      union all select title from tutor_conversations where person_id = ${id}`.execute(tablesOf(database)),
+  );
+  assert.equal(value.rows.length, 3);
+  return value.rows.map(({ text }) => text.slice(0, 50));
 }
 
 /** Restarts one node after the other, so that people can keep working. */
@@ -178,8 +199,7 @@ function idsInAudit(file: string, { id }: LeftBehind): number {
 }
 
 /** Files that others have submitted too must still exist. */
-function assertShared(folder: string, { sharedFile }: LeftBehind): void {
-  const { places } = searchFolder(folder, [sharedFile]);
+function assertShared({ places }: Found): void {
   assert(
     [...places.keys()].some((place) => place.includes("blobs")),
     "a file of somebody else's stays",

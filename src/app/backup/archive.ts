@@ -1,5 +1,4 @@
-/** A backup is a plain tar archive (POSIX ustar), so that any system can open it. It's written and read as a stream. */
-import { type FileHandle, open } from "node:fs/promises";
+/** Inside its encryption, a backup is a plain tar archive (POSIX ustar). It's written and read as a stream. */
 
 const block = 512;
 /** The largest number with eleven octal digits. Larger sizes are in base 256, like in GNU tar. */
@@ -34,41 +33,42 @@ export async function* writeArchive(
   yield Buffer.alloc(2 * block);
 }
 
-/** Passes each file in the archive at `path` to `take`, in order. `take` must read all of it. */
-export async function readArchive(path: string, take: (entry: ArchiveEntry) => Promise<void>): Promise<void> {
-  const file = await open(path, "r");
-  try {
-    let offset = 0;
-    for (;;) {
-      const head = await readExactly(file, offset, block);
-      offset += block;
-      if (head.every((byte) => byte === 0)) return;
-      const { name, bytes } = parseHeader(head);
-      await take({ name, bytes, content: piecesOf(file, offset, bytes) });
-      offset += bytes + padding(bytes);
+/** Passes each file in the archive to `take`, in order. `take` must read all of it. */
+export async function readArchive(
+  source: AsyncIterable<Uint8Array>,
+  take: (entry: ArchiveEntry) => Promise<void>,
+): Promise<void> {
+  const chunks = source[Symbol.asyncIterator]();
+  let rest: Uint8Array = new Uint8Array();
+  async function* next(bytes: number): AsyncGenerator<Uint8Array> {
+    for (let missing = bytes; missing > 0; ) {
+      if (rest.length === 0) {
+        const chunk = await chunks.next();
+        if (chunk.done === true) throw new ArchiveDamaged("The file is incomplete.");
+        rest = chunk.value;
+      }
+      const piece = rest.subarray(0, missing);
+      rest = rest.subarray(piece.length);
+      missing -= piece.length;
+      yield piece;
     }
+  }
+  const nextBuffer = async (bytes: number) => Buffer.concat(await Array.fromAsync(next(bytes)));
+  try {
+    for (
+      let head = await nextBuffer(block);
+      head.some((byte) => byte !== 0);
+      head = await nextBuffer(block)
+    ) {
+      const { name, bytes } = parseHeader(head);
+      await take({ name, bytes, content: next(bytes) });
+      await nextBuffer(padding(bytes));
+    }
+    // The source may only notice at its end that something is missing.
+    while ((await chunks.next()).done !== true);
   } finally {
-    await file.close();
+    await chunks.return?.();
   }
-}
-
-async function* piecesOf(file: FileHandle, start: number, bytes: number): AsyncGenerator<Uint8Array> {
-  for (let done = 0; done < bytes; ) {
-    const size = Math.min(1024 * 1024, bytes - done);
-    yield await readExactly(file, start + done, size);
-    done += size;
-  }
-}
-
-async function readExactly(file: FileHandle, position: number, size: number): Promise<Buffer> {
-  const buffer = Buffer.alloc(size);
-  let done = 0;
-  while (done < size) {
-    const { bytesRead } = await file.read(buffer, done, size - done, position + done);
-    if (bytesRead === 0) throw new ArchiveDamaged("The file is incomplete.");
-    done += bytesRead;
-  }
-  return buffer;
 }
 
 function header(name: string, bytes: number, modifiedAt: number): Buffer {

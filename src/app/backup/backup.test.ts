@@ -1,7 +1,8 @@
 /** Creates a backup while people work, restores it somewhere else, and compares the two. */
+
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
-import { createWriteStream } from "node:fs";
+import { createReadStream, createWriteStream } from "node:fs";
 import { mkdir, mkdtemp, readdir, readFile, rm, stat, truncate, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -13,6 +14,7 @@ import { after, before, test } from "node:test";
 import { notesSlice } from "#api/grpc/test-slice.ts";
 import { seededRandom } from "#base/random.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
+import { fixedKeys } from "#engines/encryption/keys.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { openSqliteStore } from "#engines/store/sqlite/open.ts";
 import { contentOf } from "#engines/store/sqlite/rows.ts";
@@ -63,6 +65,9 @@ async function writeBackup(name: string): Promise<string> {
   return file;
 }
 
+/** The archive alone, which is also what Lyceum 0.2 wrote. Encrypted backups are tested in `../encryption/`. */
+const plain = (path: string) => ({ path, keys: fixedKeys([]) });
+
 function blobPathsIn(name: string) {
   const data = join(folder, name);
   return { data, store: join(data, "store"), blobs: join(data, "blobs") };
@@ -81,12 +86,12 @@ test("what was acknowledged before the backup began is in it, row by row and fil
   await load;
 
   const paths = blobPathsIn("restored");
-  const { manifest } = await restoreBackup(file, paths);
+  const { manifest } = await restoreBackup(plain(file), paths);
   assert.ok((manifest.rows.notes ?? 0) >= 20);
 
   // Both databases have the same rows.
   const extracted = join(folder, "extracted.sqlite");
-  await readArchive(file, async ({ name, content }) => {
+  await readArchive(createReadStream(file), async ({ name, content }) => {
     const bytes = await buffer(Readable.from(content));
     if (name === databaseName) await writeFile(extracted, bytes);
   });
@@ -135,12 +140,12 @@ test("a backup that was cut off or damaged is refused, and the folder stays empt
   ] as const) {
     await writeFile(file, bytes);
     const paths = blobPathsIn("refused");
-    await assert.rejects(restoreBackup(file, paths), reason);
+    await assert.rejects(restoreBackup(plain(file), paths), reason);
     assert.deepEqual(await readdir(paths.data), []);
-    await assert.rejects(checkBackup(file), reason);
+    await assert.rejects(checkBackup(plain(file)), reason);
   }
   await writeFile(file, whole);
-  await checkBackup(file);
+  await checkBackup(plain(file));
 });
 
 test("a folder that holds something is not restored into, but the key may be there first", async () => {
@@ -150,12 +155,12 @@ test("a folder that holds something is not restored into, but the key may be the
   await writeFile(join(paths.data, "master.key"), "key");
   await writeFile(join(paths.data, "notes.txt"), "mine");
   await assert.rejects(
-    restoreBackup(file, paths),
+    restoreBackup(plain(file), paths),
     (error: Error) => error instanceof RestoreRefused && /notes\.txt/.test(error.message),
   );
   assert.equal(await readFile(join(paths.data, "notes.txt"), "utf8"), "mine");
   await rm(join(paths.data, "notes.txt"));
-  await restoreBackup(file, paths);
+  await restoreBackup(plain(file), paths);
   assert.equal(await readFile(join(paths.data, "master.key"), "utf8"), "key");
 });
 
@@ -182,9 +187,9 @@ test("a running node gives its backup over a socket that only its own user can o
   await assert.rejects(askRunningNode(data, "leave"), { name: "NodeRefused", message: "Not now." });
   const file = join(folder, "socket.tar");
   await pipeline(Readable.from(bytes ?? []), createWriteStream(file));
-  await checkBackup(file);
+  await checkBackup(plain(file));
   await truncate(file, 10_240);
-  await assert.rejects(checkBackup(file), /incomplete/);
+  await assert.rejects(checkBackup(plain(file)), /incomplete/);
   await socket?.close();
   assert.equal(await isNodeRunning(data), false);
   assert.equal(await backupOfRunningNode(data), null);

@@ -2,6 +2,7 @@
  * Backups of schools on PostgreSQL or S3. A backup always holds a SQLite database and the files, so it can be restored
  * in any size. The rows and files are copied and compared like in a move.
  */
+
 import { randomUUID } from "node:crypto";
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -11,10 +12,12 @@ import { hasClosed, readMove, saveMove } from "#engines/store/move/move-table.ts
 import { continueEventLog, readEventLogTail } from "#engines/store/move/tables.ts";
 import { type Store, tablesOf } from "#engines/store/port.ts";
 import { openSqliteReader } from "#engines/store/sqlite/reader.ts";
+import { blobEncryptionOf } from "#kernel/encryption/current-key.ts";
 import { blobKey } from "#kernel/files/shared/school-folder.ts";
 import { storageTables } from "#kernel/files/shared/tables.ts";
 import { migrationsOf } from "#kernel/tables.ts";
 import { sizeText } from "../commands/progress.ts";
+import { masterKeysAt } from "../master-key.ts";
 import { FileCopy, type FilePlace } from "../move/file-copy.ts";
 import { openTarget } from "../move/move.ts";
 import { openNewFiles, openOwnStore, prepareTarget } from "../move/places.ts";
@@ -28,11 +31,11 @@ type Progress = (text: string) => void;
 
 /** The settings of a single node in a temporary folder inside the data folder. */
 export async function scratchSchool(config: Config, cleanUp: AsyncDisposableStack): Promise<Config> {
-  const { data: parent } = dataPathsOf(config);
+  const { data: parent, masterKey } = dataPathsOf(config);
   await mkdir(parent, { recursive: true, mode: 0o700 });
   const data = await mkdtemp(join(parent, "backup-"));
   cleanUp.defer(() => rm(data, { recursive: true, force: true }));
-  return { ...config, data, databaseUrl: null, blobsUrl: null, logArchive: null };
+  return { ...config, data, masterKey, databaseUrl: null, blobsUrl: null, logArchive: null };
 }
 
 /** A temporary SQLite store with the rows of one snapshot of `school`. */
@@ -125,6 +128,7 @@ async function copyFiles(
   progress: Progress,
 ): Promise<void> {
   const own = { bucket: folderBucket(dataPathsOf(unpacked).blobs), keyOf: blobKey };
-  const files = new FileCopy(rowSource(store), own, storage);
+  const encryption = blobEncryptionOf(store, masterKeysAt(dataPathsOf(unpacked).masterKey));
+  const files = new FileCopy(rowSource(store), { source: own, target: storage, encryption });
   await files.copyAll(() => progress(`Copying ${files.files} files, ${sizeText(files.bytes)}`));
 }

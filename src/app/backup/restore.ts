@@ -1,11 +1,13 @@
 /** Restores a backup into an empty data folder. Everything is checked before it's put in place. */
+
 import { createHash } from "node:crypto";
 import { createWriteStream } from "node:fs";
 import { mkdir, readdir, rename, rm } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { blobPathsIn } from "#engines/blobs/local/paths.ts";
+import { fileEncryptor } from "#engines/encryption/files.ts";
 import { installSnapshot } from "#engines/store/sqlite/restore/restore.ts";
 import {
   type RestoredToMoment,
@@ -14,6 +16,7 @@ import {
 } from "#engines/store/sqlite/restore/restore-to-moment.ts";
 import { countRows } from "#engines/store/sqlite/snapshots/snapshot-counts.ts";
 import { type ArchiveEntry, readArchive } from "./archive.ts";
+import { archiveIn, type BackupFile, keyOfBackup } from "./backup-file.ts";
 import { backupFormat, blobName, databaseName, Manifest, manifestName } from "./manifest.ts";
 
 /** The backup can't be restored, or not here. The message says what to do. */
@@ -40,29 +43,33 @@ export interface LaterMoment {
 
 /** Reads the whole backup and compares every hash with the manifest. Writes nothing. */
 export async function checkBackup(
-  path: string,
+  file: BackupFile,
   onBytes: (bytes: number) => void = () => {},
 ): Promise<Manifest> {
-  return unpack(path, onBytes, async ({ content }) => {
+  return unpack(file, onBytes, async ({ content }) => {
     for await (const piece of content) void piece;
   });
 }
 
-/** Restores `path` into an empty data folder. */
+/** Restores `file` into an empty data folder. Throws `KeyMissing` before it changes anything. */
 export async function restoreBackup(
-  path: string,
+  file: BackupFile,
   folders: { readonly data: string; readonly store: string; readonly blobs: string },
   onBytes: (bytes: number) => void = () => {},
   moment: LaterMoment | null = null,
 ): Promise<Restored> {
   await requireEmpty(folders.data);
+  // The files of a plain backup are converted later, when the school has shown that it has the right key.
+  const key = await keyOfBackup(file);
   await mkdir(folders.data, { recursive: true, mode: 0o700 });
   const draft = join(folders.data, ".restoring");
   try {
-    const manifest = await unpack(path, onBytes, async ({ name, content }) => {
+    const manifest = await unpack(file, onBytes, async ({ name, content }) => {
       const target = placeOf(draft, name);
       await mkdir(dirname(target), { recursive: true, mode: 0o700 });
-      await pipeline(Readable.from(content), createWriteStream(target, { mode: 0o600, flush: true }));
+      const isPlain = key === null || name === databaseName;
+      const stored = isPlain ? content : fileEncryptor(key, basename(target))(content);
+      await pipeline(Readable.from(stored), createWriteStream(target, { mode: 0o600, flush: true }));
     });
     compareRows(manifest, countRows(join(draft, databaseName)));
     await mkdir(join(draft, "blobs"), { recursive: true, mode: 0o700 });
@@ -94,14 +101,15 @@ function placeOf(draft: string, name: string): string {
 
 /** Passes every file except the manifest to `take` and hashes it. Then compares the hashes with the manifest. */
 async function unpack(
-  path: string,
+  file: BackupFile,
   onBytes: (bytes: number) => void,
   take: (entry: ArchiveEntry) => Promise<void>,
 ): Promise<Manifest> {
+  const { path } = file;
   const found = new Map<string, { bytes: number; sha256: string }>();
   let manifest: Manifest | null = null;
   let total = 0;
-  await readArchive(path, async (entry) => {
+  await readArchive(archiveIn(file), async (entry) => {
     const { name, bytes } = entry;
     if (name === manifestName) {
       manifest = parseManifest(path, await textOf(entry.content));
@@ -164,7 +172,7 @@ function parseManifest(path: string, text: string): Manifest {
   return parsed.data;
 }
 
-async function requireEmpty(folder: string): Promise<void> {
+export async function requireEmpty(folder: string): Promise<void> {
   const names = await readdir(folder).catch((error: NodeJS.ErrnoException) => {
     if (error.code === "ENOENT") return [];
     throw error;

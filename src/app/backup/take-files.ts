@@ -1,9 +1,10 @@
 /** Copies files from another node's folder and checks their contents. For files that are newer than the backup. */
-import { createReadStream } from "node:fs";
-import { stat } from "node:fs/promises";
 import { join } from "node:path";
+import { encryptedBucket } from "#engines/blobs/bucket/encrypted.ts";
+import { folderBucket } from "#engines/blobs/bucket/folder.ts";
+import type { BlobEncryption } from "#engines/blobs/encryption.ts";
 import type { LocalBlobs } from "#engines/blobs/local/open.ts";
-import { blobPathsIn } from "#engines/blobs/local/paths.ts";
+import { blobKey } from "#kernel/files/shared/school-folder.ts";
 
 export interface TakenFiles {
   readonly taken: number;
@@ -15,31 +16,28 @@ export interface TakenFiles {
 export async function takeFilesFrom(
   blobs: LocalBlobs,
   wanted: readonly { readonly sha256: string }[],
-  from: string | null,
+  { from, encryption }: { readonly from: string | null; readonly encryption: BlobEncryption },
 ): Promise<TakenFiles> {
+  const folders = from === null ? [] : [from, join(from, "blobs")];
+  const sources = folders.map((folder) => encryptedBucket(folderBucket(folder), encryption));
+
+  async function take(sha256: string): Promise<boolean> {
+    for (const source of sources) {
+      const found = await source.stat(blobKey(sha256));
+      const body = found && (await source.get(blobKey(sha256)));
+      if (found === null || body === null) continue;
+      await blobs.take({ sha256, bytes: found.bytes }, body);
+      return true;
+    }
+    return false;
+  }
+
   let taken = 0;
   const missing: string[] = [];
   for (const { sha256 } of wanted) {
     if ((await blobs.stat(sha256)) !== null) continue;
-    const source = from === null ? null : await findFile(from, sha256);
-    if (source === null) {
-      missing.push(sha256);
-      continue;
-    }
-    await blobs.take({ sha256, bytes: source.bytes }, createReadStream(source.path));
-    taken += 1;
+    if (await take(sha256)) taken += 1;
+    else missing.push(sha256);
   }
   return { taken, missing };
-}
-
-async function findFile(
-  folder: string,
-  sha256: string,
-): Promise<{ readonly path: string; readonly bytes: number } | null> {
-  for (const root of [folder, join(folder, "blobs")]) {
-    const path = blobPathsIn(root).blob(sha256);
-    const facts = await stat(path).catch(() => null);
-    if (facts?.isFile() === true) return { path, bytes: facts.size };
-  }
-  return null;
 }

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { X509Certificate } from "node:crypto";
 import test from "node:test";
 import { seededRandom } from "#base/random.ts";
+import { masterKeysFrom } from "#engines/encryption/keys.ts";
 import { createAuthority, createNodeKeyAndRequest, identityOf } from "#engines/peer/trust/certificates.ts";
 import { clusterAdmission, openAuthority, sealAuthority } from "./authority.ts";
 
@@ -29,7 +30,10 @@ test("the authority opens under the master key of its own cluster only", async (
 test("a newcomer gets a certificate of the authority in its name, and the master key", async () => {
   const authority = await createAuthority({ clusterId: keys.clusterId, now });
   const sealedAuthority = sealAuthority(authority, keys, seededRandom(1));
-  const admission = clusterAdmission(keys, authority.certificate);
+  const admission = clusterAdmission(
+    { ...keys, allKeys: masterKeysFrom(() => [keys.masterKey]).master },
+    authority.certificate,
+  );
   const { certificateRequest } = await createNodeKeyAndRequest();
   const input = { sealedAuthority, certificateRequest, nodeId: "00000000000b", now };
   const certificate = new X509Certificate(await admission.issue(input));

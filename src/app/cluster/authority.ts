@@ -2,8 +2,10 @@
  * The key of the cluster's certificate authority, which adds nodes. It's in the store, so that every leader has it, and
  * encrypted with the master key, so that a copy of the database is useless.
  */
+
 import { hkdfSync } from "node:crypto";
 import type { Random } from "#base/random.ts";
+import type { Keys } from "#engines/encryption/keys.ts";
 import {
   type Authority,
   fingerprintOf,
@@ -51,7 +53,10 @@ export function openAuthority(sealed: string, { masterKey, clusterId }: Authorit
 }
 
 /** What the kernel needs to add nodes, on a node with the master key. */
-export function clusterAdmission(keys: AuthorityKeys, authorityCertificate: string): ClusterAdmission {
+export function clusterAdmission(
+  keys: AuthorityKeys & { readonly allKeys: Keys },
+  authorityCertificate: string,
+): ClusterAdmission {
   return {
     authority: authorityCertificate,
     fingerprint: fingerprintOf(authorityCertificate),
@@ -64,7 +69,7 @@ export function clusterAdmission(keys: AuthorityKeys, authorityCertificate: stri
         nodeId,
         now,
       }),
-    masterKey: () => Buffer.from(keys.masterKey).toString("base64"),
+    masterKey: () => Buffer.concat(keys.allKeys.all().map(({ bytes }) => bytes)).toString("base64"),
   };
 }
 

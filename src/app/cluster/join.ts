@@ -16,7 +16,7 @@ import { parseJoinToken } from "#engines/peer/trust/join-token.ts";
 import { masterKeyBytes } from "#kernel/access/keyring.ts";
 import { exits } from "../lifecycle/run-node.ts";
 import { requireReadable } from "../lifecycle/service-user.ts";
-import { keepMasterKey } from "../master-key.ts";
+import { keepMasterKeys } from "../master-key.ts";
 import { type Config, ConfigError } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
 import { schemaKnown } from "../slices.ts";
@@ -89,7 +89,7 @@ export async function joinCluster(config: Config, tokenText: string): Promise<No
     askToJoin({ token, request: { certificateRequest, ...about, schemaKnown }, clock: systemClock }),
   );
   const { nodeId, clusterId, certificate, authority } = answer;
-  await keepMasterKey(keyFile, masterKeyOf(answer.masterKey));
+  await keepMasterKeys(keyFile, masterKeysIn(answer.masterKey));
   const identity = { clusterId, nodeId };
   await saveIdentity(folder, { identity, credentials: { certificate, privateKey, authority } });
   await rm(pathOf(folder, pendingName), { force: true });
@@ -128,8 +128,11 @@ async function pendingJoin(folder: string): Promise<Pending> {
   return made;
 }
 
-function masterKeyOf(text: string): Uint8Array {
-  const key = Buffer.from(text, "base64");
-  if (key.length !== masterKeyBytes) throw new Error("the cluster sent a key with the wrong length");
-  return key;
+function masterKeysIn(text: string): Uint8Array[] {
+  const bytes = Buffer.from(text, "base64");
+  if (bytes.length === 0 || bytes.length % masterKeyBytes !== 0)
+    throw new Error("the cluster sent a key with the wrong length");
+  return Array.from({ length: bytes.length / masterKeyBytes }, (_key, at) =>
+    bytes.subarray(at * masterKeyBytes, (at + 1) * masterKeyBytes),
+  );
 }

@@ -1,6 +1,8 @@
 /** This node as a member of a cluster: its identity, its peer port, and what it needs to add other nodes. */
+
 import type { Clock } from "#base/clock.ts";
 import type { Random } from "#base/random.ts";
+import type { MasterKeys } from "#engines/encryption/keys.ts";
 import type { PeerTransport } from "#engines/peer/transport.ts";
 import { loadIdentity, type StoredIdentity } from "#engines/peer/trust/credentials-folder.ts";
 import { DataFolderRefused } from "#engines/store/folder-refused.ts";
@@ -28,6 +30,8 @@ export interface MembershipParts {
   /** The data folder, and the cluster folder in it. */
   readonly paths: { readonly data: string; readonly cluster: string };
   readonly masterKey: Uint8Array;
+  /** A new node gets all of them. */
+  readonly masterKeys: MasterKeys;
   /** Null until the store is open. */
   readonly cluster: () => Cluster | null;
   readonly clock: Clock;
@@ -60,7 +64,10 @@ export async function openMembership(parts: MembershipParts): Promise<Membership
     }),
   );
   await transport.listen();
-  const admission = clusterAdmission({ masterKey, clusterId }, stored.credentials.authority);
+  const admission = clusterAdmission(
+    { masterKey, allKeys: parts.masterKeys.master, clusterId },
+    stored.credentials.authority,
+  );
   const about = aboutOf(config, expectedListening(config));
   return {
     stored,

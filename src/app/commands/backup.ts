@@ -1,18 +1,24 @@
-/** `lyceum backup <file>`: everything except the master key in one file. The node can be running or stopped. */
+/** `lyceum backup <file>`: everything except the master key in one encrypted file. The node can be running or stopped. */
 
 import { createWriteStream, existsSync } from "node:fs";
 import { mkdir, rename, rm, stat } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
+import { present } from "#base/assert.ts";
 import { systemClock } from "#base/clock.ts";
 import { systemRandom } from "#base/random.ts";
+import { fixedKeys, type Key } from "#engines/encryption/keys.ts";
+import { currentKey } from "#kernel/encryption/current-key.ts";
 import { backUp } from "../backup/back-up.ts";
+import { encryptBackup } from "../backup/backup-file.ts";
 import { noteBackup } from "../backup/last-backup.ts";
 import { snapshotInSqlite } from "../backup/other-places.ts";
 import { checkBackup } from "../backup/restore.ts";
 import { backupOfRunningNode } from "../control-socket.ts";
+import { openStoreToRead } from "../heavy-reads/read-store.ts";
 import { exits } from "../lifecycle/run-node.ts";
+import { masterKeysAt, schoolKeysAt } from "../master-key.ts";
 import { openOwnStore, placeOf } from "../move/places.ts";
 import { openBlobs } from "../open-blobs.ts";
 import { type Config, ConfigError } from "../settings/config.ts";
@@ -28,6 +34,7 @@ export async function backup(config: Config, file: string, say: (text: string) =
   if (existsSync(target)) throw new ConfigError(`${target} already exists. Choose another name.`);
   if (config.databaseUrl === null && !existsSync(paths.store))
     throw new ConfigError(`There is no school in ${paths.data}. Choose its folder with --data.`);
+  const key = await keyForBackup(config);
   await mkdir(dirname(target), { recursive: true });
   const draft = `${target}.part`;
   const progress = progressLine(say);
@@ -36,12 +43,14 @@ export async function backup(config: Config, file: string, say: (text: string) =
     const source = running ?? ownBackup(config, progress.show, say);
     await pipeline(
       Readable.from(
-        counted(source, (bytes) => progress.show(`Writing ${sizeText(bytes)}`)),
+        counted(encryptBackup(source, key), (bytes) => progress.show(`Writing ${sizeText(bytes)}`)),
         { objectMode: false },
       ),
       createWriteStream(draft, { mode: 0o600, flush: true }),
     );
-    const manifest = await checkBackup(draft, (bytes) => progress.show(`Checking ${sizeText(bytes)}`));
+    const manifest = await checkBackup({ path: draft, keys: fixedKeys([key]) }, (bytes) =>
+      progress.show(`Checking ${sizeText(bytes)}`),
+    );
     await rename(draft, target);
     await noteBackup(paths, manifest.createdAt);
     progress.end();
@@ -49,12 +58,35 @@ export async function backup(config: Config, file: string, say: (text: string) =
     say(
       `Created ${target}: ${rows} rows, ${manifest.files.length - 1} files, ${sizeText((await stat(target)).size)}. Everything was checked.\n`,
     );
-    say(`The backup doesn't include the master key. Keep a copy of ${paths.masterKey} somewhere else.\n`);
+    say(
+      `The backup is encrypted, and can't be restored without ${paths.masterKey}. Keep a copy of that file somewhere else.\n`,
+    );
     return exits.ok;
   } catch (error) {
     progress.end();
     await rm(draft, { force: true });
     throw error;
+  }
+}
+
+/** Checks the key file against the school first. A backup under a wrong key would look fine until it's needed. */
+async function keyForBackup(config: Config): Promise<Key> {
+  const { store: folder, masterKey: keyFile } = dataPathsOf(config);
+  const url = config.databaseUrl;
+  const engine = url === null ? "sqlite" : "postgres";
+  const store = await openStoreToRead(
+    url === null ? { engine: "sqlite", folder } : { engine: "postgres", url },
+  );
+  try {
+    const state = await databaseState({ ...store, engine });
+    if (state.kind === "empty")
+      throw new ConfigError(`There is no school in ${placeOf(config)}. Check the settings.`);
+    if (state.kind === "arriving") throw new ConfigError(`No backup was created. ${state.problem}`);
+    const { files } = await schoolKeysAt(keyFile, store);
+    const { value: current } = await store.read((database) => currentKey(database, files));
+    return present(current ?? files.first, "a key file has a key");
+  } finally {
+    await store.close();
   }
 }
 
@@ -67,15 +99,20 @@ async function* ownBackup(
   await using cleanUp = new AsyncDisposableStack();
   const school = await openOwnStore(config, cleanUp);
   const state = await databaseState(school);
-  if (state.kind === "empty")
-    throw new ConfigError(`There is no school in ${placeOf(config)}. Check the settings.`);
-  if (state.kind === "arriving") throw new ConfigError(`No backup was created. ${state.problem}`);
   // It's still allowed, as the way back if the new database is lost.
   if (state.kind === "moved")
     say(
       "Warning: the school has moved away from this database, so this backup has no work from after the move.\n",
     );
-  const parts = { config, store: school, clock: systemClock, random: systemRandom, log: () => {} };
+  const masterKeys = masterKeysAt(dataPathsOf(config).masterKey);
+  const parts = {
+    config,
+    store: school,
+    masterKeys,
+    clock: systemClock,
+    random: systemRandom,
+    log: () => {},
+  };
   const blobs = cleanUp.adopt(await openBlobs(parts), (each) => each.close());
   const store =
     school.engine === "sqlite" ? school : await snapshotInSqlite(config, school, cleanUp, progress);

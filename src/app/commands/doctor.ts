@@ -4,20 +4,20 @@ import { existsSync } from "node:fs";
 import { access, constants, readFile, stat, statfs } from "node:fs/promises";
 import { createServer } from "node:net";
 import { archiveFinding, verifyDataFolder } from "#engines/store/sqlite/verify.ts";
-import { checkMasterKey, MasterKeyWrong } from "#kernel/access/keyring.ts";
 import { findOpening } from "#kernel/access/restored-copy.ts";
 import { countOpenJobs } from "#kernel/jobs/job-admin.ts";
 import { diskFreeBytesMin } from "#slices/cluster/api.ts";
 import { clusterFindings } from "../cluster/folder-findings.ts";
 import { askRunningNode, isNodeRunning } from "../control-socket.ts";
+import { encryptionFindings } from "../encryption/findings.ts";
 import type { Finding } from "../finding.ts";
 import { openStoreToRead } from "../heavy-reads/read-store.ts";
 import { exits } from "../lifecycle/run-node.ts";
 import { unreadableFiles } from "../lifecycle/service-user.ts";
-import { foreignKey, readMasterKey } from "../master-key.ts";
+import { readMasterKey, schoolKeysAt } from "../master-key.ts";
 import { placeOf } from "../move/places.ts";
 import { embedderFinding } from "../open-embedder.ts";
-import { type Config, describeConfig, type Provenance } from "../settings/config.ts";
+import { type Config, ConfigError, describeConfig, type Provenance } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
 import { type DatabaseState, databaseState } from "./database-state.ts";
 import { fileFindings } from "./file-findings.ts";
@@ -62,6 +62,7 @@ export async function examine(config: Config): Promise<Finding[]> {
     ...(isSchool ? [...(await closedFindings(config)), ...(await jobFindings(config))] : []),
     ...(isSchool ? await fileFindings(config, () => readSchool(config)) : []),
     ...("problem" in state ? [] : [await keyFinding(config, paths.masterKey, isSchool)]),
+    ...(isSchool ? await encryptionFindings(config, () => readSchool(config)) : []),
     ...unreadableFiles(config).map((message) => ({ level: "error" as const, message })),
     ...(await certificateFindings(config)),
     ...(await clusterFindings(paths.cluster, Date.now())),
@@ -259,20 +260,20 @@ async function keyFinding(config: Config, path: string, isSchool: boolean): Prom
 /** Why the school wouldn't start with the key at `path`, or null. */
 async function keyProblem(config: Config, path: string, isSchool: boolean): Promise<string | null> {
   try {
-    const masterKey = await readMasterKey(path);
+    await readMasterKey(path);
     if (!isSchool) return null;
     const store = await readSchool(config);
     try {
-      await checkMasterKey(store, masterKey);
+      await schoolKeysAt(path, store);
       return null;
     } finally {
       await store.close();
     }
   } catch (error) {
-    if (error instanceof MasterKeyWrong) return foreignKey(path);
+    if (error instanceof ConfigError) return error.message;
     const message = error instanceof Error ? error.message : String(error);
     // A database without a school accepts any key.
-    return /kernel_keys/.test(message) ? null : `Couldn't check the master key: ${message}`;
+    return /kernel_keys|master_keys/.test(message) ? null : `Couldn't check the master key: ${message}`;
   }
 }
 

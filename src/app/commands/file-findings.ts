@@ -1,16 +1,24 @@
 /** What `lyceum doctor` finds out about the school's files. */
-import { createHash, hash, randomUUID } from "node:crypto";
-import { createReadStream, existsSync } from "node:fs";
+
+import { hash, randomUUID } from "node:crypto";
+import { existsSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { Readable } from "node:stream";
+import type { StorageAddress } from "#engines/blobs/bucket/address.ts";
+import { encryptedBucket } from "#engines/blobs/bucket/encrypted.ts";
+import { folderBucket } from "#engines/blobs/bucket/folder.ts";
 import type { Bucket } from "#engines/blobs/bucket/port.ts";
+import { type BlobEncryption, noEncryption } from "#engines/blobs/encryption.ts";
 import { blobPathsIn } from "#engines/blobs/local/paths.ts";
 import { StorageUnavailable } from "#engines/blobs/port.ts";
+import { KeyMissing } from "#engines/encryption/keys.ts";
 import type { StoreReader } from "#engines/store/sqlite/reader.ts";
 import { blobsInUse, countBlobsInUse } from "#kernel/files/scrub.ts";
-import { findFolder, type Keys, otherClaimsIn } from "#kernel/files/shared/school-folder.ts";
+import { blobKey, findFolder, type Keys, otherClaimsIn } from "#kernel/files/shared/school-folder.ts";
 import type { Finding } from "../finding.ts";
+import { masterKeysAt } from "../master-key.ts";
+import { isIntact } from "../move/file-copy.ts";
 import { openBucket, storageAddressOf } from "../open-blobs.ts";
 import type { Config } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
@@ -25,13 +33,36 @@ export async function fileFindings(
   config: Config,
   readSchool: () => Promise<StoreReader>,
 ): Promise<Finding[]> {
+  const { blobs, masterKey } = dataPathsOf(config);
   const address = storageAddressOf(config);
-  if (address === null) return ownFileFindings(dataPathsOf(config).blobs);
+  // Another finding is about a key file that can't be read.
+  const encryption = await Promise.try(masterKeysAt, masterKey).then(
+    ({ files }) => ({ ...noEncryption, keys: files }),
+    () => noEncryption,
+  );
+  try {
+    return await (address === null
+      ? ownFileFindings(blobs, encryption)
+      : storageFindings(address, encryption, readSchool));
+  } catch (error) {
+    if (!(error instanceof KeyMissing)) throw error;
+    return [
+      { level: "warn", message: "The files can't be checked without the key that they are encrypted with." },
+    ];
+  }
+}
+
+async function storageFindings(
+  address: StorageAddress,
+  encryption: BlobEncryption,
+  readSchool: () => Promise<StoreReader>,
+): Promise<Finding[]> {
   const bucket = await openBucket(address, () => {});
   try {
     const store = await readSchool();
-    return await sharedFileFindings(store, bucket).finally(() => store.close());
+    return await sharedFileFindings(store, encryptedBucket(bucket, encryption)).finally(() => store.close());
   } catch (error) {
+    if (error instanceof KeyMissing) throw error;
     if (error instanceof StorageUnavailable) return [{ level: "error", message: error.problem }];
     return [{ level: "warn", message: "The files can't be checked before the school's database works." }];
   } finally {
@@ -54,8 +85,11 @@ async function sharedFileFindings(store: StoreReader, bucket: Bucket): Promise<F
   for (const { sha256, bytes } of sample) {
     const key = keys.blob(sha256);
     const found = await bucket.stat(key);
-    const body = found !== null && bytes <= readBytesMax ? await bucket.get(key) : null;
-    if (found?.bytes === bytes && (body === null || (await sha256Of(body)) === sha256)) continue;
+    if (
+      found?.bytes === bytes &&
+      (bytes > readBytesMax || (await isIntact({ bucket, keyOf: keys.blob }, sha256)))
+    )
+      continue;
     const fault = found === null ? "missing" : "damaged";
     findings.push({
       level: "error",
@@ -84,7 +118,7 @@ async function probe(bucket: Bucket, keys: Keys): Promise<Finding[]> {
 }
 
 /** Reads some files again and compares them with their hashes. */
-async function ownFileFindings(folder: string): Promise<Finding[]> {
+async function ownFileFindings(folder: string, encryption: BlobEncryption): Promise<Finding[]> {
   const root = blobPathsIn(folder).blobs;
   if (!existsSync(root)) return [];
   const entries = await readdir(root, { recursive: true, withFileTypes: true });
@@ -92,8 +126,9 @@ async function ownFileFindings(folder: string): Promise<Finding[]> {
   const findings: Finding[] = [];
   const step = Math.max(1, Math.ceil(files.length / sampleMax));
   const sample = files.filter((_file, index) => index % step === 0);
+  const own = { bucket: encryptedBucket(folderBucket(folder), encryption), keyOf: blobKey };
   for (const file of sample)
-    if ((await sha256Of(createReadStream(file))) !== basename(file))
+    if (!(await isIntact(own, basename(file))))
       findings.push({ level: "error", message: `The file ${file} is damaged. Restore it from a backup.` });
   if (findings.length === 0)
     findings.push({
@@ -101,10 +136,4 @@ async function ownFileFindings(folder: string): Promise<Finding[]> {
       message: `${files.length} files. Checked ${sample.length} of them, and they are fine.`,
     });
   return findings;
-}
-
-async function sha256Of(source: AsyncIterable<Uint8Array>): Promise<string> {
-  const hasher = createHash("sha256");
-  for await (const piece of source) hasher.update(piece);
-  return hasher.digest("hex");
 }

@@ -1,13 +1,17 @@
 /**
  * `lyceum restore <file>`: restores a backup into an empty data folder or database. With the log archive, also up to a later time.
  */
+
 import { existsSync } from "node:fs";
 import { systemClock } from "#base/clock.ts";
 import { systemRandom } from "#base/random.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
+import { KeyMissing } from "#engines/encryption/keys.ts";
 import { openSqliteReader } from "#engines/store/sqlite/reader.ts";
 import type { RestoredToMoment, Until } from "#engines/store/sqlite/restore/restore-to-moment.ts";
+import { blobEncryptionOf } from "#kernel/encryption/current-key.ts";
 import { usedBlobs } from "../backup/back-up.ts";
+import { type BackupFile, keyOfBackup } from "../backup/backup-file.ts";
 import {
   fillDatabase,
   forgetOldPlace,
@@ -15,9 +19,10 @@ import {
   openRestoreTarget,
   scratchSchool,
 } from "../backup/other-places.ts";
-import { type LaterMoment, restoreBackup } from "../backup/restore.ts";
+import { type LaterMoment, requireEmpty, restoreBackup } from "../backup/restore.ts";
 import { takeFilesFrom } from "../backup/take-files.ts";
 import { exits } from "../lifecycle/run-node.ts";
+import { keepMasterKeys, keyNeeded, masterKeysAt, readKeyFile } from "../master-key.ts";
 import { placeOf } from "../move/places.ts";
 import { type Config, ConfigError } from "../settings/config.ts";
 import { type DataPaths, dataPathsOf } from "../settings/data-paths.ts";
@@ -29,6 +34,8 @@ export interface RestoreOptions {
   readonly to?: string | undefined;
   /** A data folder or its `blobs` folder, for files that are newer than the backup. */
   readonly filesFrom?: string | undefined;
+  /** A copy of the master key file. The restored school gets its own copy. */
+  readonly keyFrom?: string | undefined;
 }
 
 export async function restore(
@@ -36,9 +43,15 @@ export async function restore(
   options: RestoreOptions,
   say: (text: string) => void,
 ): Promise<number> {
-  if (!existsSync(options.file)) throw new ConfigError(`${options.file} doesn't exist.`);
+  for (const path of [options.file, options.keyFrom])
+    if (path !== undefined && !existsSync(path)) throw new ConfigError(`${path} doesn't exist.`);
   const paths = dataPathsOf(config);
   const moment = laterMoment(config, options);
+  const file = await openBackup(options, paths.masterKey);
+  if (options.keyFrom !== undefined) {
+    if (config.databaseUrl === null) await requireEmpty(paths.data);
+    await keepMasterKeys(paths.masterKey, readKeyFile(options.keyFrom));
+  }
   const progress = progressLine(say);
   await using cleanUp = new AsyncDisposableStack();
   cleanUp.defer(progress.end);
@@ -46,7 +59,7 @@ export async function restore(
   // Every backup is a SQLite database, so one for PostgreSQL takes a detour.
   const unpacked = database === null ? config : await scratchSchool(config, cleanUp);
   const restored = await restoreBackup(
-    options.file,
+    file,
     dataPathsOf(unpacked),
     (bytes) => progress.show(`Restoring ${sizeText(bytes)}`),
     moment,
@@ -71,6 +84,18 @@ export async function restore(
       `Now copy the school's master key to ${paths.masterKey}. Backups don't include it, and the school can't start without it.\n`,
     );
   return exits.ok;
+}
+
+/** Refuses a backup whose key isn't there, before anything is changed. */
+async function openBackup({ file: path, keyFrom }: RestoreOptions, ownKeyFile: string): Promise<BackupFile> {
+  const keyFile = keyFrom ?? ownKeyFile;
+  const file = { path, keys: masterKeysAt(keyFile).files };
+  await keyOfBackup(file).catch((error: unknown) => {
+    throw error instanceof KeyMissing
+      ? keyNeeded(error, { file: path, keyFile, option: "--key-from" })
+      : error;
+  });
+  return file;
 }
 
 function describeAdded({ ms, replayed, restoredAt, unreachableUntil }: RestoredToMoment): readonly string[] {
@@ -117,10 +142,19 @@ async function completeFiles(
   say: (text: string) => void,
 ): Promise<void> {
   const store = openSqliteReader({ folder: paths.store });
-  const blobs = await openLocalBlobStore({ folder: paths.blobs, clock: systemClock, random: systemRandom });
+  const encryption = {
+    ...blobEncryptionOf(store, masterKeysAt(paths.masterKey)),
+    cacheFolder: paths.fileCache,
+  };
+  const blobs = await openLocalBlobStore({
+    folder: paths.blobs,
+    encryption,
+    clock: systemClock,
+    random: systemRandom,
+  });
   try {
     const wanted = (await usedBlobs(store)).filter(({ holders }) => holders > 0);
-    const { taken, missing } = await takeFilesFrom(blobs, wanted, from);
+    const { taken, missing } = await takeFilesFrom(blobs, wanted, { from, encryption });
     if (taken > 0)
       say(
         `Copied ${taken === 1 ? "1 file that was" : `${taken} files that were`} uploaded after the backup, from ${from}.\n`,

@@ -1,4 +1,5 @@
 /** Long reads in real processes: they answer like this one would, can be stopped, and leave nothing behind. */
+
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -12,6 +13,7 @@ import type { JsonObject } from "#base/json.ts";
 import { systemRandom } from "#base/random.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import { openTestModels } from "#engines/chat/testing/test-models.ts";
+import { masterKeysFrom } from "#engines/encryption/keys.ts";
 import { createFileInspector } from "#engines/inspector/inspector.ts";
 import { createRecordingMailer } from "#engines/mail/testing/recording-mailer.ts";
 import { openPostgresStore } from "#engines/store/postgres/open.ts";
@@ -80,8 +82,10 @@ async function openSchool(
   const blobs = await openLocalBlobStore({ folder: join(folder, "blobs"), clock, random, report: log });
   const masterKey = random.bytes(32);
   const tokens = createTokenSealer({ keyring: createKeyring({ store, masterKey, clock, random }), random });
+  const textKeys = masterKeysFrom(() => [masterKey]).texts;
   const logged: string[] = [];
   const readers = createHeavyReaders({
+    textKeys,
     source:
       database === null
         ? { engine: "sqlite", folder: storeFolder }
@@ -102,6 +106,7 @@ async function openSchool(
     slices,
     authenticator: createAuthenticator(tokens),
     tokens,
+    textKeys,
     limiter: createAttemptLimiter(),
     clock,
     random,

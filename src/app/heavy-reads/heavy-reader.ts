@@ -9,6 +9,7 @@ import { fileURLToPath } from "node:url";
 import { type Clock, systemClock } from "#base/clock.ts";
 import { startProcess } from "#base/workers/process.ts";
 import { background, currentCaller } from "#engines/caller.ts";
+import type { Keys } from "#engines/encryption/keys.ts";
 import { FairQueue } from "#engines/fair-queue.ts";
 import { type Failure, refusalOf, Unavailable } from "#kernel/declare/errors.ts";
 import type { Log } from "#kernel/declare/log.ts";
@@ -41,6 +42,8 @@ export const heavyReaderLimits: HeavyReaderLimits = {
 
 export interface HeavyReaderOptions {
   readonly source: ReadSource;
+  /** The only keys that the processes get. A person's export has their conversations. */
+  readonly textKeys?: Keys;
   readonly log: Log;
   readonly clock?: Clock;
   readonly limits?: Partial<HeavyReaderLimits>;
@@ -139,7 +142,8 @@ export function createHeavyReaders(options: HeavyReaderOptions): HeavyReaders {
     reader.process.ref();
     reader.process.channel?.ref();
     job.cancelTimer = clock.after(limits.readMsMax, () => stop(job, tooLong(limits.readMsMax)));
-    tell(reader, { read: job.read });
+    const textKeys = (options.textKeys?.all() ?? []).map(({ id, bytes }) => ({ id, bytes: [...bytes] }));
+    tell(reader, { read: job.read, textKeys });
   }
 
   function rest(reader: Reader): void {

@@ -5,7 +5,7 @@ import { MoveRefused } from "#engines/store/move/departure.ts";
 import { readMove } from "#engines/store/move/move-table.ts";
 import { progressLine } from "../commands/progress.ts";
 import { exits } from "../lifecycle/run-node.ts";
-import { keepMasterKey, readMasterKey } from "../master-key.ts";
+import { keepMasterKeys, readKeyFile } from "../master-key.ts";
 import { type Config, ConfigError, type Setting, settings } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
 import { cancelMove, type Moved, type MoveOptions, type MoveReporter, moveSchool } from "./move.ts";
@@ -35,7 +35,7 @@ export async function move(from: Config, flags: Flags, say: (text: string) => vo
     return exits.ok;
   }
   const [oldKey, newKey] = [dataPathsOf(from).masterKey, dataPathsOf(to).masterKey];
-  if (newKey !== oldKey && existsSync(oldKey)) await keepMasterKey(newKey, await readMasterKey(oldKey));
+  if (newKey !== oldKey && existsSync(oldKey)) await keepMasterKeys(newKey, readKeyFile(oldKey));
 
   const moved = await moveSchool(options).catch(async (error: unknown) => {
     await stayIfSafe(options);

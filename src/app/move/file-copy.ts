@@ -1,7 +1,10 @@
 /** Copies files between any two places. Each is read back and compared with its hash. */
+
 import { present } from "#base/assert.ts";
+import { encryptedBucket } from "#engines/blobs/bucket/encrypted.ts";
 import type { Bucket } from "#engines/blobs/bucket/port.ts";
 import { verified } from "#engines/blobs/bucket/verified.ts";
+import type { BlobEncryption } from "#engines/blobs/encryption.ts";
 import { BlobError } from "#engines/blobs/port.ts";
 import { MoveRefused } from "#engines/store/move/departure.ts";
 import { tablesOf } from "#engines/store/port.ts";
@@ -19,6 +22,13 @@ export interface FilePlace {
   readonly fetch?: (sha256: string) => Promise<unknown>;
 }
 
+export interface FileCopyEnds {
+  readonly source: FilePlace;
+  readonly target: FilePlace;
+  /** The school's, which is the same at both ends. */
+  readonly encryption: BlobEncryption;
+}
+
 type BlobRow = Pick<BlobTables["blobs"], "sha256" | "bytes" | "released_at">;
 
 export class FileCopy {
@@ -30,10 +40,10 @@ export class FileCopy {
   readonly #source: FilePlace;
   readonly #target: FilePlace;
 
-  constructor(rows: RowSource, source: FilePlace, target: FilePlace) {
+  constructor(rows: RowSource, { source, target, encryption }: FileCopyEnds) {
     this.#rows = rows;
-    this.#source = source;
-    this.#target = target;
+    this.#source = { ...source, bucket: encryptedBucket(source.bucket, encryption) };
+    this.#target = { ...target, bucket: encryptedBucket(target.bucket, encryption) };
   }
 
   /** Copies every file that has a row. `onProgress` gets the share that is done. */
@@ -108,7 +118,8 @@ export class FileCopy {
   }
 }
 
-async function isIntact({ bucket, keyOf }: FilePlace, sha256: string): Promise<boolean> {
+/** Reads the whole file, and compares it with its hash. */
+export async function isIntact({ bucket, keyOf }: FilePlace, sha256: string): Promise<boolean> {
   const body = await bucket.get(keyOf(sha256));
   if (body === null) return false;
   return unlessDamaged(

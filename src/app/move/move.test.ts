@@ -1,4 +1,5 @@
 /** Moves on real SQLite and PostgreSQL, with a folder as storage. `npm run prove -- move` uses processes and S3. */
+
 import assert from "node:assert/strict";
 import { hash } from "node:crypto";
 import { rm } from "node:fs/promises";
@@ -6,6 +7,7 @@ import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
 import { present } from "#base/assert.ts";
+import { blobPathsIn } from "#engines/blobs/local/paths.ts";
 import { readMove, saveMove } from "#engines/store/move/move-table.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { temporaryFolder } from "#engines/store/sqlite/test-store.ts";
@@ -16,6 +18,7 @@ import { backup } from "../commands/backup.ts";
 import { restore } from "../commands/restore.ts";
 import { type Node, openNode } from "../compose.ts";
 import { type Config, readConfig } from "../settings/config.ts";
+import { dataPathsOf } from "../settings/data-paths.ts";
 import { withoutModel } from "../testing/environment.ts";
 import { move } from "./command.ts";
 import { cancelMove, moveSchool } from "./move.ts";
@@ -80,7 +83,7 @@ test("a running school moves to PostgreSQL and back, and its backups restore any
 
   const first = await run(small);
   await addFile(first, "lost");
-  await rm(await first.kernel.services.blobs.localPath(hash("sha256", "lost")));
+  await rm(blobPathsIn(dataPathsOf(small).blobs).blob(hash("sha256", "lost")));
   await assert.rejects(move(small, toLarge, quiet), /missing or damaged/);
   await addFile(first, "lost");
 
@@ -133,7 +136,7 @@ test("a running school moves to PostgreSQL and back, and its backups restore any
       const file = join(folder, "school.backup");
       await backup(large, file, quiet);
       const copy = configOf("c", { "blobs-url": storage });
-      await restore(copy, { file }, quiet);
+      await restore(copy, { file, keyFrom: dataPathsOf(large).masterKey }, quiet);
       const node = await run(copy);
       await demandFiles(node, acknowledged);
       present(node.kernel.services.restoredCopy.closedSince(), "it is closed");

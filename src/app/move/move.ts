@@ -6,6 +6,7 @@
  * 3. The old database closes for changes, and the rest is copied.
  * 4. The new database opens. Never before the old one is closed, so at no time do both accept changes.
  */
+
 import { randomUUID } from "node:crypto";
 import { type ChangedRow, type Move, MoveRefused } from "#engines/store/move/departure.ts";
 import {
@@ -19,7 +20,9 @@ import {
 import { continueEventLog, readEventLogTail } from "#engines/store/move/tables.ts";
 import type { Store } from "#engines/store/port.ts";
 import { findOpening } from "#kernel/access/restored-copy.ts";
+import { blobEncryptionOf } from "#kernel/encryption/current-key.ts";
 import { sizeText } from "../commands/progress.ts";
+import { schoolKeysAt } from "../master-key.ts";
 import type { Config } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
 import { FileCopy } from "./file-copy.ts";
@@ -78,6 +81,7 @@ export async function moveSchool(options: MoveOptions): Promise<Moved | null> {
       "This school was restored and is still closed. Open it first, or restore it into the new place.",
     );
 
+  const encryption = blobEncryptionOf(old.store, await schoolKeysAt(dataPathsOf(from).masterKey, old.store));
   await using cleanUp = new AsyncDisposableStack();
   await prepareTarget(target, to);
   const source = rowSource(old.store);
@@ -89,7 +93,7 @@ export async function moveSchool(options: MoveOptions): Promise<Moved | null> {
     ...(old.departure.fetch && { fetch: old.departure.fetch }),
   };
   const newFiles = await openNewFiles(to, target, cleanUp);
-  const files = new FileCopy(source, oldFiles, newFiles);
+  const files = new FileCopy(source, { source: oldFiles, target: newFiles, encryption });
   const demandAllFiles = () => {
     if (files.lost.size === 0 || options.skipsLostFiles) return;
     throw new MoveRefused(

@@ -3,9 +3,12 @@
  * process can continue one.
  */
 import { nodeFiles } from "#engines/blobs/local/file-port.ts";
+import { blobPathsIn } from "#engines/blobs/local/paths.ts";
 import { type ReadBlobOptions, readBlob } from "#engines/blobs/local/read-blob.ts";
+import { readStoredBlob } from "#engines/blobs/local/stored-blob.ts";
 import type { BlobStore, SharedStorage } from "#engines/blobs/port.ts";
 import { blobNotFound } from "#engines/blobs/refusals.ts";
+import type { Keys } from "#engines/encryption/keys.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { Channel } from "./channel.ts";
 import type { HelperParts, MainParts } from "./protocol.ts";
@@ -15,7 +18,11 @@ const pieceBytes = 4 * 1024 ** 2;
 /** The blob store's port, and what the main process calls to fetch the bytes of uploads. */
 export function helperBlobs(
   main: Channel<MainParts>,
-  shared: SharedStorage | undefined,
+  {
+    shared,
+    folder,
+    keys,
+  }: { readonly shared: SharedStorage | undefined; readonly folder: string; readonly keys: Keys },
   log: Log,
 ): { readonly blobs: BlobStore } & Pick<HelperParts, "uploads"> {
   const node = main.remote("node");
@@ -47,19 +54,16 @@ export function helperBlobs(
   const blobs: BlobStore = main.remote("blobs", {
     shared,
     async open(sha256, range, options) {
-      const file =
-        shared === undefined
-          ? await nodeFiles.open(await blobs.localPath(sha256), "read")
-          : await fileOfMain(sha256, range, options);
-      return readBlob({
-        file,
-        sha256,
-        range,
-        onDamage: (bytes) =>
-          void node
-            .checkBlob({ sha256, bytes })
-            .catch((err: unknown) => log("error", "couldn't repair a damaged file", { sha256, err })),
-      });
+      const onDamage = (bytes: number) =>
+        void node
+          .checkBlob({ sha256, bytes })
+          .catch((err: unknown) => log("error", "couldn't repair a damaged file", { sha256, err }));
+      if (shared !== undefined)
+        return readBlob({ file: await fileOfMain(sha256, range, options), sha256, range, onDamage });
+      // This also fetches it from another node if needed.
+      if ((await blobs.stat(sha256)) === null) throw blobNotFound();
+      const file = await nodeFiles.open(blobPathsIn(folder).blob(sha256), "read");
+      return readStoredBlob({ file, sha256, range, onDamage }, keys);
     },
     async appendToUpload(id, offset, source) {
       const number = ++lastSource;

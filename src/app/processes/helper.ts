@@ -14,6 +14,7 @@ import { openKernel } from "#kernel/kernel.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { openStoreToRead } from "../heavy-reads/read-store.ts";
 import { createLog } from "../log.ts";
+import { masterKeysAt } from "../master-key.ts";
 import { openLimiter } from "../open-bus.ts";
 import { openMediaServer } from "../open-destinations.ts";
 import { openDoors } from "../open-doors.ts";
@@ -55,7 +56,13 @@ const reader = await openStoreToRead(
     : { engine: "postgres", url: config.databaseUrl, replicaUrls: config.databaseReplicaUrls, readersMax },
 );
 const { store, commits, state, update } = helperStore({ main, reader, state: first, clock });
-const { blobs, uploads } = helperBlobs(main, storage, log);
+const paths = dataPathsOf(config);
+const masterKeys = masterKeysAt(paths.masterKey);
+const { blobs, uploads } = helperBlobs(
+  main,
+  { shared: storage, folder: paths.blobs, keys: masterKeys.files },
+  log,
+);
 const { bus, inbox } = helperBus(main, busNode);
 const { modelHost, answers } = helperModels(node, main.remote("chatFiles"));
 const tokens = createTokenSealer({ keyring: createKeyring({ store, masterKey, clock, random }), random });
@@ -75,6 +82,7 @@ const kernel = await openKernel({
   slices,
   authenticator: createAuthenticator(tokens),
   tokens,
+  textKeys: masterKeys.texts,
   limiter: openLimiter(config, bus, clock),
   hasSearchAndModels: needsOfRoles(config.roles).searchAndModels,
   isDraining: () => state().isDraining,

@@ -112,10 +112,18 @@ export const settings = {
   masterKey: setting<string | null>({
     name: "master-key",
     summary:
-      "The file with the key that protects the school's secrets. Default: master.key in the data folder. Backups don't include it.",
+      "The file with the keys that encrypt the school's files, backups, private texts and secrets. Default: master.key in the data folder. Backups don't include it.",
     takes: "a path",
     fallback: null,
     parse: nonEmpty,
+  }),
+  encryptedVolume: setting<"yes" | "no">({
+    name: "encrypted-volume",
+    summary:
+      "Tells lyceum doctor that the data is on an encrypted volume that it can't see, such as a cloud provider's disk. It doesn't encrypt anything.",
+    takes: "yes or no",
+    fallback: "no",
+    parse: (text) => (text === "yes" || text === "no" ? text : null),
   }),
   databaseUrl: setting<string | null>({
     name: "database-url",

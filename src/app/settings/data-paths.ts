@@ -11,7 +11,7 @@ export function dataPathsOf(config: Config) {
     data,
     store: join(data, "store"),
     blobs: join(data, "blobs"),
-    /** Copies of files from shared storage. Each start begins with an empty one. */
+    /** Decrypted copies of files that are being read. Each start begins with an empty one. */
     fileCache: join(data, "file-cache"),
     /** Emails, if there is no SMTP server. */
     outbox: join(data, "outbox"),

@@ -1,6 +1,8 @@
 /** Every id in a school's tables, by kind, for tests that call all operations. */
+
 import { sql } from "kysely";
 import { type Store, tablesOf } from "#engines/store/port.ts";
+import { decryptCell, textsIn } from "#kernel/encryption/encrypted-texts.ts";
 
 const anId = /^[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}$/;
 
@@ -9,12 +11,18 @@ export type TableRows = readonly (readonly [table: string, rows: readonly Row[]]
 /** Ids by their names in the tables: `course`, `groupSet`. */
 export type KnownIds = ReadonlyMap<string, readonly string[]>;
 
-/** All rows of these tables, on one snapshot. */
+/** All rows of these tables, on one snapshot. Texts are decrypted, so that a search for one means something. */
 export async function rowsOf(store: Store, tables: readonly string[]): Promise<TableRows> {
   const { value } = await store.read(async (database) => {
     const all: [string, Row[]][] = [];
     for (const table of tables)
       all.push([table, (await sql<Row>`select * from ${sql.table(table)}`.execute(tablesOf(database))).rows]);
+    for (const [table, rows] of all)
+      for (const row of rows)
+        for (const [column, stored] of textsIn(row, Object.keys(row)))
+          Object.assign(row, {
+            [column]: await decryptCell(database, { table, column, id: String(row.id) }, stored),
+          });
     return all;
   });
   return value;

@@ -103,8 +103,11 @@ export interface Blobs {
    * if it does not match. Checks and backups pass `skipsCache`, to read what is really stored.
    */
   open(sha256: Sha256, range?: BlobRange, options?: { readonly skipsCache: boolean }): Promise<Readable>;
-  /** An address that gives anyone the file for a few minutes. Only call it if there is a `shared.linkOrigin`. */
-  link?(sha256: Sha256, servedAs: ServedAs): Promise<string>;
+  /**
+   * An address that gives anyone the file for a few minutes, or null if it must go through a node, which decrypts it.
+   * Only call it if there is a `shared.linkOrigin`.
+   */
+  link?(sha256: Sha256, servedAs: ServedAs): Promise<string | null>;
   /**
    * Replaces a blob that is damaged or missing here with another node's copy. False if no node has a good one. Throws
    * `Unavailable` if a node that may have one can't be reached or does not send all of it.
@@ -112,10 +115,12 @@ export interface Blobs {
   mend(blob: BlobStat): Promise<boolean>;
   /**
    * The path of a local file with the blob, for programs that need one, such as a PDF parser in its own process. Use it
-   * right away: it may be in a cache.
+   * right away: it may be in a cache. An encrypted blob is decrypted to the disk for this, so prefer `open`.
    */
   localPath(sha256: Sha256): Promise<string>;
-  /** Every blob on this node, in no particular order. For collection, scrubbing and backup. */
+  /** Puts the blob under the current key, and returns whether that changed anything. A missing blob is skipped. */
+  reencrypt(sha256: Sha256): Promise<boolean>;
+  /** Every blob on this node, in no particular order, with the size that it takes up. For collection. */
   list(): AsyncIterable<BlobStat & { readonly storedAt: number }>;
   /**
    * Deletes a blob and returns whether it did. With `storedBefore`, it keeps a blob that arrived later, so that a

@@ -8,12 +8,13 @@
  * time to learn about a key before it sees tokens sealed with it.
  */
 
-import { createHmac, createSecretKey, hkdfSync } from "node:crypto";
+import { createHmac, createSecretKey } from "node:crypto";
 import { assert } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import { uuidv7 } from "#base/ids.ts";
 import type { Random } from "#base/random.ts";
 import { dayMs } from "#base/time-units.ts";
+import { deriveKey } from "#engines/encryption/keys.ts";
 import { NotLeader } from "#engines/errors.ts";
 import { type Database, type Migration, type Store, tablesOf } from "#engines/store/port.ts";
 import type { LockedKey } from "../declare/services.ts";
@@ -239,8 +240,4 @@ function unlock(lockKey: Uint8Array, row: KernelKeysTable): Uint8Array {
 
 function lockKeyOf(masterKey: Uint8Array): Uint8Array {
   return deriveKey(masterKey, "lyceum key ring 1");
-}
-
-function deriveKey(masterKey: Uint8Array, use: string): Uint8Array {
-  return new Uint8Array(hkdfSync("sha256", masterKey, new Uint8Array(0), use, keyBytes));
 }

@@ -9,6 +9,7 @@ import { seededRandom } from "#base/random.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import { openReplicatedBlobs } from "#engines/blobs/replicated/open.ts";
 import { openTestModels } from "#engines/chat/testing/test-models.ts";
+import { masterKeysFrom } from "#engines/encryption/keys.ts";
 import { createFileInspector } from "#engines/inspector/inspector.ts";
 import { createRecordingMailer } from "#engines/mail/testing/recording-mailer.ts";
 import { MemoryPeers } from "#engines/peer/testing/memory-peers.ts";
@@ -144,7 +145,8 @@ async function setUp(t: TestContext, jobs: readonly Job[] = []) {
       peers: port,
       group: () => store.cluster?.view() ?? { selfId: id, nodes: [] },
     });
-    const keyring = createKeyring({ store, masterKey: seededRandom(9).bytes(32), clock, random });
+    const masterKey = seededRandom(9).bytes(32);
+    const keyring = createKeyring({ store, masterKey, clock, random });
     const textIndex = openTextIndex({ folder: join(folder, "text-index") });
     const kernel = await openKernel({
       store,
@@ -156,6 +158,7 @@ async function setUp(t: TestContext, jobs: readonly Job[] = []) {
       slices: [doorSlice(() => void runs.push(id), jobs)],
       authenticator: guests,
       tokens: createTokenSealer({ keyring, random }),
+      textKeys: masterKeysFrom(() => [masterKey]).texts,
       limiter: createAttemptLimiter(),
       clock,
       random,

@@ -65,6 +65,8 @@ export interface AttemptLimiter {
 export interface Services {
   readonly blobs: BlobStore;
   readonly tokens: TokenSealer;
+  /** The ids of the master keys that this node has, oldest first. */
+  readonly masterKeyIds: () => readonly string[];
   readonly limiter: AttemptLimiter;
   /** Language models and web search, without consent or limits. Features get them from the slice that adds those. */
   readonly languageModels: Models;
@@ -123,6 +125,6 @@ export interface ClusterAdmission {
     readonly nodeId: string;
     readonly now: number;
   }): Promise<string>;
-  /** The key that protects the school's secrets, in base64. */
+  /** The school's master keys, one after the other, in base64. */
   masterKey(): string;
 }

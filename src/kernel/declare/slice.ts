@@ -17,6 +17,8 @@ import type { Topic } from "./topic.ts";
 export interface TableFacts {
   /** The columns with personal data, so that exports and erasures are complete. */
   readonly personal: readonly string[];
+  /** Text columns that are stored encrypted. See `encryptedTexts` in `kernel/encryption/`. */
+  readonly encrypted?: readonly string[];
   /**
    * Only for tables that grow with activity: the column that decides a row's shard on Citus. CONTRIBUTING.md has the
    * rules for their keys and queries.

@@ -2,10 +2,12 @@
  * Checks the blobs in use: each run reads a few of this node's files again. Damaged or missing files are fetched from
  * another node. If no node has them, the log tells the admins while a backup still does, before a student notices.
  */
+
 import { BlobError, type BlobStat, type Blobs, StorageUnavailable } from "#engines/blobs/port.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { type Database, type Store, tablesOf } from "#engines/store/port.ts";
 import type { Log } from "../declare/log.ts";
+import { convertFile } from "../encryption/conversion.ts";
 import type { Schedule } from "../jobs/schedules.ts";
 import type { BlobTables } from "./blob-holds.ts";
 
@@ -46,7 +48,8 @@ async function look(
   blob: BlobStat,
 ): Promise<void> {
   const found = await checkBlob(blobs, blob);
-  if (typeof found === "string") return;
+  // For files that the conversion has missed, such as one that was arriving just then.
+  if (typeof found === "string") return void (await convertFile({ blobs, log }, blob.sha256));
   const { fault, because } = found;
   if (because === null)
     log("error", `a file in use is ${fault}; restore it from a backup or upload it again`, { ...blob });

@@ -2,10 +2,12 @@
  * What a read depends on, found by looking at the queries that it runs. Policies use the same snapshot, so the rows
  * that give someone their rights are included.
  */
+
 import { type OperationNode, sql } from "kysely";
 import { idColumn, rowKey } from "#engines/store/changes.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type TracedQuery, traces } from "../declare/query-trace.ts";
+import { passTextKeys } from "../encryption/encrypted-texts.ts";
 import { type IdColumns, type Source, sourcesOf } from "./query-sources.ts";
 
 /** A commit can only affect a query if it has a key (see `Changes`) from each of these lists. */
@@ -47,6 +49,7 @@ export class Tracer {
       },
     });
     traces.set(traced, queries);
+    passTextKeys(database, traced);
     this.#idColumns ??= await readIdColumns(database);
     const idColumns = this.#idColumns;
     try {

@@ -2,6 +2,7 @@
  * What runs in the background: some work once for the cluster, on the leader, and some on every node, for its own
  * files.
  */
+
 import { NotLeader, OutcomeUnknown } from "#engines/errors.ts";
 import type { RestoredCopy } from "../access/restored-copy.ts";
 import { type Background, createLeaderWork } from "../cluster/leader-work.ts";
@@ -12,6 +13,7 @@ import type { NodeScheduleRun } from "../declare/node-schedule.ts";
 import type { Services } from "../declare/services.ts";
 import type { Slice } from "../declare/slice.ts";
 import { type StepParts, stepsOf } from "../declare/step.ts";
+import { fileConversion, oldTextRemoval, textConversions } from "../encryption/conversion.ts";
 import { createSubscribers } from "../events/subscribers.ts";
 import { type CollectorParts, collectSchedule, sweepSchedule } from "../files/collector.ts";
 import { keepFilesSchedule } from "../files/keep-files.ts";
@@ -77,6 +79,7 @@ export async function clusterWork({
           oncePerInstant(trimSchedule(store, subscribers, jobs)),
           collectSchedule({ store, blobs, replicas, log }),
           ...(blobs.shared === undefined ? [] : fileCare({ store, blobs, log })),
+          ...textConversions(store, slices),
           ...slices
             .flatMap((slice) => scheduled(slice, { store, clock, random }, services))
             .map((schedule) => (schedule.everyMs < cleanUpEveryMsMin ? schedule : oncePerInstant(schedule))),
@@ -136,6 +139,7 @@ export function nodeWork({
   const schedules = createSchedules({
     schedules: [
       ...(blobs.shared === undefined ? fileCare({ store, blobs, log }) : []),
+      oldTextRemoval(store),
       ...(parts.group == null ? [] : [keepFilesSchedule({ store, blobs, clock })]),
       ...slices.flatMap((slice) => nodeSchedulesOf(slice, { store, services, signal: closing.signal })),
     ],
@@ -161,7 +165,7 @@ export function nodeWork({
 
 /** Each node looks after its own files. Shared ones are left to the nodes that run jobs. */
 function fileCare(parts: CollectorParts): readonly Schedule[] {
-  return [sweepSchedule(parts), scrubSchedule(parts)];
+  return [sweepSchedule(parts), scrubSchedule(parts), fileConversion(parts)];
 }
 
 /** Schedules that rest this long clean up what is old. */

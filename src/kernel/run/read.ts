@@ -1,6 +1,6 @@
 /**
  * Answers a read once its input and token are known: it identifies the person, checks the policy and reads, all on one
- * snapshot. It needs no keys, so a separate process can do it too.
+ * snapshot. It needs no keys for tokens, so a separate process can do it too.
  */
 import { present } from "#base/assert.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";

@@ -1,4 +1,5 @@
 /** Kernels of several nodes in one process, with one store, their own files, and connections that a test can cut. */
+
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -9,6 +10,7 @@ import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import { openReplicatedBlobs } from "#engines/blobs/replicated/open.ts";
 import { createPeerBus } from "#engines/bus/peers.ts";
 import { openTestModels } from "#engines/chat/testing/test-models.ts";
+import { masterKeysFrom } from "#engines/encryption/keys.ts";
 import { createFileInspector } from "#engines/inspector/inspector.ts";
 import { createRecordingMailer } from "#engines/mail/testing/recording-mailer.ts";
 import { MemoryPeers } from "#engines/peer/testing/memory-peers.ts";
@@ -86,6 +88,7 @@ export async function openKernelGroup(
       slices,
       authenticator: actorAuthenticator,
       tokens: createTokenSealer({ keyring, random }),
+      textKeys: masterKeysFrom(() => [masterKey]).texts,
       limiter: createAttemptLimiter(),
       clock: ownClock,
       random,

@@ -28,7 +28,7 @@ export interface ChatCountersTable {
   last_seq: number;
 }
 
-/** Only `messages/message-store.ts` reads and writes `body`. */
+/** Only `messages/message-store.ts` reads and writes `body`, which is encrypted. */
 export interface ChatMessagesTable {
   id: string;
   course_id: string;
@@ -99,7 +99,7 @@ export interface ChatTables {
 export const chatTables: Readonly<Record<keyof ChatTables, TableFacts>> = {
   chat_rooms: { personal: [] },
   chat_counters: { personal: [], distributedBy: "course_id" },
-  chat_messages: { personal: ["author_id", "body"], distributedBy: "course_id" },
+  chat_messages: { personal: ["author_id", "body"], encrypted: ["body"], distributedBy: "course_id" },
   chat_reactions: { personal: ["person_id"], distributedBy: "course_id" },
   chat_members: { personal: ["person_id"], distributedBy: "course_id" },
   chat_direct_members: { personal: ["person_id"] },

@@ -5,20 +5,21 @@ import { namesOf } from "#slices/identity/api.ts";
 import { type Content, type ContentAddress, moderatedContent } from "./content.ts";
 import { reviewRequested, supportRequested } from "./events.ts";
 import type { Case, Concern } from "./schema.ts";
-import type { CasesTable, Db, ModerationTables } from "./tables.ts";
+import { type CasesTable, caseTexts, type Db, type ModerationTables } from "./tables.ts";
 
 type CaseAddress = ContentAddress & { readonly concern: Concern };
 
 /** The case about this content and concern, if there is one. */
-export function findCase(db: Db, address: CaseAddress): Promise<CasesTable | undefined> {
-  return db
+export async function findCase(db: Db, address: CaseAddress): Promise<CasesTable | undefined> {
+  const rows = await db
     .selectFrom("moderation_cases")
     .selectAll()
     .where("course_id", "=", address.courseId)
     .where("content_id", "=", address.contentId)
     .where("kind", "=", address.kind)
     .where("concern", "=", address.concern)
-    .executeTakeFirst();
+    .execute();
+  return (await caseTexts.decrypt(db, rows))[0];
 }
 
 /** Adds an open case. No one is told yet. */
@@ -42,7 +43,10 @@ export async function insertCase(
     decided_by: null,
     version: 1,
   };
-  await tx.insertInto("moderation_cases").values(row).execute();
+  await tx
+    .insertInto("moderation_cases")
+    .values(await caseTexts.encrypt(tx, row.id, row))
+    .execute();
   return row;
 }
 
@@ -50,7 +54,7 @@ export async function insertCase(
 export async function updateCase(tx: Db, row: CasesTable, changes: Partial<CasesTable>): Promise<CasesTable> {
   await tx
     .updateTable("moderation_cases")
-    .set(changes)
+    .set(await caseTexts.encrypt(tx, row.id, changes))
     .where("course_id", "=", row.course_id)
     .where("id", "=", row.id)
     .execute();
@@ -82,7 +86,7 @@ export async function openCase(
   return row;
 }
 
-/** Cases of one course for the API, with their reports and the present state of their content. */
+/** Stored cases of one course for the API, with their reports and the present state of their content. */
 export async function describeCases(
   db: Db,
   slices: Contributors,
@@ -112,7 +116,7 @@ export async function describeCases(
     ...reports.map((report) => report.reporter_id),
   ]);
   const person = (personId: string) => ({ personId, name: nameOf(personId) });
-  return rows.map((row) => {
+  return (await caseTexts.decrypt(db, rows)).map((row) => {
     const content = contents.get(row.content_id);
     return {
       caseId: row.id,

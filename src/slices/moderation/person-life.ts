@@ -1,7 +1,7 @@
 /** Cases are erased with their author, and reports with their reporter. */
 import { personLifeFor, personSectionFor, rowErasureFor } from "#kernel/declare/person-life.ts";
 import { isPerson } from "#kernel/declare/policy.ts";
-import type { ModerationTables } from "./tables.ts";
+import { caseTexts, type ModerationTables } from "./tables.ts";
 
 /** Leaves out what was only reported. A direct message has one reader, so its case would say who reported it. */
 const moderatedPosts = personSectionFor<ModerationTables>()({
@@ -11,14 +11,14 @@ const moderatedPosts = personSectionFor<ModerationTables>()({
     if (!isPerson(actor, personId)) return { rows: [] };
     const rows = await db
       .selectFrom("moderation_cases")
-      .select(["course_id", "kind", "content_id", "concern", "state", "body", "flagged_text"])
+      .select(["id", "course_id", "kind", "content_id", "concern", "state", "body", "flagged_text"])
       .where("author_id", "=", personId)
       .where((row) => row("flagged_text", "is not", null).or("state", "=", "hidden"))
       .orderBy("id")
       .limit(limit)
       .offset(offset)
       .execute();
-    return { rows };
+    return { rows: (await caseTexts.decrypt(db, rows)).map(({ id: _id, ...row }) => row) };
   },
 });
 

@@ -1,7 +1,9 @@
 /** The tables of the moderation slice. */
+
 import type { Kysely } from "kysely";
 import { operationFor } from "#kernel/declare/operation.ts";
 import type { TableFacts } from "#kernel/declare/slice.ts";
+import { encryptedTexts } from "#kernel/encryption/encrypted-texts.ts";
 import type { CaseState, Concern, ReportReason } from "./schema.ts";
 
 /** One concern about one post or message. */
@@ -62,6 +64,8 @@ export type Db = Kysely<ModerationTables>;
 export const moderationTables: Readonly<Record<keyof ModerationTables, TableFacts>> = {
   moderation_cases: {
     personal: ["author_id", "body", "flagged_text", "decided_by"],
+    // They can be copies of direct messages.
+    encrypted: ["body", "flagged_text"],
     distributedBy: "course_id",
   },
   moderation_reports: { personal: ["reporter_id", "note"], distributedBy: "course_id" },
@@ -71,3 +75,5 @@ export const moderationTables: Readonly<Record<keyof ModerationTables, TableFact
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<ModerationTables>();
+
+export const caseTexts = encryptedTexts(moderationTables, "moderation_cases");

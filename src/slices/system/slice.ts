@@ -2,6 +2,7 @@
 
 import { holdsNobody } from "#kernel/declare/person-life.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
+import { activateMasterKey } from "./activate-master-key.ts";
 import { cancelJob } from "./cancel-job.ts";
 import { checkFiles } from "./check-files.ts";
 import { exportAuditEntries } from "./export-audit-entries.ts";
@@ -26,6 +27,7 @@ export const systemSlice = {
     getBackup,
     openSchool,
     checkFiles,
+    activateMasterKey,
   ],
   migrations: [],
   tables: {},

@@ -125,6 +125,7 @@ eachEngine("system", (engine) => {
       "system.getBackup": {},
       "system.openSchool": {},
       "system.checkFiles": {},
+      "system.activateMasterKey": {},
     };
     assert.deepEqual(
       Object.keys(inputs).toSorted(),

@@ -1,7 +1,9 @@
 /** The tables of the tutor slice. */
+
 import type { TextAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import type { TableFacts } from "#kernel/declare/slice.ts";
+import { encryptedTexts } from "#kernel/encryption/encrypted-texts.ts";
 import type { Versioned } from "#slices/courses/api.ts";
 import type { WorkMode } from "./rules/schema.ts";
 
@@ -108,13 +110,18 @@ export const tutorTables: Readonly<Record<keyof TutorTables, TableFacts>> = {
   tutor_course_rules: { personal: ["updated_by"] },
   tutor_work_modes: { personal: [] },
   course_answers: { personal: ["updated_by"] },
-  tutor_conversations: { personal: ["person_id", "title"] },
+  tutor_conversations: { personal: ["person_id", "title"], encrypted: ["title"] },
   tutor_turns: {
     distributedBy: "conversation_id",
     personal: ["person_id", "question", "selection", "pieces", "source_place", "rating", "rating_comment"],
+    encrypted: ["question", "selection", "pieces", "rating_comment"],
   },
-  tutor_attachments: { personal: ["added_by", "file_name", "text"] },
+  tutor_attachments: { personal: ["added_by", "file_name", "text"], encrypted: ["text"] },
 };
+
+export const conversationTexts = encryptedTexts(tutorTables, "tutor_conversations");
+export const turnTexts = encryptedTexts(tutorTables, "tutor_turns");
+export const attachmentTexts = encryptedTexts(tutorTables, "tutor_attachments");
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<TutorTables>();

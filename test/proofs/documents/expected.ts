@@ -14,6 +14,7 @@ const differs: readonly RegExp[] = [
   // Ids, and their endings where only those are shown.
   /\b[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}\b/g,
   /\b(?=[\da-f]*\d)([\da-f]{12}|[\da-f]{32})\b/g,
+  /(?<=\bkey )[\da-f]{16}\b/g,
   // An id in a path that a table has cut off.
   /(?<=\/)[\da-f]{8}-[\da-f-]*…/g,
   // Times, for people and for programs.
@@ -39,6 +40,8 @@ const differs: readonly RegExp[] = [
 
 /** Left out, so that a new setting changes no file. */
 const defaultSetting = /^[a-z-]+ {2,}.* {2,}default\n/gm;
+/** Left out, because it depends on the machine. */
+const volumeFinding = /^(ok|WARN) .*an encrypted volume.*\n/gm;
 
 export class Transcript {
   readonly #file: string;
@@ -69,7 +72,10 @@ export class Transcript {
 }
 
 function masked(said: string): string {
-  const lasting = said.replaceAll(defaultSetting, "").replaceAll(version, "VERSION");
+  const lasting = said
+    .replaceAll(defaultSetting, "")
+    .replaceAll(volumeFinding, "")
+    .replaceAll(version, "VERSION");
   const lines = differs.reduce((so, each) => so.replaceAll(each, "…"), lasting).split("\n");
   // The width of a column depends on its contents.
   return lines.map((line) => line.replace(/(?<=\S) {2,}/g, "  ").trimEnd()).join("\n");

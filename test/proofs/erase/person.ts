@@ -6,7 +6,7 @@ import { schoolClient } from "../../../src/app/cluster/school-client.ts";
 import type { ClusterMember, TestCluster } from "../../../src/app/testing/test-cluster.ts";
 
 type Ask = <Output = JsonObject>(operation: string, input: JsonObject) => Promise<Output>;
-type Client = { readonly id: string; readonly ask: Ask };
+type Client = { readonly id: string; readonly token: string; readonly ask: Ask };
 
 export interface LeftBehind {
   readonly id: string;
@@ -33,7 +33,11 @@ export async function liveInSchool(cluster: TestCluster, mark: string): Promise<
       { invitationToken: invitationLink, password: "seven quiet otters" },
     );
     const client = schoolClient(urls, signedIn.token);
-    return { id: signedIn.person.id, ask: (operation, input) => answer(client, operation, input) };
+    return {
+      id: signedIn.person.id,
+      token: signedIn.token,
+      ask: (operation, input) => answer(client, operation, input),
+    };
   };
   const person = await join({ name, email, roles: ["student", "instructor"] });
   const teacher = await join({ name: "Tove", email: "tove@erase.example", roles: ["instructor"] });
@@ -139,6 +143,10 @@ export async function liveInSchool(cluster: TestCluster, mark: string): Promise<
   await person.ask("queries.answerQuery", { queryId: String(other.queryId), body: said("Soon, says") });
   await mate.ask("queries.getQuery", { queryId });
 
+  const { roomId } = await person.ask("chat.openRoom", { courseId: taught });
+  await person.ask("chat.postMessage", { roomId: String(roomId), text: said("Hello from") });
+  await askTutor(leader, person.token, { courseId: taught, question: said("What is a star, asks") });
+
   const rows = `name,email,roles\n"${name}",${email},student\nMato,mato@erase.example,student\n`;
   const adminId = (await admin<{ person: { id: string } }>("identity.whoAmI", {})).person.id;
   await admin("identity.uploadPeopleImport", {
@@ -179,7 +187,21 @@ async function answer<Output>(
   return (await client(operation, input)) as Output;
 }
 
-async function sendFile({ node }: ClusterMember, owner: string, fileName: string, text: string) {
+/** Resolves when the whole answer has arrived and is stored. */
+export async function askTutor({ node }: ClusterMember, token: string, input: JsonObject): Promise<void> {
+  const { pieces } = await node.kernel.stream({
+    operation: "tutor.askLlm",
+    input,
+    token,
+    idempotencyKey: null,
+    atLeast: null,
+    requestId: "proof",
+    origin: { door: "internal", address: null, agent: null },
+  });
+  await Array.fromAsync(pieces);
+}
+
+export async function sendFile({ node }: ClusterMember, owner: string, fileName: string, text: string) {
   const { blobs } = node.kernel.services;
   const bytes = Buffer.from(text);
   const { id } = await blobs.beginUpload({ owner: `person:${owner}`, fileName, bytesExpected: bytes.length });

@@ -1,6 +1,11 @@
 /** Looks for words in every byte of every file in a folder, in every form that they may have there. */
 import fs from "node:fs";
 import { join, relative } from "node:path";
+import { Readable } from "node:stream";
+import { buffer } from "node:stream/consumers";
+import { nameIn } from "#engines/encryption/file-header.ts";
+import { decryptFile } from "#engines/encryption/files.ts";
+import type { Keys } from "#engines/encryption/keys.ts";
 
 export interface Found {
   readonly files: number;
@@ -28,6 +33,23 @@ export function searchFolder(folder: string, words: readonly string[]): Found {
     if (count > 0) places.set(name, count);
   }
   return { files, bytes, places };
+}
+
+/** The same, but it also looks into every encrypted file. Otherwise one that was left behind would pass as erased. */
+export async function searchDecrypted(folder: string, words: readonly string[], keys: Keys): Promise<Found> {
+  const found = searchFolder(folder, words);
+  const forms = [...new Set(words.flatMap(formsOf))];
+  const places = new Map(found.places);
+  for (const entry of fs.readdirSync(folder, { recursive: true, withFileTypes: true })) {
+    const path = join(entry.parentPath, entry.name);
+    const stored = entry.isFile() ? fs.readFileSync(path) : Buffer.alloc(0);
+    const name = nameIn(stored);
+    if (name === null) continue;
+    const content = await buffer(decryptFile(Readable.from([stored]), name, keys));
+    const count = forms.reduce((sum, form) => sum + countOf(content, form), 0);
+    if (count > 0) places.set(relative(folder, path), count);
+  }
+  return { ...found, places };
 }
 
 /** As UTF-8, escaped in JSON (once and twice), folded for search, and as the hexadecimal key that sorts names. */

@@ -12,6 +12,7 @@ import { NoDiskSpace } from "#engines/errors.ts";
 import { isCode } from "../local/file-port.ts";
 import type { BlobStat, Sha256 } from "../port.ts";
 
+export const cacheBytesMax = 1024 ** 3;
 /** A file that was just handed out stays this long even if the cache is too large, so that its user can open it. */
 export const inUseMs = 60_000;
 /** Unused copies are deleted after this time, so none outlives a file that was erased. */

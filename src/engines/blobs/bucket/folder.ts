@@ -7,7 +7,7 @@ import { pipeline } from "node:stream/promises";
 import { nodeFiles as files, isCode } from "../local/file-port.ts";
 import { StorageUnavailable } from "../port.ts";
 import { type Bucket, fullMessage, type StoredObject } from "./port.ts";
-import { verified } from "./verified.ts";
+import { checkedBytes } from "./verified.ts";
 
 export function folderBucket(root: string): Bucket {
   const pathOf = (key: string) => join(root, key);
@@ -41,7 +41,7 @@ export function folderBucket(root: string): Bucket {
     location: root,
     linkOrigin: null,
     prefixOf: () => "",
-    pathOf,
+    isFolder: true,
     stat,
     list,
     create: () => using(() => files.makeFolder(root)),
@@ -51,8 +51,7 @@ export function folderBucket(root: string): Bucket {
         const draft = `${path}.${randomUUID()}.part`;
         await files.makeFolder(dirname(path));
         try {
-          const bytes = verified(await content.open(), content.sha256);
-          await pipeline(bytes, createWriteStream(draft, { flush: true }));
+          await pipeline(await checkedBytes(content), createWriteStream(draft, { flush: true }));
           await files.rename(draft, path);
         } finally {
           await files.unlink(draft);

@@ -3,7 +3,7 @@
  * delete, which every provider has. If the storage can't be used, methods throw `StorageUnavailable`.
  */
 import type { Readable } from "node:stream";
-import type { BlobRange, BlobStat, ServedAs, SharedStorage } from "../port.ts";
+import type { BlobRange, ServedAs, Sha256, SharedStorage } from "../port.ts";
 
 export interface StoredObject {
   /** Names separated by slashes. */
@@ -14,7 +14,10 @@ export interface StoredObject {
 }
 
 /** Bytes to store. They are opened more than once. */
-export interface Content extends BlobStat {
+export interface Content {
+  readonly bytes: number;
+  /** Null if the stream checks itself, and fails if it must not be stored. */
+  readonly sha256: Sha256 | null;
   open(): Readable | Promise<Readable>;
 }
 
@@ -32,10 +35,10 @@ export interface Bucket extends SharedStorage {
   list(folder: string): AsyncIterable<StoredObject>;
   /** A missing object is not an error. */
   remove(key: string): Promise<void>;
-  /** Only if objects are files on this machine. Then they need no cache. */
-  pathOf?(key: string): string;
+  /** Whether objects are files on this machine. Then downloads need no cache. */
+  readonly isFolder: boolean;
   /** Only if there is a `linkOrigin`. */
-  link?(key: string, servedAs: ServedAs): Promise<string>;
+  link?(key: string, servedAs: ServedAs): Promise<string | null>;
   close(): void;
 }
 

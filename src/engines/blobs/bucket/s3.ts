@@ -14,11 +14,12 @@ import {
 } from "@aws-sdk/client-s3";
 import { getSignedUrl } from "@aws-sdk/s3-request-presigner";
 import { present } from "#base/assert.ts";
-import { BlobError, StorageUnavailable } from "../port.ts";
+import { Unavailable } from "#engines/errors.ts";
+import { BlobError } from "../port.ts";
 import type { S3Address } from "./address.ts";
 import type { Bucket, Content } from "./port.ts";
 import { explainFailure, isAboutCredentials, isMissing, isNamed } from "./s3-failures.ts";
-import { verified } from "./verified.ts";
+import { checkedBytes } from "./verified.ts";
 
 /** Together, these bridge a restart of the storage without an error for anyone. */
 const retryDelaysMs = [100, 400, 1_000, 1_500];
@@ -76,7 +77,7 @@ export function s3Bucket(address: S3Address, onProblem: (problem: string | null)
         return answer;
       } catch (error) {
         // These come from the content, not from the bucket.
-        if (error instanceof BlobError || error instanceof StorageUnavailable) throw error;
+        if (error instanceof BlobError || error instanceof Unavailable) throw error;
         // The SDK renews credentials that say when they expire. Others are only read once by each client.
         if (isAboutCredentials(error)) {
           const { requestHandler, systemClockOffset } = client.config;
@@ -130,6 +131,7 @@ export function s3Bucket(address: S3Address, onProblem: (problem: string | null)
   return {
     location,
     linkOrigin,
+    isFolder: false,
     prefixOf: (schoolId) => `${prefix}lyceum-${schoolId}/`,
     create: () =>
       send(async () => {
@@ -146,7 +148,7 @@ export function s3Bucket(address: S3Address, onProblem: (problem: string | null)
     async put(key, content) {
       // MD5 is the only checksum that every server verifies. SeaweedFS, for one, ignores a wrong SHA-256.
       const md5 = createHash("md5");
-      for await (const chunk of verified(await content.open(), content.sha256)) md5.update(chunk);
+      for await (const chunk of await checkedBytes(content)) md5.update(chunk);
       const checksum = md5.digest("base64");
       await send(() => put(key, content, checksum));
     },

@@ -21,6 +21,17 @@ export async function mediaTypeOf(file: Pick<PortFile, "read">, bytes: number): 
   return textTypeOf(new TextDecoder().decode(head));
 }
 
+/** Enough for `isRecording`. */
+export const recordingHeadBytes = 64 * 1024;
+
+/** Whether a file that begins like this is audio or video. */
+export async function isRecording(head: Uint8Array): Promise<boolean> {
+  const { fileTypeFromBuffer } = await import("file-type");
+  return /^(audio|video)\//.test(
+    (await fileTypeFromBuffer(head.subarray(0, recordingHeadBytes)))?.mime ?? "",
+  );
+}
+
 /** Whether all of it is UTF-8 without control characters that never occur in text. */
 async function isText(file: Pick<PortFile, "read">, bytes: number): Promise<boolean> {
   const decoder = new TextDecoder("utf-8", { fatal: true });

@@ -8,17 +8,26 @@
  * To finish an upload, first the bytes are synced, then the record with the hash, then the bytes are renamed to their
  * final place. A crash between the last two steps is repaired at the next start. Existing bytes are replaced too: the
  * new ones have just been hashed, the old ones may have rotted.
+ *
+ * With encryption, an encrypted copy is put in place first. Then the record is saved, and the plain bytes are deleted.
  */
+
 import { createHash, type Hash } from "node:crypto";
+import { rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import type { Readable } from "node:stream";
 import { assert } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import { uuidPattern, uuidv7 } from "#base/ids.ts";
 import type { Random } from "#base/random.ts";
+import { isWrappedBy } from "#engines/encryption/file-header.ts";
+import type { Key } from "#engines/encryption/keys.ts";
 import { NoDiskSpace } from "#engines/errors.ts";
+import { cacheBytesMax, type FileCache, openFileCache } from "../bucket/cache.ts";
+import { asBlobError, type BlobEncryption, noEncryption } from "../encryption.ts";
 import { cleanFileName } from "../file-name.ts";
 import {
+  BlobError,
   type BlobStat,
   type BlobStore,
   type FinishedUpload,
@@ -49,9 +58,10 @@ import {
 import type { UsedBlobs } from "./owner-share.ts";
 import { countEveryBytes, demandFairShare } from "./owner-share.ts";
 import { type BlobPaths, blobPathsIn, placeBlob } from "./paths.ts";
-import { readBlob } from "./read-blob.ts";
+import { readRange } from "./read-blob.ts";
 import { recoverUploads } from "./recover.ts";
-import { takeBlob } from "./take-blob.ts";
+import { describeBlob, readStoredBlob, rewrapBlob, type StoredBlob } from "./stored-blob.ts";
+import { type BlobTaking, takeBlob } from "./take-blob.ts";
 import { hashOf, Interruption, takeBytes, watchSilence } from "./take-bytes.ts";
 import { saveRecord, type UploadRecord } from "./upload-record.ts";
 
@@ -73,7 +83,14 @@ export async function openLocalBlobStore(options: LocalBlobStoreOptions): Promis
   await files.makeFolder(paths.uploads);
   await files.makeFolder(paths.blobs);
   const records = await recoverUploads(files, paths, (each) => options.report?.(each));
-  return new LocalBlobStore(options, files, paths, records);
+  const cache = options.encryption && (await openEmptyCache(options.encryption.cacheFolder, options.clock));
+  return new LocalBlobStore({ ...options, files, cache: cache ?? null }, paths, records);
+}
+
+/** No other process uses the folder, so decrypted copies that a crash has left are deleted right away. */
+async function openEmptyCache(parent: string, clock: Clock): Promise<FileCache> {
+  await rm(parent, { recursive: true, force: true });
+  return openFileCache({ parent, bytesMax: cacheBytesMax, clock });
 }
 
 interface UploadState {
@@ -95,6 +112,9 @@ class LocalBlobStore implements LocalBlobs {
   readonly #usedBlobs: UsedBlobs | undefined;
   readonly #files: FilePort;
   readonly #paths: BlobPaths;
+  readonly #encryption: BlobEncryption;
+  /** Decrypted copies for `localPath`. */
+  readonly #cache: FileCache | null;
   readonly #uploads = new Map<string, UploadState>();
   readonly #running = new Set<Promise<unknown>>();
   /** Blobs that are arriving from other nodes. */
@@ -104,8 +124,7 @@ class LocalBlobStore implements LocalBlobs {
   #closed = false;
 
   constructor(
-    options: LocalBlobStoreOptions,
-    files: FilePort,
+    options: LocalBlobStoreOptions & { readonly files: FilePort; readonly cache: FileCache | null },
     paths: BlobPaths,
     records: readonly UploadRecord[],
   ) {
@@ -114,7 +133,9 @@ class LocalBlobStore implements LocalBlobs {
     this.#report = (each) => options.report?.(each);
     this.#limits = { ...defaultBlobLimits, ...options.limits };
     this.#usedBlobs = options.usedBlobs;
-    this.#files = files;
+    this.#files = options.files;
+    this.#encryption = options.encryption ?? noEncryption;
+    this.#cache = options.cache;
     this.#paths = paths;
     for (const record of records)
       this.#uploads.set(record.id, { record, hash: null, bytesCounted: 0, work: null });
@@ -148,7 +169,8 @@ class LocalBlobStore implements LocalBlobs {
     this.#uploads.set(state.record.id, state);
     try {
       return await this.#working(state, async () => {
-        await this.#demandRoom(bytesExpected ?? 0);
+        // For a moment, there is both a plain and an encrypted copy.
+        await this.#demandRoom((bytesExpected ?? 0) * (this.#encryption === noEncryption ? 1 : 2));
         await this.#demandShare(owner);
         await this.#save(state, {});
         if (bytesExpected === 0) await this.#withPart(state, (part) => this.#finish(state, part));
@@ -209,14 +231,14 @@ class LocalBlobStore implements LocalBlobs {
   }
 
   async stat(sha256: string): Promise<BlobStat | null> {
-    if (!sha256Pattern.test(sha256)) return null;
-    const facts = await this.#files.stat(this.#paths.blob(sha256));
-    return facts === null ? null : { sha256, bytes: facts.bytes };
+    const stored = await this.#describe(sha256);
+    return stored === null ? null : { sha256, bytes: stored.bytes };
   }
 
   async open(sha256: string, range?: { readonly start: number; readonly end: number }): Promise<Readable> {
     const file = await this.#openBlob(sha256);
-    return readBlob({ file, sha256, range, onDamage: () => this.#report({ kind: "damaged", sha256 }) });
+    const onDamage = () => this.#report({ kind: "damaged", sha256 });
+    return readStoredBlob({ file, sha256, range, onDamage }, this.#encryption.keys);
   }
 
   /** A single machine has no other copy. */
@@ -228,11 +250,39 @@ class LocalBlobStore implements LocalBlobs {
     this.#demandOpen();
     assert(sha256Pattern.test(blob.sha256), "a blob is named by its hash");
     demandSize(this.#limits, blob.bytes, null);
+    await this.#store(blob, source, await this.#encryption.currentKey());
+  }
+
+  async reencrypt(sha256: string): Promise<boolean> {
+    const key = await this.#encryption.currentKey();
+    const stored = key === null ? null : await this.#describe(sha256);
+    if (key === null || stored === null) return false;
+    if (stored.header !== null)
+      return !isWrappedBy(stored.header, sha256, key.id) && this.#rewrap(sha256, key);
+    const source = await this.open(sha256);
+    await this.#store({ sha256, bytes: stored.bytes }, source, key).finally(() => source.destroy());
+    return true;
+  }
+
+  #rewrap(sha256: string, key: Key): Promise<boolean> {
+    return this.#inTurn(sha256, async () => {
+      const file = await this.#openBlob(sha256, "update");
+      try {
+        return await rewrapBlob(file, sha256, { keys: this.#encryption.keys, key });
+      } catch (error) {
+        throw asBlobError(error);
+      } finally {
+        await file.close();
+      }
+    });
+  }
+
+  async #store(blob: BlobStat, source: AsyncIterable<Uint8Array>, key: Key | null): Promise<void> {
     await this.#demandRoom(blob.bytes);
     const id = uuidv7(this.#clock.now(), this.#random);
     const interruption = new Interruption();
     this.#takings.add(interruption);
-    const running = this.#takeInPlace(id, blob, source, interruption);
+    const running = this.#takeInPlace({ id, blob, source, key, interruption });
     this.#running.add(running);
     try {
       await running;
@@ -259,8 +309,12 @@ class LocalBlobStore implements LocalBlobs {
   }
 
   async localPath(sha256: string): Promise<string> {
-    if ((await this.stat(sha256)) === null) throw blobNotFound();
-    return this.#paths.blob(sha256);
+    const stored = await this.#describe(sha256);
+    if (stored === null) throw blobNotFound();
+    // A plain file could be replaced by an encrypted one before the caller opens it, so it's copied too.
+    if (this.#cache === null) return this.#paths.blob(sha256);
+    if (this.#cache.find(sha256) === null) await this.#demandRoom(stored.bytes);
+    return (await this.#cache.load(sha256, () => this.open(sha256))).path;
   }
 
   async *list(): AsyncIterable<BlobStat & { readonly storedAt: number }> {
@@ -282,6 +336,7 @@ class LocalBlobStore implements LocalBlobs {
       if (facts === null || (only !== undefined && facts.changedAt >= only.storedBefore)) return false;
       await this.#files.unlink(path);
       await this.#files.syncFolder(dirname(path));
+      await this.#cache?.drop(sha256);
       return true;
     });
   }
@@ -302,24 +357,20 @@ class LocalBlobStore implements LocalBlobs {
     for (const { work } of this.#uploads.values()) work?.interruption.interrupt(closing());
     for (const taking of this.#takings) taking.interrupt(closing());
     await Promise.allSettled([...this.#running, ...this.#turns.values()]);
+    await this.#cache?.close();
   }
 
   async #takeInPlace(
-    id: string,
-    blob: BlobStat,
-    source: AsyncIterable<Uint8Array>,
-    interruption: Interruption,
+    taking: Pick<BlobTaking, "id" | "blob" | "source" | "key" | "interruption">,
   ): Promise<void> {
-    const { sha256 } = blob;
+    const { id, interruption } = taking;
+    const { sha256 } = taking.blob;
     const silence = watchSilence(this.#clock, this.#limits, interruption);
     try {
       await takeBlob({
         files: this.#files,
         paths: this.#paths,
-        id,
-        blob,
-        source,
-        interruption,
+        ...taking,
         heard: silence.heard,
         demandRoom: () => this.#demandRoom(0),
         now: this.#clock.now(),
@@ -386,6 +437,14 @@ class LocalBlobStore implements LocalBlobs {
     state.hash = null;
     const mediaType = await mediaTypeOf(part, bytesDurable);
     const finished: FinishedUpload = { sha256: hash.digest("hex"), bytes: bytesDurable, mediaType };
+    const key = await this.#encryption.currentKey();
+    if (key !== null) {
+      const file = { stat: () => part.stat(), read: part.read.bind(part), close: async () => {} };
+      const plain = readRange({ file, ...finished, from: 0, to: bytesDurable, verify: false, onDamage() {} });
+      await this.#store(finished, plain, key).finally(() => plain.destroy());
+      await this.#save(state, { finished, expiresAt: this.#newExpiry() });
+      return this.#files.unlink(this.#paths.part(id));
+    }
     await part.truncate(bytesDurable);
     await part.setChangedAt(this.#clock.now());
     await part.sync();
@@ -446,10 +505,22 @@ class LocalBlobStore implements LocalBlobs {
     }
   }
 
-  async #openBlob(sha256: string): Promise<PortFile> {
+  /** Null if the blob is missing. */
+  async #describe(sha256: string): Promise<StoredBlob | null> {
+    let file: PortFile;
+    try {
+      file = await this.#openBlob(sha256);
+    } catch (error) {
+      if (error instanceof BlobError) return null;
+      throw error;
+    }
+    return describeBlob(file, sha256).finally(() => file.close());
+  }
+
+  async #openBlob(sha256: string, mode: "read" | "update" = "read"): Promise<PortFile> {
     if (!sha256Pattern.test(sha256)) throw blobNotFound();
     try {
-      return await this.#files.open(this.#paths.blob(sha256), "read");
+      return await this.#files.open(this.#paths.blob(sha256), mode);
     } catch (error) {
       throw isCode(error, "ENOENT") ? blobNotFound() : error;
     }

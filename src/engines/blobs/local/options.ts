@@ -1,6 +1,8 @@
 /** Options and reports of the local blob store. */
+
 import type { Clock } from "#base/clock.ts";
 import type { Random } from "#base/random.ts";
+import type { BlobEncryption } from "../encryption.ts";
 import type { FilePort } from "./file-port.ts";
 import type { UsedBlobs } from "./owner-share.ts";
 
@@ -30,6 +32,8 @@ export interface LocalBlobStoreOptions {
   readonly report?: (report: BlobReport) => void;
   /** Needed to limit each owner's unused uploads. Without it, they have no limit. */
   readonly usedBlobs?: UsedBlobs;
+  /** Without it, files are stored as they are. `cacheFolder` gets the decrypted copies for `localPath`. */
+  readonly encryption?: BlobEncryption & { readonly cacheFolder: string };
   /** Tests pass a file system that fails. */
   readonly files?: FilePort;
 }

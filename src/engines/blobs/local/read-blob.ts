@@ -45,6 +45,11 @@ export async function readBlob({ file, sha256, range, onDamage }: ReadBlobOption
   }
 }
 
+/** A stream of part of an open file. The file is closed in any case. */
+export function readRange(reading: BlobReading): Readable {
+  return new BlobReader(reading);
+}
+
 interface BlobReading {
   readonly file: ReadBlobOptions["file"];
   readonly sha256: string;

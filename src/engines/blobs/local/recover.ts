@@ -2,8 +2,10 @@
  * Cleans up when the blob store is opened. Whatever the last process was working on is made resumable, finished, or
  * deleted. Afterwards every record has its bytes, and nothing else is left.
  */
+
 import { basename } from "node:path";
 import { uuidPattern } from "#base/ids.ts";
+import { encryptedSize } from "#engines/encryption/files.ts";
 import type { FilePort } from "./file-port.ts";
 import type { BlobReport } from "./options.ts";
 import { type BlobPaths, placeBlob } from "./paths.ts";
@@ -57,12 +59,17 @@ async function mend(files: FilePort, paths: BlobPaths, id: string): Promise<Mend
     return { record, placed: false };
   }
   const { sha256, bytes } = record.finished;
+  const storedBytes = (await files.stat(paths.blob(sha256)))?.bytes;
+  if (storedBytes === encryptedSize(bytes)) {
+    await files.unlink(paths.part(id));
+    return { record, placed: false };
+  }
   if (part !== null) {
     if (part.bytes !== bytes) return lost("durable bytes are missing");
     await placeBlob(files, paths, id, sha256);
     return { record, placed: true };
   }
   // Its blob may have been deleted on purpose. Then the record has no meaning.
-  if ((await files.stat(paths.blob(sha256)))?.bytes !== bytes) return lost("its blob is missing");
+  if (storedBytes !== bytes) return lost("its blob is missing");
   return { record, placed: false };
 }

@@ -1,8 +1,10 @@
 /**
- * Stores a blob from another node. Its name is known from the start, so it is written next to the blobs, hashed on the
- * way, and put in place only if it matches. It replaces the local copy, which may be damaged.
+ * Stores a blob whose name is known from the start, such as one from another node. It is written next to the blobs, hashed
+ * and encrypted on the way, and put in place only if it matches. It replaces the local copy, which may be damaged.
  */
-import { createHash } from "node:crypto";
+import { encryptedSize, fileEncryptor } from "#engines/encryption/files.ts";
+import type { Key } from "#engines/encryption/keys.ts";
+import { verified } from "../bucket/verified.ts";
 import { BlobError, type BlobStat } from "../port.ts";
 import type { FilePort } from "./file-port.ts";
 import type { BlobPaths } from "./paths.ts";
@@ -15,6 +17,8 @@ export interface BlobTaking {
   readonly id: string;
   readonly blob: BlobStat;
   readonly source: AsyncIterable<Uint8Array>;
+  /** Null to store it as it is. */
+  readonly key: Key | null;
   readonly interruption: Interruption;
   /** Called when bytes have arrived. */
   readonly heard: () => void;
@@ -27,21 +31,23 @@ export interface BlobTaking {
  * Resolves when the bytes are durable at `paths.part(id)`. Throws `BlobError` `damaged` if they don't match the blob.
  */
 export async function takeBlob(taking: BlobTaking): Promise<void> {
-  const { files, paths, id, blob, source, interruption, heard, demandRoom, now } = taking;
+  const { files, paths, id, blob, key, interruption, heard, demandRoom, now } = taking;
   const part = await files.open(paths.part(id), "create");
   try {
-    const hash = createHash("sha256");
+    const checked = verified(taking.source, blob.sha256);
+    const source = key === null ? checked : fileEncryptor(key, blob.sha256)(checked);
+    const storedBytes = key === null ? blob.bytes : encryptedSize(blob.bytes);
     const demandFits = async (bytes: number) => {
-      if (bytes > blob.bytes) throw wrongBytes(blob);
+      if (bytes > storedBytes) throw wrongBytes(blob);
     };
     const checkpoint = async () => {
       await part.sync();
       await demandRoom();
     };
-    const reading = { file: part, from: 0, hash, demandFits, checkpoint };
+    const reading = { file: part, from: 0, hash: null, demandFits, checkpoint };
     const taken = await takeBytes(source, reading, interruption, heard);
     if (taken.brokenBy !== null) throw taken.brokenBy.cause;
-    if (taken.bytes !== blob.bytes || hash.digest("hex") !== blob.sha256) throw wrongBytes(blob);
+    if (taken.bytes !== storedBytes) throw wrongBytes(blob);
     await part.setChangedAt(now);
     await part.sync();
   } finally {

@@ -14,7 +14,8 @@ const checkpointBytes = 32 * 1024 * 1024;
 export interface Taking {
   readonly file: PortFile;
   readonly from: number;
-  readonly hash: Hash;
+  /** Null if the source checks itself. */
+  readonly hash: Hash | null;
   /** Throws if the total would be too large. */
   readonly demandFits: (bytes: number) => Promise<void>;
   /** Called with the number of durable bytes. Not called again before it has resolved. */
@@ -135,7 +136,7 @@ export async function takeBytes(
       brokenBy = await refusalOf(taking, arrived + chunk.byteLength);
       if (brokenBy !== null || chunk.byteLength === 0) continue;
       onBytes();
-      hash.update(chunk);
+      hash?.update(chunk);
       piece.push(chunk);
       pieceSize += chunk.byteLength;
       arrived += chunk.byteLength;

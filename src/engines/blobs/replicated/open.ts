@@ -119,15 +119,19 @@ export function openReplicatedBlobs(options: ReplicatedBlobsOptions): Replicated
     sha256: string,
     range?: { readonly start: number; readonly end: number },
   ): Promise<Readable> {
-    const stream = await local.open(sha256, range);
-    stream.once("error", (error) => {
+    const mendIfDamaged = (error: unknown) => {
       if (!(error instanceof BlobError && error.code === "damaged")) return;
       local
         .stat(sha256)
         .then((stat) => (stat === null ? false : store.mend(stat)))
         .catch((cause: unknown) => report?.({ kind: "not_mended", sha256, err: cause }));
-    });
-    return stream;
+    };
+    try {
+      return (await local.open(sha256, range)).once("error", mendIfDamaged);
+    } catch (error) {
+      mendIfDamaged(error);
+      throw error;
+    }
   }
 
   const uploads = uploadsOfGroup({ local, peers, others });
@@ -191,6 +195,7 @@ export function openReplicatedBlobs(options: ReplicatedBlobsOptions): Replicated
       report?.({ kind: "mended", ...blob });
       return true;
     },
+    reencrypt: (sha256) => local.reencrypt(sha256),
     list: () => local.list(),
     remove: (sha256, only) => local.remove(sha256, only),
     expireUploads: () => local.expireUploads(),

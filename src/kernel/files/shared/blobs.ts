@@ -4,7 +4,7 @@ import { Readable } from "node:stream";
 import { present } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import type { FileCache } from "#engines/blobs/bucket/cache.ts";
-import type { Bucket } from "#engines/blobs/bucket/port.ts";
+import type { EncryptedBucket } from "#engines/blobs/bucket/encrypted.ts";
 import { verified } from "#engines/blobs/bucket/verified.ts";
 import { nodeFiles } from "#engines/blobs/local/file-port.ts";
 import { readBlob } from "#engines/blobs/local/read-blob.ts";
@@ -21,7 +21,7 @@ export const deletionMsMax = 15 * 60_000;
 
 export interface SharedParts {
   readonly rows: SharedRows;
-  readonly bucket: Bucket;
+  readonly bucket: EncryptedBucket;
   readonly folder: SchoolFolder;
   readonly cache: FileCache;
   readonly clock: Clock;
@@ -57,7 +57,7 @@ export function sharedBlobs({ rows, bucket, folder, cache, clock, log }: SharedP
     shared: { location: bucket.location, linkOrigin: bucket.linkOrigin },
     stat,
     async open(sha256, range, options) {
-      if (options?.skipsCache === true || bucket.pathOf !== undefined) return download(sha256, range);
+      if (options?.skipsCache === true || bucket.isFolder) return download(sha256, range);
       const bytes = (await stat(sha256))?.bytes ?? 0;
       const isWhole = range === undefined || range.end - range.start + 1 === bytes;
       if (bytes > cachedBytesMax && cache.find(sha256) === null)
@@ -65,11 +65,8 @@ export function sharedBlobs({ rows, bucket, folder, cache, clock, log }: SharedP
       const file = await nodeFiles.open((await cached(sha256)).path, "read");
       return readBlob({ file, sha256, range, onDamage: () => void cache.drop(sha256).catch(() => {}) });
     },
-    async localPath(sha256) {
-      if (bucket.pathOf === undefined) return (await cached(sha256)).path;
-      if ((await stat(sha256)) === null) throw blobNotFound();
-      return bucket.pathOf(await keyOfBlob(sha256));
-    },
+    localPath: async (sha256) => (await cached(sha256)).path,
+    reencrypt: async (sha256) => bucket.reencrypt(await keyOfBlob(sha256)),
     link: async (sha256, servedAs) =>
       present(bucket.link, "links are switched on")(await keyOfBlob(sha256), servedAs),
     /** The only other copy that there can be is in this node's cache. */

@@ -1,6 +1,8 @@
 /** The blob store of nodes that share their storage. */
-import { openFileCache } from "#engines/blobs/bucket/cache.ts";
-import type { Content } from "#engines/blobs/bucket/port.ts";
+
+import { cacheBytesMax, openFileCache } from "#engines/blobs/bucket/cache.ts";
+import { encryptedBucket } from "#engines/blobs/bucket/encrypted.ts";
+import { type BlobEncryption, noEncryption } from "#engines/blobs/encryption.ts";
 import { type BlobLimits, defaultBlobLimits } from "#engines/blobs/local/options.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
 import type { Store } from "#engines/store/port.ts";
@@ -11,24 +13,23 @@ import { type FolderParts, type SchoolFolder, schoolFolder } from "./school-fold
 import { sharedRows } from "./tables.ts";
 import { sharedUploads } from "./uploads.ts";
 
-export const cacheBytesMax = 1024 ** 3;
-
 export interface SharedBlobStore extends BlobStore {
   readonly folder: SchoolFolder;
-  /** Stores a blob from a backup or from other storage. Refuses bytes that don't match it. */
-  put(content: Content): Promise<void>;
 }
 
 export interface SharedBlobOptions extends FolderParts {
   readonly store: Store;
   readonly cacheFolder: string;
   readonly log: Log;
+  /** Without it, files are stored as they are. */
+  readonly encryption?: BlobEncryption;
   readonly limits?: Partial<BlobLimits>;
 }
 
 /** Touches neither the database nor the bucket until it's used. Closing it also closes the bucket. */
 export async function openSharedBlobStore(options: SharedBlobOptions): Promise<SharedBlobStore> {
-  const { store, bucket, clock, random, log } = options;
+  const { store, clock, random, log } = options;
+  const bucket = encryptedBucket(options.bucket, options.encryption ?? noEncryption);
   const cache = await openFileCache({ parent: options.cacheFolder, bytesMax: cacheBytesMax, clock });
   const folder = schoolFolder(options);
   const parts = { rows: sharedRows(store), bucket, folder, cache, clock, log };
@@ -42,7 +43,6 @@ export async function openSharedBlobStore(options: SharedBlobOptions): Promise<S
     ...sharedBlobs(parts),
     ...uploads,
     folder,
-    put: async (content) => bucket.put((await folder.keys()).blob(content.sha256), content),
     async close() {
       await uploads.close();
       bucket.close();

@@ -33,7 +33,7 @@ async function openNodes(t: TestContext, engine: TestEngine) {
   const folder = temporaryFolder(t);
   const root = join(folder, "bucket");
   // Without paths, the folder is used like S3: through the cache.
-  const { pathOf: _pathOf, ...bucket } = folderBucket(root);
+  const bucket = { ...folderBucket(root), isFolder: false };
   const random = seededRandom(1);
   let count = 0;
   async function openNode(options: Partial<SharedBlobOptions> = {}) {

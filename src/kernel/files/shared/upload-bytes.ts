@@ -101,7 +101,7 @@ export function withSpool(
       return db.deleteFrom("upload_chunks").where("upload_id", "=", id).returning("sha256").execute();
     });
     // The next request is likely to look into the file.
-    if (bucket.pathOf === undefined) await cache.keep({ sha256, bytes }, path);
+    if (!bucket.isFolder) await cache.keep({ sha256, bytes }, path);
     // What stays behind is swept later.
     for (const chunk of chunks) await bucket.remove(keys.chunk(id, chunk.sha256)).catch(() => {});
   }

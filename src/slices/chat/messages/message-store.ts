@@ -1,11 +1,16 @@
 /** The only place that reads or writes the text of messages. Everything else gets it from here as `text`. */
+
 import type { SelectQueryBuilder } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import { encryptedTexts } from "#kernel/encryption/encrypted-texts.ts";
 import { type MessageFacts, messagePosted } from "../events.ts";
 import type { RoomKey } from "../rooms/members.ts";
 import type { AnyStep } from "../rooms/rooms.ts";
 import type { ChatCitation } from "../schema.ts";
-import type { ChatMessagesTable, ChatRoomsTable, ChatTables } from "../tables.ts";
+import { type ChatMessagesTable, type ChatRoomsTable, type ChatTables, chatTables } from "../tables.ts";
+
+/** In all rooms, not only in direct conversations, so that there is one way to read them. */
+const messageTexts = encryptedTexts(chatTables, "chat_messages");
 
 export interface StoredMessage extends Omit<ChatMessagesTable, "body"> {
   /** Empty once it's deleted. A hidden message keeps it for moderators. */
@@ -20,7 +25,7 @@ export async function readMessages(
   narrow: (messages: Selection) => Selection,
 ): Promise<StoredMessage[]> {
   const rows = await narrow(tablesOf<ChatTables>(database).selectFrom("chat_messages")).selectAll().execute();
-  return rows.map(({ body, ...row }) => ({ ...row, text: body }));
+  return (await messageTexts.decrypt(database, rows)).map(({ body, ...row }) => ({ ...row, text: body }));
 }
 
 /** The same within one room. */
@@ -84,7 +89,7 @@ export async function appendMessage(
       seq,
       version: 1,
       author_id: authorId,
-      body: text,
+      ...(await messageTexts.encrypt(tx, id, { body: text })),
       citations: citations === undefined ? null : JSON.stringify(citations),
       reply_to_seq: replyToSeq,
       state: "shown",
@@ -103,9 +108,10 @@ export async function updateMessage(
   message: StoredMessage,
   { text, ...columns }: Partial<Pick<StoredMessage, "text" | "state" | "edited_at">> = {},
 ): Promise<void> {
+  const body = text === undefined ? {} : await messageTexts.encrypt(database, message.id, { body: text });
   await tablesOf<ChatTables>(database)
     .updateTable("chat_messages")
-    .set({ ...columns, ...(text === undefined ? {} : { body: text }), version: message.version + 1 })
+    .set({ ...columns, ...body, version: message.version + 1 })
     .where("course_id", "=", message.course_id)
     .where("id", "=", message.id)
     .execute();

@@ -7,7 +7,7 @@ import { rolesIn } from "#slices/courses/api.ts";
 import { findCase, openCase, updateCase } from "../cases.ts";
 import { findContent, moderatedContent } from "../content.ts";
 import { hasModeration } from "../migrations/0001-moderation.ts";
-import type { BacklogTable, Db, ModerationTables } from "../tables.ts";
+import { type BacklogTable, caseTexts, type Db, type ModerationTables } from "../tables.ts";
 import { classifyPost, type Decision, type Flag, prepareClassifier } from "./classify-post.ts";
 
 /** A busy chat must not keep a cry for help in another course waiting. */
@@ -101,14 +101,14 @@ function addressOf({ course_id, kind, content_id }: BacklogTable) {
 async function decisionsIn(db: Db, courseId: string): Promise<Decision[]> {
   const rows = await db
     .selectFrom("moderation_cases")
-    .select(["concern", "state", "body", "flagged_text"])
+    .select(["id", "concern", "state", "body", "flagged_text"])
     .where("course_id", "=", courseId)
     .where("state", "!=", "open")
     .where("is_example", "=", 1)
     .orderBy("id", "desc")
     .limit(decisionsMax)
     .execute();
-  return rows.map(({ concern, state, body, flagged_text }) => ({
+  return (await caseTexts.decrypt(db, rows)).map(({ concern, state, body, flagged_text }) => ({
     concern,
     text: flagged_text ?? body,
     isConfirmed: state !== "dismissed",

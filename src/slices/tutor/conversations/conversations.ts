@@ -5,7 +5,7 @@ import { hasMigration } from "#kernel/declare/has-migration.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { conversations } from "../migrations/0001-conversations.ts";
-import type { TutorConversationsTable, TutorTables } from "../tables.ts";
+import { conversationTexts, type TutorConversationsTable, type TutorTables } from "../tables.ts";
 import { tutorFiles } from "./attachments.ts";
 import type { Conversation } from "./schema.ts";
 
@@ -17,9 +17,17 @@ export function keepsConversations(database: Database): Promise<boolean> {
   return hasMigration(database, conversations.name);
 }
 
-/** The conversation for the API. */
-export function conversationOf(row: TutorConversationsTable): Conversation {
-  return { conversationId: row.id, courseId: row.course_id, title: row.title, askedAt: row.asked_at };
+/** The conversations for the API. */
+export async function conversationsOf(
+  database: Database,
+  rows: readonly TutorConversationsTable[],
+): Promise<Conversation[]> {
+  return (await conversationTexts.decrypt(database, rows)).map((row) => ({
+    conversationId: row.id,
+    courseId: row.course_id,
+    title: row.title,
+    askedAt: row.asked_at,
+  }));
 }
 
 /** Deletes a conversation with its turns and files. */

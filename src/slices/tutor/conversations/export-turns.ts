@@ -1,7 +1,7 @@
 /** Conversations in a person's export. An export that an admin downloads has none. */
 import { personSectionFor } from "#kernel/declare/person-life.ts";
 import { isPerson } from "#kernel/declare/policy.ts";
-import type { TutorTables } from "../tables.ts";
+import { conversationTexts, type TutorTables } from "../tables.ts";
 import { turnsOf } from "./turns.ts";
 
 export const exportedTurns = personSectionFor<TutorTables>()({
@@ -21,10 +21,14 @@ export const exportedTurns = personSectionFor<TutorTables>()({
       .offset(offset)
       .execute();
     const turns = await turnsOf({ ...reader, database: db }, rows);
+    const conversations = await conversationTexts.decrypt(
+      db,
+      rows.map(({ conversation_id: id, title }) => ({ id, title })),
+    );
     return {
       rows: turns.map((turn, at) => ({
         course_id: rows[at]?.course_id ?? null,
-        conversation: rows[at]?.title ?? null,
+        conversation: conversations[at]?.title ?? null,
         asked_at: turn.askedAt,
         question: turn.question,
         selection: turn.selection,

@@ -1,7 +1,8 @@
 import { z } from "zod";
+import { present } from "#base/assert.ts";
 import { closedBookRefusals, requireOpenBook } from "#slices/search/api.ts";
 import { operation } from "../tables.ts";
-import { conversationOf } from "./conversations.ts";
+import { conversationsOf } from "./conversations.ts";
 import { ownsConversation } from "./policy.ts";
 import { Conversation, conversationIdField, Turn } from "./schema.ts";
 import { turnRows, turnsOf } from "./turns.ts";
@@ -19,6 +20,7 @@ export const getConversation = operation({
   async handle({ found: { row }, actor, db, now, slices }) {
     const reading = { database: db, actor, now, slices };
     await requireOpenBook(reading, row.course_id);
-    return { ...conversationOf(row), turns: await turnsOf(reading, await turnRows(db, row.id)) };
+    const conversation = present((await conversationsOf(db, [row]))[0], "the conversation");
+    return { ...conversation, turns: await turnsOf(reading, await turnRows(db, row.id)) };
   },
 });

@@ -3,7 +3,7 @@ import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/pagin
 import { personOf } from "#kernel/declare/policy.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
-import { conversationOf, keepsConversations } from "./conversations.ts";
+import { conversationsOf, keepsConversations } from "./conversations.ts";
 import { asksTutor } from "./policy.ts";
 import { Conversation } from "./schema.ts";
 
@@ -32,6 +32,12 @@ export const listConversations = operation({
         each("asked_at", "<", at).or(each("asked_at", "=", at).and("id", "<", id)),
       );
     }
-    return cutPage(await select.execute(), limit, (row) => [row.asked_at, row.id], conversationOf);
+    const conversations = await conversationsOf(db, await select.execute());
+    return cutPage(
+      conversations,
+      limit,
+      (each) => [each.askedAt, each.conversationId],
+      (each) => each,
+    );
   },
 });

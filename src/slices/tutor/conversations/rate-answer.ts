@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { idField } from "#slices/courses/api.ts";
-import { operation } from "../tables.ts";
+import { operation, turnTexts } from "../tables.ts";
 import { ownsTurn } from "./policy.ts";
 import { Rating } from "./schema.ts";
 
@@ -20,7 +20,7 @@ export const rateAnswer = operation({
   async handle({ input: { turnId, rating = null, comment }, tx }) {
     await tx
       .updateTable("tutor_turns")
-      .set({ rating, rating_comment: rating === null ? "" : comment })
+      .set(await turnTexts.encrypt(tx, turnId, { rating, rating_comment: rating === null ? "" : comment }))
       .where("id", "=", turnId)
       .execute();
     return {};

@@ -8,7 +8,7 @@ import { actorKey } from "#kernel/declare/actor.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { refersBack } from "../quotation/question.ts";
-import type { TutorAttachmentsTable } from "../tables.ts";
+import { attachmentTexts, type TutorAttachmentsTable } from "../tables.ts";
 import { tutorFiles, unusableFile } from "./attachments.ts";
 import type { AskContext } from "./bind-tools.ts";
 
@@ -34,12 +34,14 @@ export async function readAttachment(
   if (row === undefined) return undefined;
   const { id, media_type: mediaType } = row;
   const isSeen = chat?.seesImages === true && mediaType.startsWith("image/");
-  let text = row.text ?? "";
+  const [stored] = await context.read((db) => attachmentTexts.decrypt(db, [row]));
+  let text = stored?.text ?? "";
   try {
-    const file = { ...fileOf(row), path: await services.blobs.localPath(row.sha256) };
-    text ||= (
-      await textOfFile(services.inspector, file, { sentBy: actorKey(actor), charactersMax, signal })
-    ).toWellFormed();
+    if (text === "") {
+      const file = { ...fileOf(row), path: await services.blobs.localPath(row.sha256) };
+      const options = { sentBy: actorKey(actor), charactersMax, signal };
+      text = (await textOfFile(services.inspector, file, options)).toWellFormed();
+    }
   } catch (error) {
     if (!(error instanceof UnreadableFile)) throw error;
     // The model may be able to read handwriting or a drawing.

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { lineField } from "#kernel/declare/line-field.ts";
-import { operation } from "../tables.ts";
+import { conversationTexts, operation } from "../tables.ts";
 import { ownsConversation } from "./policy.ts";
 import { conversationIdField, titleLengthMax } from "./schema.ts";
 
@@ -17,7 +17,8 @@ export const renameConversation = operation({
   output: z.object({}),
   policy: ownsConversation,
   async handle({ input: { conversationId, title }, tx }) {
-    await tx.updateTable("tutor_conversations").set({ title }).where("id", "=", conversationId).execute();
+    const change = await conversationTexts.encrypt(tx, conversationId, { title });
+    await tx.updateTable("tutor_conversations").set(change).where("id", "=", conversationId).execute();
     return {};
   },
 });

@@ -5,7 +5,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { denyNotFound, refusalOfDecision, systemOnly } from "#kernel/declare/policy.ts";
 import type { Piece } from "../pipeline/pieces.ts";
 import { validPieces, wholeAnswer } from "../pipeline/whole-answer.ts";
-import { operation, type TutorTables } from "../tables.ts";
+import { attachmentTexts, conversationTexts, operation, type TutorTables, turnTexts } from "../tables.ts";
 import { SourceVersion, titleLengthMax, turnsMax } from "./schema.ts";
 
 export const conversationRefusals = { conversation_full: "failed_precondition" } as const;
@@ -36,7 +36,10 @@ export const storeTurn = operation({
   async handle({ input, tx, now }) {
     const { turnId, conversationId, question, attachment } = input;
     const whose = { course_id: input.courseId, person_id: input.personId, asked_at: now };
-    const answer = { ...answerColumns(input.pieces), sources: JSON.stringify(input.sources) };
+    const answer = await turnTexts.encrypt(tx, turnId, {
+      ...answerColumns(input.pieces),
+      sources: JSON.stringify(input.sources),
+    });
     const stored = await tx
       .updateTable("tutor_turns")
       .set(answer)
@@ -46,9 +49,10 @@ export const storeTurn = operation({
     if (stored.numUpdatedRows > 0) return {};
     // It may have been deleted while the tutor answered.
     if (!input.isFirst) await requireRoom(tx, input);
+    const title = await conversationTexts.encrypt(tx, conversationId, { title: titleOf(question) });
     await tx
       .insertInto("tutor_conversations")
-      .values({ ...whose, id: conversationId, title: titleOf(question) })
+      .values({ ...whose, id: conversationId, ...title })
       .onConflict((conflict) => conflict.column("id").doUpdateSet({ asked_at: now }))
       .execute();
     await tx
@@ -58,8 +62,7 @@ export const storeTurn = operation({
         id: turnId,
         conversation_id: conversationId,
         by_student: Number(input.byStudent),
-        question,
-        selection: input.selection,
+        ...(await turnTexts.encrypt(tx, turnId, { question, selection: input.selection })),
         ...answer,
         rating: null,
         rating_comment: "",
@@ -70,7 +73,11 @@ export const storeTurn = operation({
     if (attachment !== undefined)
       await tx
         .updateTable("tutor_attachments")
-        .set({ conversation_id: conversationId, turn_id: turnId, text: attachment.text })
+        .set({
+          conversation_id: conversationId,
+          turn_id: turnId,
+          ...(await attachmentTexts.encrypt(tx, attachment.id, { text: attachment.text })),
+        })
         .where("id", "=", attachment.id)
         .where("turn_id", "is", null)
         .execute();

@@ -1,12 +1,14 @@
 /** Reads stored turns. An old answer is only shown while its reader can still read what it rests on. */
+
 import type { Kysely } from "kysely";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
+import { damagedText } from "#kernel/encryption/encrypted-texts.ts";
 import { stillReadable } from "#slices/search/api.ts";
 import type { Piece } from "../pipeline/pieces.ts";
 import { wholeAnswer } from "../pipeline/whole-answer.ts";
-import type { TutorTables, TutorTurnsTable } from "../tables.ts";
+import { type TutorTables, type TutorTurnsTable, turnTexts } from "../tables.ts";
 import { tutorFiles } from "./attachments.ts";
 import { Answer, type SourceVersion, type Turn } from "./schema.ts";
 
@@ -18,7 +20,12 @@ export interface Reading {
   readonly slices: Contributors;
 }
 
-/** The turns of a conversation, oldest first. */
+/** The pieces of a stored answer, once it's decrypted. */
+export function parsePieces(pieces: string): Piece[] {
+  return pieces === damagedText ? [{ text: damagedText }] : (JSON.parse(pieces) as Piece[]);
+}
+
+/** The turns of a conversation as they are stored, oldest first. */
 export function turnRows(db: Kysely<TutorTables>, conversationId: string): Promise<TutorTurnsTable[]> {
   return db
     .selectFrom("tutor_turns")
@@ -33,7 +40,10 @@ export async function turnsOf(
   { database, ...reader }: Reading,
   rows: readonly TutorTurnsTable[],
 ): Promise<Turn[]> {
-  const turns = rows.map((row) => ({ row, sources: JSON.parse(row.sources) as SourceVersion[] }));
+  const turns = (await turnTexts.decrypt(database, rows)).map((row) => ({
+    row,
+    sources: JSON.parse(row.sources) as SourceVersion[],
+  }));
   const all = turns.flatMap(({ sources }) => sources);
   const readable = new Set(await stillReadable({ ...reader, read: (work) => work(database) }, all));
   const files = await tutorFiles.list(database, {
@@ -49,7 +59,7 @@ export async function turnsOf(
       question: row.question,
       selection: row.selection,
       attachment: file === undefined ? null : { attachmentId: file.id, file: fileOf(file) },
-      ...without(goneIds, Answer.parse(wholeAnswer(JSON.parse(row.pieces) as Piece[]))),
+      ...without(goneIds, Answer.parse(wholeAnswer(parsePieces(row.pieces)))),
       rating: row.rating,
       ratingComment: row.rating_comment,
       askedAt: row.asked_at,

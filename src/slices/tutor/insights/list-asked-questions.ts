@@ -2,8 +2,9 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
 import { teachesCourse } from "#slices/courses/api.ts";
+import { parsePieces } from "../conversations/turns.ts";
 import { wholeAnswer } from "../pipeline/whole-answer.ts";
-import { operation, type TutorTables } from "../tables.ts";
+import { operation, type TutorTables, turnTexts } from "../tables.ts";
 import { askedQuestions } from "./asked-questions.ts";
 import { AskedPlace, placesOf, sharedKinds } from "./places.ts";
 import { countStudents, follows, type SharedTurn, scopeFields, sharedTurns } from "./shared-turns.ts";
@@ -96,8 +97,8 @@ async function answersOf(db: Kysely<TutorTables>, courseId: string, turns: reado
     .where("id", "in", ids)
     .where((each) => each.not(follows(each, courseId, "school_facts")))
     .execute();
-  for (const { id, pieces } of rows) {
-    const { text, explanation, citations } = wholeAnswer(JSON.parse(pieces));
+  for (const { id, pieces } of await turnTexts.decrypt(db, rows)) {
+    const { text, explanation, citations } = wholeAnswer(parsePieces(pieces));
     if (citations.every(({ kind, role }) => role === "further" || sharedKinds.includes(kind)))
       texts.set(id, withoutMarks(`${explanation}\n\n${text}`.trim()));
   }

@@ -3,13 +3,13 @@
  * none returns the time or id of a turn, or keeps their order: those could be matched with who was online.
  */
 
-import { type ExpressionBuilder, type Kysely, sql } from "kysely";
+import type { ExpressionBuilder, Kysely } from "kysely";
 import { z } from "zod";
 import { dayMs } from "#base/time-units.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import type { Outcome } from "../pipeline/pieces.ts";
 import { schoolRow } from "../rules/stored-rules.ts";
-import type { TutorTables, TutorTurnsTable } from "../tables.ts";
+import { type TutorTables, type TutorTurnsTable, turnTexts } from "../tables.ts";
 
 /** Insights cover this many of the latest questions. */
 export const turnsMax = 3_000;
@@ -49,6 +49,7 @@ const results: Readonly<Record<string, Result | null>> = {
 const columns = [
   "id",
   "person_id",
+  "question",
   "verdict",
   "source_kind",
   "source_id",
@@ -61,7 +62,7 @@ const columns = [
   "asked_at",
 ] as const;
 
-export interface SharedTurn extends Pick<TutorTurnsTable, (typeof columns)[number] | "question"> {
+export interface SharedTurn extends Pick<TutorTurnsTable, (typeof columns)[number]> {
   readonly result: Result;
   readonly isNamed: boolean;
 }
@@ -79,7 +80,6 @@ export async function sharedTurns(db: Kysely<TutorTables>, { courseId, period }:
   const rows = await db
     .selectFrom("tutor_turns")
     .select(columns)
-    .select(sql<string>`substr(question, 1, ${sql.lit(questionLengthMax)})`.as("question"))
     .where("course_id", "=", courseId)
     .where("asked_at", ">=", today - daysOf[period] * dayMs)
     .where("by_student", "=", 1)
@@ -89,13 +89,14 @@ export async function sharedTurns(db: Kysely<TutorTables>, { courseId, period }:
     .orderBy("id", "desc")
     .limit(turnsMax)
     .execute();
-  const turns = rows.flatMap((row): SharedTurn[] => {
+  const turns = (await turnTexts.decrypt(db, rows)).flatMap((row): SharedTurn[] => {
     const result = results[row.verdict] ?? null;
     // A turn is stored when its answer ends. What counts is what the student was told before it.
     const began = row.asked_at - row.duration_ms;
     // A question about graded work can contain that work, which may be graded anonymously.
     const isNamed = namesSince !== null && began > namesSince && row.work_id === null;
-    return result === null ? [] : [{ ...row, result, isNamed }];
+    const question = row.question.slice(0, questionLengthMax).toWellFormed();
+    return result === null ? [] : [{ ...row, question, result, isNamed }];
   });
   return {
     turns: inCrowd(turns, today),

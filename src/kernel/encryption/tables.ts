@@ -1,0 +1,59 @@
+/** Which master key encrypts new data, and how far older data has been converted. No key is stored here. */
+import { type Database, type Migration, tablesOf } from "#engines/store/port.ts";
+import { hasMigration } from "../declare/has-migration.ts";
+import { prepared } from "../declare/prepared.ts";
+
+export interface EncryptionTables {
+  /** The master keys that an admin has activated. The latest is the current one. Without a row, it's the first key. */
+  master_keys: { id: string; activated_at: number };
+  /** One row for each table with encrypted texts, and one for shared files, once there was something to convert. */
+  encryption_progress: {
+    name: string;
+    /** The activation that this pass is for. 0 for the first key. */
+    activated_at: number;
+    /** Everything up to this id or hash is under that key. */
+    done_up_to: string;
+    /** When the pass last changed something, or 0. */
+    changed_at: number;
+  };
+}
+
+/** It only runs when every node knows it. So it also tells when all of them can decrypt. */
+export const encryptionMigration: Migration = {
+  name: "kernel/0021-encryption",
+  up: (schema) => [
+    schema
+      .createTable("master_keys")
+      .addColumn("id", "text", (column) => column.notNull().primaryKey())
+      .addColumn("activated_at", "integer", (column) => column.notNull()),
+    schema
+      .createTable("encryption_progress")
+      .addColumn("name", "text", (column) => column.notNull().primaryKey())
+      .addColumn("activated_at", "integer", (column) => column.notNull())
+      .addColumn("done_up_to", "text", (column) => column.notNull())
+      .addColumn("changed_at", "integer", (column) => column.notNull()),
+  ],
+};
+
+export type Activation = EncryptionTables["master_keys"];
+
+const latestFirst = prepared<EncryptionTables>()((db) =>
+  db.selectFrom("master_keys").selectAll().orderBy("activated_at", "desc"),
+);
+
+/** Latest first. Null during the upgrade that brings encryption: until then, nothing may be encrypted. */
+export async function activations(database: Database): Promise<Activation[] | null> {
+  return (await hasMigration(database, encryptionMigration.name)) ? latestFirst(database, {}) : null;
+}
+
+/** Makes this key the current one, even if the clock was set back. */
+export async function activateKey(database: Database, id: string, now: number): Promise<void> {
+  const [latest] = await latestFirst(database, {});
+  if (latest?.id === id) return;
+  const row = { id, activated_at: Math.max(now, (latest?.activated_at ?? 0) + 1) };
+  await tablesOf<EncryptionTables>(database)
+    .insertInto("master_keys")
+    .values(row)
+    .onConflict((conflict) => conflict.column("id").doUpdateSet({ activated_at: row.activated_at }))
+    .execute();
+}
