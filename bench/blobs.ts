@@ -85,7 +85,7 @@ function lineOf(pairs: readonly Pair[]): string {
   return `ours ${rate((pair) => pair.ours)} MiB/s, plain ${rate((pair) => pair.plain)} MiB/s, median ratio ${ratio}`;
 }
 
-async function upload(url: string, source: string, bytes: number): Promise<string> {
+export async function upload(url: string, source: string, bytes: number): Promise<string> {
   const tus = { authorization, "tus-resumable": "1.0.0" };
   const begun = await fetch(`${url}/api/v1/uploads`, {
     method: "POST",
@@ -112,8 +112,12 @@ async function upload(url: string, source: string, bytes: number): Promise<strin
   return location.split("/").at(-1) ?? "";
 }
 
-async function download(url: string, bytes: number): Promise<void> {
-  const incoming = request(url, { agent: false }).end();
+export async function download(
+  url: string,
+  bytes: number,
+  headers: Record<string, string> = {},
+): Promise<void> {
+  const incoming = request(url, { agent: false, headers }).end();
   const [response] = await once(incoming, "response");
   let count = 0;
   for await (const piece of response) count += (piece as Buffer).byteLength;
@@ -140,7 +144,7 @@ async function plainRead(source: string): Promise<void> {
   hash.digest();
 }
 
-async function writeNoise(path: string, bytes: number): Promise<void> {
+export async function writeNoise(path: string, bytes: number): Promise<void> {
   const noise = randomBytes(mebibyte);
   const file = await open(path, "w");
   for (let at = 0; at < bytes; at += mebibyte) {
@@ -166,12 +170,12 @@ async function warmUp(url: string, server: ChildProcess, folder: string): Promis
   await download(url + address, 4 * mebibyte);
 }
 
-async function answerOf(server: ChildProcess): Promise<unknown> {
+export async function answerOf(server: ChildProcess): Promise<unknown> {
   const [message] = await once(server, "message");
   return message;
 }
 
-async function seconds(work: () => Promise<void>): Promise<number> {
+export async function seconds(work: () => Promise<void>): Promise<number> {
   const start = performance.now();
   await work();
   return (performance.now() - start) / 1_000;
@@ -194,7 +198,7 @@ function residentBytes(server: ChildProcess): number {
   return Number(/^VmRSS:\s*(\d+) kB$/m.exec(status)?.[1]) * 1024;
 }
 
-function median(values: readonly number[]): number {
+export function median(values: readonly number[]): number {
   const sorted = values.toSorted((a, b) => a - b);
   const middle = sorted.length >> 1;
   const upper = sorted[middle] ?? Number.NaN;

@@ -4,12 +4,19 @@ import { openTestFilesDoor } from "#api/http/files/test-files-door.ts";
 import { notesSlice, openRead, partsOfLinks } from "#api/http/test-slice.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 
-const test = await openTestKernel({ slices: [notesSlice] });
+const test = await openTestKernel({ slices: [notesSlice], encryptsFiles: process.argv[2] !== "plain" });
 const { services } = test.kernel;
 const door = await openTestFilesDoor(test, services.blobs);
 
-/** The parent asks for the address of an uploaded file, and for its deletion afterwards. */
-process.on("message", async (message: { readonly address: string } | { readonly remove: string }) => {
+type Question = { readonly address: string } | { readonly remove: string } | { readonly cpu: true };
+
+/** The parent asks for the address of an uploaded file, for its deletion afterwards, and for the CPU time so far. */
+process.on("message", async (message: Question) => {
+  if ("cpu" in message) {
+    const { user, system } = process.cpuUsage();
+    process.send?.({ cpuMs: (user + system) / 1_000 });
+    return;
+  }
   if ("remove" in message) {
     const upload = await services.blobs.upload(message.remove);
     await services.blobs.abandonUpload(message.remove);

@@ -32,6 +32,7 @@ import { type Failure, Refusal, toFailure } from "./declare/errors.ts";
 import type { LoggedEvent } from "./declare/event.ts";
 import type { TokenSealer } from "./declare/services.ts";
 import type { Slice } from "./declare/slice.ts";
+import { blobEncryptionOf } from "./encryption/current-key.ts";
 import { readEvents } from "./events/event-log.ts";
 import { type Kernel, type KernelParts, openKernel } from "./kernel.ts";
 import type { CallAnswer, CallRequest } from "./run/call.ts";
@@ -81,6 +82,8 @@ export interface TestKernelOptions {
   readonly masterKey?: Uint8Array;
   /** The master keys that rotations have added. A test can add more at any time. */
   readonly laterKeys?: readonly Uint8Array[];
+  /** As on a real node. Without it, tests can change a stored file through `localPath`. Texts are always encrypted. */
+  readonly encryptsFiles?: boolean;
   /** The way to other kernels on the same store. */
   readonly bus?: Bus;
   /** An embedding model, which the caller closes. Default: none. */
@@ -107,11 +110,19 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
   const store = withinBudget(
     options.store ?? (await openMigratedStore(join(folder, "store"), clock, migrationsOf(options.slices))),
   );
-  const blobs = await openLocalBlobStore({ folder: join(folder, "blobs"), clock, random, report: log });
   const inspector = createFileInspector();
   const mailer = createRecordingMailer();
   const textIndex = openTextIndex({ folder: join(folder, "text-index") });
   const masterKey = options.masterKey ?? random.bytes(32);
+  const masterKeys = masterKeysFrom(() => [masterKey, ...(options.laterKeys ?? [])]);
+  const encryption = { ...blobEncryptionOf(store, masterKeys), cacheFolder: join(folder, "file-cache") };
+  const blobs = await openLocalBlobStore({
+    folder: join(folder, "blobs"),
+    clock,
+    random,
+    report: log,
+    ...(options.encryptsFiles && { encryption }),
+  });
   const keyring = createKeyring({ store, masterKey, clock, random });
   const tokens = createTokenSealer({ keyring, random });
   const languageModels = openTestModels(clock, join(folder, "models"), options.modelHub);
@@ -130,7 +141,7 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
     slices: options.slices,
     authenticator: options.authenticator?.(tokens) ?? actorAuthenticator,
     tokens,
-    textKeys: masterKeysFrom(() => [masterKey, ...(options.laterKeys ?? [])]).texts,
+    textKeys: masterKeys.texts,
     limiter: createAttemptLimiter(),
     clock,
     random,

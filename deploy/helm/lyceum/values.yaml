@@ -17,7 +17,8 @@ image:
   pullPolicy: IfNotPresent
   pullSecrets: []
 
-# The Secret whose entry master-key protects the school's secrets. You create it, so that no upgrade can replace it.
+# The Secret whose entry master-key encrypts the school's files, backups and secrets. You create it, so that no upgrade
+# can replace it.
 masterKeySecret: lyceum-master-key
 # A Secret with environment variables, such as LYCEUM_SMTP_URL. A fleet needs one with LYCEUM_DATABASE_URL.
 settingsSecret: ""
@@ -29,9 +30,14 @@ env: {}
 cluster:
   # 1, 3, 5 or 7. You can raise it at any time. Before you lower it, read the guide.
   replicas: 3
-  # Kubernetes doesn't let you change these two later. Grow the claims themselves instead.
+  # Kubernetes doesn't let you change the storage, its class or its encryption later. Grow the claims themselves instead.
   storage: 50Gi
   storageClass: ""
+  encryption:
+    # aws, azure or google: creates a storage class with encrypted disks. Elsewhere, name an encrypted storageClass.
+    cloud: ""
+    # Your own key in that cloud's key service. Default: the provider's key.
+    key: ""
   # Two copies on one machine fail together. Only turn this off to try things out.
   oneNodePerMachine: true
   resources: &resources
@@ -55,6 +61,17 @@ fleet:
     minReplicas: 1
     maxReplicas: 5
     resources: *resources
+
+backups:
+  # The claim that gets the backups. Without one, none are made. You create it, so that uninstalling can't delete it.
+  claim: ""
+  schedule: "30 2 * * *"
+  timeZone: Etc/UTC
+  # The number of backups to keep.
+  keep: 14
+  resources:
+    requests: { cpu: 100m, memory: 256Mi }
+    limits: { memory: 1Gi }
 
 autoscaling:
   # Of the requested CPU.

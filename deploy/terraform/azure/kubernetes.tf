@@ -21,6 +21,9 @@ resource "azurerm_kubernetes_cluster" "school" {
     min_count                   = var.machines.min
     max_count                   = var.machines.max
 
+    # Pods keep the search index and copies of files on the machine's own disks. Azure only encrypts all of those with this.
+    host_encryption_enabled = true
+
     upgrade_settings {
       max_surge = "33%"
     }

@@ -80,6 +80,7 @@ output "helm_values" {
     publicUrl      = "https://${var.domain}"
     trustedProxies = [local.pod_network]
     settingsSecret = "lyceum-settings"
+    settings       = { encrypted-volume = "yes" }
     fleet          = { filesClaim = local.claim }
     ingress = {
       className = "webapprouting.kubernetes.azure.com"

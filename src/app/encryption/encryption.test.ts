@@ -102,7 +102,7 @@ test("backups from before and after a rotation are restored, and every wrong key
     assert.deepEqual(await readdir(refused.data), ["master.key"]);
   }
 
-  // Decrypted, it's what Lyceum 0.2 wrote.
+  // Decrypted, it's what older versions wrote.
   await decrypt(school, { file, output: at("plain.backup") }, quiet);
   for (const name of ["before", "after", "plain"]) {
     const copy = configOf(name);

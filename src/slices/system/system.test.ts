@@ -7,12 +7,14 @@ import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { ManualClock } from "#base/clock.ts";
 import type { JsonObject } from "#base/json.ts";
+import { keyIdOf } from "#engines/encryption/keys.ts";
 import { eachEngine, type TestEngine } from "#engines/store/testing/each-engine.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { holdsNobody } from "#kernel/declare/person-life.ts";
 import { anyone } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
+import { activations } from "#kernel/encryption/tables.ts";
 import { heldBlobs } from "#kernel/files/blob-holds.ts";
 import { retryDelayMs } from "#kernel/jobs/dispatcher.ts";
 import { migrationsOf } from "#kernel/tables.ts";
@@ -77,12 +79,12 @@ function printingSlice(fails: () => boolean): Slice {
   };
 }
 
-async function setUp(t: TestContext, engine: TestEngine) {
+async function setUp(t: TestContext, engine: TestEngine, laterKeys: readonly Uint8Array[] = []) {
   const clock = new ManualClock();
   const printer = { fails: false };
   const slices = [systemSlice, printingSlice(() => printer.fails)];
   const store = await engine.open(t, { clock, migrations: migrationsOf(slices) });
-  const school = await openTestKernel({ slices, store, clock });
+  const school = await openTestKernel({ slices, store, clock, laterKeys });
   // This hook runs after the one that closes the store, and only ends what is in memory and files.
   t.after(() => school.close());
   const print = async (page: number) =>
@@ -110,6 +112,25 @@ eachEngine("system", (engine) => {
     assert.deepEqual(pieces[0], { progress: { checked: 0, total: 3 } });
     assert.deepEqual(new Set(pieces.flatMap(({ problem }) => problem ?? [])), new Set(expected));
     assert.deepEqual(pieces.at(-1), { summary: { checked: 3, repaired: 0, problems: 2 } });
+  });
+
+  test("a master key is only activated once this node has it", async (t) => {
+    const laterKeys: Uint8Array[] = [];
+    const { kernel, call, must } = await setUp(t, engine, laterKeys);
+    const key = new Uint8Array(32);
+    const [keyId, firstId = ""] = [keyIdOf(key), kernel.services.masterKeyIds()[0]];
+    assert.match(
+      JSON.stringify(await call(admin, "system.activateMasterKey", { keyId })),
+      /Copy the new file/,
+    );
+    laterKeys.push(key);
+    assert.deepEqual(await must(admin, "system.activateMasterKey", {}), { keyId });
+    await must(admin, "system.activateMasterKey", { keyId: firstId });
+    const { value: activated } = await kernel.store.read(activations);
+    assert.deepEqual(
+      activated?.map(({ id }) => id),
+      [firstId, keyId],
+    );
   });
 
   test("only admins see or touch anything", async (t) => {

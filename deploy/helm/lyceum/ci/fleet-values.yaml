@@ -15,3 +15,4 @@ nodeSelector: { kubernetes.io/os: linux }
 tolerations: [{ key: school, operator: Exists }]
 extraVolumes: [{ name: database-ca, configMap: { name: database-ca } }]
 extraVolumeMounts: [{ name: database-ca, mountPath: /database-ca }]
+backups: { claim: lyceum-backups }

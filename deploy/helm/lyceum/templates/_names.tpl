@@ -52,3 +52,10 @@ kind: Deployment
 {{- define "lyceum.tutorTlsSecret" -}}
 {{ .Values.tutor.tlsSecret | default (printf "%s-tutor-tls" (include "lyceum.name" .)) }}
 {{- end }}
+
+{{/* The storage class that the chart creates, if any. Classes have no namespace, so its name includes that. */}}
+{{- define "lyceum.encryptedClass" -}}
+{{- if and (eq .Values.size "cluster") .Values.cluster.encryption.cloud -}}
+{{ .Release.Namespace }}-{{ include "lyceum.name" . }}-encrypted
+{{- end }}
+{{- end }}

@@ -35,6 +35,14 @@ securityContext:
   capabilities: { drop: [ALL] }
 {{- end }}
 
+{{- define "lyceum.masterKeyVolume" -}}
+- name: master-key
+  secret:
+    secretName: {{ .Values.masterKeySecret }}
+    defaultMode: 0400
+    items: [{ key: master-key, path: master-key }]
+{{- end }}
+
 {{/* Settings by name as environment variables. */}}
 {{- define "lyceum.settingsEnv" -}}
 {{- range $name, $value := . }}
@@ -66,6 +74,9 @@ tutor-url: https://{{ $name }}-tutor:50051
 {{- end }}
 {{- if eq $component "node" }}
 {{- $domain := printf "%s-peers.%s.svc:50061" $name $.Release.Namespace }}
+{{- if include "lyceum.encryptedClass" $ }}
+encrypted-volume: "yes"
+{{- end }}
 peer-host: 0.0.0.0
 peer-address: $(POD_NAME).{{ $domain }}
 peers: {{ range until (int $.Values.cluster.replicas) }}{{ if . }},{{ end }}{{ $name }}-{{ . }}.{{ $domain }}{{ end }}
@@ -183,11 +194,7 @@ spec:
     - { name: data, emptyDir: {} }
     {{- end }}
     {{- if not $isTutor }}
-    - name: master-key
-      secret:
-        secretName: {{ $.Values.masterKeySecret }}
-        defaultMode: 0400
-        items: [{ key: master-key, path: master-key }]
+    {{- include "lyceum.masterKeyVolume" $ | nindent 4 }}
     {{- end }}
     {{- if $.Values.tutor.enabled }}
     - name: tutor-tls

@@ -14,6 +14,12 @@
 {{- if and (or $isFleet .Values.tutor.enabled) (not .Values.settingsSecret) }}
 {{- $problems = append $problems "Set settingsSecret. A fleet needs LYCEUM_DATABASE_URL in it, and a tutoring server LYCEUM_TUTOR_TOKEN." }}
 {{- end }}
+{{- if and .Values.cluster.encryption.cloud .Values.cluster.storageClass }}
+{{- $problems = append $problems "Set either cluster.encryption.cloud or cluster.storageClass. The first creates a class of its own." }}
+{{- end }}
+{{- if and .Values.cluster.encryption.key (not .Values.cluster.encryption.cloud) }}
+{{- $problems = append $problems "Set cluster.encryption.cloud, or the key wouldn't be used." }}
+{{- end }}
 {{- range $role := include "lyceum.fleetRoles" . | splitList " " }}
 {{- $pods := get $.Values.fleet $role }}
 {{- if or (not $pods.minReplicas) (gt (int $pods.minReplicas) (int $pods.maxReplicas)) }}
@@ -40,6 +46,9 @@
 {{- if not (lookup "v1" "Secret" $namespace $key | dig "data" "master-key" "") }}
 {{- $command := printf "kubectl create secret generic %s --namespace %s --from-literal master-key=$(openssl rand -base64 32)" $key $namespace }}
 {{- $problems = append $problems (printf "The Secret %s has no master-key. Put the school's key back, or for a new school, run: %s" $key $command) }}
+{{- end }}
+{{- if and .Values.backups.claim (not (lookup "v1" "PersistentVolumeClaim" $namespace .Values.backups.claim)) }}
+{{- $problems = append $problems (printf "Create the claim %s in the namespace %s, or change backups.claim." .Values.backups.claim $namespace) }}
 {{- end }}
 {{- with $secret := .Values.settingsSecret }}
 {{- $found := lookup "v1" "Secret" $namespace $secret }}

@@ -18,7 +18,7 @@ spec:
         name: data
       spec:
         accessModes: [ReadWriteOnce]
-        {{- with .Values.cluster.storageClass }}
+        {{- with include "lyceum.encryptedClass" . | default .Values.cluster.storageClass }}
         storageClassName: {{ . }}
         {{- end }}
         resources:

@@ -51,6 +51,13 @@ run "the_data_is_private" {
   }
 }
 
+run "the_disks_are_encrypted" {
+  assert {
+    condition     = azurerm_kubernetes_cluster.school.default_node_pool[0].host_encryption_enabled && azurerm_storage_account.files.infrastructure_encryption_enabled
+    error_message = "helm_values says that the volumes are encrypted, but they aren't."
+  }
+}
+
 run "the_chart_knows_the_values" {
   assert {
     condition     = length(setsubtract(keys(yamldecode(output.helm_values)), keys(yamldecode(file("../../helm/lyceum/values.yaml"))))) == 0

@@ -1,6 +1,7 @@
 /** The chart and the Compose files, checked without running them. `npm run prove -- deploy` calls these. */
 import assert from "node:assert/strict";
-import { existsSync, globSync, readFileSync, writeFileSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { existsSync, globSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
 import { version } from "#app/version.ts";
@@ -12,6 +13,7 @@ const valuesFile = (name: string) => `${chart}/ci/${name}-values.yaml`;
 
 export const deploymentChecks = {
   "the chart": checkChart,
+  "the chart's backups and encrypted disks": checkProtection,
   "the Argo CD application": checkArgoApplication,
   "the canary's query": checkCanaryQuery,
   "the Compose files": checkComposeFiles,
@@ -44,12 +46,36 @@ function checkChart(workbench: Workbench): void {
     ["cluster.replicas=2", /replicas.*must be one of/],
     ["cluster.replica=3", /'replica' not allowed/],
     ["settings.smtp-url=smtps://school:secret@mail.example", /smtp-url contains a secret/],
+    ["cluster.encryption.key=mine", /Set cluster.encryption.cloud/],
+    ["backups.keep=0", /keep.*minimum/],
     ["size=fleet", /Set settingsSecret/],
     ["fleet.web.minReplicas=20", /fleet.web.minReplicas must be between/],
     ["canary.enabled=true", /A canary needs size: fleet/],
     ["autoscaling.metrics=keda", /Set monitoring.prometheusUrl/],
   ] as const)
     assert.throws(() => render(workbench, valuesFile("cluster"), "--set", wrong), message);
+}
+
+/** Runs the backup job's script, with a stand-in for `lyceum` that works or fails. */
+function checkProtection(workbench: Workbench): void {
+  const { scratch } = workbench;
+  const file = valuesFile("protected");
+  assert.match(
+    render(workbench, file),
+    /kind: StorageClass.*encrypted: "true".*kmsKeyId.*LYCEUM_ENCRYPTED_VOLUME.*storageClassName: school-lyceum-encrypted/s,
+  );
+  const job = parse(render(workbench, file, "--show-only=templates/backups.yaml"));
+  const script: string = job.spec.jobTemplate.spec.template.spec.containers[0].args[0];
+  const old = ["lyceum-2020-01-01T02-30-00.backup", "lyceum-2020-01-02T02-30-00.backup", "mine.backup"];
+  for (const name of [...old, "lyceum-2020-01-03T02-30-00.backup.part"])
+    writeFileSync(join(scratch, name), "");
+  const runWith = (body: string) =>
+    spawnSync("sh", ["-ec", `lyceum() { ${body}; }\n${script.replace("/backups", scratch)}`]).status;
+  assert.equal(runWith("false"), 1);
+  assert.deepEqual(readdirSync(scratch), old);
+  assert.equal(runWith('touch "$2"'), 0);
+  const [kept, , other, ...rest] = readdirSync(scratch);
+  assert.deepEqual([kept, other, ...rest], old.slice(1));
 }
 
 function checkArgoApplication(workbench: Workbench): void {
