@@ -50,7 +50,7 @@ const unused = [
   /\/pdfjs-dist\/(build|web)$/,
   // The same programs in one file each, for browsers.
   /\/tesseract\.js-core\/.*\.wasm\.js$/,
-  /\/@tesseract\.js-data\/eng\/4\.0\.0$/,
+  /\/@tesseract\.js-data\/\w+\/4\.0\.0$/,
 ];
 
 /** Everything that the project's `dependencies` need at run time, from the packages of a lock file. */

@@ -25,7 +25,8 @@ export async function packagedChromium(): Promise<LaunchOptions> {
       LD_LIBRARY_PATH: [join(home, "al2023", "lib"), process.env.LD_LIBRARY_PATH ?? ""]
         .filter(Boolean)
         .join(":"),
-      FONTCONFIG_FILE: join(home, "fonts.conf"),
+      // The packaged font has no Arabic letters, so the proof of languages names other fonts.
+      FONTCONFIG_FILE: process.env.LYCEUM_TEST_FONTCONFIG ?? join(home, "fonts.conf"),
     },
   };
 }

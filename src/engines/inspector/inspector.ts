@@ -98,7 +98,7 @@ export function createFileInspector(
         `This PDF has ${pages} pages. The limit is ${limits.pagesMax}. Split it into smaller files.`,
       );
     },
-    async readPassages(localPath, type, { purpose, sentBy = currentCaller(), onPassages, signal }) {
+    async readPassages(localPath, type, { purpose, language, sentBy = currentCaller(), onPassages, signal }) {
       if (readableKindOf(type) === "closed document")
         throw new UnreadableFile(
           "file_locked",
@@ -116,6 +116,7 @@ export function createFileInspector(
       const task: Task = {
         does: taskByPurpose[purpose],
         type,
+        language,
         durationMsMax,
         onPassages,
         signal,
@@ -141,13 +142,13 @@ export function createFileInspector(
       if (outcome.kind !== "document") throw problemOf(outcome, task.type);
       return outcome.document;
     },
-    async readVisible(localPath, type, signal) {
+    async readVisible(localPath, type, signal, language) {
       if (readableKindOf(type) === "text" && (await stat(localPath)).size <= shortTextBytesMax)
         return seenInText(await readFile(localPath), type).visible;
       const { limiter, pdfMsMax } = lanes.submissions;
       const durationMsMax = type === pdf ? pdfMsMax : limits.documentMsMax;
       const outcome = await limiter.take(currentCaller(), () =>
-        run(localPath, { does: "see", type, durationMsMax, signal }),
+        run(localPath, { does: "see", type, language, durationMsMax, signal }),
       );
       if (outcome.kind !== "seen") throw problemOf(outcome, type);
       return outcome.visible;

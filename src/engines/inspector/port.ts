@@ -1,4 +1,5 @@
 /** Looks into files that people send. This happens in a separate process, because a file may be malicious. */
+import type { Language } from "#base/languages.ts";
 import type { IndexEntry } from "#engines/text-index/port.ts";
 import type { DocumentFormat } from "./documents/formats.ts";
 
@@ -32,7 +33,12 @@ export interface FileInspector {
   /** Reads an Office document of at most `documentBytesMax`. Waits and throws like `readPassages`. */
   readDocument(localPath: string, format: DocumentFormat, signal?: AbortSignal): Promise<ReadDocument>;
   /** Reads a file as a person sees it, scans too. Its kind must have text. Waits and throws like `readPassages`. */
-  readVisible(localPath: string, type: string, signal?: AbortSignal): Promise<VisibleText>;
+  readVisible(
+    localPath: string,
+    type: string,
+    signal?: AbortSignal,
+    language?: Language,
+  ): Promise<VisibleText>;
 }
 
 export interface VisibleText {
@@ -65,6 +71,8 @@ export interface ReadOptions {
    * first pages of a PDF.
    */
   readonly purpose: "text" | "scans" | "attachment" | "title";
+  /** The language of scans and photos. Default: English. */
+  readonly language?: Language | undefined;
   /** People take turns. */
   readonly sentBy?: string;
   /** Gets the passages in order, a few at a time or none. Return false to stop reading. */

@@ -40,7 +40,7 @@ function librariesAround(file: string): string {
   return file.slice(0, file.lastIndexOf(folder) + folder.length - 1);
 }
 
-export interface Task extends Partial<Pick<ReadOptions, "onPassages" | "signal">> {
+export interface Task extends Partial<Pick<ReadOptions, "onPassages" | "signal" | "language">> {
   /**
    * `look` counts the pages of a PDF, `show` makes HTML of a document, `read` sends passages, `scan` adds OCR.
    * `see` tells visible from hidden text.
@@ -70,7 +70,7 @@ export async function runProcess(
       args: [String(task.durationMsMax), task.does, task.type],
       // The process gets the open file, so it needs no right to open it.
       fileDescriptor: file.fd,
-      env: {},
+      env: { OCR_LANGUAGE: task.language ?? "en" },
       // Pieces can contain bytes.
       serialization: task.reader ? "advanced" : "json",
       flags: [

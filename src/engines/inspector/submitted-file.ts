@@ -1,4 +1,5 @@
 /** Reads a student's file for grading. Nothing is left out silently. */
+import type { Language } from "#base/languages.ts";
 import {
   type FileInspector,
   readableKindOf,
@@ -15,14 +16,14 @@ export async function readSubmittedFile(
     mediaType,
     fileName,
   }: { readonly path: string; readonly mediaType: string; readonly fileName: string },
-  { signal }: { readonly signal?: AbortSignal | undefined } = {},
+  { signal, language }: { readonly signal?: AbortSignal | undefined; readonly language?: Language } = {},
 ): Promise<VisibleText> {
   const nothing = { text: "", hiddenText: "", isUnchecked: false, unreadable: [fileName] };
   const type = readingTypeOf(mediaType, fileName);
   const kind = readableKindOf(type);
   if (kind === null || kind === "closed document") return nothing;
   try {
-    const visible = await inspector.readVisible(path, type, signal);
+    const visible = await inspector.readVisible(path, type, signal, language);
     return { ...visible, unreadable: visible.unreadable.map((part) => `${fileName}, ${part}`) };
   } catch (error) {
     // Being stopped says nothing about the file.

@@ -1,4 +1,5 @@
 /** Changes the index file. Everything here is synchronous and runs in its own thread. */
+
 import type { DatabaseSync } from "node:sqlite";
 import { withPlainLetters } from "#base/folding.ts";
 import { inPieces } from "./pieces.ts";
@@ -15,6 +16,7 @@ import type {
 import { analyze } from "./ranking/analysis.ts";
 import { filePart, textColumns, textKeyOf, writtenEntry } from "./rows.ts";
 import { columns, openTables, startAgain } from "./schema.ts";
+import { createSourceLanguages } from "./source-languages.ts";
 import { createStatements } from "./statements.ts";
 import { inTransaction } from "./transaction.ts";
 import { createVectorWriter, deleteUnusedVectors } from "./vector-writer.ts";
@@ -41,6 +43,7 @@ export function createIndexWriter(database: DatabaseSync) {
   database.function("plain", { deterministic: true }, (text) => withPlainLetters(String(text)));
   const statements = createStatements(database);
   const { run, all } = statements;
+  const { languageOf, updateLanguage, setLanguage } = createSourceLanguages(statements);
   const transaction = <T>(work: () => T): T => inTransaction(database, work);
 
   function fact(name: string): number | null {
@@ -78,7 +81,7 @@ export function createIndexWriter(database: DatabaseSync) {
     entry: IndexEntry,
     { part, sha256, audience }: { part: string; sha256: string; audience: string },
   ): void {
-    const { length, english, weight, terms } = analyze(entry);
+    const { length, english, weight, terms } = analyze(entry, languageOf({ kind, sourceId }));
     const origin = [kind, sourceId, part, entry.place, sha256];
     const forRanking = [textKeyOf(entry), length, english, weight, terms];
     const values = [...origin, ...forRanking, ...textColumns(entry), audience];
@@ -98,10 +101,11 @@ export function createIndexWriter(database: DatabaseSync) {
     all(`select * from entries where ${ofPart} order by id`, kind, sourceId, filePart).map(writtenEntry);
 
   function register({ kind, sourceId }: Source, audiences: Audiences): void {
-    run("insert or ignore into sources values (?, ?, 0)", kind, sourceId);
+    run("insert or ignore into sources values (?, ?, 0, 'en')", kind, sourceId);
     run("delete from audiences where kind = ? and source_id = ?", kind, sourceId);
     for (const each of audiences)
       run("insert or ignore into audiences values (?, ?, ?)", kind, sourceId, each);
+    updateLanguage({ kind, sourceId });
   }
 
   function remove(kind: string, sourceId: string): void {
@@ -123,6 +127,7 @@ export function createIndexWriter(database: DatabaseSync) {
     if (one.change === "forget")
       for (const row of all("select kind, source_id from audiences where audience = ?", one.audience))
         remove(String(row.kind), String(row.source_id));
+    else if (one.change === "language") setLanguage(one.audience, one.language);
     else if (one.change === "remove") remove(one.kind, one.sourceId);
     else {
       register(one, one.audiences);
@@ -180,7 +185,7 @@ export function createIndexWriter(database: DatabaseSync) {
       sourceId,
       sha256,
     );
-    if (row === undefined) return undefined;
+    if (row === undefined || languageOf(file) !== file.language) return undefined;
     const audience = audienceOf(file, JSON.parse(String(row.audiences)) as string[]);
     return { title: String(row.title), sha256, audience };
   }
@@ -211,9 +216,10 @@ export function createIndexWriter(database: DatabaseSync) {
         now,
       );
       if (row === undefined) return null;
+      const source = { kind: String(row.kind), sourceId: String(row.source_id) };
       return {
-        kind: String(row.kind),
-        sourceId: String(row.source_id),
+        ...source,
+        language: languageOf(source),
         sha256: String(row.sha256),
         mediaType: String(row.media_type),
         bytes: Number(row.bytes),
@@ -237,8 +243,9 @@ export function createIndexWriter(database: DatabaseSync) {
     copyFile(file: QueuedFile): boolean {
       return transaction(() => {
         const [read] = all(
-          "select kind, source_id from files where sha256 = ? and media_type = ? and state = 'read' limit 1",
-          ...[file.sha256, file.mediaType],
+          `select kind, source_id from files join sources using (kind, source_id)
+           where sha256 = ? and media_type = ? and language = ? and state = 'read' limit 1`,
+          ...[file.sha256, file.mediaType, file.language],
         );
         const wanted = stillWanted(file);
         if (read === undefined || wanted === undefined) return false;
@@ -256,6 +263,8 @@ export function createIndexWriter(database: DatabaseSync) {
       });
     },
     settleFile(file: QueuedFile, { problem, retryAt, hasScans }: FileOutcome): void {
+      // It has been queued again, in another language.
+      if (languageOf(file) !== file.language) return;
       const key = [file.kind, file.sourceId, file.sha256];
       const ofFile = "where kind = ? and source_id = ? and sha256 = ?";
       // Scans begin without `beginFile`, so their attempts are counted here.

@@ -2,6 +2,7 @@
  * An index of words and vectors in a file of this node. Its content is derived, so it can be deleted and rebuilt at any time. It
  * only knows the audiences of its entries. Callers must check whether a person may see each hit.
  */
+import type { Language } from "#base/languages.ts";
 
 /** One place that can be opened: a page, a section, an answer. */
 export interface IndexEntry {
@@ -35,6 +36,8 @@ export type SourceChange =
   | (Source & { readonly change: "remove" })
   /** Deletes everything of this audience, of any kind. */
   | { readonly change: "forget"; readonly audience: string }
+  /** The sources of this audience are in this language from now on. Their files are read again if that's a change. */
+  | { readonly change: "language"; readonly audience: string; readonly language: Language }
   /** Replaces one part of a source with these entries. Without entries, the part is deleted. */
   | (Source & {
       readonly change: "replace";
@@ -57,6 +60,7 @@ export interface IndexedFile {
 
 export interface QueuedFile extends Source, IndexedFile {
   readonly audiences: Audiences;
+  readonly language: Language;
   /** How many times it has been tried. */
   readonly attempts: number;
 }

@@ -7,7 +7,7 @@ import type { DatabaseSync } from "node:sqlite";
 import { inTransaction } from "./transaction.ts";
 
 /** Increase this when you change the tables. Older files are then deleted and rebuilt. */
-const formatVersion = 4;
+const formatVersion = 5;
 
 /** How much a word counts in the title, the heading and the body. The audience does not count. */
 const weights = "8.0, 4.0, 1.0, 0.0";
@@ -60,6 +60,7 @@ function dropTables(database: DatabaseSync): void {
     drop table if exists facts;
     drop table if exists sources;
     drop table if exists audiences;
+    drop table if exists languages;
     drop table if exists unembedded;
   `);
 }
@@ -76,12 +77,14 @@ function makeTables(database: DatabaseSync): void {
     create index entries_by_source on entries (kind, source_id, part);
     create index entries_by_text on entries (text_key, kind, source_id);
     create table sources (
-      kind text not null, source_id text not null, revision integer not null, primary key (kind, source_id)
+      kind text not null, source_id text not null, revision integer not null, language text not null,
+      primary key (kind, source_id)
     ) strict, without rowid;
     create table audiences (
       kind text not null, source_id text not null, audience text not null, primary key (kind, source_id, audience)
     ) strict, without rowid;
     create index audiences_by_name on audiences (audience);
+    create table languages (audience text primary key, language text not null) strict, without rowid;
     create table unembedded (entry_id integer primary key, turn text not null) strict;
     create index unembedded_by_turn on unembedded (turn);
     create table files (

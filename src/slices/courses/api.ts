@@ -143,8 +143,10 @@ export {
 export { courseLanguage, courseLanguagesAfter } from "./course/languages.ts";
 export {
   courseCopied,
+  courseCreated,
   courseDeleted,
   courseStateChanged,
+  courseUpdated,
   enrolmentStarted,
   modulesShown,
   outlineChanged,

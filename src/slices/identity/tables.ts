@@ -52,7 +52,7 @@ export interface PeopleTable {
   /** The account that this one was merged into. A merged account stays closed. */
   merged_into: string | null;
   /** Null for the school's, and missing during the upgrade that adds it. */
-  language?: Language | null;
+  language?: Language | null | undefined;
 }
 
 export interface PersonRolesTable {

@@ -1,4 +1,5 @@
 /** Keeps this node's index up to date. After an event, its subject is read again and replaced as a whole. */
+
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import type { LoggedEvent } from "#kernel/declare/event.ts";
@@ -7,6 +8,7 @@ import type { Log } from "#kernel/declare/log.ts";
 import type { LocalSubscriber, NodeParts } from "#kernel/declare/subscriber.ts";
 import { audienceOfCourse, audienceOfStaff, courseCopied, courseDeleted } from "#slices/courses/api.ts";
 import { indexRebuildAsked } from "./events.ts";
+import { indexAllLanguages, indexLanguagesAfter, languageEvents } from "./index-languages.ts";
 import { indexVersion } from "./kinds.ts";
 import { readSources } from "./read-sources.ts";
 
@@ -20,7 +22,7 @@ export const indexEvents: LocalSubscriber = {
   name: "search.followFeed",
   events: (slices) => [
     ...searchable.of(slices).flatMap(({ changed }) => changed.events),
-    courseCopied,
+    ...languageEvents,
     courseDeleted,
     indexRebuildAsked,
   ],
@@ -29,6 +31,7 @@ export const indexEvents: LocalSubscriber = {
     const { textIndex, slices } = services;
     // An index without a version hasn't been built. The next step builds it, including these events.
     if (events.some((event) => isToRebuild(event, services))) return textIndex.startOver(noVersion);
+    await indexLanguagesAfter({ services, read }, events);
     // Copied courses have no events for their contents.
     for (const { data } of events.filter(courseCopied.matches))
       await indexAll({ services, read, log, courseId: data.courseId });
@@ -38,6 +41,7 @@ export const indexEvents: LocalSubscriber = {
   async rebuild({ services, read, log, position }) {
     const { textIndex, slices } = services;
     await textIndex.startOver(indexVersion(slices));
+    await indexAllLanguages({ services, read });
     await indexAll({ services, read, log });
     await textIndex.apply([], position);
   },

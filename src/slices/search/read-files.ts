@@ -81,6 +81,7 @@ async function readWithScans(file: QueuedFile, { services, signal }: NodeSchedul
   const portions: (readonly IndexEntry[])[] = [];
   const { isCut } = await inspector.readPassages(await blobs.localPath(file.sha256), file.mediaType, {
     purpose: "scans",
+    language: file.language,
     onPassages(passages) {
       if (passages.length > 0) portions.push(passages);
       // Only asks whether the file is still needed.

@@ -57,6 +57,32 @@ eachCourse("search", slices, (built) => {
       assert.deepEqual(await found(built(), persona, "how far stars"), [], persona);
   });
 
+  onSqlite().test("a course's language finds other forms of its words, in texts from before too", async () => {
+    const { test: kernel, people, course } = built();
+    const wordsByLanguage = [
+      ["de", "Die Krankheiten", "Krankheit"],
+      ["es", "Los niños cantaban", "cantar"],
+      ["fr", "Les chevaux", "cheval"],
+      ["ar", "المعلمون", "معلم"],
+    ] as const;
+    let { version } = await kernel.must<{ version: number }>(people.instructor.token, "courses.getCourse", {
+      courseId: course.courseId,
+    });
+    for (const [language, title, typed] of wordsByLanguage) {
+      await buildAssignment(built(), { title: `${title} 1` });
+      await settle(built());
+      const change = { courseId: course.courseId, version: version++, language };
+      await kernel.must(people.instructor.token, "courses.updateCourse", change);
+      await settle(built());
+      // With a second word, the first can't be taken for the beginning of a longer one.
+      assert.deepEqual(
+        await found(built(), "instructor", `${typed} qqq`),
+        [`assignment: ${title} 1`],
+        language,
+      );
+    }
+  });
+
   onSqlite().test("a draft is found by staff alone, and leaves no trace in what others are told", async () => {
     const { test: kernel, people, course } = built();
     const draft = await buildMaterial(built(), { title: "Zwickmuehle exam" });

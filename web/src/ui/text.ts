@@ -103,7 +103,7 @@ async function loadTranslations(): Promise<void> {
 }
 
 /** i18next selects the plural form by `count`, and fills in what `replace` has. */
-function optionsFor(values: MessageValues): object {
+function optionsFor(values: MessageValues): Record<string, unknown> {
   const shown = Object.entries(values).map(([name, value]) => [
     name,
     typeof value === "number" ? numbers.format(value) : isolated(value, language),

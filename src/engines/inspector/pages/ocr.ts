@@ -1,9 +1,9 @@
-/** Recognizes printed English in a picture with Tesseract. Its language data is installed, so it needs no network. */
-import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
+/** Recognizes printed text in a picture with Tesseract. */
+
 import type Tesseract from "tesseract.js";
 import { asMarkdown } from "../passages/blocks.ts";
 import type { Line } from "./layout.ts";
+import { startWorker } from "./ocr-worker.ts";
 
 /** Out of 100. Below this, "text" is usually leaves, stars or handwriting. */
 const confidenceMin = 55;
@@ -18,21 +18,9 @@ export interface Recognized {
 
 let started: Promise<Tesseract.Worker> | undefined;
 
-async function start(): Promise<Tesseract.Worker> {
-  const { createWorker, OEM, PSM } = (await import("tesseract.js")).default;
-  const worker = await createWorker("eng", OEM.LSTM_ONLY, {
-    langPath: join(dirname(fileURLToPath(import.meta.resolve("@tesseract.js-data/eng"))), "4.0.0_best_int"),
-    cacheMethod: "none",
-    // The failed call rejects too. Without a handler, the library would end the process.
-    errorHandler() {},
-  });
-  await worker.setParameters({ tessedit_pageseg_mode: PSM.AUTO });
-  return worker;
-}
-
 /** The lines in a picture file, scaled so that its usual font has `bodySize`. Throws if it is no picture. */
 export async function recognize(picture: Buffer, bodySize = 11): Promise<Recognized> {
-  started ??= start();
+  started ??= startWorker();
   const worker = await started;
   const read = async (file: Buffer) =>
     (await worker.recognize(file, { rotateAuto: true }, { blocks: true })).data;

@@ -2,6 +2,7 @@
 
 import { open } from "node:fs/promises";
 import { basename } from "node:path";
+import type { Language } from "#base/languages.ts";
 import { mediaTypeOf } from "#engines/blobs/local/media-type.ts";
 import type { IndexEntry } from "#engines/text-index/port.ts";
 import { createFileInspector } from "../inspector.ts";
@@ -27,12 +28,18 @@ export async function passagesOfFile(path: string): Promise<IndexEntry[]> {
 export async function textOfFile(
   inspector: FileInspector,
   file: { readonly path: string; readonly mediaType: string; readonly fileName: string },
-  options: { readonly sentBy: string; readonly charactersMax: number; readonly signal?: AbortSignal },
+  options: {
+    readonly sentBy: string;
+    readonly charactersMax: number;
+    readonly signal?: AbortSignal;
+    readonly language?: Language;
+  },
 ): Promise<string> {
   let text = "";
   let above = "";
   await inspector.readPassages(file.path, readingTypeOf(file.mediaType, file.fileName), {
     purpose: "attachment",
+    language: options.language,
     sentBy: options.sentBy,
     signal: options.signal,
     async onPassages(passages) {

@@ -1,7 +1,10 @@
 /** What ranking needs to know about an entry. It's stored with the entry, so a search never reads the text. */
+
 import { crc32 } from "node:zlib";
 import { withoutHidden } from "#base/folding.ts";
+import type { Language } from "#base/languages.ts";
 import type { IndexEntry } from "../port.ts";
+import { stemsOf } from "./stems.ts";
 import { quotedKeywords, searchTerms } from "./terms.ts";
 
 export interface Analysis {
@@ -28,12 +31,15 @@ export function contextOf({ title, heading }: Pick<IndexEntry, "title" | "headin
   return heading.includes(title) ? heading : [title, heading].filter((each) => each !== "").join(" › ");
 }
 
-export function analyze(entry: IndexEntry): Analysis {
+export function analyze(entry: IndexEntry, language: Language): Analysis {
   const context = searchTerms(withoutHidden(contextOf(entry)));
   const body = searchTerms(withoutHidden(entry.body));
   // Titles and headings count twice.
   const terms = [...context, ...context, ...body, ...quotedKeywords(entry.markdown ?? "")];
-  const counts = Map.groupBy(terms, termCode);
+  const stems = [contextOf(entry), contextOf(entry), entry.body].flatMap((text) =>
+    language === "en" ? [] : stemsOf(withoutHidden(text), language),
+  );
+  const counts = Map.groupBy([...terms, ...stems], termCode);
   const packed = Uint32Array.from(counts, ([code, { length }]) => code + Math.min(length, countMax));
   return {
     terms: new Uint8Array(packed.buffer),

@@ -5,9 +5,9 @@
 
 import { present } from "#base/assert.ts";
 import type { Ranking, RankQuestion, Scores } from "../port.ts";
-import { termCode } from "./analysis.ts";
 import { scanFor } from "./scan.ts";
-import { eachPosting, entriesWith, type Segment } from "./segments.ts";
+import { eachPosting, type Segment } from "./segments.ts";
+import { termCodesFor } from "./term-codes.ts";
 import { questionTerms } from "./terms.ts";
 import { unpackVector } from "./vectors.ts";
 
@@ -143,20 +143,20 @@ function scoreWords({ segments, starts, weights }: Rows, { words, expansion = ""
   const count = weights.length;
   const meanLength = sumOf(segments.map(({ length }) => length)) / count;
   const own = questionTerms(words).slice(0, termsMax);
+  const codesOf = termCodesFor(`${expansion}\n${words}`, segments);
   const terms = [...new Set([...own, ...questionTerms(expansion).slice(0, termsMax)])].map((term) => {
-    const code = termCode(term);
-    const entries = entriesWith(segments, code);
-    return { term, code, entries, idf: Math.log(1 + (count - entries + 0.5) / (entries + 0.5)) };
+    const { codeIn, entries } = codesOf(term);
+    return { term, codeIn, entries, idf: Math.log(1 + (count - entries + 0.5) / (entries + 0.5)) };
   });
   const asked = terms.slice(0, own.length);
   const idfSum = sumOf(asked.map(({ idf }) => idf));
   const scores = new Float32Array(count);
   const coverage = new Float32Array(count);
   let best = Number.MIN_VALUE;
-  for (const { term, code, idf } of terms) {
+  for (const { term, codeIn, idf } of terms) {
     const [weight, covers] = own.includes(term) ? [idf, idf / idfSum] : [expansionWeight * idf, 0];
     for (const [index, segment] of segments.entries())
-      eachPosting(segment, code, (row, times) => {
+      eachPosting(segment, codeIn(segment), (row, times) => {
         const at = (starts[index] ?? 0) + row;
         if (weights[at] === 0) return;
         const damping = bm25.k1 * (1 - bm25.b + (bm25.b * (segment.lengths[row] ?? 0)) / meanLength);

@@ -1,4 +1,5 @@
 /** The calls of the searching thread that rank passages. Those that return null are still loading, and need another call. */
+
 import type { DatabaseSync } from "node:sqlite";
 import { present } from "#base/assert.ts";
 import { foldText } from "#base/folding.ts";
@@ -9,7 +10,8 @@ import { inSnapshot } from "../transaction.ts";
 import type { Vocabulary } from "../vocabulary.ts";
 import { termCode } from "./analysis.ts";
 import { fuse } from "./fusion.ts";
-import { createSegments, eachPosting, entriesWith, type Segment } from "./segments.ts";
+import { createSegments, eachPosting, type Segment } from "./segments.ts";
+import { termCodesFor } from "./term-codes.ts";
 import { searchTerms, stopWords, tokensOf } from "./terms.ts";
 
 /** With more unknown words, a question is about something else or in another language. */
@@ -80,9 +82,10 @@ export function createRanker(database: DatabaseSync, vocabulary: Vocabulary) {
       inSnapshot(database, () => {
         const segments = scopeOf(sources)?.segments;
         if (segments === undefined) return null;
+        const codesOf = termCodesFor(words, segments);
         const unknown = [...new Set(tokensOf(words))].filter((word) => {
           const [term] = /^\p{LC}+$/u.test(word) && !isContraction(word) ? searchTerms(word) : [];
-          return term !== undefined && entriesWith(segments, termCode(term)) === 0;
+          return term !== undefined && codesOf(term).entries === 0;
         });
         const isGuessed = (word: string) =>
           unknown.length <= unknownWordsMax && word.length >= guessedLengthMin;

@@ -2,9 +2,11 @@
  * The terms and vectors of sources that were searched lately, in memory. Each version of a source is a segment of its
  * own. A search combines only those that the asker may read, so nothing else has any effect on a score.
  */
+
 import { totalmem } from "node:os";
 import type { DatabaseSync } from "node:sqlite";
 import { LRUCache } from "lru-cache";
+import { isLanguage, type Language } from "#base/languages.ts";
 import type { AllowedSource } from "../port.ts";
 import { type Analysis, countMax } from "./analysis.ts";
 import { joinVectors } from "./vectors.ts";
@@ -12,6 +14,7 @@ import { joinVectors } from "./vectors.ts";
 /** The arrays have one item for each entry. */
 export interface Segment {
   readonly version: string;
+  readonly language: Language;
   readonly entryIds: Uint32Array;
   readonly lengths: Uint32Array;
   readonly weights: Float32Array;
@@ -45,7 +48,7 @@ const overheadBytes = 2_000;
 export function createSegments(database: DatabaseSync) {
   const dataVersion = database.prepare("pragma data_version");
   const state = database.prepare(
-    `select revision, coalesce(state not in ('read', 'failed'), 0) as is_reading
+    `select revision, language, coalesce(state not in ('read', 'failed'), 0) as is_reading
      from sources left join files using (kind, source_id) where kind = ? and source_id = ?`,
   );
   const entries = database.prepare(
@@ -70,7 +73,10 @@ export function createSegments(database: DatabaseSync) {
     const segments =
       known?.revision === revision
         ? known.segments
-        : segmentsOf(entries.all(kind, sourceId) as unknown as Row[]);
+        : segmentsOf(
+            entries.all(kind, sourceId) as unknown as Row[],
+            isLanguage(row?.language) ? row.language : "en",
+          );
     const fresh = { segments, revision, checkedAt, isReading: row?.is_reading === 1 };
     cache.set(key, fresh);
     return fresh;
@@ -92,11 +98,12 @@ export function createSegments(database: DatabaseSync) {
   };
 }
 
-function segmentsOf(all: readonly Row[]): Segment[] {
+function segmentsOf(all: readonly Row[], language: Language): Segment[] {
   return Array.from(
     Map.groupBy(all, ({ version }) => version),
     ([version, rows]) => ({
       version,
+      language,
       entryIds: Uint32Array.from(rows, ({ id }) => id),
       lengths: Uint32Array.from(rows, ({ length }) => length),
       weights: Float32Array.from(rows, ({ weight }) => weight),

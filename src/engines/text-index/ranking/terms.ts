@@ -26,10 +26,15 @@ const wordLengthMax = 80;
 
 /** The terms of a text, as often as they occur. */
 export function searchTerms(text: string): string[] {
+  return termsBy(text, stemOf);
+}
+
+/** The same with another way to stem words. */
+export function termsBy(text: string, stemmer: (word: string) => string): string[] {
   const words = tokensOf(text);
   const terms = words.flatMap((word, at) => {
     const lower = word.toLowerCase();
-    if (!stopWords.has(lower)) return termsOfWord(word.slice(0, wordLengthMax));
+    if (!stopWords.has(lower)) return termsOfWord(word.slice(0, wordLengthMax), stemmer);
     return keywords.has(lower) && afterKeyword.test(words[at + 1]?.toLowerCase() ?? "") ? [lower] : [];
   });
   return [...terms, ...quotedKeywords(text)];
@@ -54,12 +59,14 @@ export function tokensOf(text: string): string[] {
   return text.normalize("NFKC").match(token) ?? [];
 }
 
-function termsOfWord(word: string): string[] {
+function termsOfWord(word: string, stemmer: (word: string) => string): string[] {
   if (!ascii.test(word) && pairedRun.test(word))
-    return word.split(pairedRun).flatMap((run, at) => (at % 2 === 1 ? pairsOf(run) : searchTerms(run)));
+    return word.split(pairedRun).flatMap((run, at) => (at % 2 === 1 ? pairsOf(run) : termsBy(run, stemmer)));
   const parts = word.split(identifierGap);
-  if (parts.length === 1) return [stemOf(word)];
-  return [word, ...parts.filter((part) => part !== "" && !stopWords.has(part.toLowerCase()))].map(stemOf);
+  if (parts.length === 1) return [stemmer(word)];
+  return [word, ...parts.filter((part) => part !== "" && !stopWords.has(part.toLowerCase()))].map((part) =>
+    stemmer(part),
+  );
 }
 
 /** Without spaces, pairs of characters count as words. A single Chinese character is often a word too. */

@@ -18,7 +18,7 @@ import { changedBy } from "../versions.ts";
 import { courseOf, freshLife } from "./courses.ts";
 import { foldKey } from "./keys.ts";
 
-const insertCourse = preparedForRow<CoursesTables, CoursesTables["courses"]>()((db, row) =>
+const insertCourse = preparedForRow<CoursesTables, Omit<CoursesTable, "language">>()((db, row) =>
   db
     .insertInto("courses")
     .values(row)

@@ -1,7 +1,9 @@
 /** Makes a copy of each new answer, without names. Models only ever get these copies. */
+
 import type { VisibleText } from "#engines/inspector/port.ts";
 import { readSubmittedFile } from "#engines/inspector/submitted-file.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
+import { courseLanguage } from "#slices/courses/api.ts";
 import { namesAround, Redactor } from "#slices/models/api.ts";
 import { screen } from "../grader/screen.ts";
 import { answersMax } from "../grader/task.ts";
@@ -70,11 +72,12 @@ export async function readAnswers(run: Run): Promise<Work> {
 }
 
 async function wholeText(
-  { services, signal }: Run,
+  { services, signal, read, input }: Run,
   typed: string,
   files: readonly FileReference[],
 ): Promise<VisibleText> {
   const parts = [];
+  const language = files.length === 0 ? "en" : await read((db) => courseLanguage(db, input.courseId));
   for (const [at, { sha256, mediaType, fileName }] of files.entries()) {
     const path = await services.blobs.localPath(sha256);
     // File names often have the student's name or number.
@@ -83,7 +86,7 @@ async function wholeText(
       await readSubmittedFile(
         services.inspector,
         { path, mediaType, fileName: `File ${at + 1}${ending}` },
-        { signal },
+        { signal, language },
       ),
     );
   }

@@ -1,4 +1,5 @@
 /** Reads the file or photo that a question is about. */
+
 import { buffer } from "node:stream/consumers";
 import type { ChatImage, ChatModel } from "#engines/chat/port.ts";
 import { textOfFile } from "#engines/inspector/passages/read-file.ts";
@@ -7,6 +8,7 @@ import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { actorKey } from "#kernel/declare/actor.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import { courseLanguage } from "#slices/courses/api.ts";
 import { refersBack } from "../quotation/question.ts";
 import { attachmentTexts, type TutorAttachmentsTable } from "../tables.ts";
 import { tutorFiles, unusableFile } from "./attachments.ts";
@@ -39,7 +41,8 @@ export async function readAttachment(
   try {
     if (text === "") {
       const file = { ...fileOf(row), path: await services.blobs.localPath(row.sha256) };
-      const options = { sentBy: actorKey(actor), charactersMax, signal };
+      const language = await context.read((db) => courseLanguage(db, row.course_id));
+      const options = { sentBy: actorKey(actor), charactersMax, signal, language };
       text = (await textOfFile(services.inspector, file, options)).toWellFormed();
     }
   } catch (error) {
