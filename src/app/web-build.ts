@@ -31,6 +31,7 @@ export const sharedWithWeb = [
   "src/base/short-text.ts",
   "src/base/stream-events.ts",
   "src/base/subtitles.ts",
+  "src/base/text-encoding.ts",
   "src/base/text-kinds.ts",
   "src/base/time-units.ts",
   "src/base/typed-number.ts",

@@ -29,6 +29,14 @@ export function withoutHidden(text: string): string {
   return text.replaceAll(hidden, "");
 }
 
+/**
+ * Text in Unicode's compatibility form (NFKC), where `m²` is `m2` and `H₂O` is `H2O`. An exponent or a footnote's mark stays
+ * apart, because `10⁶` isn't `106`.
+ */
+export function compatibilityForm(text: string): string {
+  return text.replace(/(?=[⁰¹²³⁴-⁹⁺⁻])(?<=\d|\p{L}{3})/gu, "^").normalize("NFKC");
+}
+
 /** No language has more marks on one letter (Unicode's stream-safe format, UAX #15). */
 const pileOfMarks = /([\p{M}\p{Grapheme_Extend}\p{DI}]{30})[\p{M}\p{Grapheme_Extend}\p{DI}]+/gu;
 

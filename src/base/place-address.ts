@@ -6,6 +6,36 @@ export interface Place {
   readonly kind: (typeof placeKinds)[number];
   /** Counts from 1. For `time`, the seconds from the start. */
   readonly number: number;
+  /** The number that is printed on a page, such as "942" or "xii", if it differs. */
+  readonly label?: string;
+}
+
+/** Places are stored with at most 40 characters. */
+const labelCharactersMax = 20;
+
+/** The place of a page of a PDF: `page=2`, or `page=2&label=942` if another number is printed on it. */
+export function pagePlace(number: number, label = ""): string {
+  const encoded = encodeURIComponent(label.trim().toWellFormed());
+  const isUseful = encoded !== "" && encoded !== String(number) && encoded.length <= labelCharactersMax;
+  return isUseful ? `page=${number}&label=${encoded}` : `page=${number}`;
+}
+
+/** The id of a picture of a part of a page. `area` is left, top, right and bottom, in points from the top left corner. */
+export function pagePictureId(page: number, area: readonly number[]): string {
+  const edges = area.map((edge, at) => Math.max(0, at < 2 ? Math.floor(edge) : Math.ceil(edge)));
+  return ["page", page, ...edges].join("-");
+}
+
+/** Outside its material, a picture in Markdown must say where it is from. */
+export function withImagesFrom(materialId: string, markdown: string): string {
+  return markdown.replaceAll(/\]\(image:(?=[\w-]+\))/g, `$&${materialId}/`);
+}
+
+/** The opposite of `pagePictureId`. Null for the id of another picture. */
+export function readPagePicture(id: string) {
+  if (!/^page(-\d{1,5}){5}$/.test(id)) return null;
+  const [, page = 1, left = 0, top = 0, right = 0, bottom = 0] = id.split("-").map(Number);
+  return right > left && bottom > top ? { page, left, top, width: right - left, height: bottom - top } : null;
 }
 
 /** Replaces the middle of a long quote. */
@@ -41,7 +71,9 @@ function endsOf(words: string): string {
 export function readPlace(fragment: string): Place | null {
   const [, name, number] = /^(\w+)=(\d{1,9})(?:&|$)/.exec(fragment) ?? [];
   const kind = placeKinds.find((each) => each === name);
-  return kind === undefined ? null : { kind, number: Number(number) };
+  if (kind === undefined) return null;
+  const label = new URLSearchParams(fragment).get("label");
+  return { kind, number: Number(number), ...(label ? { label } : {}) };
 }
 
 /** The quote in the fragment of an address, or an empty text. */

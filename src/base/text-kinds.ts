@@ -18,12 +18,16 @@ const languageEndings: Readonly<Record<string, string>> = {
 /** These languages are named like their extension. */
 const otherLanguages = "java go php swift scala dart lua r m ml pl sql css json xml toml asm lisp scm rkt";
 
+/** Jupyter notebooks are JSON, so their bytes look like any text. */
+export const notebookType = "text/x-ipynb+json";
+
 const typeByEnding = new Map<string, string>([
   ["md", "text/markdown"],
   ["markdown", "text/markdown"],
   ["html", "text/html"],
   ["htm", "text/html"],
   ["xhtml", "text/html"],
+  ["ipynb", notebookType],
   ["csv", "text/csv"],
   ["tsv", "text/csv"],
   ["vtt", "text/vtt"],
@@ -37,7 +41,7 @@ const typeByEnding = new Map<string, string>([
 /** The exact type of a text file, such as `text/csv` or `text/x-python`. Null for other files. */
 export function textTypeOf(mediaType: string, fileName: string): string | null {
   const ending = /\.(\w+)$/.exec(fileName)?.[1]?.toLowerCase() ?? "";
-  if (mediaType === "text/html") return mediaType;
+  if (mediaType === "text/html" || mediaType === notebookType) return mediaType;
   if (mediaType.startsWith("text/")) return typeByEnding.get(ending) ?? mediaType;
   // Text that isn't UTF-8, such as a table saved by Excel, isn't recognized by its bytes.
   if (mediaType !== "application/octet-stream" && mediaType !== "application/xml") return null;

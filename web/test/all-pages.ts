@@ -115,6 +115,7 @@ export async function pagesOf(
     { name: "material", who: "mira", path: `${at}/materials/${contents.items[0]?.materialId}#page=2` },
     { name: "material-locked", who: "mira", path: materialAt("Writing your report") },
     { name: "material-document", who: "ines", path: materialAt("Writing your report") },
+    { name: "material-text", who: "ines", path: `${materialAt("Writing your report")}/text` },
     { name: "material-slides", who: "mira", path: materialAt("Five questions to a star") },
     { name: "material-sheet", who: "mira", path: materialAt("Shadow lengths of last year") },
     { name: "material-image", who: "mira", path: materialAt("Orion") },

@@ -6,21 +6,29 @@ import { createReadStream, fstatSync } from "node:fs";
 import { buffer } from "node:stream/consumers";
 import { givenFileDescriptor } from "#base/workers/process.ts";
 import { type DocumentFormat, documentFormatOf } from "./documents/formats.ts";
-import { TooMuchInside } from "./documents/parts.ts";
+import { withoutLongOutputs } from "./documents/notebook-outputs.ts";
+import { CopyProtected, TooMuchInside } from "./documents/parts.ts";
 import { endInTime, type Read, sendPassages } from "./far-side.ts";
+import { decodeFile } from "./passages/decode.ts";
 import { type ReadDocument, textBytesMax } from "./port.ts";
 import type { Seen } from "./visible/seen.ts";
+import { isWorthMentioning } from "./visible/sight.ts";
 
 export type DocumentFinding =
   | Read
   | Seen
   | { readonly kind: "document"; readonly document: ReadDocument }
-  | { readonly kind: "empty" }
+  | { readonly kind: "empty" | "copyProtected" }
   | { readonly kind: "broken" | "tooMuch"; readonly reason: string };
 
 const [, , , does, type = ""] = process.argv;
 const firstBytes = (count: number) =>
   buffer(createReadStream("", { fd: givenFileDescriptor, start: 0, end: count - 1 }));
+
+const documentBytes = (size: number, format: DocumentFormat) =>
+  format === "ipynb"
+    ? withoutLongOutputs(createReadStream("", { fd: givenFileDescriptor, start: 0 }))
+    : firstBytes(size);
 
 async function inspect(): Promise<DocumentFinding> {
   const { size } = fstatSync(givenFileDescriptor);
@@ -28,12 +36,14 @@ async function inspect(): Promise<DocumentFinding> {
   try {
     const format = documentFormatOf(type);
     if (does === "see") return await see(size, format);
-    if (format !== null) return await readDocument(await firstBytes(size), format);
+    if (format !== null) return await readDocument(await documentBytes(size, format), format);
     if (type.startsWith("image/")) return await readPhoto(await firstBytes(size));
     const { blocksOfText } = await import("./passages/texts.ts");
-    const blocks = await blocksOfText(await firstBytes(textBytesMax), type);
-    return await sendPassages(blocks, { hasScans: false, isCut: size > textBytesMax });
+    const { text, guessedEncoding } = await decodeFile(await firstBytes(textBytesMax));
+    const outcome = { hasScans: false, isCut: size > textBytesMax, remarks: { guessedEncoding } };
+    return await sendPassages(await blocksOfText(text, type), outcome);
   } catch (error) {
+    if (error instanceof CopyProtected) return { kind: "copyProtected" };
     const reason = error instanceof Error ? error.message : String(error);
     return { kind: error instanceof TooMuchInside ? "tooMuch" : "broken", reason };
   }
@@ -41,14 +51,15 @@ async function inspect(): Promise<DocumentFinding> {
 
 async function readDocument(bytes: Buffer, format: DocumentFormat): Promise<DocumentFinding> {
   const { readDocumentBytes } = await import("./documents/read-document.ts");
-  const document = await readDocumentBytes(bytes, format);
-  if (does === "show") return { kind: "document", document };
+  const { html, isCut, hidden, guessedEncoding = null } = await readDocumentBytes(bytes, format);
+  if (does === "show") return { kind: "document", document: { html, isCut } };
   const { blocksOfHtml } = await import("./passages/html.ts");
-  const blocks = blocksOfHtml(document.html, format === "pptx" || format === "odp");
-  // Sheets lose rows. Other documents only lose pictures.
+  const blocks = blocksOfHtml(html, format === "pptx" || format === "odp");
+  // Sheets lose rows. Other documents only lose pictures and long outputs.
   return sendPassages(blocks, {
     hasScans: false,
-    isCut: document.isCut && (format === "xlsx" || format === "ods"),
+    isCut: isCut && (format === "xlsx" || format === "ods"),
+    remarks: { guessedEncoding, hasHiddenText: isWorthMentioning(hidden.join("")) },
   });
 }
 
@@ -64,7 +75,7 @@ async function readPhoto(bytes: Buffer): Promise<Read> {
 
 async function see(size: number, format: DocumentFormat | null): Promise<Seen> {
   if (format !== null)
-    return (await import("./visible/document.ts")).seenInDocument(await firstBytes(size), format);
+    return (await import("./visible/document.ts")).seenInDocument(await documentBytes(size, format), format);
   const { seen, seenInText } = await import("./visible/seen.ts");
   if (!type.startsWith("image/")) return seenInText(await firstBytes(textBytesMax), type);
   const { recognize } = await import("./pages/ocr.ts");

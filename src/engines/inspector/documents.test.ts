@@ -34,7 +34,7 @@ const passagesIn = (html: string) => [...passagesOfBlocks(blocksOfHtml(html, fal
 test("documents as real programs write them give headings, tables, images and slides", async () => {
   const inspector = createFileInspector();
   const report = await inspector.readDocument(demo("05-writing-your-report.docx"), "docx");
-  assert.match(report.html, /<h1>What goes in<\/h1><ol><li>/);
+  assert.match(report.html, /<h1>What goes in<\/h1><ol><li data-label="1.">/);
   assert.match(report.html, /<td><p>Shadow \(cm\)<\/p><\/td>/);
   assert.match(report.html, /<img alt="The constellation of Orion[^"]*" src="data:image\/png;base64,/);
   assert.deepEqual(
@@ -75,7 +75,7 @@ test("nothing in a document runs, and nothing is loaded from elsewhere", async (
 
 test("OpenDocument texts keep headings, emphasis, lists, tables and notes", async (t) => {
   const bold = `<style:style style:name="B"><style:text-properties fo:font-weight="bold"/></style:style>`;
-  const numbers = `<text:list-style style:name="N"><text:list-level-style-number text:level="1"/></text:list-style>`;
+  const numbers = `<text:list-style style:name="N"><text:list-level-style-number text:level="1" style:num-format="1" style:num-suffix="."/></text:list-style>`;
   const inner =
     `<text:h text:outline-level="2">Light &amp; dark</text:h>` +
     `<text:p>One<text:s text:c="2"/><text:span text:style-name="B">two</text:span><text:note><text:note-citation>1</text:note-citation><text:note-body><text:p>Three</text:p></text:note-body></text:note></text:p>` +
@@ -84,7 +84,7 @@ test("OpenDocument texts keep headings, emphasis, lists, tables and notes", asyn
   const { html } = await reading(t, await openDocument("text", inner, bold + numbers), "odt");
   assert.equal(
     html,
-    `<h2>Light &amp; dark</h2><p>One  <strong>two</strong> (Three)</p><ol><li><p>First</p></li></ol><table><tbody><tr><td colspan="2"><p>Wide</p></td></tr></tbody></table>`,
+    `<h2>Light &amp; dark</h2><p>One  <strong>two</strong> (Three)</p><ol><li data-label="1."><p>First</p></li></ol><table><tbody><tr><td colspan="2"><p>Wide</p></td></tr></tbody></table>`,
   );
   assert.deepEqual(
     passagesIn(html).map(({ heading, body }) => [heading, body]),
@@ -99,7 +99,7 @@ test("sheets show values as their readers know them, and the beginning of long o
   const { html, isCut } = await reading(t, await workbook(first + second, styles), "xlsx");
   const rows = [
     ["Day", "", "Shadow"],
-    ["2026-09-21 12:00", "0.3", "12.34%"],
+    ["21/09/2026 12:00", "0.3", "12.34%"],
   ].map((cells) => `<tr>${cells.map((cell) => `<td>${cell}</td>`).join("")}</tr>`);
   assert.equal(html, `<h2>Shadows</h2><table><tbody>${rows.join("")}</tbody></table>`);
   assert.equal(isCut, false);
@@ -113,7 +113,7 @@ test("sheets show values as their readers know them, and the beginning of long o
   );
   assert.equal(
     (await reading(t, open, "ods")).html,
-    "<h2>Moons</h2><table><tbody><tr><td></td><td></td><td></td></tr><tr><td></td><td>4</td><td>4</td></tr></tbody></table>",
+    "<h2>Moons</h2><table><tbody><tr><td>4</td><td>4</td></tr></tbody></table>",
   );
 });
 

@@ -65,7 +65,7 @@ export async function servePieces(read: () => AsyncIterable<unknown>): Promise<v
   }
 }
 
-export async function sendPassages(blocks: Iterable<Block>, { hasScans, isCut }: ReadOutcome): Promise<Read> {
+export async function sendPassages(blocks: Iterable<Block>, outcome: ReadOutcome): Promise<Read> {
   const isWhole = await deliverPassages(blocks, handOver);
-  return { kind: "read", hasScans, isCut: isCut || !isWhole };
+  return { kind: "read", ...outcome, isCut: outcome.isCut || !isWhole };
 }

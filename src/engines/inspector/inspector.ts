@@ -4,12 +4,15 @@ import { readFile, stat } from "node:fs/promises";
 import { type Clock, systemClock } from "#base/clock.ts";
 import { currentCaller } from "#engines/caller.ts";
 import { createLimiter } from "#engines/limiter.ts";
+import { decodeFile } from "./passages/decode.ts";
 import { deliverPassages } from "./passages/passages.ts";
 import { blocksOfText } from "./passages/texts.ts";
 import {
   documentBytesMax,
+  documentFormatOf,
   type FileInspector,
   mediaTypeOfDocument,
+  notebookBytesMax,
   readableKindOf,
   UnreadableFile,
 } from "./port.ts";
@@ -77,7 +80,8 @@ export function createFileInspector(
   };
   async function run(localPath: string, task: Task): Promise<Outcome> {
     const isReadWhole = readableKindOf(task.type) === "document" || readableKindOf(task.type) === "image";
-    if (isReadWhole && (await stat(localPath)).size > documentBytesMax)
+    const bytesMax = documentFormatOf(task.type) === "ipynb" ? notebookBytesMax : documentBytesMax;
+    if (isReadWhole && (await stat(localPath)).size > bytesMax)
       return { kind: "tooMuch", reason: "it is too large" };
     return runProcess(localPath, task, limits, clock);
   }
@@ -108,8 +112,9 @@ export function createFileInspector(
       if (kind === null || (kind === "image" && taskByPurpose[purpose] !== "scan"))
         return { hasScans: kind !== null, isCut: false };
       if (kind === "text" && (await stat(localPath)).size <= shortTextBytesMax) {
-        const blocks = await blocksOfText(await readFile(localPath), type);
-        return { hasScans: false, isCut: !(await deliverPassages(blocks, onPassages)) };
+        const { text, guessedEncoding } = await decodeFile(await readFile(localPath));
+        const isWhole = await deliverPassages(await blocksOfText(text, type), onPassages);
+        return { hasScans: false, isCut: !isWhole, remarks: { guessedEncoding } };
       }
       const { limiter, pdfMsMax } = lanes[purpose];
       const durationMsMax = type === pdf || purpose === "title" ? pdfMsMax : limits.documentMsMax;
@@ -123,7 +128,7 @@ export function createFileInspector(
       };
       const outcome = await limiter.take(sentBy, () => run(localPath, task));
       if (outcome.kind !== "read") throw problemOf(outcome, type);
-      return { hasScans: outcome.hasScans, isCut: outcome.isCut };
+      return { hasScans: outcome.hasScans, isCut: outcome.isCut, remarks: outcome.remarks ?? {} };
     },
     async readWith(localPath, reader, signal) {
       const task: Task = { does: "read", type: "", durationMsMax: limits.readMsMax, reader, signal };
@@ -144,7 +149,7 @@ export function createFileInspector(
     },
     async readVisible(localPath, type, signal, language) {
       if (readableKindOf(type) === "text" && (await stat(localPath)).size <= shortTextBytesMax)
-        return seenInText(await readFile(localPath), type).visible;
+        return (await seenInText(await readFile(localPath), type)).visible;
       const { limiter, pdfMsMax } = lanes.submissions;
       const durationMsMax = type === pdf ? pdfMsMax : limits.documentMsMax;
       const outcome = await limiter.take(currentCaller(), () =>
@@ -164,6 +169,8 @@ function problemOf(outcome: Outcome, type: string): Error {
         "file_locked",
         "This PDF is protected with a password. Save it without one and upload it again.",
       );
+    case "copyProtected":
+      return new UnreadableFile("file_locked", "This book is copy-protected. Upload a version without DRM.");
     case "empty":
       return new UnreadableFile("file_empty", "This file is empty. Save it again, then upload it.");
     case "broken":

@@ -26,37 +26,25 @@ const pagesOpenedMax = 50;
 const pagesSkimmedMax = 3;
 /** Larger pictures are skipped. A page scanned at 600 dpi has 35 million pixels. */
 const picturePixelsMax = 40_000_000;
+/** Pictures this small can be rules and letters. */
+const iconPixelsMax = 40_000;
 
 async function inspect(): Promise<Finding> {
   const bytes = fstatSync(givenFileDescriptor).size;
   if (bytes === 0) return { kind: "empty" };
   try {
-    const loading = getDocument({
-      range: new FileRange(bytes, await bytesAt(0, Math.min(bytes, headBytes))),
-      disableAutoFetch: true,
-      disableStream: true,
-      stopAtErrors: does === "look",
-      maxImageSize: picturePixelsMax,
-      // Decoders for the formats of scanners, and the encodings of East Asian fonts.
-      wasmUrl: folderOf("wasm"),
-      cMapUrl: folderOf("cmaps"),
-      // Names of fonts tell bold terms and code.
-      fontExtraProperties: true,
-      enableXfa: false,
-      disableFontFace: true,
-      useWorkerFetch: false,
-      useSystemFonts: false,
-      verbosity: 0,
-    });
-    // Without an answer, the library would wait for a password forever.
-    loading.onPassword = () => {
-      throw new LockedError();
-    };
-    const document = await loading.promise;
-    if (does === "see") return await (await import("./visible/pdf.ts")).seenInPdf(document);
+    if (does === "see")
+      return await (await import("./visible/pdf.ts")).seenInPdf(await open(bytes, picturePixelsMax));
+    const document = await open(bytes, iconPixelsMax);
     if (does !== "look") {
       const { readPdf } = await import("./pages/read-pdf.ts");
-      return await readPdf(document, does === "scan", does === "skim" ? pagesSkimmedMax : Infinity);
+      let opened: Promise<PDFDocumentProxy> | undefined;
+      const withPictures = () => {
+        opened ??= open(bytes, picturePixelsMax);
+        return opened;
+      };
+      const pagesMax = does === "skim" ? pagesSkimmedMax : Infinity;
+      return await readPdf({ withoutPictures: document, withPictures }, does === "scan", pagesMax);
     }
     await openPages(document);
     return { kind: "pages", pages: document.numPages };
@@ -65,6 +53,31 @@ async function inspect(): Promise<Finding> {
     if (error instanceof LockedError || name === "PasswordException") return { kind: "locked" };
     return { kind: "broken", reason: error instanceof Error ? error.message : String(error) };
   }
+}
+
+async function open(bytes: number, maxImageSize: number): Promise<PDFDocumentProxy> {
+  const loading = getDocument({
+    range: new FileRange(bytes, await bytesAt(0, Math.min(bytes, headBytes))),
+    disableAutoFetch: true,
+    disableStream: true,
+    stopAtErrors: does === "look",
+    maxImageSize,
+    // Decoders for the formats of scanners, and the encodings of East Asian fonts.
+    wasmUrl: folderOf("wasm"),
+    cMapUrl: folderOf("cmaps"),
+    // Names of fonts tell bold terms, code and formulas.
+    fontExtraProperties: true,
+    enableXfa: false,
+    disableFontFace: true,
+    useWorkerFetch: false,
+    useSystemFonts: false,
+    verbosity: 0,
+  });
+  // Without an answer, the library would wait for a password forever.
+  loading.onPassword = () => {
+    throw new LockedError();
+  };
+  return loading.promise;
 }
 
 function folderOf(name: string): string {

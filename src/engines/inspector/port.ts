@@ -1,6 +1,6 @@
 /** Looks into files that people send. This happens in a separate process, because a file may be malicious. */
 import type { Language } from "#base/languages.ts";
-import type { IndexEntry } from "#engines/text-index/port.ts";
+import type { FileRemarks, IndexEntry } from "#engines/text-index/port.ts";
 import type { DocumentFormat } from "./documents/formats.ts";
 
 export {
@@ -10,6 +10,7 @@ export {
   documentFormats,
   documentMediaTypes,
   mediaTypeOfDocument,
+  notebookBytesMax,
   readableKindOf,
   readingTypeOf,
 } from "./documents/formats.ts";
@@ -85,7 +86,11 @@ export interface ReadOutcome {
   readonly hasScans: boolean;
   /** Whether only the beginning was read. */
   readonly isCut: boolean;
+  readonly remarks?: FileRemarks;
 }
+
+/** Increase this after improving a reader. All materials are then converted and indexed again in the background. */
+export const readerVersion = 3;
 
 /** The rest of a longer text isn't read. */
 export const textBytesMax = 8 * 1024 ** 2;

@@ -64,7 +64,7 @@ export function wordParagraph(text: string, style = ""): string {
 /** A presentation of one slide with these shapes, and other parts by their names in `ppt/slides/`. */
 export function presentation(shapes: string, parts: Readonly<Record<string, string>> = {}): Promise<Buffer> {
   return archiveOf({
-    "ppt/presentation.xml": `<p:presentation xmlns:r="${officeRelation}"><p:sldIdLst><p:sldId id="256" r:id="r1"/></p:sldIdLst></p:presentation>`,
+    "ppt/presentation.xml": `<p:presentation xmlns:r="${officeRelation}"><p:sldIdLst><p:sldId id="256" r:id="r1"/></p:sldIdLst><p:sldSz cx="9144000" cy="6858000"/></p:presentation>`,
     "ppt/_rels/presentation.xml.rels": relations(
       `<Relationship Id="r1" Type="${officeRelation}/slide" Target="slides/slide1.xml"/>`,
     ),
@@ -89,8 +89,8 @@ export function openDocument(
   });
 }
 
-/** A workbook of one sheet with these rows, and the formats of its cells. */
-export function workbook(rows: string, styles = ""): Promise<Buffer> {
+/** A workbook of one sheet with these rows, the formats of its cells, and `more` about the sheet, such as its columns. */
+export function workbook(rows: string, styles = "", more = ""): Promise<Buffer> {
   return archiveOf({
     "xl/workbook.xml": `<workbook xmlns:r="${officeRelation}"><sheets><sheet name="Shadows" sheetId="1" r:id="r1"/></sheets></workbook>`,
     "xl/_rels/workbook.xml.rels": relations(
@@ -98,6 +98,6 @@ export function workbook(rows: string, styles = ""): Promise<Buffer> {
     ),
     "xl/styles.xml": `<styleSheet>${styles}</styleSheet>`,
     "xl/sharedStrings.xml": "<sst><si><t>Day</t></si><si><r><t>Sha</t></r><r><t>dow</t></r></si></sst>",
-    "xl/worksheets/sheet1.xml": `<worksheet><sheetData>${rows}</sheetData></worksheet>`,
+    "xl/worksheets/sheet1.xml": `<worksheet><sheetData>${rows}</sheetData>${more}</worksheet>`,
   });
 }

@@ -72,6 +72,39 @@ export function pdfWith(...pages: readonly SamplePage[]): Buffer {
   return pdfOf(["<< /Type /Catalog /Pages 2 0 R >>", tree, ...objects], "");
 }
 
+/** Text at a distance from the top left corner, or drawing commands. Each character is half as wide as its font is high. */
+export type Printed = readonly [x: number, y: number, text: string, size?: number] | string;
+
+/** A PDF that draws any characters in this order. `catalog` has more entries for it, such as labels of pages. */
+export function printedPdf(pages: readonly (readonly Printed[])[], catalog = ""): Buffer {
+  const texts = pages.flat().map((each) => (typeof each === "string" ? "" : each[2]));
+  const special = [...new Set(texts.join("").match(/[^ -~]/g))];
+  const hex = (code: number, digits: number) => code.toString(16).padStart(digits, "0");
+  const codeOf = (character: string) =>
+    hex(special.includes(character) ? 161 + special.indexOf(character) : character.charCodeAt(0), 2);
+  const table = [...new Set(texts.join(""))].map(
+    (each) => `<${codeOf(each)}> <${hex(each.charCodeAt(0), 4)}>`,
+  );
+  const commandsOf = (each: Printed) =>
+    typeof each === "string"
+      ? each
+      : `BT /F ${each[3] ?? 10} Tf ${each[0]} ${842 - each[1]} Td <${[...each[2]].map(codeOf).join("")}> Tj ET`;
+  const characterMap = `begincmap 1 begincodespacerange <00> <FF> endcodespacerange ${table.length} beginbfchar ${table.join(" ")} endbfchar endcmap`;
+  return pdfOf(
+    [
+      `<< /Type /Catalog /Pages 2 0 R ${catalog} >>`,
+      `<< /Type /Pages /Count ${pages.length} /Kids [${pages.map((_, at) => `${5 + 2 * at} 0 R`).join(" ")}] >>`,
+      `<< /Type /Font /Subtype /Type1 /BaseFont /Helvetica /Encoding /WinAnsiEncoding /FirstChar 32 /LastChar 255 /Widths [${"500 ".repeat(224)}] /ToUnicode 4 0 R >>`,
+      stream("", Buffer.from(characterMap)),
+      ...pages.flatMap((page, at) => [
+        `<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Resources << /Font << /F 3 0 R >> >> /Contents ${6 + 2 * at} 0 R >>`,
+        stream("", Buffer.from(page.map(commandsOf).join("\n"))),
+      ]),
+    ],
+    "",
+  );
+}
+
 /** A PDF that needs a password. */
 export function lockedPdf(): Buffer {
   const junk = "ab".repeat(32);

@@ -162,7 +162,7 @@ export function createIndexWriter(database: DatabaseSync) {
     if (known?.sha256 !== file.sha256) {
       forget(ofPart, kind, sourceId, filePart);
       run(
-        "insert or replace into files values (?, ?, ?, ?, ?, ?, ?, 'waiting', 0, 0, null)",
+        "insert or replace into files values (?, ?, ?, ?, ?, ?, ?, 'waiting', 0, 0, null, '{}')",
         ...[kind, sourceId, file.sha256, file.mediaType, file.bytes, file.title, audiences],
       );
     } else if (known.title !== file.title || known.audiences !== audiences) {
@@ -188,6 +188,16 @@ export function createIndexWriter(database: DatabaseSync) {
     if (row === undefined || languageOf(file) !== file.language) return undefined;
     const audience = audienceOf(file, JSON.parse(String(row.audiences)) as string[]);
     return { title: String(row.title), sha256, audience };
+  }
+
+  function setRemarks({ kind, sourceId, sha256 }: QueuedFile, json: string): void {
+    run(
+      "update files set remarks = ? where kind = ? and source_id = ? and sha256 = ?",
+      json,
+      kind,
+      sourceId,
+      sha256,
+    );
   }
 
   return {
@@ -243,7 +253,7 @@ export function createIndexWriter(database: DatabaseSync) {
     copyFile(file: QueuedFile): boolean {
       return transaction(() => {
         const [read] = all(
-          `select kind, source_id from files join sources using (kind, source_id)
+          `select kind, source_id, remarks from files join sources using (kind, source_id)
            where sha256 = ? and media_type = ? and language = ? and state = 'read' limit 1`,
           ...[file.sha256, file.mediaType, file.language],
         );
@@ -251,6 +261,7 @@ export function createIndexWriter(database: DatabaseSync) {
         if (read === undefined || wanted === undefined) return false;
         forget(ofPart, file.kind, file.sourceId, filePart);
         addFromFile(file, fileEntries(String(read.kind), String(read.source_id)), wanted);
+        setRemarks(file, String(read.remarks));
         return true;
       });
     },
@@ -262,9 +273,10 @@ export function createIndexWriter(database: DatabaseSync) {
         return true;
       });
     },
-    settleFile(file: QueuedFile, { problem, retryAt, hasScans }: FileOutcome): void {
+    settleFile(file: QueuedFile, { problem, retryAt, hasScans, remarks }: FileOutcome): void {
       // It has been queued again, in another language.
       if (languageOf(file) !== file.language) return;
+      if (remarks !== undefined) setRemarks(file, JSON.stringify(remarks));
       const key = [file.kind, file.sourceId, file.sha256];
       const ofFile = "where kind = ? and source_id = ? and sha256 = ?";
       // Scans begin without `beginFile`, so their attempts are counted here.

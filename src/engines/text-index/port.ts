@@ -70,11 +70,21 @@ export type FileQueue = "waiting" | "scanning";
 
 export type FileState = FileQueue | "read" | "failed";
 
+/** What the instructor should know about how a file was read. */
+export interface FileRemarks {
+  /** Such as "gb18030", if the file doesn't say which encoding it has. */
+  readonly guessedEncoding?: string | null;
+  /** Whether text that no one can see was left out. */
+  readonly hasHiddenText?: boolean;
+}
+
 export interface FileOutcome {
   readonly problem: string | null;
   readonly retryAt: number | null;
   /** Moves the file to the queue `scanning`. */
   readonly hasScans?: boolean;
+  /** Default: those that the file has already. */
+  readonly remarks?: FileRemarks | undefined;
 }
 
 /** What someone typed. Texts must have `all` words, or many to be `similar`. A `search` tries one, then the other. */
@@ -175,6 +185,7 @@ export interface SourceProgress extends Pick<IndexStatus, "entries" | "entriesWi
     readonly sha256: string;
     readonly state: FileState;
     readonly problem: string | null;
+    readonly remarks: FileRemarks;
     readonly entries: number;
   } | null;
 }

@@ -7,7 +7,9 @@ import type { DatabaseSync } from "node:sqlite";
 import { inTransaction } from "./transaction.ts";
 
 /** Increase this when you change the tables. Older files are then deleted and rebuilt. */
-const formatVersion = 5;
+const formatVersion = 6;
+/** Files from this format on have the same tables of vectors. */
+const vectorFormatVersion = 4;
 
 /** How much a word counts in the title, the heading and the body. The audience does not count. */
 const weights = "8.0, 4.0, 1.0, 0.0";
@@ -34,7 +36,7 @@ export function openTables(database: DatabaseSync): void {
   const { user_version: found } = database.prepare("pragma user_version").get() as { user_version: number };
   if (found === formatVersion) return;
   inTransaction(database, () => {
-    makeVectorTables(database);
+    if (found < vectorFormatVersion || found > formatVersion) makeVectorTables(database);
     startAgain(database);
   });
 }
@@ -90,7 +92,7 @@ function makeTables(database: DatabaseSync): void {
     create table files (
       kind text not null, source_id text not null, sha256 text not null, media_type text not null,
       bytes integer not null, title text not null, audiences text not null,
-      state text not null, attempts integer not null, try_at integer not null, problem text,
+      state text not null, attempts integer not null, try_at integer not null, problem text, remarks text not null,
       primary key (kind, source_id)
     ) strict;
     create index files_by_content on files (sha256) where state = 'read';

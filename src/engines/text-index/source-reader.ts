@@ -1,6 +1,6 @@
 /** The calls of the searching thread that are about whole sources. */
 import type { DatabaseSync } from "node:sqlite";
-import type { FileState, Source, SourceProgress, TextQuestion } from "./port.ts";
+import type { FileRemarks, FileState, Source, SourceProgress, TextQuestion } from "./port.ts";
 
 export function createSourceReader(database: DatabaseSync) {
   const ofKinds = "($kinds is null or kind in (select value from json_each($kinds))) limit $limit";
@@ -11,7 +11,7 @@ export function createSourceReader(database: DatabaseSync) {
   );
   const ofSource = "where e.kind = s.kind and e.source_id = s.source_id";
   const progress = database.prepare(
-    `select f.sha256, f.state, f.problem,
+    `select f.sha256, f.state, f.problem, f.remarks,
             (select count(*) from entries e ${ofSource}) as entries,
             (select count(*) from entries e ${ofSource} and part = 'file') as file_entries,
             (select count(*) from entries e cross join unembedded on entry_id = e.id ${ofSource}) as unembedded
@@ -35,6 +35,7 @@ export function createSourceReader(database: DatabaseSync) {
           sha256: String(row.sha256),
           state: row.state as FileState,
           problem: row.problem === null ? null : String(row.problem),
+          remarks: JSON.parse(String(row.remarks)) as FileRemarks,
           entries: Number(row.file_entries),
         };
         return {

@@ -2,7 +2,7 @@
  * Turns what people type into searches, and prepares texts for the index. Languages without spaces are split between
  * characters on both sides, so that any part of them can be found.
  */
-import { withoutHidden, withPlainLetters } from "#base/folding.ts";
+import { compatibilityForm, withoutHidden, withPlainLetters } from "#base/folding.ts";
 import { optionalMarks } from "#base/whole-words.ts";
 
 /** Letters of scripts without spaces between words. */
@@ -20,7 +20,7 @@ const wordLengthMax = 80;
 
 /** A text as the index keeps it. */
 export function prepared(text: string): string {
-  return withoutHidden(text.normalize("NFKC"))
+  return withoutHidden(compatibilityForm(text))
     .replace(optionalMarks, "")
     .replace(controls, " ")
     .replace(unspacedRun, wordBreak);
@@ -40,9 +40,9 @@ export interface Term {
 /** The terms of a question: single words, and quoted phrases. */
 export function termsOf(question: string): readonly Term[] {
   const terms: Term[] = [];
-  for (const [, quoted, plain] of question
-    .normalize("NFKC")
-    .matchAll(/["“„«]([^"“”„«»]*)["”“»]|([^\s"“„«]+)/gu)) {
+  for (const [, quoted, plain] of compatibilityForm(question).matchAll(
+    /["“„«]([^"“”„«»]*)["”“»]|([^\s"“„«]+)/gu,
+  )) {
     const words = wordsIn(quoted ?? plain ?? "");
     if (words.length === 0) continue;
     const isOne = quoted !== undefined || words.every((word) => unspaced.test(word));

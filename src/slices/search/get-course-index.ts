@@ -18,7 +18,10 @@ const SourceState = z
     percent: z.int().nullable().meta({
       description: "How much can be found by meaning, while that is being prepared. Otherwise null.",
     }),
-    problem: serverText.nullable().meta({ description: "Why the file couldn't be read, and what to do." }),
+    problem: serverText.nullable().meta({
+      description: "Why the file `failed`, or else why it may have been misread, and what to do.",
+    }),
+    hasHiddenText: z.boolean().meta({ description: "Whether text that the file hides was left out." }),
   })
   .meta({ id: "SourceState" });
 type SourceState = z.output<typeof SourceState>;
@@ -47,12 +50,20 @@ export const getCourseIndex = operation({
     });
     const progress = await textIndex.progress(sources.map(([sourceId]) => ({ kind, sourceId })));
     const hasModel = (await embedder.model()) !== null;
-    return sources.map(([sourceId, source], at) => ({
-      sourceId,
-      percent: null,
-      problem: null,
-      ...stateOf(source, progress[at] ?? null, hasModel),
-    }));
+    return sources.map(([sourceId, source], at) => {
+      const file = progress[at]?.file;
+      const { guessedEncoding, hasHiddenText = false } =
+        file && file.sha256 === source.sha256 ? file.remarks : {};
+      return {
+        sourceId,
+        percent: null,
+        problem: guessedEncoding
+          ? `This file isn't in UTF-8, so it was read as ${guessedEncoding}. If its characters look wrong, save it as UTF-8 and upload it again.`
+          : null,
+        hasHiddenText,
+        ...stateOf(source, progress[at] ?? null, hasModel),
+      };
+    });
   },
   handle: async ({ facts }) => ({ sources: facts }),
 });

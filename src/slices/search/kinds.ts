@@ -1,4 +1,5 @@
 /** Everything that search can find, from the slices that own it. */
+import { readerVersion } from "#engines/inspector/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { searchable } from "#kernel/declare/indexed-source.ts";
 
@@ -9,7 +10,7 @@ export function kindNames(slices: Contributors): string[] {
   return searchable.of(slices).flatMap(({ kind, isUnlisted }) => (isUnlisted ? [] : [kind]));
 }
 
-/** A new kind rebuilds the index, because a node skips its events until it is upgraded. */
+/** A new kind rebuilds the index, because a node skips its events until it is upgraded. So does a new reader. */
 export function indexVersion(slices: Contributors): number {
-  return formatChanges + searchable.of(slices).length;
+  return formatChanges + readerVersion + searchable.of(slices).length;
 }

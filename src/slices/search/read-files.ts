@@ -63,7 +63,7 @@ async function readText(file: QueuedFile, { services, signal }: NodeScheduleRun)
   const { blobs, inspector, textIndex } = services;
   // Asking for the path of a video could fetch gigabytes to this node.
   if (readableKindOf(file.mediaType) === null) return whole;
-  const { hasScans, isCut } = await inspector.readPassages(
+  const { hasScans, isCut, remarks } = await inspector.readPassages(
     await blobs.localPath(file.sha256),
     file.mediaType,
     {
@@ -72,7 +72,7 @@ async function readText(file: QueuedFile, { services, signal }: NodeScheduleRun)
       signal,
     },
   );
-  return isCut ? cut : { ...whole, hasScans };
+  return isCut ? { ...cut, remarks } : { ...whole, hasScans, remarks };
 }
 
 /** The file's other pages can already be found. They are replaced at the end, so that passages are in order. */

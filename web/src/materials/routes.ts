@@ -19,6 +19,11 @@ export const materialsRoutes = [
     component: lazyRouteComponent(() => import("./pages/edit-page.tsx"), "EditPagePage"),
   }),
   createRoute({
+    getParentRoute: () => column,
+    path: "courses/$courseId/materials/$materialId/text",
+    component: lazyRouteComponent(() => import("./material/extracted-text.tsx"), "ExtractedTextPage"),
+  }),
+  createRoute({
     getParentRoute: () => desk,
     path: "courses/$courseId/materials/$materialId",
     component: lazyRouteComponent(() => import("./material/get-course-material.tsx"), "MaterialPage"),

@@ -1,7 +1,17 @@
-/** The Office documents and web pages that we can read, by media type. */
-import { textTypeOf } from "#base/text-kinds.ts";
+/** The Office documents, books, notebooks and web pages that we can read, by media type. */
+import { notebookType, textTypeOf } from "#base/text-kinds.ts";
 
-export const documentFormats = ["docx", "pptx", "xlsx", "odt", "odp", "ods", "html"] as const;
+export const documentFormats = [
+  "docx",
+  "pptx",
+  "xlsx",
+  "odt",
+  "odp",
+  "ods",
+  "html",
+  "epub",
+  "ipynb",
+] as const;
 export type DocumentFormat = (typeof documentFormats)[number];
 
 const office = "application/vnd.openxmlformats-officedocument";
@@ -15,6 +25,8 @@ const mediaTypes: Readonly<Record<DocumentFormat, string>> = {
   odp: `${openDocument}.presentation`,
   ods: `${openDocument}.spreadsheet`,
   html: "text/html",
+  epub: "application/epub+zip",
+  ipynb: notebookType,
 };
 export const documentMediaTypes: readonly string[] = Object.values(mediaTypes);
 
@@ -28,7 +40,8 @@ export function mediaTypeOfDocument(format: DocumentFormat): string {
  */
 export function documentFormatOf(mediaType: string, fileName = ""): DocumentFormat | null {
   const ending = /\.(\w+)$/.exec(fileName)?.[1]?.toLowerCase() ?? "";
-  if (mediaType === "application/zip") return isDocumentFormat(ending) && ending !== "html" ? ending : null;
+  if (mediaType === "application/zip")
+    return isDocumentFormat(ending) && !mediaTypes[ending].startsWith("text/") ? ending : null;
   const type = textTypeOf(mediaType, fileName) ?? mediaType;
   return documentFormats.find((format) => mediaTypes[format] === type) ?? null;
 }
@@ -57,3 +70,5 @@ function isDocumentFormat(name: string): name is DocumentFormat {
 
 /** Larger documents are not shown. Readers download them instead. */
 export const documentBytesMax = 50 * 1024 ** 2;
+/** Most of a large notebook is output, which is skipped. */
+export const notebookBytesMax = 1024 ** 3;

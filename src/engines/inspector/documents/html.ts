@@ -7,7 +7,19 @@ export const imageBytesMax = 16 * 1024 ** 2;
 export const htmlBytesMax = 32 * 1024 ** 2;
 const imageTypes = ["image/png", "image/jpeg", "image/gif", "image/webp"];
 /** Elements of web pages that start a new line. */
-const paragraphLike = ["div", "section", "article", "header", "footer", "dt", "dd", "figcaption", "summary"];
+const paragraphLike = [
+  "div",
+  "section",
+  "article",
+  "header",
+  "footer",
+  "dt",
+  "dd",
+  "figcaption",
+  "summary",
+  "caption",
+  "aside",
+];
 
 export function escaped(text: string): string {
   return text
@@ -19,6 +31,19 @@ export function escaped(text: string): string {
 
 export function element(name: string, inner: string): string {
   return inner === "" ? "" : `<${name}>${inner}</${name}>`;
+}
+
+/** Wraps text in the elements that are true, the first one innermost. */
+export function withLooks(html: string, looks: Readonly<Record<string, boolean>>): string {
+  return Object.entries(looks).reduce((inner, [name, isOn]) => (isOn ? element(name, inner) : inner), html);
+}
+
+/** A cell that may reach over several rows or columns. */
+export function tableCell(
+  inner: string,
+  { rows, columns }: Readonly<Record<"rows" | "columns", number>>,
+): string {
+  return `<td${rows > 1 ? ` rowspan="${rows}"` : ""}${columns > 1 ? ` colspan="${columns}"` : ""}>${inner}</td>`;
 }
 
 /** Writes the images of one document into its HTML, as long as they fit. */
@@ -63,13 +88,14 @@ export function cleaned(html: string): string {
       ...mathElements,
     ],
     allowedAttributes: {
-      math: [{ name: "display", values: ["block"] }, "alttext"],
+      math: [{ name: "display", values: ["block"] }, "alttext", "data-tex"],
       mi: [{ name: "mathvariant", values: ["normal"] }],
       mo: ["stretchy", "movablelimits"].map((name) => ({ name, values: ["true", "false"] })),
       mfrac: [{ name: "linethickness", values: ["0"] }],
       mover: [{ name: "accent", values: ["true"] }],
       a: ["href", "id"],
-      li: ["id"],
+      li: ["id", "data-label"],
+      pre: ["data-language"],
       ol: ["start"],
       sup: ["id"],
       img: ["src", "alt"],
@@ -93,11 +119,15 @@ export function cleaned(html: string): string {
       "template",
       "svg",
       "annotation",
+      "rt",
+      "rp",
     ],
     transformTags: {
       ...Object.fromEntries(paragraphLike.map((name) => [name, "p"])),
       b: "strong",
       i: "em",
+      del: "s",
+      strike: "s",
       // Ids inside the document get a prefix, so that they can't match ids of the page.
       "*": (tagName, attribs) => {
         const { id, ...rest } = attribs;

@@ -7,7 +7,7 @@ const textsMax = 40;
 
 /** The note for something that only the file can show, as HTML. */
 export function noteOf(
-  what: "formula" | "chart" | "diagram" | "embedded file",
+  what: "formula" | "chart" | "diagram" | "embedded file" | "output",
   texts: readonly string[] = [],
 ): string {
   const said = [...new Set(texts.map((text) => text.replaceAll(/\s+/g, " ").trim()))].filter(

@@ -1,55 +1,82 @@
-/** What OpenDocument styles say about the text: what is bold, what is a heading, which lists are numbered. */
-import { allIn, attributeOf, childOf, childrenOf, nameOf, type Xml } from "./xml.ts";
+/** What OpenDocument styles say: how text looks, what is hidden, what is a heading, how lists are numbered. */
+import { allIn, attributeOf, childOf, childrenOf, type Xml } from "./xml.ts";
 
-export interface OpenStyles {
-  /** The elements that make text look like this style. */
-  looksOf(style: string): readonly string[];
-  /** The heading level of paragraphs with this style. Null for plain text. */
-  headingLevel(style: string): number | null;
-  isNumbered(listStyle: string, level: number): boolean;
+export type OpenStyles = ReturnType<typeof stylesOf>;
+
+const depthMax = 10;
+const pointsPer: Readonly<Record<string, number>> = {
+  pt: 1,
+  pc: 12,
+  in: 72,
+  cm: 72 / 2.54,
+  mm: 7.2 / 2.54,
+  px: 0.75,
+};
+
+/** A length such as "2.5cm" in points. NaN for a percentage, or if it's missing. */
+export function pointsOf(length: string): number {
+  return Number.parseFloat(length) * (pointsPer[length.slice(-2)] ?? Number.NaN);
 }
 
-export function stylesOf(roots: readonly (Xml | null)[]): OpenStyles {
-  const styles = new Map<string, Xml>();
-  const lists = new Map<string, Xml>();
-  for (const root of roots) {
-    if (root === null) continue;
-    for (const style of allIn(root, "style")) styles.set(attributeOf(style, "name"), style);
-    for (const list of allIn(root, "list-style")) lists.set(attributeOf(list, "name"), list);
+/** Both parts have automatic styles, often with the same names, so `content.xml` comes last and wins. */
+export function stylesOf(content: Xml, shared: Xml | null) {
+  const definitions = [...(shared ? childrenOf(shared) : []), ...childrenOf(content)].filter(
+    ({ name }) => !name.endsWith("body"),
+  );
+  const all = (name: string) => definitions.flatMap((each) => allIn(each, name));
+  const named = (name: string) => new Map(all(name).map((each) => [attributeOf(each, "name"), each]));
+  const [styles, lists, masters, layouts] = [
+    named("style"),
+    named("list-style"),
+    named("master-page"),
+    named("page-layout"),
+  ];
+  const [outline] = all("outline-style");
+
+  /** A style and those that it's based on. */
+  function chain(name: string, depth = 0): Xml[] {
+    const style = styles.get(name);
+    return style && depth < depthMax
+      ? [style, ...chain(attributeOf(style, "parent-style-name"), depth + 1)]
+      : [];
   }
+
+  /** A property in a group such as `text`, from the first of these styles that has it. Empty if none has. */
+  function property(names: readonly string[], group: string, name: string): string {
+    const groups = names
+      .flatMap((each) => chain(each))
+      .flatMap((style) => childOf(style, `${group}-properties`) ?? []);
+    return groups.map((each) => attributeOf(each, name)).find(Boolean) ?? "";
+  }
+
   return {
-    looksOf(style) {
-      const node = styles.get(style);
-      const text = node === undefined ? undefined : childOf(node, "text-properties");
-      if (text === undefined) return [];
-      const is = (name: string, wanted: RegExp) => wanted.test(attributeOf(text, name));
-      return [
-        ...(is("font-weight", /^(bold|[6-9]00)$/) ? ["strong"] : []),
-        ...(is("font-style", /^(italic|oblique)$/) ? ["em"] : []),
-        ...(is("text-underline-style", /^(?!none)./) ? ["u"] : []),
-        ...(is("text-line-through-style", /^(?!none)./) ? ["s"] : []),
-        ...(is("text-position", /^(super|[1-9])/) ? ["sup"] : []),
-        ...(is("text-position", /^(sub|-)/) ? ["sub"] : []),
-      ];
+    property,
+    /** The heading level of paragraphs with this style. Null for plain text. */
+    headingLevel(name: string): number | null {
+      const own = chain(name);
+      const level = own.map((style) => Number(attributeOf(style, "default-outline-level"))).find(Boolean);
+      if (level !== undefined) return Math.min(Math.max(level, 1), 6);
+      return [name, ...own.map((style) => attributeOf(style, "parent-style-name"))].includes("Title")
+        ? 1
+        : null;
     },
-    headingLevel(style) {
-      // A document's own styles are based on others.
-      for (let at = style, steps = 0; at !== "" && steps < 10; steps++) {
-        if (at === "Title") return 1;
-        const node = styles.get(at);
-        if (node === undefined) return null;
-        const level = Number(attributeOf(node, "default-outline-level"));
-        if (level >= 1) return Math.min(level, 6);
-        at = attributeOf(node, "parent-style-name");
-      }
-      return null;
+    /** The list style that a paragraph style brings with it. */
+    listOf: (name: string) =>
+      chain(name)
+        .map((style) => attributeOf(style, "list-style-name"))
+        .find(Boolean) ?? "",
+    /** How a level of a list looks, from 1. Null is the list of numbered headings. */
+    listLevel(listStyle: string | null, level: number): Xml | undefined {
+      const list = listStyle === null ? outline : lists.get(listStyle);
+      return list && childrenOf(list).find((each) => attributeOf(each, "level") === String(level));
     },
-    isNumbered(listStyle, level) {
-      const list = lists.get(listStyle);
-      const found = (list === undefined ? [] : childrenOf(list)).find(
-        (each) => attributeOf(each, "level") === String(level),
-      );
-      return found !== undefined && nameOf(found) === "list-level-style-number";
+    /** A property of the pages with this master, or with the first one. */
+    pageProperty(master: string, name: string): string {
+      const page = masters.get(master) ?? [...masters.values()][0];
+      const layout = page && layouts.get(attributeOf(page, "page-layout-name"));
+      const properties = layout && childOf(layout, "page-layout-properties");
+      return properties ? attributeOf(properties, name) : "";
     },
+    master: (name: string) => masters.get(name),
   };
 }

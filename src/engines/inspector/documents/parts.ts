@@ -15,6 +15,11 @@ export class TooMuchInside extends Error {
   override readonly name = "TooMuchInside";
 }
 
+/** Thrown for a book that only its seller's app can open. */
+export class CopyProtected extends Error {
+  override readonly name = "CopyProtected";
+}
+
 const partsMax = 20_000;
 const unpackedBytesMax = 400 * 1024 ** 2;
 const partBytesMax = 64 * 1024 ** 2;

@@ -1,40 +1,57 @@
-/** Converts an Office document or a web page to HTML that runs nothing and loads nothing. */
-import { decodeText } from "#base/text-kinds.ts";
+/** Converts a document to HTML that shows what a person sees in it, runs nothing and loads nothing. */
+import { decodeFile } from "../passages/decode.ts";
+import { type Sight, studentSight, type Viewer } from "../visible/sight.ts";
 import type { DocumentFormat } from "./formats.ts";
 import { cleaned, htmlBytesMax } from "./html.ts";
-import { readOpenPresentation, readOpenSheets, readOpenText } from "./open-document.ts";
 import { type DocumentParts, openParts, TooMuchInside } from "./parts.ts";
-import { readSheets } from "./sheets.ts";
-import { readSlides } from "./slides.ts";
-import { readWord } from "./word.ts";
 
 export interface ReadHtml {
   readonly html: string;
   /** Whether something is missing that readers would want: rows beyond a limit, unsupported images. */
   readonly isCut: boolean;
+  /** False if we know all the ways in which this file could hide text. */
+  readonly isUnchecked?: boolean;
+  readonly guessedEncoding?: string | null;
 }
 
-export type ReadFormat = (document: {
-  readonly archive: Buffer;
+export interface OpenedDocument {
   readonly parts: DocumentParts;
-}) => Promise<ReadHtml>;
+  readonly viewer: Viewer;
+}
 
-const readers: Readonly<Record<Exclude<DocumentFormat, "html">, ReadFormat>> = {
-  docx: readWord,
-  pptx: readSlides,
-  xlsx: readSheets,
-  odt: readOpenText,
-  odp: readOpenPresentation,
-  ods: readOpenSheets,
+export type ReadFormat = (document: OpenedDocument) => Promise<ReadHtml>;
+
+/** Each process reads one file, so it only loads the libraries for that. */
+const readers: Readonly<Record<Exclude<DocumentFormat, "html" | "ipynb">, () => Promise<ReadFormat>>> = {
+  docx: async () => (await import("./word.ts")).readWord,
+  pptx: async () => (await import("./slides.ts")).readSlides,
+  xlsx: async () => (await import("./sheets.ts")).readSheets,
+  odt: async () => (await import("./open-document.ts")).readOpenText,
+  odp: async () => (await import("./open-document.ts")).readOpenPresentation,
+  ods: async () => (await import("./open-document.ts")).readOpenSheets,
+  epub: async () => (await import("./epub.ts")).readBook,
 };
 
-/** Throws if the document does not have this format. */
-export async function readDocumentBytes(archive: Buffer, format: DocumentFormat): Promise<ReadHtml> {
-  const read =
-    format === "html"
-      ? { html: cleaned(decodeText(archive)), isCut: false }
-      : // Opened first for every format, to find an archive that is too large before anything is unpacked.
-        await readers[format]({ archive, parts: await openParts(archive) });
+/** `hidden` is the text that was left out. Throws if the document does not have this format. */
+export async function readDocumentBytes(
+  file: Buffer,
+  format: DocumentFormat,
+  sight: Sight = studentSight,
+): Promise<ReadHtml & { readonly hidden: readonly string[] }> {
+  const viewer = { ...sight, hidden: [] };
+  const read = await htmlOf(file, format, viewer);
   if (read.html.length > htmlBytesMax) throw new TooMuchInside("it contains more than a page can show");
-  return read;
+  return { ...read, hidden: viewer.hidden };
+}
+
+async function htmlOf(file: Buffer, format: DocumentFormat, viewer: Viewer): Promise<ReadHtml> {
+  if (format === "ipynb") return (await import("./notebook.ts")).readNotebook(file, viewer);
+  if (format === "html") {
+    const { parsePage, shownPage } = await import("./web-page.ts");
+    const { text, guessedEncoding } = await decodeFile(file);
+    return { html: cleaned(shownPage(parsePage(text), viewer)), isCut: false, guessedEncoding };
+  }
+  // Opened first for every format, to find an archive that is too large before anything is unpacked.
+  const parts = await openParts(file);
+  return (await readers[format]())({ parts, viewer });
 }

@@ -1,39 +1,40 @@
 /** A sheet as a table. Only the beginning: no one reads thousands of rows on a page. */
-import { escaped } from "./html.ts";
+import { tableCell } from "./html.ts";
 
 export const rowsShownMax = 500;
 export const columnsShownMax = 40;
 
-export interface SheetRow {
-  readonly cells: readonly {
-    /** Counts from 0. Null for the one after the previous cell. */
-    readonly column: number | null;
-    readonly text: string;
-  }[];
+/** A cell that has content. Rows and columns count from 0. */
+export interface SheetCell {
+  readonly row: number;
+  readonly column: number;
+  readonly html: string;
+  /** How far a merged cell reaches. */
+  readonly rows?: number;
+  readonly columns?: number;
 }
 
-/** The rows as a table, all as wide as the widest. Empty rows at the end are left out. */
-export function sheetOf(rows: readonly SheetRow[]): { readonly html: string; readonly isCut: boolean } {
-  let isCut = false;
-  const lines = rows.slice(0, rowsShownMax).map(({ cells }) => {
-    const line: string[] = [];
-    let next = 0;
-    for (const { column, text } of cells) {
-      const at = column ?? next;
-      next = at + 1;
-      if (text === "") continue;
-      if (at >= columnsShownMax) isCut = true;
-      else line[at] = text;
-    }
-    return line;
+/** The cells as a table, without the rows and columns that have none. */
+export function sheetOf(cells: readonly SheetCell[]): { readonly html: string; readonly isCut: boolean } {
+  const used = (way: "row" | "column") => [...new Set(cells.map((cell) => cell[way]))].sort((a, b) => a - b);
+  const [allRows, allColumns] = [used("row"), used("column")];
+  const [rows, columns] = [allRows.slice(0, rowsShownMax), allColumns.slice(0, columnsShownMax)];
+  const byRow = Map.groupBy(cells, ({ row }) => row);
+  const covered = new Set<string>();
+  const lines = rows.map((row) => {
+    const own = new Map(byRow.get(row)?.map((cell) => [cell.column, cell]));
+    const line = columns.map((column) => {
+      if (covered.has(`${row} ${column}`)) return "";
+      const cell = own.get(column);
+      const down = cell?.rows ? rows.filter((each) => each >= row && each < row + (cell.rows ?? 1)) : [row];
+      const across = columns.filter((each) => each >= column && each < column + (cell?.columns ?? 1));
+      for (const y of down) for (const x of across) covered.add(`${y} ${x}`);
+      return tableCell(cell?.html ?? "", { rows: down.length, columns: across.length });
+    });
+    return `<tr>${line.join("")}</tr>`;
   });
-  while (lines.at(-1)?.length === 0) lines.pop();
-  isCut ||= rows.slice(rowsShownMax).some(({ cells }) => cells.some(({ text }) => text !== ""));
-  const width = Math.max(0, ...lines.map(({ length }) => length));
-  if (width === 0) return { html: "", isCut };
-  const html = lines.map((line) => {
-    const cells = Array.from({ length: width }, (_, at) => `<td>${escaped(line[at] ?? "")}</td>`);
-    return `<tr>${cells.join("")}</tr>`;
-  });
-  return { html: `<table><tbody>${html.join("")}</tbody></table>`, isCut };
+  return {
+    html: rows.length === 0 ? "" : `<table><tbody>${lines.join("")}</tbody></table>`,
+    isCut: allRows.length > rows.length || allColumns.length > columns.length,
+  };
 }

@@ -7,10 +7,10 @@ import { redrawnWord } from "./word-drawings.ts";
 /** Mammoth uses the meaning of styles, not their look. These are the ones it doesn't know. */
 const styleMap = ["p[style-name='Title'] => h1:fresh", "p[style-name='Subtitle'] => p > em:fresh", "u => u"];
 
-export const readWord: ReadFormat = async ({ archive, parts }) => {
+export const readWord: ReadFormat = async (document) => {
   const write = imageWriter();
   const left: string[] = [];
-  const redrawn = await redrawnWord(archive, parts);
+  const redrawn = await redrawnWord(document);
   const { value } = await mammoth.convertToHtml(
     { buffer: redrawn.archive },
     {
@@ -25,5 +25,8 @@ export const readWord: ReadFormat = async ({ archive, parts }) => {
       }),
     },
   );
-  return { html: cleaned(redrawn.withDrawings(value)), isCut: left.length > 0 };
+  const html = redrawn
+    .withDrawings(value)
+    .replaceAll(/<input type="checkbox"( checked)?[^>]*>/g, (_, checked) => (checked ? "☒" : "☐"));
+  return { html: cleaned(html), isCut: left.length > 0, isUnchecked: redrawn.isUnchecked };
 };

@@ -26,7 +26,12 @@ export function childrenOf(node: Xml, name?: string): Xml[] {
 }
 
 export function childOf(node: Xml, name: string): Xml | undefined {
-  return childrenOf(node, name)[0];
+  return node.children.find((child): child is Xml => isElement(child) && nameOf(child) === name);
+}
+
+/** The element at the end of a path of names, if there is one. */
+export function descend(node: Xml | null | undefined, ...path: readonly string[]): Xml | undefined {
+  return path.reduce((parent, name) => parent && childOf(parent, name), node ?? undefined);
 }
 
 /** Every element with this name, at any depth, in order. */
@@ -89,6 +94,7 @@ export function relationsPart(partName: string): string {
   return `${partName.slice(0, at)}_rels/${partName.slice(at)}.rels`;
 }
 
-function resolved(folder: string, target: string): string {
+/** The name of the part that an address in `folder` leads to. */
+export function resolved(folder: string, target: string): string {
   return new URL(target, `zip:///${folder}`).pathname.slice(1);
 }

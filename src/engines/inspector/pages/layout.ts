@@ -1,5 +1,8 @@
 /** Finds headings, paragraphs and code in printed pages, which only say where each line is. */
-import type { Block } from "../passages/blocks.ts";
+import { pagePlace } from "#base/place-address.ts";
+import { type Block, rowBlocks } from "../passages/blocks.ts";
+import { type JoinLines, lineJoiner } from "./hyphens.ts";
+import { printedNumbers } from "./page-numbers.ts";
 
 /** Positions are in points from the top left corner. */
 export interface Line {
@@ -11,11 +14,18 @@ export interface Line {
   /** The size of its font. */
   readonly size: number;
   readonly isMonospace: boolean;
+  readonly isFormula?: boolean;
+  /** For a row of a table, the lines of each cell in Markdown. */
+  readonly cells?: readonly (readonly string[])[];
+  /** Whether it's the first row of its table. */
+  readonly isHead?: boolean;
 }
 
 export interface PrintedPage {
   /** Counts from 1. */
   readonly number: number;
+  /** What the file calls it, such as "xii". */
+  readonly label?: string | undefined;
   readonly lines: readonly Line[];
   /** The levels of the outline's entries that point here, by `titleKey`. */
   readonly outline: ReadonlyMap<string, number>;
@@ -24,9 +34,9 @@ export interface PrintedPage {
 /** How much larger than the body a heading is, at least. */
 const headingScaleMin = 1.12;
 const headingCharactersMax = 160;
-const bullet = /^[•◦▪▫■●○‣·\uf0a7\uf0b7]\s*/;
-const numbering = /^(\d{1,2}[.)]|[-–])\s/;
-const sentenceEnd = /[.!?:。！？]["”’)*`]{0,3}$/;
+const bullet = /^[•‣·∙⚫\u25a0-\u25ff\u274d-\u2756\u27a2-\u27a4\u2b9a\u{1f780}-\u{1f7ff}]\s*/u;
+const numbering = /^(\(?(?:\d{1,2}|[a-zA-Z]|[ivx]{2,4})[.)]|[-–—])\s/;
+const sentenceEnd = /[.!?:。！？؟]["”’)*`~]{0,3}$/;
 
 /** A title without its number, case and spaces, which differ between outline and page. */
 export function titleKey(title: string): string {
@@ -50,13 +60,19 @@ export function blocksOfPages(printed: readonly PrintedPage[]): Block[] {
     : printed;
   const prose = pages.flatMap(({ lines }) => lines).filter(({ isMonospace }) => !isMonospace);
   const bodySize = usualSize(prose);
-  const running = runningLines(pages, bodySize);
+  const margins = marginLines(pages, bodySize);
+  const running = runningLines(margins, pages.length);
+  const labels = printedNumbers(pages, margins);
+  const join = lineJoiner(prose.map(({ text }) => text));
   const spacing = usualSpacing(prose);
   const blocks: Block[] = [];
   for (const page of pages) {
     const lines = page.lines.filter((line) => !running.has(line));
-    const [first, ...rest] = paragraphsOf(lines, spacing, page).map((each) => blockOf(each, page, bodySize));
-    if (first !== undefined) blocks.push(...acrossPages(blocks.pop(), first), ...rest);
+    const setting = { page, place: pagePlace(page.number, labels.get(page.number)), bodySize, join };
+    const [first, ...rest] = paragraphsOf(lines, spacing, page).flatMap((each, at) =>
+      each[0].cells ? tableOf(each, setting, at === 0 ? blocks.at(-1) : undefined) : blockOf(each, setting),
+    );
+    if (first !== undefined) blocks.push(...acrossPages(blocks.pop(), first, join), ...rest);
   }
   return blocks;
 }
@@ -68,10 +84,10 @@ function isTypewritten(lines: readonly Line[]): boolean {
   return monospace.length > 0.8 * lines.length && withSymbols.length < 0.2 * monospace.length;
 }
 
-/** Lines at the top or bottom, apart from the text, that other pages have at the same height. Numbers may differ. */
-function runningLines(pages: readonly PrintedPage[], bodySize: number): Set<Line> {
+/** Lines at the top or bottom, apart from the text. */
+function marginLines(pages: readonly PrintedPage[], bodySize: number): Set<Line> {
   const outer = pages.flatMap(({ lines, outline }) => {
-    const down = lines.toSorted((a, b) => a.baseline - b.baseline);
+    const down = lines.filter(({ cells }) => !cells).toSorted((a, b) => a.baseline - b.baseline);
     return [down, down.toReversed()]
       .flatMap((from) => {
         const isApart = (line: Line, at: number) =>
@@ -81,11 +97,16 @@ function runningLines(pages: readonly PrintedPage[], bodySize: number): Set<Line
       .filter(({ size, text }) => size < bodySize * headingScaleMin && !outline.has(titleKey(text)))
       .filter(({ text }) => !sentenceEnd.test(text) || /©|copyright/i.test(text));
   });
+  return new Set(outer);
+}
+
+/** Those that other pages have at the same height. Numbers may differ. */
+function runningLines(margins: ReadonlySet<Line>, pageCount: number): Set<Line> {
   const alike = Map.groupBy(
-    new Set(outer),
+    margins,
     ({ text, baseline }) => `${Math.round(baseline / 8)} ${text.replace(/\d+/g, "0")}`,
   );
-  return new Set([...alike.values()].filter(({ length }) => length >= (pages.length > 2 ? 3 : 2)).flat());
+  return new Set([...alike.values()].filter(({ length }) => length >= (pageCount > 2 ? 3 : 2)).flat());
 }
 
 /** The distance between the lines of a paragraph, in font sizes. */
@@ -105,7 +126,7 @@ function paragraphsOf(lines: readonly Line[], spacing: number, { outline }: Prin
   const paragraphs: Paragraph[] = [];
   for (const line of lines) {
     const last = paragraphs.at(-1);
-    const isAfterTitle = last?.length === 1 && outline.has(titleKey(last[0].text));
+    const isAfterTitle = last?.length === 1 && !line.cells && outline.has(titleKey(last[0].text));
     if (last !== undefined && !isAfterTitle && continues(last, line, spacing)) last.push(line);
     else paragraphs.push([line]);
   }
@@ -114,6 +135,8 @@ function paragraphsOf(lines: readonly Line[], spacing: number, { outline }: Prin
 
 function continues(paragraph: Paragraph, line: Line, spacing: number): boolean {
   const [first] = paragraph;
+  if (first.cells || line.cells) return first.cells !== undefined && line.isHead === false;
+  if (first.isFormula || line.isFormula) return false;
   const above = paragraph.at(-1) ?? first;
   const step = (line.baseline - above.baseline) / first.size;
   if (first.isMonospace) return line.isMonospace && step > 0 && step < 4;
@@ -124,15 +147,35 @@ function continues(paragraph: Paragraph, line: Line, spacing: number): boolean {
   if (Math.abs(line.size - first.size) > 0.08 * first.size || bullet.test(line.text)) return false;
   if (numbering.test(line.text) && (!isOpen || numbering.test(first.text))) return false;
   // The top of the next column.
-  if (step <= 0) return isOpen && /^\p{Ll}/u.test(line.text);
+  if (step <= 0) return isOpen && /^[\p{Ll}\p{Lo}]/u.test(line.text);
   const isIndented = paragraph.length > 1 && line.left > above.left + 0.8 * line.size;
   return isClose && (isOpen || !isIndented);
 }
 
-function blockOf(lines: Paragraph, page: PrintedPage, bodySize: number): Block {
-  const place = `page=${page.number}`;
-  const [{ size, isMonospace }] = lines;
-  const title = joined(lines.map(({ text }) => text));
+interface Setting {
+  readonly page: PrintedPage;
+  readonly place: string;
+  readonly bodySize: number;
+  readonly join: JoinLines;
+}
+
+/** A table that goes on from the page before keeps its head, whether or not that is repeated. */
+function tableOf(lines: Paragraph, { place, join }: Setting, before: Block | undefined): Block[] {
+  const rows = lines.map(({ cells = [] }) => ({ place, cells: cells.map(join) }));
+  const cells = rows[0]?.cells ?? [];
+  const isNewHead = cells.every((cell) => !/\d/.test(cell)) || cells.some((cell) => cell.startsWith("**"));
+  const goesOn = before?.kind === "row" && before.head.length === cells.length && !isNewHead;
+  return [
+    ...rowBlocks(
+      goesOn && String(before.head) !== String(cells) ? [{ place, cells: before.head }, ...rows] : rows,
+    ),
+  ];
+}
+
+function blockOf(lines: Paragraph, { page, place, bodySize, join }: Setting): Block {
+  const [{ size, isMonospace, isFormula }] = lines;
+  if (isFormula) return { kind: "text", place, markdown: lines[0].markdown };
+  const title = join(lines.map(({ text }) => text));
   const listed = isMonospace && size < bodySize ? undefined : page.outline.get(titleKey(title));
   const isLarge = !isMonospace && size >= bodySize * headingScaleMin && !title.endsWith(".");
   const isTitle = title.length <= headingCharactersMax && /\p{L}{2}/u.test(title) && !bullet.test(title);
@@ -140,20 +183,12 @@ function blockOf(lines: Paragraph, page: PrintedPage, bodySize: number): Block {
   if (isTitle && (isLarge || (listed !== undefined && !title.endsWith("."))))
     return { kind: "heading", place, level: (listed ?? 9) / 100 - size, title };
   if (isMonospace) return { kind: "code", place, language: "", code: codeOf(lines) };
-  const markdown = joined(lines.map((line) => line.markdown));
+  const markdown = join(lines.map((line) => line.markdown));
   return {
     kind: "text",
     place,
-    markdown: markdown.replace(/\*\* \*\*|(?<!\\)` `/g, " ").replace(bullet, "- "),
+    markdown: markdown.replace(/\*\* \*\*|(?<!\\)` `|(?<![.!?])~~ ~~/g, " ").replace(bullet, "- "),
   };
-}
-
-/** Also joins words that were hyphenated at the end of a line. */
-function joined(lines: readonly string[]): string {
-  return lines
-    .join("\n")
-    .replace(/(?<=\p{L})[-‐\u00ad]\n(?=\p{Ll})|(?<=[\u3000-\u9fff])\n(?=[\u3000-\u9fff])/gu, "")
-    .replace(/\s+/g, " ");
 }
 
 /** Indentation and empty lines are only distances on the page. */
@@ -169,13 +204,13 @@ function codeOf(lines: Paragraph): string {
 }
 
 /** A sentence that runs over to the next page belongs to the page where it starts. */
-function acrossPages(last: Block | undefined, next: Block): Block[] {
+function acrossPages(last: Block | undefined, next: Block, join: JoinLines): Block[] {
   if (last === undefined) return [next];
   if (last.kind !== "text" || next.kind !== "text" || sentenceEnd.test(last.markdown)) return [last, next];
   const rest = /^\p{Ll}.{0,300}?[.!?](?= |$)/u.exec(next.markdown)?.[0];
   if (rest === undefined) return [last, next];
   return [
-    { ...last, markdown: joined([last.markdown, rest]) },
+    { ...last, markdown: join([last.markdown, rest]) },
     { ...next, markdown: next.markdown.slice(rest.length).trim() },
   ];
 }

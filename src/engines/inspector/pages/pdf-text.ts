@@ -1,103 +1,79 @@
-/** The lines and the outline of a PDF, from the scraps of text that pdf.js finds. */
-import { type PDFDocumentProxy, type PDFPageProxy, Util } from "pdfjs-dist/legacy/build/pdf.mjs";
-import { asCodeSpan, asMarkdown, between } from "../passages/blocks.ts";
-import { type Line, titleKey, usualSize } from "./layout.ts";
+/** The lines and the outline of a PDF. */
+import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
+import type { Box } from "../visible/pdf-paths.ts";
+import { areaOf, asPicture, isMath, isWordless, withFractions } from "./formulas.ts";
+import { type Fragment, fragmentsOf } from "./fragments.ts";
+import { boxOf, charactersOf, type PlacedText } from "./glyphs.ts";
+import { type Line, titleKey } from "./layout.ts";
+import { lineOf, type PageFacts } from "./line-text.ts";
+import { inReadingOrder } from "./reading-order.ts";
+import { isRightToLeft } from "./right-to-left.ts";
+import type { Cell, Stretch } from "./tables.ts";
 
-type Look = "plain" | "bold" | "monospace";
-export type Scrap = Omit<Line, "markdown" | "isMonospace"> & { readonly look: Look };
+/** A larger picture wouldn't fit a quotation. */
+const formulaLinesMax = 12;
 
-const pageCharactersMax = 100_000;
-/** pdf.js only tells the names of fonts when it prepares to draw a page, which is slow. */
-const fontLookupsMax = 8;
-
-/** Returns a function that reads the pages of one PDF. */
-export function lineReader(): (page: PDFPageProxy) => Promise<Line[]> {
-  const fontNames = new Map<string, string>();
-  let lookups = 0;
-  return async (page) => {
-    const { items, styles } = await page.getTextContent();
-    const unknown = Object.keys(styles).filter((id) => !fontNames.has(id));
-    if (unknown.length > 0 && lookups++ < fontLookupsMax) await page.getOperatorList().catch(() => null);
-    for (const id of unknown) {
-      const name = page.commonObjs.has(id) ? page.commonObjs.get(id)?.name : "";
-      fontNames.set(id, `${styles[id]?.fontFamily} ${name}`);
-    }
-    const { transform } = page.getViewport({ scale: 1 });
-    const scraps: Scrap[] = [];
-    let characters = 0;
-    for (const item of items) {
-      if (!("str" in item) || item.str.trim() === "" || characters >= pageCharactersMax) continue;
-      const text = item.str.slice(0, pageCharactersMax);
-      characters += text.length;
-      const [, , c = 0, d = 0, left = 0, baseline = 0] = Util.transform(transform, item.transform);
-      const size = Math.max(1, Math.round(Math.hypot(c, d) * 2) / 2);
-      const look = lookOf(fontNames.get(item.fontName) ?? "", text);
-      scraps.push({ text, left, right: left + item.width, baseline, size, look });
-    }
-    return linesOf(scraps);
-  };
+/**
+ * The lines of a page in reading order. Text at other angles, such as the label of an axis, comes last. `rules` are its
+ * thin lines. With the page's `number`, formulas become pictures.
+ */
+export function linesOf(
+  glyphs: readonly PlacedText[],
+  rules: readonly Box[] = [],
+  number: number | null = null,
+): Line[] {
+  const byAngle = [...Map.groupBy(glyphs, ({ angle }) => angle)].sort(([, a], [, b]) => b.length - a.length);
+  return byAngle.flatMap(([angle, some]) => {
+    // Rules and pictures are on the upright page.
+    const page = { number: angle === 0 ? number : null, isRightToLeft: isRightToLeft(some) };
+    const layout = { rules: angle === 0 ? rules : [], isRightToLeft: page.isRightToLeft };
+    const write = (part: readonly PlacedText[]) => lineOf(part, page).text;
+    const characters = withFractions(charactersOf(some, layout.rules), layout.rules, write);
+    const stretches = inReadingOrder(fragmentsOf(characters, page.isRightToLeft), layout);
+    return groupedFormulas(stretches).flatMap((group) => linesOfGroup(group, page));
+  });
 }
 
-/** Joins scraps that follow each other at the same height. */
-export function linesOf(scraps: readonly Scrap[]): Line[] {
-  const lines: Scrap[][] = [];
-  for (const scrap of scraps) {
-    const { baseline, size } = scrap;
-    const start = lines.at(-1)?.[0];
-    if (start === undefined || Math.abs(baseline - start.baseline) > 0.55 * Math.max(size, start.size))
-      lines.push([]);
-    lines.at(-1)?.push(scrap);
+const glyphsOf = (fragments: readonly Fragment[]) => fragments.flatMap(({ glyphs }) => glyphs);
+
+/** The limits of a sum and the rows of a matrix are lines of their own, close together and without words. */
+function groupedFormulas(stretches: readonly Stretch[]): Stretch[][] {
+  const groups: Stretch[][] = [];
+  let above: Fragment | null = null;
+  for (const stretch of stretches) {
+    const line = "row" in stretch && isWordless(glyphsOf(stretch.row)) ? stretch.row[0] : null;
+    const step = line && above ? (line.baseline - above.baseline) / Math.max(line.size, above.size) : 0;
+    const group = groups.at(-1);
+    if (group && step > 0 && step < 1.7 && group.length < formulaLinesMax) group.push(stretch);
+    else groups.push([stretch]);
+    above = line;
   }
-  return lines.map(lineOf);
+  return groups;
 }
 
-function lookOf(font: string, text: string): Look {
-  // Chinese, Japanese and Korean characters all have the same width in any font, and so has a font with only a bullet.
-  if (
-    /mono(?!type)|courier|consolas|menlo|cmtt|sftt/i.test(font) &&
-    /[!-~]/.test(text) &&
-    !/[\u3000-\ud7af]/.test(text)
-  )
-    return "monospace";
-  return /bold|cmbx|sfbx/i.test(font) ? "bold" : "plain";
-}
-
-function lineOf(scraps: readonly Scrap[]): Line {
-  const runs: { look: Look; text: string }[] = [];
-  for (const [at, scrap] of scraps.entries()) {
-    const text = gapBetween(scraps[at - 1], scrap) + scrap.text;
-    const last = runs.at(-1);
-    if (last?.look === scrap.look) last.text += text;
-    else runs.push({ look: scrap.look, text });
-  }
-  const prose = scraps.filter(({ look }) => look !== "monospace");
-  const marked = runs.map(({ look, text }) =>
-    look === "monospace" && prose.length > 0
-      ? asCodeSpan(text)
-      : between(look === "bold" ? "**" : "", asMarkdown(text)),
+function linesOfGroup(group: readonly Stretch[], page: PageFacts): Line[] {
+  const lines = group.flatMap((each) =>
+    "row" in each ? lineOf(glyphsOf(each.row), page) : linesOfTable(each.table, page),
   );
-  return {
-    text: runs
-      .map(({ text }) => text)
-      .join("")
-      .trim(),
-    markdown: marked.join("").trim(),
-    left: scraps[0]?.left ?? 0,
-    right: scraps.at(-1)?.right ?? 0,
-    baseline: scraps[0]?.baseline ?? 0,
-    size: usualSize(prose.length > 0 ? prose : scraps),
-    isMonospace: prose.length === 0,
-  };
+  const rows = group.flatMap((each) => ("row" in each ? [glyphsOf(each.row)] : []));
+  const math = rows.flat().filter(isMath);
+  const isFormula = rows.every(isWordless) && (math.length >= 2 || math.some(({ doubt }) => doubt));
+  const [first] = lines;
+  if (!isFormula || first === undefined || page.number === null) return lines;
+  const text = lines.map((line) => line.text).join(" ");
+  const area = areaOf(rows.flat().map(boxOf), 0.25 * first.size);
+  return [{ ...first, text, markdown: asPicture(text, page.number, area), isMonospace: false, isFormula }];
 }
 
-function gapBetween(before: Scrap | undefined, scrap: Scrap): string {
-  if (before === undefined) return "";
-  // Text can run in both directions.
-  const gap = Math.max(scrap.left - before.right, before.left - scrap.right) / scrap.size;
-  if (gap > 0.12)
-    return " ".repeat(scrap.look === "monospace" ? Math.min(Math.round(gap / 0.6) || 1, 40) : 1);
-  // Otherwise 10² would become 102.
-  return scrap.size < before.size && before.baseline - scrap.baseline > 0.25 * before.size ? "^" : "";
+function linesOfTable(table: readonly (readonly Cell[])[], page: PageFacts): Line[] {
+  return table.map((row, at) => ({
+    ...lineOf(glyphsOf(row.flatMap((cell) => cell.find(({ length }) => length > 0) ?? [])), page),
+    isMonospace: false,
+    isHead: at === 0,
+    cells: row.map((cell) =>
+      cell.filter(({ length }) => length > 0).map((line) => lineOf(glyphsOf(line), page).markdown),
+    ),
+  }));
 }
 
 /** For each page number, the levels of the outline's titles. Entries that lead nowhere are skipped. */

@@ -1,34 +1,30 @@
 /** Reads the pages of a PDF: their text, and by OCR those that are only a picture. */
-import type { PDFDocumentProxy, PDFPageProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { handOver, isTimeShort, type Read, sendPassages } from "../far-side.ts";
 import { textBytesMax } from "../port.ts";
+import { isWorthMentioning } from "../visible/sight.ts";
 import { blocksOfPages, type Line, type PrintedPage, usualSize } from "./layout.ts";
 import { recognize } from "./ocr.ts";
+import { type OpenPdf, onPage, pageReader, scanCharactersMax } from "./page-reader.ts";
 import { scanIdsOf, scansOf } from "./pdf-scans.ts";
-import { lineReader, outlineOf } from "./pdf-text.ts";
-
-/** A scan can have a little real text, such as a stamp of the scanner's app. */
-export const scanCharactersMax = 100;
+import { outlineOf } from "./pdf-text.ts";
 
 export const charactersIn = (lines: readonly Line[]) => lines.reduce((sum, { text }) => sum + text.length, 0);
 
 /** Sends the passages to the parent. If a page can't be read, the others still are. */
-export async function readPdf(document: PDFDocumentProxy, withOcr: boolean, pagesMax: number): Promise<Read> {
-  async function onPage<T>(number: number, read: (page: PDFPageProxy) => Promise<T[]>): Promise<T[]> {
-    const page = await document.getPage(number).catch(() => null);
-    const found = page === null ? [] : await read(page).catch(() => []);
-    page?.cleanup();
-    return found;
-  }
-  const linesOf = lineReader();
+export async function readPdf(pdf: OpenPdf, withOcr: boolean, pagesMax: number): Promise<Read> {
+  const document = pdf.withoutPictures;
+  const read = pageReader(pdf, await document.getOptionalContentConfig());
   const outline = await outlineOf(document);
+  const labels = await document.getPageLabels().catch(() => null);
+  let hasHiddenText = false;
   const pages: (PrintedPage & { lines: Line[] })[] = [];
   let characters = 0;
   const last = Math.min(document.numPages, pagesMax);
   for (let number = 1; number <= last && characters < textBytesMax && !isTimeShort(); number++) {
-    const lines = await onPage(number, linesOf);
+    const { lines, hidden } = await read(number);
+    hasHiddenText ||= isWorthMentioning(hidden.map(({ text }) => text).join(""));
     characters += charactersIn(lines);
-    pages.push({ number, lines, outline: outline.get(number) ?? new Map() });
+    pages.push({ number, label: labels?.[number - 1], lines, outline: outline.get(number) ?? new Map() });
   }
   const bodySize = usualSize(pages.flatMap(({ lines }) => lines)) || undefined;
   let isCut = pages.length < document.numPages;
@@ -36,13 +32,13 @@ export async function readPdf(document: PDFDocumentProxy, withOcr: boolean, page
   for (const { number, lines } of pages.filter((page) => charactersIn(page.lines) < scanCharactersMax)) {
     isCut ||= isTimeShort();
     if (isCut || hasScans) break;
-    if (!withOcr) hasScans = (await onPage(number, scanIdsOf)).length > 0;
+    if (!withOcr) hasScans = Boolean((await onPage(await pdf.withPictures(), number, scanIdsOf))?.length);
     else
-      for (const scan of await onPage(number, scansOf)) {
+      for (const scan of (await onPage(await pdf.withPictures(), number, scansOf)) ?? []) {
         lines.push(...(await recognize(scan, bodySize)).lines);
         // Lets the parent stop us if the file was deleted in the meantime.
         await handOver([]);
       }
   }
-  return sendPassages(blocksOfPages(pages), { hasScans, isCut });
+  return sendPassages(blocksOfPages(pages), { hasScans, isCut, remarks: { hasHiddenText } });
 }

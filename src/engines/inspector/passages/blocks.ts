@@ -32,7 +32,7 @@ const columnsMax = 40;
 /** The head is repeated for every row, so a long one would multiply the text. */
 const headCharactersMax = 80;
 
-/** The rows of a table whose first row is its head. */
+/** The rows of a table whose first row, after any titles, is its head. */
 export function* rowBlocks(
   rows: Iterable<{ readonly place: string; readonly cells: readonly string[] }>,
 ): Generator<Block> {
@@ -44,10 +44,11 @@ export function* rowBlocks(
     const filled = cells.filter((cell) => cell !== "");
     if (filled.length === 0) continue;
     const asText: Block = { kind: "text", place, markdown: filled.join("; ") };
+    const isTitle = filled.length === 1 && cells.length > (cells[0] === "" ? 2 : 1);
     if (head !== null) {
       lone = null;
       yield { kind: "row", place, head, cells };
-    } else if (cells.some((cell) => cell.length > headCharactersMax)) yield asText;
+    } else if (isTitle || cells.some((cell) => cell.length > headCharactersMax)) yield asText;
     else [head, lone] = [cells, asText];
   }
   if (lone !== null) yield lone;

@@ -1,6 +1,9 @@
 /** The cleaned HTML of a document. Its headings and pictures are numbered like the page numbers them. */
 import { DomUtils, parseDocument } from "htmlparser2";
+import { plainInlineText } from "#base/plain-text.ts";
 import { asCodeSpan, asMarkdown, type Block, between, rowBlocks } from "./blocks.ts";
+import { asScript, asStruck } from "./formatting.ts";
+import { gridOf } from "./html-tables.ts";
 import { type Element, texOf } from "./tex.ts";
 
 type Node = Element["children"][number];
@@ -21,21 +24,24 @@ export function blocksOfHtml(html: string, isSlides: boolean): Iterable<Block> {
 
   function markdownOf(node: Node): string {
     if (!("attribs" in node)) return asMarkdown(DomUtils.textContent(node));
-    if (node.name === "math") return between(node.attribs.display === "block" ? "$$" : "$", texOf(node));
+    if (node.name === "math")
+      return between(node.attribs.display === "block" ? "$$" : "$", node.attribs["data-tex"] ?? texOf(node));
     if (node.name === "code") return asCodeSpan(DomUtils.textContent(node));
     if (node.name === "img")
       return ` ![${asMarkdown(node.attribs.alt ?? "")}](image:document-${pictures.get(node)}) `;
-    const inner = node.children.map(markdownOf).join("");
+    if (node.name === "a" && /^#document-(foot|end)note-ref/.test(node.attribs.href ?? "")) return "";
+    const inner = joinedRuns(node.children).map(markdownOf).join("");
     if (node.name === "strong") return between("**", inner);
-    // Otherwise 10² would become 102. Marks of footnotes are links.
-    if (node.name === "sup" && !node.children.some((child) => "attribs" in child && child.name === "a"))
-      return `^${inner}`;
+    if (node.name === "s") return asStruck(inner);
+    // Otherwise 10² would become 102. Word's footnotes have their marks in brackets.
+    if ((node.name === "sup" || node.name === "sub") && !/^\\\[.*\\\]$/.test(inner))
+      return asScript(node.name, inner.replaceAll("**", ""));
     return isBlock(node) || /^(br|t[dh])$/.test(node.name) ? ` ${inner} ` : inner;
   }
 
   function* blocksIn(nodes: readonly Node[]): Generator<Block> {
     let text = "";
-    for (const node of [...nodes, null]) {
+    for (const node of [...joinedRuns(nodes), null]) {
       if (node !== null && !("attribs" in node && DomUtils.existsOne(isBlock, [node]))) {
         text += markdownOf(node);
         continue;
@@ -50,35 +56,61 @@ export function blocksOfHtml(html: string, isSlides: boolean): Iterable<Block> {
   function* blocksOf(element: Element): Generator<Block> {
     if (isHeading(element)) yield headingOf(element);
     else if (element.name === "pre")
-      yield { kind: "code", place, language: "", code: DomUtils.textContent(element) };
-    else if (element.name === "table") yield* rowBlocks(rowsOf(element));
+      yield {
+        kind: "code",
+        place,
+        language: element.attribs["data-language"] ?? "",
+        code: DomUtils.textContent(element),
+      };
+    else if (element.name === "table")
+      yield* rowBlocks(gridOf(element, markdownOf).map((cells) => ({ place, cells })));
     else if (element.name === "ul" || element.name === "ol") yield* itemsOf(element);
     else yield* blocksIn(element.children);
   }
 
   function headingOf(element: Element): Block {
-    const title = oneLine(DomUtils.textContent(element));
+    const title = oneLine(plainInlineText(markdownOf(element)));
     const slide = isSlides && element.name === "h2" ? /^(\d+)\. ?(.*)/.exec(title) : null;
     if (slide !== null) place = `slide=${slide[1]}`;
     if (!isSlides) place = `heading=${headings.get(element)}`;
     return { kind: "heading", place, level: slide ? 0 : Number(element.name[1]), title: slide?.[2] ?? title };
   }
 
-  function rowsOf(element: Element): { place: string; cells: string[] }[] {
-    const inside = element.children.filter((child) => "attribs" in child);
-    return element.name === "tr" ? [{ place, cells: inside.map(markdownOf) }] : inside.flatMap(rowsOf);
-  }
-
   function* itemsOf(list: Element): Generator<Block> {
+    const isNested = list.parent !== null && "name" in list.parent && list.parent.name === "li";
     let number = Number(list.attribs.start) || 1;
     for (const item of list.children) {
-      const [first, ...rest] = blocksIn([item]);
+      const [first, ...rest] = blocksIn("attribs" in item && item.name === "li" ? item.children : [item]);
       if (first === undefined) continue;
-      const bullet = list.name === "ol" ? `${number++}.` : "-";
-      yield first.kind === "text" ? { ...first, markdown: `${bullet} ${first.markdown}` } : first;
+      const hasText = first.kind === "text" && !("attribs" in item && startsWithList(item));
+      const counted = list.name === "ol" ? `${number++}.` : "";
+      const label = ("attribs" in item ? item.attribs["data-label"] : undefined) ?? counted;
+      // Markdown only has plain numbers, and would count a list inside a list on with the outer one.
+      const isPlain = /^\d{1,9}[.)]$/.test(label) && !isNested;
+      const bullet = isPlain ? label : `- ${asMarkdown(label).replace(/(?<=^\d+)[.)]$/, "\\$&")}`.trim();
+      yield hasText ? { ...first, markdown: `${bullet} ${first.markdown}` } : first;
       yield* rest;
     }
   }
 
   return blocksIn(children);
+}
+
+function startsWithList(item: Element): boolean {
+  const first = item.children.find(
+    (child) => "attribs" in child || DomUtils.textContent(child).trim() !== "",
+  );
+  return first !== undefined && "attribs" in first && /^[uo]l$/.test(first.name);
+}
+
+/** Editors split an exponent or a struck phrase into several runs. */
+function joinedRuns(nodes: readonly Node[]): Node[] {
+  const joined: Node[] = [];
+  for (const node of nodes) {
+    const last = joined.at(-1);
+    const isSame = last && "attribs" in last && "attribs" in node && last.name === node.name;
+    if (isSame && /^(s|su[bp]|strong)$/.test(node.name)) last.children.push(...node.children.splice(0));
+    else joined.push(node);
+  }
+  return joined;
 }

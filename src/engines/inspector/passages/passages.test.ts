@@ -17,7 +17,7 @@ import { blocksOfText } from "./texts.ts";
 const shown = (blocks: Iterable<Block>) =>
   [...passagesOfBlocks(blocks)].map(({ place, heading, markdown }) => [place, heading, markdown]);
 const ofFile = async (name: string, text: string) => [
-  ...passagesOfBlocks(await blocksOfText(Buffer.from(text), readingTypeOf("text/plain", name))),
+  ...passagesOfBlocks(await blocksOfText(text, readingTypeOf("text/plain", name))),
 ];
 
 test("a long section is split between sentences, loses nothing, and keeps its code whole", () => {
@@ -49,7 +49,7 @@ test("every row of a table names its columns, also in later passages", async () 
     place = "",
     body = "",
     markdown = "",
-  } = (await ofFile("stars.csv", `Name;Note\n${rows.join("\r\n")}`))[1] ?? {};
+  } = (await ofFile("stars.csv", `Name;Note\n${rows.join("\n")}`))[1] ?? {};
   const line = place.replace("line=", "");
   assert(body.startsWith(`Name: Star ${line}; Note: a;b|c\n`), body);
   assert.equal(passagesOf(markdown)[0]?.body, body);
@@ -73,9 +73,7 @@ test("source code is split between definitions, and subtitles start at their tim
 test("a web page loses its scripts and menus, and a slide keeps its number after a hidden one", () => {
   const page =
     "<title>T</title><nav>Home</nav><script>x()</script><div><h1>Tides</h1><div>A <b>bulge</b></div><div>10<sup>2</sup></div></div>";
-  assert.deepEqual(shown(blocksOfHtml(cleaned(page), false)), [
-    ["heading=1", "Tides", "A **bulge**\n\n10^2"],
-  ]);
+  assert.deepEqual(shown(blocksOfHtml(cleaned(page), false)), [["heading=1", "Tides", "A **bulge**\n\n10²"]]);
   assert.deepEqual(shown(blocksOfHtml("<h2>3. Moon</h2><ul><li>Far</li></ul>", true)), [
     ["slide=3", "Moon", "- Far"],
   ]);

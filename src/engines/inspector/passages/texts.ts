@@ -1,13 +1,12 @@
 /** Text files: Markdown, subtitles, tables, source code and plain text. */
 import { speechOf } from "#base/subtitles.ts";
-import { decodeText, languageOf } from "#base/text-kinds.ts";
+import { languageOf } from "#base/text-kinds.ts";
 import { UnreadableFile } from "../port.ts";
 import { asMarkdown, type Block, rowBlocks } from "./blocks.ts";
 import { blocksOfMarkdown } from "./markdown.ts";
 
 /** The blocks of a file whose type is from `textTypeOf`. */
-export async function blocksOfText(bytes: Uint8Array, textType: string): Promise<Iterable<Block>> {
-  const text = decodeText(bytes);
+export async function blocksOfText(text: string, textType: string): Promise<Iterable<Block>> {
   if (text.includes("\0"))
     throw new UnreadableFile(
       "file_broken",

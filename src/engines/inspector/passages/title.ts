@@ -19,7 +19,7 @@ export async function titleOfDocument(
       purpose: "title",
       sentBy,
       async onPassages(passages) {
-        const candidates = passages.filter(({ place }, at) => at === 0 || place === "page=1");
+        const candidates = passages.filter(({ place }, at) => at === 0 || /^page=1(?!\d)/.test(place));
         heading = candidates.find((passage) => passage.heading !== "")?.heading ?? "";
         return passages.length === 0;
       },

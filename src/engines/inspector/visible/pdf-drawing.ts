@@ -1,7 +1,8 @@
 /** Follows the drawing commands of a page (ISO 32000-1, 8.4 and 9.4), because pdf.js's text has no colors. */
 import { OPS, type PDFPageProxy, Util } from "pdfjs-dist/legacy/build/pdf.mjs";
-import type { Scrap } from "../pages/pdf-text.ts";
-import { type Box, boxAround, contains, isRectangle, pointAt, segmentsOf } from "./pdf-paths.ts";
+import type { PlacedText } from "../pages/glyphs.ts";
+import { type DrawnGlyph, placedText } from "./pdf-glyphs.ts";
+import { type Box, boxAround, contains, isRectangle, isRule, pointAt, segmentsOf } from "./pdf-paths.ts";
 
 /** A color is null for a picture or a pattern. */
 interface Paint {
@@ -15,7 +16,7 @@ export interface Area extends Paint {
   readonly isSolid: boolean;
 }
 
-export interface Glyph extends Scrap {
+export interface Glyph extends PlacedText {
   readonly center: readonly [number, number];
   /** Its filling and its outline, as far as they are drawn. */
   readonly paints: readonly Paint[];
@@ -24,7 +25,8 @@ export interface Glyph extends Scrap {
   readonly depth: number;
   /** The smaller of its font's height and width on the page. */
   readonly extent: number;
-  readonly isAnnotation: boolean;
+  /** Whether it's on a layer that is switched off. */
+  readonly isSwitchedOff: boolean;
   /** Whether a mask, a blend mode, a shaped clip or an outline changes it in a way that we don't follow. */
   readonly isAltered: boolean;
 }
@@ -32,6 +34,8 @@ export interface Glyph extends Scrap {
 export interface Drawing {
   readonly glyphs: Glyph[];
   readonly areas: Area[];
+  /** Thin lines across or down the page: borders, fraction bars and strikes. */
+  readonly rules: Box[];
   /** How many numbers describe its lines and shapes. */
   pathLength: number;
 }
@@ -48,6 +52,8 @@ const fills: readonly number[] = [
 const withoutStroke: readonly number[] = [OPS.fill, OPS.eoFill, OPS.endPath];
 /** In points. A thinner line can't hide a letter. */
 const coveringLineMin = 3;
+const glyphsMax = 100_000;
+const rulesMax = 3_000;
 /** With these, dark text stays dark. */
 const plainBlends: readonly unknown[] = ["source-over", "multiply", "darken"];
 
@@ -68,7 +74,6 @@ function firstState(page: PDFPageProxy) {
     blend: plainBlends[0],
     groupOpacity: 1,
     lineWidth: 1,
-    isAnnotation: false,
     font: "",
     fontSize: 0,
     mode: 0,
@@ -86,12 +91,13 @@ export async function drawingOf(
   isLayerShown: (layer: object) => boolean,
 ): Promise<Drawing> {
   const { fnArray, argsArray } = await page.getOperatorList();
-  const drawing: Drawing = { glyphs: [], areas: [], pathLength: 0 };
+  const drawing: Drawing = { glyphs: [], areas: [], rules: [], pathLength: 0 };
   let state = firstState(page);
   const saved: (typeof state)[] = [];
   const layers: boolean[] = [];
   let line = { matrix: identity, x: 0 };
   let isClipping = false;
+  let isAfterSpace = false;
   const change = (some: Partial<typeof state>) => Object.assign(state, some);
   const transform = (matrix: number[] | null) =>
     change({ matrix: Util.transform(state.matrix, matrix ?? identity) });
@@ -113,7 +119,13 @@ export async function drawingOf(
 
   function paint(box: Box, { color, opacity }: Paint, fillsBox = false): void {
     const isSolid = fillsBox && color !== null && opacity === 1 && !state.isBlended && !state.isClipShaped;
-    if (opacity > 0 && !layers.includes(false)) drawing.areas.push({ box, color, opacity, isSolid });
+    if (opacity === 0 || layers.includes(false)) return;
+    drawing.areas.push({ box, color, opacity, isSolid });
+    addRule(box);
+  }
+
+  function addRule(box: Box): void {
+    if (isRule(box) && drawing.rules.length < rulesMax && !layers.includes(false)) drawing.rules.push(box);
   }
 
   function drawPath(operator: number, [path]: (Float32Array | null)[], bounds: Box | null): void {
@@ -123,19 +135,19 @@ export async function drawingOf(
       const fillsBox = isRectangle(path, bounds);
       if (fills.includes(operator)) paint(boxOf(bounds), state.fill, fillsBox);
       const isThick = state.lineWidth * Math.max(Math.hypot(a, b), Math.hypot(c, d)) >= coveringLineMin;
-      if (isThick && !withoutStroke.includes(operator))
-        for (const points of segmentsOf(path))
-          paint(boxOf(boxAround(points, state.lineWidth / 2)), state.stroke);
+      for (const points of withoutStroke.includes(operator) ? [] : segmentsOf(path))
+        if (isThick) paint(boxOf(boxAround(points, state.lineWidth / 2)), state.stroke);
+        else if (points.length === 2) addRule(boxOf(boxAround(points)));
       if (isClipping) change({ clip: boxOf(bounds), isClipShaped: state.isClipShaped || !fillsBox });
     }
     isClipping = false;
   }
 
-  function write(glyphs: readonly (number | { unicode: string; width: number; isSpace: boolean })[]): void {
-    const { fontSize, stretch, rise, clip, isAnnotation } = state;
+  function write(glyphs: readonly (number | DrawnGlyph)[]): void {
+    const { stretch, clip } = state;
     const font = page.commonObjs.has(state.font) ? page.commonObjs.get(state.font) : null;
     const matrix = Util.transform(state.matrix, line.matrix);
-    const [a = 1, b = 0, c = 0, d = 1] = matrix;
+    const place = placedText(font, matrix, state);
     const { fill, stroke, mode, groupOpacity } = state;
     const drawn = layers.includes(false) ? [] : ([[fill], [stroke], [fill, stroke]][mode % 4] ?? []);
     const paints = drawn.map(({ color, opacity }) => ({ color, opacity: opacity * groupOpacity }));
@@ -147,36 +159,24 @@ export async function drawingOf(
     if (mode >= 4) change({ isClipShaped: true });
     for (const glyph of glyphs) {
       if (typeof glyph === "number") {
-        line.x -= (glyph / 1_000) * fontSize * stretch;
+        line.x -= (glyph / 1_000) * state.fontSize * (font?.vertical ? -1 : stretch);
         continue;
       }
-      const width = glyph.width * (font?.fontMatrix?.[0] ?? 0.001) * fontSize * stretch;
-      // Fonts of type 3 have their own units.
-      const height = Math.abs(font?.isType3Font ? Math.max(fontSize, 2 * width) : fontSize);
-      const [left, baseline] = pointAt(matrix, line.x, rise);
-      const [right] = pointAt(matrix, line.x + width, rise);
-      const size = height * Math.hypot(c, d);
-      // Slanting can flatten a letter without making its sides shorter.
-      const area = height * Math.abs(a * d - b * c);
-      const extent = Math.min(area / Math.hypot(a, b), (area * Math.abs(stretch)) / Math.hypot(c, d)) || 0;
-      const center = pointAt(matrix, line.x + width / 2, rise + height / 3);
-      if (glyph.unicode.trim() !== "")
+      const { advance, ...placed } = place(glyph, line.x);
+      const isBlank = glyph.unicode.trim() === "";
+      if (!isBlank && drawing.glyphs.length < glyphsMax)
         drawing.glyphs.push({
-          text: glyph.unicode,
-          look: "plain",
-          left,
-          right,
-          baseline,
-          size,
-          extent,
-          center,
+          ...placed,
+          order: drawing.glyphs.length,
+          isAfterSpace,
           paints,
+          isSwitchedOff: layers.includes(false),
           clip,
           depth: drawing.areas.length,
-          isAnnotation,
-          isAltered: isAltered || !contains(state.frame, center),
+          isAltered: isAltered || !contains(state.frame, placed.center),
         });
-      line.x += width + (state.letterGap + (glyph.isSpace ? state.wordGap : 0)) * stretch;
+      isAfterSpace = isBlank;
+      line.x += advance;
     }
   }
 
@@ -224,7 +224,7 @@ export async function drawingOf(
       restore();
     },
     [OPS.beginAnnotation](_id: string, bounds: Box, placement: number[], matrix: number[]) {
-      state = { ...firstState(page), isAnnotation: true };
+      state = firstState(page);
       change({ frame: boxOf(bounds) });
       transform(Util.transform(placement, matrix));
     },

@@ -19,6 +19,9 @@ export function pointAt(
 
 export const contains = (box: Box, [x, y]: Point) => x >= box[0] && y >= box[1] && x <= box[2] && y <= box[3];
 
+export const overlaps = (one: Box, other: Box) =>
+  one[0] <= other[2] && other[0] <= one[2] && one[1] <= other[3] && other[1] <= one[3];
+
 /** The box around some points, with a margin. */
 export function boxAround(points: readonly Point[], margin = 0): Box {
   const [xs, ys] = [points.map(([x]) => x), points.map(([, y]) => y)];
@@ -55,4 +58,10 @@ export function isRectangle(path: Float32Array, bounds: Box): boolean {
   return (
     corners.size === 4 && sides.every(isUpright) && sides.flat(2).every((value) => bounds.includes(value))
   );
+}
+
+/** Whether a box is a thin line, across or down the page. */
+export function isRule([left, top, right, bottom]: Box): boolean {
+  const sides = [right - left, bottom - top];
+  return Math.min(...sides) >= 0 && Math.min(...sides) < 2.5 && Math.max(...sides) >= 2.5;
 }

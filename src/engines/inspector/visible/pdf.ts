@@ -1,46 +1,33 @@
 /** A PDF as a person sees it: without white, tiny, covered, invisible and off-page text, and with its scans. */
 import type { PDFDocumentProxy, PDFPageProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { isTimeShort } from "../far-side.ts";
+import { garbled } from "../pages/glyphs.ts";
 import { blocksOfPages, type PrintedPage } from "../pages/layout.ts";
 import { recognize } from "../pages/ocr.ts";
+import { scanCharactersMax } from "../pages/page-reader.ts";
 import { scansOf } from "../pages/pdf-scans.ts";
-import { lineReader, linesOf } from "../pages/pdf-text.ts";
-import { charactersIn, scanCharactersMax } from "../pages/read-pdf.ts";
+import { linesOf } from "../pages/pdf-text.ts";
+import { charactersIn } from "../pages/read-pdf.ts";
 import { type Area, drawingOf, type Glyph } from "./pdf-drawing.ts";
-import { type Box, contains } from "./pdf-paths.ts";
-import {
-  blendsIn,
-  charactersMax,
-  fontSizeMin,
-  type Seen,
-  seen,
-  textOfBlocks,
-  uncheckedCharactersMin,
-  white,
-} from "./seen.ts";
+import { sortedGlyphs } from "./pdf-page.ts";
+import { contains } from "./pdf-paths.ts";
+import { charactersMax, type Seen, seen, textOfBlocks, uncheckedCharactersMin } from "./seen.ts";
+import { graderSight, white } from "./sight.ts";
 
 /** A page with hardly any text and more lines than this is a sketch, or was written with a pen. */
 const framePathLengthMax = 500;
 /** More different characters than this can't be read in a square of half the font's size. */
 const spotCharactersMax = 4;
-/** What a font without a table of its characters turns into. */
-const garbled = /[\p{Cc}\p{Co}\ufffd]/u;
 
 /** If a page can't be read, the others still are. */
 export async function seenInPdf(document: PDFDocumentProxy): Promise<Seen> {
   const layers = await document.getOptionalContentConfig();
-  const printedLines = lineReader();
 
   async function read(page: PDFPageProxy) {
-    const { glyphs, areas, pathLength } = await drawingOf(page, (layer) => layers.isVisible(layer));
-    const { shown = [], hidden = [] } = Object.groupBy(glyphs, (glyph) =>
-      isShown(glyph, areas) ? "shown" : "hidden",
-    );
-    // pdf.js knows more about fonts and scripts, but it can't leave glyphs out, and it skips what was typed into a form.
-    const lines =
-      hidden.length > 0 || shown.some(({ isAnnotation }) => isAnnotation)
-        ? linesOf(shown)
-        : await printedLines(page);
+    const drawing = await drawingOf(page, (layer) => layers.isVisible(layer));
+    const { areas, rules, pathLength } = drawing;
+    const { shown, hidden } = sortedGlyphs(drawing, graderSight);
+    const lines = linesOf(shown, rules);
     const isSparse = shown.length < scanCharactersMax;
     const scans = isSparse ? await scansOf(page) : [];
     const isDrawn =
@@ -110,7 +97,8 @@ function isInDoubt({ center, paints, depth, isAltered }: Glyph, areas: readonly 
   const ground = areas.findLastIndex(({ box, isSolid }) => isSolid && contains(box, center));
   const couldHide = (background: string | null) =>
     paints.every(
-      ({ color, opacity }) => color === null || background === null || blendsIn(color, background, opacity),
+      ({ color, opacity }) =>
+        color === null || background === null || graderSight.blendsIn(color, background, opacity),
     );
   return (
     couldHide(areas[ground]?.color ?? white) ||
@@ -118,20 +106,5 @@ function isInDoubt({ center, paints, depth, isAltered }: Glyph, areas: readonly 
       ({ box, color, opacity }, at) =>
         at > ground && contains(box, center) && (at < depth ? couldHide(color) : opacity > 0.5),
     )
-  );
-}
-
-function isShown({ center, clip, extent, paints, depth }: Glyph, areas: readonly Area[]): boolean {
-  const isIn = (box: Box) => contains(box, center);
-  if (extent < fontSizeMin || !isIn(clip)) return false;
-  const ground = areas.findLastIndex(({ box, isSolid }) => isSolid && isIn(box));
-  if (ground >= depth) return false;
-  // Other shapes may or may not be behind the glyph. In doubt, it's visible.
-  const shapes = areas.slice(ground + 1, depth).filter(({ box }) => isIn(box));
-  const backgrounds = [areas[ground]?.color ?? white, ...shapes.map(({ color }) => color)];
-  return paints.some(({ color, opacity }) =>
-    backgrounds.some((background) =>
-      color === null || background === null ? opacity > 0.1 : !blendsIn(color, background, opacity),
-    ),
   );
 }

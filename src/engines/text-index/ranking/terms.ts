@@ -1,6 +1,6 @@
 /** The terms by which passages are ranked: stems of words, parts of identifiers, keywords and operators. */
 import { stem } from "porter2";
-import { foldText } from "#base/folding.ts";
+import { compatibilityForm, foldText } from "#base/folding.ts";
 import { unspaced } from "../words.ts";
 
 /** English words that say nothing about a topic. Those of other languages are frequent, so they count little anyway. */
@@ -56,7 +56,7 @@ export function quotedKeywords(text: string): string[] {
 
 /** The words and operators of a text, as they are written. */
 export function tokensOf(text: string): string[] {
-  return text.normalize("NFKC").match(token) ?? [];
+  return compatibilityForm(text).match(token) ?? [];
 }
 
 function termsOfWord(word: string, stemmer: (word: string) => string): string[] {

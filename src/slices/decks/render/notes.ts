@@ -15,7 +15,7 @@ export function notesOf({ notes, sources }: Slide): string {
 function nameOf(source: SlideSource): string {
   const place = readPlace(source.place);
   if (place === null) return source.title;
-  const { kind, number } = place;
+  const { kind, number, label } = place;
   const time = `${Math.floor(number / 60)}:${String(number % 60).padStart(2, "0")}`;
-  return `${source.title}, ${kind === "time" ? `at ${time}` : `${kind} ${number}`}`;
+  return `${source.title}, ${kind === "time" ? `at ${time}` : `${kind} ${label ?? number}`}`;
 }

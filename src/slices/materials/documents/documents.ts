@@ -2,14 +2,11 @@
  * Office documents, converted in the background into HTML for browsers. They are stored by content, so copies of a
  * course and restored revisions don't need another conversion.
  */
-import { type DocumentFormat, documentFormatOf } from "#engines/inspector/port.ts";
+import { type DocumentFormat, documentFormatOf, readerVersion } from "#engines/inspector/port.ts";
 import type { EnqueueOptions } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { MaterialDocumentsTable, MaterialsTables, RevisionColumns } from "../tables.ts";
 import { readDocumentType } from "./read-document-type.ts";
-
-/** Increase this to convert all documents again after improving the reader. */
-export const documentReaderVersion = 2;
 
 /** The name under which a document's HTML is held. */
 export function documentHolder(sha256: string): string {
@@ -40,7 +37,7 @@ export async function wantDocument(
     html_sha256: "",
     html_bytes: 0,
     is_cut: 0,
-    reader_version: documentReaderVersion,
+    reader_version: readerVersion,
     asked_at: now,
   };
   const added = await tx

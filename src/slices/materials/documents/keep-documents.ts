@@ -3,10 +3,10 @@
  * deletes those without a file.
  */
 import type { Kysely } from "kysely";
-import { documentMediaTypes } from "#engines/inspector/port.ts";
+import { documentMediaTypes, readerVersion } from "#engines/inspector/port.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { type MaterialsTables, schedule } from "../tables.ts";
-import { documentHolder, documentReaderVersion, wantDocument } from "./documents.ts";
+import { documentHolder, wantDocument } from "./documents.ts";
 import { readDocumentType } from "./read-document-type.ts";
 
 type Db = Kysely<MaterialsTables>;
@@ -42,7 +42,16 @@ async function unreadFiles(db: Db) {
         .leftJoin("material_documents", "material_documents.sha256", `${table}.sha256`)
         .select([`${table}.sha256 as sha256`, `${table}.media_type as media_type`])
         .select(`${table}.file_name as file_name`)
-        .where(`${table}.media_type`, "in", documentMediaTypes)
+        .where((each) =>
+          each.or([
+            each(`${table}.media_type`, "in", documentMediaTypes),
+            // Only its name tells a notebook from other text.
+            each.and([
+              each(`${table}.media_type`, "like", "text/%"),
+              each(`${table}.file_name`, "like", "%.ipynb"),
+            ]),
+          ]),
+        )
         .where("material_documents.sha256", "is", null)
         .limit(atOnceMax)
         .execute()),
@@ -73,7 +82,7 @@ function outdatedDocuments(db: Db, waitingSince: number): Promise<Pick<Kept, "sh
     .select("sha256")
     .where((each) =>
       each.or([
-        each("reader_version", "<", documentReaderVersion),
+        each("reader_version", "<", readerVersion),
         each.and([each("state", "=", "waiting"), each("asked_at", "<", waitingSince)]),
       ]),
     )
@@ -100,7 +109,7 @@ async function askAgain({ tx, now, blobs, enqueue }: Step<MaterialsTables>, sha2
     .updateTable("material_documents")
     .set({
       ...{ state: "waiting", problem: "", html_sha256: "", html_bytes: 0, is_cut: 0 },
-      ...{ reader_version: documentReaderVersion, asked_at: now },
+      ...{ reader_version: readerVersion, asked_at: now },
     })
     .where("sha256", "=", sha256)
     .execute();

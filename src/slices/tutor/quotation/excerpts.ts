@@ -3,6 +3,7 @@
  * words decide, because embedding each sentence would take longer than the whole answer may.
  */
 
+import { withImagesFrom } from "#base/place-address.ts";
 import { fillerIn } from "#engines/prose/filler.ts";
 import { type Part, partsOf } from "#engines/prose/parts.ts";
 import { type Passage, searchTerms } from "#slices/search/api.ts";
@@ -78,8 +79,7 @@ export function excerptsOf(passages: readonly Passage[], wanted: Wanted): Excerp
 }
 
 function excerptOf(passage: Passage, wanted: Wanted): Excerpt | null {
-  // Outside its material, a picture must say where it is from.
-  const all = partsOf(passage.markdown.replaceAll(/\]\(image:(?=[\w-]+\))/g, `$&${passage.sourceId}/`));
+  const all = partsOf(withImagesFrom(passage.sourceId, passage.markdown));
   const isCourseAnswer = passage.kind === courseAnswerKind || passage.kind === endorsedAnswerKind;
   const filler = isCourseAnswer ? new Set<Part>() : fillerIn(all, passage.heading);
   // Tables of errors have code in their cells, and are still the best place to look.

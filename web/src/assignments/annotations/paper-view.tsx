@@ -36,6 +36,7 @@ function ignorePage(): void {}
 /** What kind of paper it is for annotations. Null if it can only be downloaded. */
 export function paperKind(paper: Paper): "pdf" | "image" | "text" | null {
   const kind = "text" in paper ? "text" : kindOf(paper.file);
-  if (kind === "markdown") return "text";
+  // A submitted notebook is shown as its source.
+  if (kind === "markdown" || ("file" in paper && /\.ipynb$/i.test(paper.file.fileName))) return "text";
   return kind === "pdf" || kind === "image" || kind === "text" ? kind : null;
 }

@@ -1,4 +1,5 @@
 /** What a row of the contents says about its item: its icon, title, status and a line of facts. */
+
 import { plainText } from "../../../../src/base/plain-text.ts";
 import type { Material } from "../../contract.ts";
 import { iconOf } from "../../features.ts";
@@ -10,12 +11,13 @@ import { Icon } from "../../ui/icon.tsx";
 import { Badge, bytesText, dateTimeText } from "../../ui/pieces.tsx";
 import { labelOf, text } from "../../ui/text.ts";
 import type { ContentsItem } from "./contents-order.ts";
+import type { FileProblem } from "./use-indexing-problems.ts";
 import "../messages.ts";
 
 export interface ItemSummaryProps extends ContentsItem {
   readonly isStudying: boolean;
   /** Why search and the tutor can't read it. */
-  readonly indexingProblem: string | undefined;
+  readonly indexingProblem: FileProblem | undefined;
   /** Then students can't see it, even if it's published. */
   readonly isInRemovedModule?: boolean;
 }
@@ -78,10 +80,13 @@ export function isRead({ material }: ContentsItem): boolean {
   return typeof material?.myReading?.readAt === "number";
 }
 
-export function IndexingProblem({ problem }: { readonly problem: string }) {
+export function IndexingProblem({ problem }: { readonly problem: FileProblem }) {
   return (
     <p className="faint">
-      <Badge tone="danger">{text("materials.notSearchable")}</Badge> {problem}
+      <Badge tone={problem.hasFailed ? "danger" : "warm"}>
+        {text(problem.hasFailed ? "materials.notSearchable" : "extracted.check")}
+      </Badge>{" "}
+      {problem.message}
     </p>
   );
 }

@@ -1,4 +1,5 @@
 /** A module as a card that people can collapse. The items outside all modules have one too. */
+
 import { type ReactNode, useId, useState } from "react";
 import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
@@ -6,6 +7,7 @@ import { Badge, Skeleton } from "../../ui/pieces.tsx";
 import { text } from "../../ui/text.ts";
 import type { ContentsGroup, ContentsItem } from "./contents-order.ts";
 import { ItemSummary, isRead } from "./item-summary.tsx";
+import type { FileProblem } from "./use-indexing-problems.ts";
 import "../messages.ts";
 
 /** A longer module shows the rest on request. */
@@ -19,7 +21,7 @@ export interface ModuleProps extends ContentsGroup {
   readonly isExpanded: boolean;
   readonly onExpand: (isExpanded: boolean) => void;
   /** By the id of the material. */
-  readonly indexingProblems: ReadonlyMap<string, string>;
+  readonly indexingProblems: ReadonlyMap<string, FileProblem>;
 }
 
 export function titleOfModule(module: ContentsGroup["module"]): string {

@@ -1,9 +1,17 @@
 import { useRead } from "../../data.ts";
 
-/** Why search and the tutor can't read a file, by the id of its material. Only instructors can ask. */
-export function useIndexingProblems(courseId: string, mayTeach: boolean): ReadonlyMap<string, string> {
+export interface FileProblem {
+  readonly message: string;
+  /** Otherwise the file was read, but perhaps wrongly. */
+  readonly hasFailed: boolean;
+}
+
+/** What keeps search and the tutor from reading a file well, by the id of its material. Only instructors can ask. */
+export function useIndexingProblems(courseId: string, mayTeach: boolean): ReadonlyMap<string, FileProblem> {
   const index = useRead("search.getCourseIndex", { courseId, kind: "material" }, { enabled: mayTeach });
   return new Map(
-    index.data?.sources.flatMap(({ sourceId, problem }) => (problem === null ? [] : [[sourceId, problem]])),
+    index.data?.sources.flatMap(({ sourceId, problem, state }) =>
+      problem === null ? [] : [[sourceId, { message: problem, hasFailed: state === "failed" }]],
+    ),
   );
 }

@@ -71,7 +71,11 @@ function elementOf(node: Node, state: State): ReactNode {
         {createElement("table", { className: "markdown-table" }, ...inner)}
       </div>
     );
-  return createElement(name, attributesOf(node, name), ...inner);
+  const label = name === "li" ? node.getAttribute("data-label") : null;
+  // The list's own numbers, such as "b)" or "2.1".
+  const style = label === null ? undefined : { listStyleType: JSON.stringify(`${label} `) };
+  const dir = /^(p|[uo]l)$/.test(name) && node.parentElement?.localName !== "li" ? "auto" : undefined;
+  return createElement(name, { ...attributesOf(node, name), style, dir }, ...inner);
 }
 
 function formulaOf(node: Element, name: string, state: State): ReactNode {

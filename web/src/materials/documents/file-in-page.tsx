@@ -2,7 +2,8 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
-import { decodeText, textTypeOf } from "../../../../src/base/text-kinds.ts";
+import { decodeWithDetector } from "../../../../src/base/text-encoding.ts";
+import { textTypeOf } from "../../../../src/base/text-kinds.ts";
 import type { MaterialFile } from "../../contract.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { anotherUrl, bytesOf } from "../../shared/files/file-bytes.ts";
@@ -68,8 +69,11 @@ function TextInPage({ file, title, getUrl, onEnd }: PartProps) {
   const content = useQuery({
     queryKey: ["file text", file.sha256],
     staleTime: Number.POSITIVE_INFINITY,
-    queryFn: async ({ signal }) =>
-      decodeText(await bytesOf(getUrl)(isLong ? { begin: 0, end: textBytesMax } : null, signal)),
+    queryFn: async ({ signal }) => {
+      const bytes = await bytesOf(getUrl)(isLong ? { begin: 0, end: textBytesMax } : null, signal);
+      const loadDetector = async () => (await import("chardet")).analyse;
+      return (await decodeWithDetector(new Uint8Array(bytes), loadDetector)).text;
+    },
   });
   const type = textTypeOf(file.mediaType, file.fileName);
   return (

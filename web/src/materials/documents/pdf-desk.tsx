@@ -1,10 +1,10 @@
 /** The scrollable pages of a PDF. Only pages near the visible part are drawn. */
 
 import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from "react";
+import type { PDFDocumentProxy } from "../../shared/files/pdf-open.ts";
 import { useText } from "../../ui/text.ts";
 import { moves, showCitedIn } from "../places/show-destination.ts";
 import type { Found, Hit } from "./pdf-find.ts";
-import type { PDFDocumentProxy } from "./pdf-open.ts";
 import { PdfPage } from "./pdf-page.tsx";
 
 export interface PdfDeskProps {

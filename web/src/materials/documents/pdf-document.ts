@@ -1,7 +1,7 @@
 /** An open PDF for a component. Opens it again if a part can't be loaded or drawn. */
 import { useCallback, useEffect, useRef, useState } from "react";
 import { bytesOf } from "../../shared/files/file-bytes.ts";
-import { isLocked, openPdf, type PDFDocumentProxy } from "./pdf-open.ts";
+import { isLocked, openPdf, type PDFDocumentProxy } from "../../shared/files/pdf-open.ts";
 
 export interface OpenPdf {
   readonly pdf: PDFDocumentProxy | null;

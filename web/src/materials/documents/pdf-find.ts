@@ -1,8 +1,8 @@
 /** Searches a PDF page by page, so that the first results appear early. */
 import { useEffect, useState } from "react";
+import type { PDFDocumentProxy } from "../../shared/files/pdf-open.ts";
 import { useSettled } from "../../ui/settled.ts";
 import { placesOf } from "./find-text.ts";
-import type { PDFDocumentProxy } from "./pdf-open.ts";
 
 export interface Hit {
   readonly page: number;

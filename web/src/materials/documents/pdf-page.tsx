@@ -1,9 +1,9 @@
 /** A page of a PDF: its picture, with invisible text above it for selecting and for screen readers. */
 import { type CSSProperties, useEffect, useRef, useState } from "react";
+import { type PDFDocumentProxy, TextLayer } from "../../shared/files/pdf-open.ts";
 import { SheetOverlay } from "../../shared/sheet.tsx";
 import { useText } from "../../ui/text.ts";
 import { placesOf } from "./find-text.ts";
-import { type PDFDocumentProxy, TextLayer } from "./pdf-open.ts";
 
 /** With more pixels, phones show an empty canvas. */
 const pixelsMax = 16_000_000;

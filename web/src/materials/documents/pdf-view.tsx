@@ -8,6 +8,7 @@ import {
   useRef,
   useState,
 } from "react";
+import type { PDFDocumentProxy } from "../../shared/files/pdf-open.ts";
 import { Button } from "../../ui/button.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { bytesText, Skeleton } from "../../ui/pieces.tsx";
@@ -15,7 +16,6 @@ import { useText } from "../../ui/text.ts";
 import { goToPage, PdfDesk } from "./pdf-desk.tsx";
 import { type OpenPdf, usePdf } from "./pdf-document.ts";
 import { useFind } from "./pdf-find.ts";
-import type { PDFDocumentProxy } from "./pdf-open.ts";
 import { PdfToolbar } from "./pdf-toolbar.tsx";
 import "../messages.ts";
 import "../../shared/files/reader.css";

@@ -13,6 +13,7 @@ import { isOpen } from "../../shared/course/course-context.ts";
 import { IfOpen, useIsOpen } from "../../shared/course/if-open.tsx";
 import { LockReasons } from "../../shared/course/lock-reasons.tsx";
 import { kindKey, kindOfMaterial } from "../../shared/files/file-kind.ts";
+import type { PDFDocumentProxy } from "../../shared/files/pdf-open.ts";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { AskTutor } from "../../tutor/chat/ask-button.tsx";
@@ -25,7 +26,6 @@ import { type Contents, useContents } from "../contents/use-contents.ts";
 import { useIndexingProblems } from "../contents/use-indexing-problems.ts";
 import { DocumentInPage } from "../documents/document-in-page.tsx";
 import { FileInPage } from "../documents/file-in-page.tsx";
-import type { PDFDocumentProxy } from "../documents/pdf-open.ts";
 import { PdfReader } from "../documents/pdf-reader.tsx";
 import { Neighbors } from "../outline/neighbors.tsx";
 import { ReaderOutline } from "../outline/reader-outline.tsx";
@@ -145,6 +145,11 @@ function Reader({ material, contents, isRevisionGone }: ReaderProps) {
           {course.data?.mayTeach && isOpen(course.data) && material.kind === "page" && (
             <PlaceLink look="quiet" icon="edit" href={places.editPage(courseId, materialId)}>
               {text("page.edit")}
+            </PlaceLink>
+          )}
+          {showsIndexing && file !== null && kind !== "archive" && kind !== "file" && (
+            <PlaceLink look="quiet" icon="search" href={places.extractedText(courseId, materialId)}>
+              {text("extracted.title")}
             </PlaceLink>
           )}
           {file !== null && <DownloadLink getUrl={getUrl} fileName={file.fileName} />}

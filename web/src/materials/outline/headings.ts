@@ -1,6 +1,6 @@
 /** The headings of the open material: the bookmarks of a PDF, or whatever any other viewer has drawn. */
 import { type RefObject, useEffect, useState } from "react";
-import type { PDFDocumentProxy } from "../documents/pdf-open.ts";
+import type { PDFDocumentProxy } from "../../shared/files/pdf-open.ts";
 
 export interface Heading {
   /** Such as `heading=3` or `page=12`. */

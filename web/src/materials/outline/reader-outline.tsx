@@ -1,11 +1,11 @@
 /** The outline next to the reader: the items of the module, with the headings of the open one below its title. */
 import type { RefObject } from "react";
+import type { PDFDocumentProxy } from "../../shared/files/pdf-open.ts";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Skeleton } from "../../ui/pieces.tsx";
 import { text } from "../../ui/text.ts";
 import { titleOfModule } from "../contents/module-card.tsx";
 import type { Contents } from "../contents/use-contents.ts";
-import type { PDFDocumentProxy } from "../documents/pdf-open.ts";
 import { useHeadings } from "./headings.ts";
 import "../messages.ts";
 

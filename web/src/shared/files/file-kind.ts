@@ -1,5 +1,5 @@
 /** Finds out the type of a file, for its icon, its label and the way it's shown. */
-import { textTypeOf } from "../../../../src/base/text-kinds.ts";
+import { notebookType, textTypeOf } from "../../../../src/base/text-kinds.ts";
 import type { Material, MaterialFile } from "../../contract.ts";
 import type { IconName } from "../../ui/icon.tsx";
 import type { MessageKey } from "../../ui/text.ts";
@@ -23,7 +23,8 @@ export function kindOf({ mediaType, fileName }: Pick<MaterialFile, "mediaType" |
   if (mediaType === "application/pdf") return "pdf";
   if (["image/png", "image/jpeg", "image/webp", "image/gif"].includes(mediaType)) return "image";
   const textType = textTypeOf(mediaType, fileName);
-  if (textType === "text/html") return "document";
+  if (textType === "text/html" || textType === notebookType || mediaType === "application/epub+zip")
+    return "document";
   if (textType !== null) return textType === "text/markdown" ? "markdown" : "text";
   if (mediaType.startsWith("audio/")) return "audio";
   if (mediaType.startsWith("video/")) return "video";
@@ -39,6 +40,7 @@ export function kindOf({ mediaType, fileName }: Pick<MaterialFile, "mediaType" |
 
 const kindByEnding: Readonly<Record<string, FileKind>> = {
   ...{ docx: "document", odt: "document", pptx: "slides", odp: "slides", xlsx: "sheet", ods: "sheet" },
+  epub: "document",
 };
 
 /** For a locked file, the exact type is unknown. */

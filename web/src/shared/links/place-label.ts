@@ -5,7 +5,7 @@ import { text } from "../../ui/text.ts";
 export function placeLabel(place: string): string | null {
   const found = readPlace(place);
   if (found === null || found.kind === "heading") return null;
-  if (found.kind !== "time") return text(`at.${found.kind}`, { number: found.number });
+  if (found.kind !== "time") return text(`at.${found.kind}`, { number: found.label ?? found.number });
   return new Date(found.number * 1000)
     .toISOString()
     .slice(11, 19)

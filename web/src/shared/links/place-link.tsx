@@ -11,6 +11,8 @@ export const places = {
   material: (courseId: string, materialId: string) => `/courses/${courseId}/materials/${materialId}`,
   revision: (courseId: string, materialId: string, revision: number) =>
     `/courses/${courseId}/materials/${materialId}?revision=${revision}`,
+  extractedText: (courseId: string, materialId: string) =>
+    `/courses/${courseId}/materials/${materialId}/text`,
   editPage: (courseId: string, materialId: string) => `/courses/${courseId}/materials/${materialId}/edit`,
   readers: (courseId: string) => `/courses/${courseId}/reading`,
   assignments: (courseId: string) => `/courses/${courseId}/assignments`,

@@ -1,6 +1,8 @@
-/** A picture that has to be fetched: one of the course's own, or one from a page or a document in a quotation. */
+/** A picture that has to be fetched: one of the course's own, or one from a page, a document or a PDF in a quotation. */
+import { readPagePicture } from "../../../../src/base/place-address.ts";
 import { useRead } from "../../data.ts";
 import { useDocumentHtml } from "../files/use-document-html.ts";
+import { PagePicture } from "./page-picture.tsx";
 import { imageUrlOf, Picture } from "./picture.tsx";
 
 /** The third picture of a document has the id `document-3`. */
@@ -10,6 +12,8 @@ type QuotedProps = Readonly<Record<"materialId" | "id" | "alt", string>>;
 
 export function QuotedImage(props: QuotedProps) {
   if (props.materialId === "course") return <FromCourse {...props} />;
+  const area = readPagePicture(props.id);
+  if (area !== null) return <PagePicture materialId={props.materialId} area={area} alt={props.alt} />;
   return props.id.startsWith(inDocument) ? <FromDocument {...props} /> : <FromPage {...props} />;
 }
 

@@ -9,7 +9,7 @@ import {
   TextLayer,
 } from "pdfjs-dist";
 import workerUrl from "pdfjs-dist/build/pdf.worker.min.mjs?url";
-import type { FetchBytes } from "../../shared/files/file-bytes.ts";
+import type { FetchBytes } from "./file-bytes.ts";
 
 export type { PDFDocumentLoadingTask, PDFDocumentProxy, PDFPageProxy };
 export { TextLayer };

@@ -1,0 +1,101 @@
+/** What the cells of an Excel workbook show (ECMA-376, part 1, 18.8). */
+import { format, getFormatDateInfo, getFormatFromId, isDateFormat, parseDate } from "numfmt";
+import { inFont } from "../passages/formatting.ts";
+import { type Viewer, white } from "../visible/sight.ts";
+import { escaped, withLooks } from "./html.ts";
+import { isOn, settingOf } from "./word-styles.ts";
+import { allIn, childOf, childrenOf, descend, textIn, type Xml } from "./xml.ts";
+
+export interface Workbook {
+  /** The roots of `styles.xml` and `sharedStrings.xml`. */
+  readonly styles: Xml | null;
+  readonly strings: Xml | null;
+  /** Whether dates count from 1904 instead of 1900. */
+  readonly is1904: boolean;
+}
+
+const daysFrom1900To1904 = 1_462;
+/** Excel shows these in the reader's own way. We use one that no one can misread. */
+const localFormats: Readonly<Record<string, string>> = { 14: "yyyy-mm-dd", 22: "yyyy-mm-dd hh:mm" };
+
+/**
+ * Returns a function that gives the HTML of a `c` element. `isPlain` says that nothing but the cell's style colors it,
+ * as a table's style or a conditional format would.
+ */
+export function cellReader({ styles, strings, is1904 }: Workbook, viewer: Viewer) {
+  const listOf = (name: string) => {
+    const list = descend(styles, name);
+    return list === undefined ? [] : childrenOf(list);
+  };
+  const [cellStyles, fonts, fills] = [listOf("cellXfs"), listOf("fonts"), listOf("fills")];
+  const codes = new Map(listOf("numFmts").map(({ attribs }) => [attribs.numFmtId, attribs.formatCode]));
+  const shared = strings === null ? [] : childrenOf(strings, "si");
+
+  function numberText(number: number, pattern: string): string {
+    // As many digits as a workbook keeps, so that 0.1 + 0.2 reads as 0.3.
+    if (/^(general|@)$/i.test(pattern)) return String(Number(number.toPrecision(15)));
+    const isShifted = is1904 && isDateFormat(pattern) && (getFormatDateInfo(pattern).year || number >= 1);
+    return format(pattern, isShifted && !/\[[hms]/i.test(pattern) ? number + daysFrom1900To1904 : number, {
+      throws: false,
+      invalid: String(number),
+    });
+  }
+
+  return (cell: Xml, isPlain: boolean): string => {
+    const { numFmtId = "0", fontId, fillId } = cellStyles[Number(cell.attribs.s ?? 0)]?.attribs ?? {};
+    const pattern =
+      codes.get(numFmtId) ?? localFormats[numFmtId] ?? (getFormatFromId(Number(numFmtId)) || "General");
+    const background = isPlain ? backgroundOf(fills[Number(fillId)]) : null;
+    const write = (text: string, font: Xml | undefined) => {
+      const ink = colorOf(descend(font, "color"));
+      if (
+        /^;;;$/.test(pattern) ||
+        (ink !== null && background !== null && viewer.blendsIn(ink, background))
+      ) {
+        viewer.hidden.push(text);
+        return "";
+      }
+      const script = settingOf(descend(font, "vertAlign"));
+      const shown = inFont(settingOf(descend(font, "name") ?? descend(font, "rFont")) ?? "", text);
+      return withLooks(escaped(shown), {
+        s: isOn(descend(font, "strike")),
+        sup: script === "superscript",
+        sub: script === "subscript",
+      });
+    };
+    const font = fonts[Number(fontId)];
+    const value = childrenOf(cell, "v").map(textIn).join("");
+    const type = cell.attribs.t ?? "n";
+    const rich = type === "s" && value !== "" ? shared[Number(value)] : childOf(cell, "is");
+    // Next to the runs of a text is its pronunciation, which isn't shown.
+    if (rich !== undefined)
+      return [rich, ...childrenOf(rich, "r")]
+        .map((run) => write(childrenOf(run, "t").map(unescaped).join(""), childOf(run, "rPr") ?? font))
+        .join("");
+    if (type === "b") return write(value === "1" ? "TRUE" : "FALSE", font);
+    const number = type === "d" ? parseDate(value.replace("T", " ").replace("Z", ""))?.v : Number(value);
+    const isNumber =
+      (type === "n" || type === "d") && value !== "" && number !== undefined && Number.isFinite(number);
+    return write(isNumber ? numberText(number, pattern).trim() : value, font);
+  };
+}
+
+/** Excel writes control characters like `_x000D_`. */
+function unescaped(text: Xml): string {
+  return textIn(text).replace(/_x00[01][\dA-F]_/g, " ");
+}
+
+/** Null if we can't tell. The first color of nearly every theme is white. */
+function colorOf(color: Xml | undefined): string | null {
+  const { rgb = "", theme, indexed, tint } = color?.attribs ?? {};
+  if (Number(tint)) return null;
+  if (theme === "0" || indexed === "1" || indexed === "9") return white;
+  return /[\da-f]{6}$/i.exec(rgb)?.[0] ?? null;
+}
+
+function backgroundOf(fill: Xml | undefined): string | null {
+  if (fill !== undefined && allIn(fill, "stop").length > 0) return null;
+  const pattern = descend(fill, "patternFill");
+  const type = pattern?.attribs.patternType ?? "none";
+  return type === "none" ? white : type === "solid" ? colorOf(descend(pattern, "fgColor")) : null;
+}

@@ -1,0 +1,89 @@
+/** The text of a shape or a cell on a PowerPoint slide (ECMA-376, part 1, 21.1). */
+import { inFont } from "../passages/formatting.ts";
+import type { Viewer } from "../visible/sight.ts";
+import { formulaHtml } from "./formulas.ts";
+import { escaped, withLooks } from "./html.ts";
+import { ListCounter, numberIn } from "./list-labels.ts";
+import { colorIn, type Shape, type SlideParts } from "./slide-shapes.ts";
+import { allIn, childOf, childrenOf, descend, nameOf, textIn, type Xml } from "./xml.ts";
+
+export interface SlideParagraph {
+  /** Such as "2." or "b)". Empty if it isn't numbered. */
+  readonly label: string;
+  readonly html: string;
+}
+
+interface Setting {
+  readonly shape: Shape;
+  readonly parts: SlideParts;
+  readonly viewer: Viewer;
+}
+
+/** The paragraphs in `node` that have text. */
+export function paragraphsIn(node: Xml, setting: Setting): SlideParagraph[] {
+  const counter = new ListCounter();
+  const schemes: string[] = [];
+  return allIn(node, "p").flatMap((paragraph) => {
+    const level = Math.min(8, Math.max(0, Math.trunc(Number(childOf(paragraph, "pPr")?.attribs.lvl)) || 0));
+    const inherited = setting.shape.textStyles.flatMap((list) => childOf(list, `lvl${level + 1}pPr`) ?? []);
+    const defaults = inherited.flatMap((each) => childOf(each, "defRPr") ?? []);
+    const html = childrenOf(paragraph)
+      .map((run) => runOf(run, defaults, setting))
+      .join("")
+      .trim();
+    if (html.replaceAll("<br />", "") === "") return [];
+    const bullet = [...childrenOf(paragraph, "pPr"), ...inherited]
+      .flatMap((each) => childrenOf(each))
+      .find((each) => /^bu(None|Char|Blip|AutoNum)$/.test(nameOf(each)));
+    const { type = "", startAt = "1" } = bullet?.attribs ?? {};
+    // Any other paragraph on its level ends a numbered list.
+    if (schemes[level] !== type + startAt) counter.restart(level);
+    schemes[level] = type + startAt;
+    const number = numberIn(type, counter.next(level, Number(startAt) || 1));
+    return [{ label: type === "" ? "" : punctuated(number, type), html }];
+  });
+}
+
+function punctuated(number: string, scheme: string): string {
+  if (scheme.endsWith("ParenBoth")) return `(${number})`;
+  if (scheme.endsWith("ParenR")) return `${number})`;
+  return scheme.endsWith("Plain") ? number : `${number}.`;
+}
+
+function runOf(run: Xml, defaults: readonly Xml[], setting: Setting): string {
+  if (nameOf(run) === "br") return "<br />";
+  if (nameOf(run) === "m") return childrenOf(run).map(formulaHtml).join("");
+  const written = childOf(run, "t");
+  if (written === undefined) return "";
+  const own = childOf(run, "rPr");
+  const sources = own === undefined ? defaults : [own, ...defaults];
+  const given = (name: string) => sources.find(({ attribs }) => name in attribs)?.attribs[name] ?? "";
+  const fontOf = (name: string) =>
+    sources.map((each) => childOf(each, name)).find(Boolean)?.attribs.typeface ?? "";
+  const text = inFont(fontOf("latin"), textIn(written)).replace(/[\uf020-\uf0ff]/g, (code) =>
+    inFont(fontOf("sym"), code),
+  );
+  if (Number.parseInt(given("sz"), 10) / 100 < setting.viewer.fontSizeMin || isInvisible(own, setting)) {
+    setting.viewer.hidden.push(text);
+    return text.replace(/\S+/g, "");
+  }
+  const shift = Number.parseFloat(given("baseline"));
+  return withLooks(escaped(text), {
+    em: own?.attribs.i === "1",
+    strong: own?.attribs.b === "1",
+    s: /^(sng|dbl)/.test(given("strike")),
+    sup: shift > 0,
+    sub: shift < 0,
+  });
+}
+
+/** An outline or a highlight shows any text, and a link has the theme's color. */
+function isInvisible(looks: Xml | undefined, { shape, parts, viewer }: Setting): boolean {
+  const isMarked =
+    descend(looks, "ln", "solidFill") ?? descend(looks, "highlight") ?? descend(looks, "hlinkClick");
+  if (looks === undefined || isMarked !== undefined) return false;
+  const fill = childOf(looks, "solidFill");
+  if (childOf(looks, "noFill") || (fill && allIn(fill, "alpha")[0]?.attribs.val === "0")) return true;
+  const ink = colorIn(fill, parts);
+  return ink !== null && shape.background !== null && viewer.blendsIn(ink, shape.background);
+}

@@ -1,0 +1,6 @@
+import { type DecodedText, decodeWithDetector } from "#base/text-encoding.ts";
+
+/** The text of a file in any encoding. */
+export function decodeFile(bytes: Uint8Array): Promise<DecodedText> {
+  return decodeWithDetector(bytes, async () => (await import("chardet")).analyse);
+}
