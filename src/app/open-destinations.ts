@@ -12,10 +12,13 @@ export function openDestinations({
   kafkaUrl,
   mlflowUrl,
   outboundNetworks,
-}: Config): Pick<Services, "kafka" | "mlflow" | "outbound"> {
+  outboundProxy: proxy,
+  websiteNetworks,
+}: Config): Pick<Services, "kafka" | "mlflow" | "outbound" | "websiteOutbound"> {
   const address = kafkaUrl === null ? null : parseKafkaUrl(kafkaUrl);
   return {
-    outbound: createOutbound({ networks: outboundNetworks }),
+    outbound: createOutbound({ networks: outboundNetworks, proxy }),
+    websiteOutbound: createOutbound({ networks: websiteNetworks, proxy, allowsHttp: true }),
     kafka: address === null ? null : createKafkaProducer(address),
     mlflow: mlflowUrl === null ? null : createMlflowClient(mlflowUrl),
   };

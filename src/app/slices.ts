@@ -37,6 +37,7 @@ import { systemSlice } from "#slices/system/slice.ts";
 import { transfersSlice } from "#slices/transfers/slice.ts";
 import { tutorSlice } from "#slices/tutor/slice.ts";
 import { webhooksSlice } from "#slices/webhooks/slice.ts";
+import { websitesSlice } from "#slices/websites/slice.ts";
 
 const owners = [
   // Faculty sign-in returns the person's courses, but identity doesn't know courses.
@@ -73,6 +74,7 @@ const owners = [
   webhooksSlice,
   scormSlice,
   transfersSlice,
+  websitesSlice,
 ] as const satisfies readonly Slice[];
 
 export const slices = [

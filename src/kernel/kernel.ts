@@ -75,6 +75,7 @@ export interface KernelParts {
   readonly mailer: Mailer;
   /** Default: one that only calls the public internet. */
   readonly outbound?: Services["outbound"];
+  readonly websiteOutbound?: Services["websiteOutbound"];
   readonly kafka?: Services["kafka"] | undefined;
   readonly mlflow?: Services["mlflow"] | undefined;
   readonly mediaServer?: Services["mediaServer"] | undefined;
@@ -200,6 +201,7 @@ export async function openKernel(given: KernelParts): Promise<Kernel> {
     inspector,
     mailer,
     outbound: parts.outbound ?? createOutbound({ networks: [] }),
+    websiteOutbound: parts.websiteOutbound ?? createOutbound({ networks: [], allowsHttp: true }),
     kafka: parts.kafka ?? null,
     mlflow: parts.mlflow ?? null,
     mediaServer: parts.mediaServer ?? null,

@@ -126,6 +126,8 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
   const keyring = createKeyring({ store, masterKey, clock, random });
   const tokens = createTokenSealer({ keyring, random });
   const languageModels = openTestModels(clock, join(folder, "models"), options.modelHub);
+  const outbound =
+    options.outbound ?? createOutbound({ networks: ["127.0.0.1"], addressesOf: async () => [] });
   const parts: KernelParts = {
     languageModels,
     store,
@@ -134,7 +136,8 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
     mailer,
     textIndex,
     embedder: options.embedder,
-    outbound: options.outbound ?? createOutbound({ networks: ["127.0.0.1"], addressesOf: async () => [] }),
+    outbound,
+    websiteOutbound: outbound,
     kafka: options.kafka,
     mlflow: options.mlflow,
     mediaServer: options.mediaServer,

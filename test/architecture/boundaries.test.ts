@@ -29,7 +29,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   courses: ["identity"],
   sso: ["identity", "courses"],
   observers: ["identity", "courses"],
-  materials: ["identity", "courses"],
+  materials: ["identity", "courses", "models"],
   assignments: ["identity", "courses", "observers", "materials"],
   calendar: ["identity", "courses"],
   moderation: ["identity", "courses"],
@@ -56,6 +56,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   webhooks: ["identity", "courses"],
   scorm: ["courses", "materials", "items"],
   transfers: ["identity", "courses", "materials", "items"],
+  websites: ["courses"],
   access: ["identity", "courses"],
 };
 

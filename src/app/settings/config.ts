@@ -102,6 +102,23 @@ export const settings = {
     fallback: [],
     parse: networks,
   }),
+  websiteNetworks: setting<readonly string[]>({
+    name: "website-networks",
+    summary:
+      "The private networks from which instructors may add websites. They can read every page there that needs no sign-in. By default, only the public internet.",
+    takes: "IP addresses or networks such as 10.30.0.0/24, separated by commas",
+    fallback: [],
+    parse: networks,
+  }),
+  outboundProxy: setting<string | null>({
+    name: "outbound-proxy",
+    summary:
+      "An HTTP proxy through which Lyceum fetches public websites and calls public webhooks, LTI tools, identity providers and push services.",
+    takes: "http://host:3128, or http://user:password@host:3128",
+    fallback: null,
+    parse: (text) => (URL.parse(text)?.protocol === "http:" ? text : null),
+    secret: true,
+  }),
   webRoot: setting<string | null>({
     name: "web-root",
     summary: "The folder of a built web app. Default: the one built during installation.",

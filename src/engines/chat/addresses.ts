@@ -30,6 +30,11 @@ export function embeddingsUrl(text: string): string | null {
   return chatUrl(text)?.replace(/\/embeddings$/, "") ?? null;
 }
 
+/** The same for a transcription server. */
+export function transcriptionUrl(text: string): string | null {
+  return chatUrl(text)?.replace(/\/audio\/transcriptions$/, "") ?? null;
+}
+
 /** Whether the address is on this machine or in a private network. */
 export function isPrivateUrl(url: string): boolean {
   const host = new URL(url).hostname.replace(/^\[|\]$/g, "");

@@ -49,6 +49,11 @@ export interface OnePiece {
   readonly piece: unknown;
 }
 
+/** The `args` of a program for `readWith`. */
+export function readerArguments(): string[] {
+  return process.argv.slice(5);
+}
+
 /** All that a program for `readWith` has to call. It gets the whole file, so limit its size first. */
 export function serveReader(read: (bytes: Buffer) => AsyncIterable<unknown>): Promise<void> {
   return servePieces(() => read(readFileSync(givenFileDescriptor)));

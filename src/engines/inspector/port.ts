@@ -54,6 +54,8 @@ export interface VisibleText {
 
 export interface OwnReader<Piece> {
   readonly program: URL;
+  /** The program gets them from `readerArguments`. */
+  readonly args?: readonly string[];
   /** Gets what the program yields. The program waits until this is done. */
   onPiece(piece: Piece): Promise<void>;
 }

@@ -67,7 +67,7 @@ export async function runProcess(
   try {
     const program = task.type === "application/pdf" ? programOf.pdf : programOf.document;
     const started = startProcess(task.reader?.program ?? program, {
-      args: [String(task.durationMsMax), task.does, task.type],
+      args: [String(task.durationMsMax), task.does, task.type, ...(task.reader?.args ?? [])],
       // The process gets the open file, so it needs no right to open it.
       fileDescriptor: file.fd,
       env: { OCR_LANGUAGE: task.language ?? "en" },

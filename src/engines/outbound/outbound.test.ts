@@ -1,4 +1,8 @@
 import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer } from "node:http";
+import { type AddressInfo, connect } from "node:net";
+import { pipeline } from "node:stream";
 import test from "node:test";
 import { createOutbound } from "./outbound.ts";
 import { serveForTest } from "./testing.ts";
@@ -62,4 +66,25 @@ test("a server that switches to another protocol can't keep a request waiting", 
     Object.defineProperty(new Response(null, { headers }), "status", { value: 101 }),
   );
   await assert.rejects(local.request(server.origin), { kind: "unreachable", message: /with HTTP/ });
+});
+
+test("a proxy is asked for the address that was checked, and never for a private one", async () => {
+  await using site = await serveForTest(({ headers }) => new Response(headers.get("host")));
+  const asked: string[] = [];
+  await using proxy = createServer().on("connect", ({ url, headers }, socket) => {
+    asked.push(`${url} ${headers["proxy-authorization"]}`);
+    const onward = connect(Number(new URL(site.origin).port), "127.0.0.1");
+    socket.write("HTTP/1.1 200 OK\r\n\r\n");
+    pipeline(socket, onward, socket, () => {});
+  });
+  await once(proxy.listen(0, "127.0.0.1"), "listening");
+  const outbound = createOutbound({
+    networks: [],
+    allowsHttp: true,
+    proxy: `http://a:b@127.0.0.1:${(proxy.address() as AddressInfo).port}`,
+    addressesOf: async (host) => [host === "sky.example" ? "93.184.216.34" : "10.0.0.1"],
+  });
+  assert.equal(await (await outbound.request("http://sky.example/")).text(), "sky.example");
+  await assert.rejects(outbound.request("http://intranet.example/"), { kind: "private_address" });
+  assert.deepEqual(asked, ["93.184.216.34:80 Basic YTpi"]);
 });

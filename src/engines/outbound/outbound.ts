@@ -5,6 +5,7 @@ import { request as httpsRequest } from "node:https";
 import { isIP } from "node:net";
 import { addressRules } from "./addresses.ts";
 import { type Outbound, OutboundFailure } from "./port.ts";
+import { openTunnel } from "./tunnel.ts";
 
 const timeoutMsDefault = 10_000;
 const bytesMaxDefault = 1024 * 1024;
@@ -15,6 +16,10 @@ const statusesWithoutBody = [204, 205, 304];
 export interface OutboundOptions {
   /** The private networks that may be called, also without TLS. */
   readonly networks: readonly string[];
+  /** Whether public addresses may be called without TLS. Only for requests that carry nothing secret. */
+  readonly allowsHttp?: boolean;
+  /** An HTTP proxy for all requests to the public internet: `http://user:password@host:3128`. */
+  readonly proxy?: string | null;
   /** The IP addresses of a name. Default: the system's resolver. */
   readonly addressesOf?: (host: string) => Promise<readonly string[]>;
 }
@@ -28,7 +33,14 @@ interface Exchange {
   readonly bytesMax: number;
 }
 
-export function createOutbound({ networks, addressesOf = systemAddresses }: OutboundOptions): Outbound {
+interface Route {
+  /** The IP address that was checked. */
+  readonly address: string;
+  readonly proxy: string | null;
+}
+
+export function createOutbound(options: OutboundOptions): Outbound {
+  const { networks, allowsHttp = false, proxy = null, addressesOf = systemAddresses } = options;
   const rules = addressRules(networks);
 
   async function resolve(name: string) {
@@ -46,17 +58,17 @@ export function createOutbound({ networks, addressesOf = systemAddresses }: Outb
     return { address, isListed: rules.isListed(address) };
   }
 
-  async function addressFor(url: URL): Promise<string> {
+  async function routeTo(url: URL): Promise<Route> {
     const { address, isListed } = await resolve(url.hostname);
-    if (url.protocol === "http:" && !isListed)
+    if (url.protocol === "http:" && !isListed && !allowsHttp)
       throw new OutboundFailure("not_encrypted", `Use an address that starts with https:// for ${url.host}.`);
-    return address;
+    return { address, proxy: isListed ? null : proxy };
   }
 
   async function follow(first: Exchange, followsRedirects: boolean): Promise<Response> {
     let exchange = first;
     for (let redirects = 0; redirects <= redirectsMax; redirects++) {
-      const response = await send(exchange, await abortable(addressFor(exchange.url), exchange.signal));
+      const response = await send(exchange, await abortable(routeTo(exchange.url), exchange.signal));
       const location = response.headers.get("location");
       if (!followsRedirects || location === null || !redirectStatuses.includes(response.status))
         return response;
@@ -70,7 +82,7 @@ export function createOutbound({ networks, addressesOf = systemAddresses }: Outb
 
   return {
     resolve,
-    check: async (url) => void (await addressFor(webUrl(url))),
+    check: async (url) => void (await routeTo(webUrl(url))),
     async request(input, { timeoutMs = timeoutMsDefault, bytesMax = bytesMaxDefault, ...init } = {}) {
       const url = webUrl(input instanceof Request ? input.url : String(input));
       const request = new Request(input, init);
@@ -120,7 +132,8 @@ async function abortable<Value>(work: Promise<Value>, signal: AbortSignal): Prom
   }
 }
 
-async function send({ url, method, headers, body, signal, bytesMax }: Exchange, address: string) {
+async function send({ url, method, headers, body, signal, bytesMax }: Exchange, { address, proxy }: Route) {
+  const tunnel = proxy === null ? null : await openTunnel(proxy, { url, address, signal });
   const message = await new Promise<IncomingMessage>((resolve, reject) => {
     const family = isIP(address);
     (url.protocol === "https:" ? httpsRequest : httpRequest)(url, {
@@ -129,7 +142,9 @@ async function send({ url, method, headers, body, signal, bytesMax }: Exchange, 
       headers: { "user-agent": "Lyceum", ...Object.fromEntries(headers), "accept-encoding": "identity" },
       signal,
       // A pooled connection could lead to another address than the one that was checked.
-      agent: false,
+      ...(tunnel === null
+        ? { agent: false }
+        : { createConnection: () => tunnel, defaultPort: url.protocol === "https:" ? 443 : 80 }),
       lookup: (_host, { all }, done) =>
         all ? done(null, [{ address, family }]) : done(null, address, family),
     })

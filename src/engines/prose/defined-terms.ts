@@ -2,8 +2,10 @@
  * Finds the terms that a sentence introduces, by the patterns that authors use for it (Hearst, COLING 1992). Bold type
  * and glossaries work in any language, the rest in English.
  */
+import { plainInlineText } from "#base/plain-text.ts";
 import { stopWords } from "../text-index/ranking/terms.ts";
 import { anyOf } from "./statements.ts";
+import { sentenceGap } from "./wording.ts";
 
 export interface DefinedTerm {
   /** Markdown, without bold marks. */
@@ -67,6 +69,14 @@ export function definedTermsIn(markdown: string): DefinedTerm[] {
     ];
   }
   return found;
+}
+
+/** The terms that the author of a text has marked or named, as plain text. */
+export function markedTermsIn(markdown: string): string[] {
+  return markdown
+    .split(sentenceGap)
+    .flatMap((sentence) => definedTermsIn(sentence.trim()))
+    .flatMap(({ term, isMarked }) => (isMarked && /\p{L}{2}/u.test(term) ? [plainInlineText(term)] : []));
 }
 
 /** "Avoid: `x= 1` Better: `x = 1`". A label is followed by a sample or another label, a term by an explanation. */

@@ -20,6 +20,14 @@ export interface ReadableSource {
   readonly sha256?: string;
   /** The version of its text, from `editionOf`. Text from another version isn't shown. */
   readonly edition?: string;
+  /** Only for a text from outside the school. */
+  readonly origin?: OutsideOrigin;
+}
+
+/** Where a text was fetched, and when it was last found there, in milliseconds UTC. */
+export interface OutsideOrigin {
+  readonly url: string;
+  readonly fetchedAt: number;
 }
 
 /**

@@ -79,6 +79,8 @@ export interface Services {
   readonly mailer: Mailer;
   /** For every address that doesn't come from the settings. */
   readonly outbound: Outbound;
+  /** For websites. It has its own list of private networks, because any instructor can name an address and read the answer. */
+  readonly websiteOutbound: Outbound;
   /** Null unless the settings of this node name one. */
   readonly kafka: KafkaProducer | null;
   readonly mlflow: MlflowClient | null;

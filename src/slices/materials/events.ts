@@ -15,6 +15,10 @@ export const materialRemoved = eventType<MaterialFacts>("material.removed");
 export const materialRestored = eventType<MaterialFacts>("material.restored");
 /** A student has read it to the end, or marked it as read. */
 export const materialRead = eventType<MaterialFacts & { personId: string }>("material.read");
+/** Its draft captions are ready. `personId` asked for them. */
+export const materialTranscribed = eventType<MaterialFacts & { transcriptId: string; personId: string }>(
+  "material.transcribed",
+);
 
 /** All events after which a material may have other contents, or other readers. */
 export const materialChanges = [

@@ -1,7 +1,7 @@
 /** Who is notified about materials. */
 import { on } from "#kernel/declare/event.ts";
 import { notification } from "#slices/courses/api.ts";
-import { materialReleased } from "./events.ts";
+import { materialReleased, materialTranscribed } from "./events.ts";
 import { materialSubject } from "./subjects.ts";
 
 export const materialsNotifications = [
@@ -16,5 +16,18 @@ export const materialsNotifications = [
     mail: "digest",
     line: (title) => `New material: ${title}`,
     because: "you're a student in the course",
+  }),
+  notification({
+    kind: "captions_drafted",
+    about: materialSubject,
+    when: on([materialTranscribed], ({ courseId, materialId: id, personId, transcriptId }) => ({
+      courseId,
+      id,
+      to: { personId },
+      oncePer: transcriptId,
+    })),
+    mail: "digest",
+    line: (title) => `Draft captions to check: ${title}`,
+    because: "you added the recording or asked for its captions",
   }),
 ];

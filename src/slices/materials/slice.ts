@@ -34,6 +34,7 @@ import { contents } from "./migrations/0002-contents.ts";
 import { documents } from "./migrations/0003-documents.ts";
 import { shownRevisions } from "./migrations/0004-shown-revisions.ts";
 import { hiddenNames } from "./migrations/0005-hidden-names.ts";
+import { transcripts } from "./migrations/0006-transcripts.ts";
 import { materialsNotifications } from "./notifications.ts";
 import { addPageImage } from "./pages/add-page-image.ts";
 import { createPage } from "./pages/create-page.ts";
@@ -59,6 +60,11 @@ import { withdrawMaterialRevision } from "./revisions/withdraw-material-revision
 import { materialSubject } from "./subjects.ts";
 import { materialsTables } from "./tables.ts";
 import { materialsActs, materialsThings } from "./things.ts";
+import { discardTranscript } from "./transcripts/discard-transcript.ts";
+import { getTranscript } from "./transcripts/get-transcript.ts";
+import { saveTranscript } from "./transcripts/save-transcript.ts";
+import { startTranscript } from "./transcripts/start-transcript.ts";
+import { transcribeRecording } from "./transcripts/transcribe-recording.ts";
 import { courseMaterialUpload } from "./uploads/course-material-upload.ts";
 import { replaceMaterialFile } from "./uploads/replace-material-file.ts";
 import { materialsWebhooks } from "./webhooks.ts";
@@ -98,6 +104,10 @@ export const materialsSlice = {
     addCaptions,
     removeCaptions,
     getCaptions,
+    startTranscript,
+    getTranscript,
+    saveTranscript,
+    discardTranscript,
     recordReading,
     markMaterialRead,
     listRecentReading,
@@ -106,11 +116,11 @@ export const materialsSlice = {
     listMaterialReaders,
     downloadMaterials,
   ],
-  migrations: [materials, contents, documents, shownRevisions, hiddenNames],
+  migrations: [materials, contents, documents, shownRevisions, hiddenNames, transcripts],
   tables: materialsTables,
   things: materialsThings,
   subscribers: [onAssignments, onModulesShown],
-  jobs: [readDocument],
+  jobs: [readDocument, transcribeRecording],
   schedules: [releaseDue, keepDocuments],
   course: materialsLife,
   person: materialsPerson,

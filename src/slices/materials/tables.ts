@@ -5,6 +5,7 @@ import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import type { TableFacts } from "#kernel/declare/slice.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
+import type { TranscriptProblem, TranscriptState } from "./transcripts/schema.ts";
 
 export type MaterialKindName = "file" | "link" | "page";
 export type PrerequisiteKindName = "material" | "assignment";
@@ -87,6 +88,31 @@ export interface CaptionsTable {
   created_at: number;
 }
 
+/** What a transcription server heard in a recording, with the instructor's corrections. One for each material. */
+export interface TranscriptsTable {
+  material_id: string;
+  /** New each time it's transcribed. */
+  id: string;
+  /** The recording. Once the material has another file, the transcript no longer counts. */
+  recording_sha256: string;
+  state: TranscriptState;
+  problem: TranscriptProblem | null;
+  /** A code such as `en`. Empty until it's known. */
+  language: string;
+  /** What the instructor asked to listen for. */
+  terms: string;
+  /** A JSON list of `Cue`. */
+  cues: string;
+  /** How much of the recording is done. */
+  done_ms: number;
+  /** The captions that it was last published as. */
+  caption_id: string | null;
+  created_by: string;
+  version: number;
+  updated_by: string;
+  updated_at: number;
+}
+
 /** A converted office document, by the content of its file. */
 export interface MaterialDocumentsTable {
   sha256: string;
@@ -140,6 +166,7 @@ export interface MaterialsTables {
   };
   material_page_images: PageImagesTable;
   material_captions: CaptionsTable;
+  material_transcripts: TranscriptsTable;
   material_documents: MaterialDocumentsTable;
   material_prerequisites: {
     material_id: string;
@@ -169,6 +196,7 @@ export const materialsTables: Readonly<Record<keyof MaterialsTables, TableFacts>
   material_page_drafts: { personal: ["person_id", "text"] },
   material_page_images: { personal: ["created_by"] },
   material_captions: { personal: ["created_by"] },
+  material_transcripts: { personal: ["created_by", "updated_by"] },
   material_documents: { personal: [] },
   material_prerequisites: { personal: [] },
   material_groups: { personal: [] },

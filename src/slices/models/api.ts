@@ -4,6 +4,7 @@ import { settleCall } from "./calls/settle-call.ts";
 
 export { modelsFor, modelsForJob, namesAround } from "./calls/models-for.ts";
 export { Redactor } from "./calls/redactor.ts";
+export { transcriberForJob, transcriptionOffer } from "./calls/transcriber.ts";
 export { refusingIn } from "./rules/rules.ts";
 export { type NoModelReason, noModelReasonField } from "./schema.ts";
 export { chosenEmbedding } from "./servers/embedding.ts";

@@ -30,8 +30,8 @@ export const noModelReasonField = z
 export type NoModelReason = z.output<typeof noModelReasonField>;
 
 export const serverKindField = z
-  .enum(["chat", "search", "embedding"])
-  .meta({ description: "A chat model, a web search, or an embedding model." });
+  .enum(["chat", "search", "embedding", "transcription"])
+  .meta({ description: "A chat model, a web search, an embedding model, or a model that transcribes speech." });
 export type ServerKind = z.output<typeof serverKindField>;
 
 export const consentField = z.enum(["any", "school", "none"]).meta({
@@ -72,7 +72,9 @@ export const ServerInput = z.strictObject({
     .max(waitSecondsMax)
     .optional()
     .meta({ description: "How long to wait for the first word. Default: 30 if hosted, otherwise 60." }),
-  inputPrice: price("input"),
+  inputPrice: price("input").meta({
+    description: "The price of a million input tokens. For transcription, of an hour of sound.",
+  }),
   outputPrice: price("output"),
 });
 export type ServerInput = z.output<typeof ServerInput>;

@@ -1,5 +1,6 @@
 /** Finds the passages of a course that answer a question, for the tutor. */
 import type { AllowedSource, Neighbors, Scores, Source, StoredEntry } from "#engines/text-index/port.ts";
+import type { OutsideOrigin } from "#kernel/declare/indexed-source.ts";
 import { allowedOf, audiencesOf, readableOf, type Search, versionsOf } from "./access.ts";
 import { type Asked, type Ranked, rank, type SearchEngines } from "./rank.ts";
 import { sourcesMax } from "./schema.ts";
@@ -20,6 +21,8 @@ export interface Passage extends SourceVersion, Pick<Scores, "score" | "cosine">
   readonly text: string;
   /** As in the material. The same as `text` if it has no formatting. */
   readonly markdown: string;
+  /** Only for a text from outside the school. */
+  readonly origin?: OutsideOrigin;
 }
 
 export interface Retrieved extends Omit<Ranked, "entries" | "unknownTerms"> {
@@ -45,10 +48,10 @@ export async function retrieve(
   const readable = await read((database) => readableOf(database, search, sources));
   const found = await rankPassages(search, { ...asked, sources: allowedOf(readable, courseId) });
   // The index may still have the title that a file had as a draft.
-  const passages = found.passages.map((passage) => ({
-    ...passage,
-    title: readable.get(passage.kind)?.get(passage.sourceId)?.title ?? "",
-  }));
+  const passages = found.passages.map((passage) => {
+    const { title = "", origin } = readable.get(passage.kind)?.get(passage.sourceId) ?? {};
+    return { ...passage, title, ...(origin && { origin }) };
+  });
   return { ...found, passages, isIndexing: found.isIndexing || textIndex.knownPosition < 0 };
 }
 
@@ -100,14 +103,12 @@ export async function passagesInOrder(
 /** The passages before and after one. They belong to the same version, so the same people may read them. */
 export async function neighborsOf(
   { textIndex }: Pick<SearchEngines, "textIndex">,
-  { id, kind, sourceId, version, title }: Passage,
+  { id, kind, sourceId, version, title, origin }: Passage,
 ): Promise<Neighbors<Passage>> {
   const textKey = id.slice(sourceId.length + 1);
   const { before, after } = await textIndex.neighbors({ kind, sourceId, sha256: version, textKey });
-  return {
-    before: before && passageOf({ ...before, title }),
-    after: after && passageOf({ ...after, title }),
-  };
+  const complete = (entry: StoredEntry) => ({ ...passageOf({ ...entry, title }), ...(origin && { origin }) });
+  return { before: before && complete(before), after: after && complete(after) };
 }
 
 function passageOf(entry: StoredEntry & Partial<Scores>): Passage {

@@ -21,6 +21,7 @@ import {
   titleField,
 } from "../schema.ts";
 import { type MaterialsTables, operation } from "../tables.ts";
+import { wantTranscript } from "../transcripts/transcripts.ts";
 
 /** Adds a file to the end of a course's contents. It is a draft unless you publish it. */
 export const courseMaterialUpload = operation({
@@ -58,6 +59,7 @@ export const courseMaterialUpload = operation({
     const title = (await unusedTitle(tx, input.courseId, facts.heading)) ?? input.title;
     const row = await addMaterial(context, { ...input, title, kind: "file", content });
     await wantDocument(context, row, { courseId: row.course_id });
+    await wantTranscript(context, row);
     return shownToStaff(tx, row, now);
   },
 });

@@ -10,6 +10,7 @@ import { shownToStaff } from "../reading/viewing.ts";
 import { reviseMaterial } from "../revisions/revise-material.ts";
 import { Material, materialIdField, revisionNoteField } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { wantTranscript } from "../transcripts/transcripts.ts";
 import { checkedFile } from "./course-material-upload.ts";
 
 /** Replaces the file of a material, as a new revision. Links to the old one still open that. */
@@ -51,6 +52,8 @@ export const replaceMaterialFile = operation({
       sha256: file.sha256,
       pages: facts.pages,
     };
-    return shownToStaff(tx, await reviseMaterial(context, row, { content, note: input.note }), now);
+    const revised = await reviseMaterial(context, row, { content, note: input.note });
+    await wantTranscript(context, revised);
+    return shownToStaff(tx, revised, now);
   },
 });

@@ -8,7 +8,7 @@ import { operation } from "../tables.ts";
 /** It's safe to repeat. A downloaded model stays on the disk until `models.deleteModel`. */
 export const removeServer = operation({
   name: "models.removeServer",
-  summary: "Stops using the school's chat model, web search or embedding model, and deletes its key.",
+  summary: "Stops using the school's model or web search of one kind, and deletes its key.",
   kind: "command",
   input: z.strictObject({ kind: serverKindField }),
   output: z.object({}),
@@ -16,7 +16,7 @@ export const removeServer = operation({
   async handle({ tx, input }) {
     await requireTables(tx);
     await tx.deleteFrom("model_servers").where("kind", "=", input.kind).execute();
-    if (input.kind !== "search") await stopUsingFiles(tx, input.kind);
+    if (input.kind === "chat" || input.kind === "embedding") await stopUsingFiles(tx, input.kind);
     return {};
   },
 });

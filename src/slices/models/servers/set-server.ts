@@ -11,7 +11,7 @@ import { enteredServer, shownServer } from "./servers.ts";
 /** Replaces the server of its kind. A chat model is tested first, and used for what it passes. */
 export const setServer = operation({
   name: "models.setServer",
-  summary: "Chooses the school's chat model, web search or embedding server.",
+  summary: "Chooses the school's chat model, web search, embedding server or transcription server.",
   kind: "command",
   input: ServerInput,
   output: ModelServer,
@@ -46,7 +46,7 @@ export const setServer = operation({
       .values(row)
       .onConflict((conflict) => conflict.column("kind").doUpdateSet(row))
       .execute();
-    if (row.kind !== "search") await stopUsingFiles(tx, row.kind);
+    if (row.kind === "chat" || row.kind === "embedding") await stopUsingFiles(tx, row.kind);
     if (row.kind === "chat") await testIfNeeded(context);
     return shownServer(row);
   },

@@ -1,5 +1,7 @@
 import { z } from "zod";
 import { failureKinds, ModelFailure } from "#engines/chat/port.ts";
+import { silence } from "#engines/transcription/silence.ts";
+import { transcribe } from "#engines/transcription/transcribe.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { managesModels } from "../policy.ts";
@@ -16,7 +18,7 @@ const typicalAnswer = { inputTokens: 5_000, outputTokens: 500 };
 /** It only sends fixed texts, and saves nothing. `models.startTest` decides what the model is used for. */
 export const testServer = operation({
   name: "models.testServer",
-  summary: "Checks the connection to a chat model or a web search, and shows its speed and cost.",
+  summary: "Checks the connection to a model or a web search, and shows its speed and cost.",
   kind: "stream",
   deadlineMs: 600_000,
   input: z.strictObject({
@@ -49,6 +51,8 @@ export const testServer = operation({
       throw invalidField("candidate", "The school has no chat model yet. Enter one to test.");
     if (server.kind === "embedding") return await requireEmbeddings(server);
     try {
+      if (server.kind === "transcription")
+        return void (await transcribe(server, { sound: silence(), language: "en", terms: "" }, signal));
       if (server.kind === "search") {
         const search = searchServerOf(server);
         models.forgetFailures(search);

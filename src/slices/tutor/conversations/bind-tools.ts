@@ -7,7 +7,7 @@ import type { StreamContext } from "#kernel/declare/stream.ts";
 import { type InCourse, outlineOf, practiceOffers } from "#slices/courses/api.ts";
 import { materialSubject, openMaterials } from "#slices/materials/api.ts";
 import { readablePassages, retrieve, stillReadable } from "#slices/search/api.ts";
-import { courseAnswerKind, endorsedAnswerKind, type OutlineEntry, type Tools } from "../pipeline/tools.ts";
+import { courseAnswerKind, endorsedAnswerKind, type OutlineEntry, type Tools, webPageKind } from "../pipeline/tools.ts";
 import type { TutorTables } from "../tables.ts";
 import type { AskInput, SourceVersion } from "./schema.ts";
 import { schoolFacts } from "./school-facts.ts";
@@ -20,8 +20,8 @@ export interface ToolContext extends Pick<AskContext, "actor" | "clock" | "read"
   readonly input: { readonly courseId: string };
 }
 
-/** Only what instructors wrote or endorsed. */
-const kinds = [materialSubject.kind, courseAnswerKind, endorsedAnswerKind, "announcement"];
+/** Only what instructors wrote, endorsed or added. */
+const kinds = [materialSubject.kind, courseAnswerKind, endorsedAnswerKind, "announcement", webPageKind];
 const topicsMax = 6;
 /** Enough to get past drafts and locked materials. */
 const topicCandidates = 50;

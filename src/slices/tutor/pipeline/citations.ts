@@ -26,7 +26,7 @@ export async function checkedCitations(
   return drafts
     .filter(({ passage, quote }) => readable.some(({ id }) => id === passage.id) && hasQuote(passage, quote))
     .map(({ number, role, passage, quote }) => {
-      const { kind, sourceId, title, place, heading } = passage;
+      const { kind, sourceId, title, place, heading, origin } = passage;
       return {
         number,
         role,
@@ -37,6 +37,7 @@ export async function checkedCitations(
         heading,
         quote,
         path: tools.pathOf(passage, quote),
+        ...(origin && { origin }),
       };
     });
 }

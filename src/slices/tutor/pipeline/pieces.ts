@@ -30,6 +30,10 @@ export const Citation = z
     heading: z.string(),
     quote: z.string().meta({ description: "Plain text that was checked against the stored passage." }),
     path: z.string().meta({ description: "The page that opens with the quote highlighted." }),
+    origin: z
+      .object({ url: z.string(), fetchedAt: z.int() })
+      .optional()
+      .meta({ description: "Only for a passage from a website: its address, and when it was fetched." }),
   })
   .meta({ description: "A place in the course." });
 export type Citation = z.output<typeof Citation>;

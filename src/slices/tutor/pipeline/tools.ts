@@ -15,6 +15,8 @@ import { type Ability, defaultSwitches, type StageSwitches } from "./stage-names
 export const courseAnswerKind = "course_answer";
 /** The kind of an answer in the forum that an instructor has endorsed. */
 export const endorsedAnswerKind = "endorsed_answer";
+/** The kind of a page from a website that instructors have added. */
+export const webPageKind = "web_page";
 
 /** Questions about the course itself, which the school's data answers. */
 export const schoolTopics = [

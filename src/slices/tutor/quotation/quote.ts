@@ -257,6 +257,12 @@ function introduction(
   { outcome, isGuess }: { readonly outcome: Outcome; readonly isGuess: boolean },
   evidence: Evidence,
 ): string {
+  if (passage.origin !== undefined) {
+    const site = asMarkdown(new URL(passage.origin.url).hostname);
+    return number === 1 && outcome === "closest"
+      ? `I'm not sure the course covers this. The closest I found is from outside the course, on ${site} [${number}]:`
+      : `This is from outside the course, on ${site} [${number}]:`;
+  }
   if (number > 1)
     return parts[0]?.kind === "code" ? `An example [${number}]:` : `The course also says [${number}]:`;
   if (outcome === "closest") {

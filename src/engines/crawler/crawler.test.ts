@@ -1,0 +1,83 @@
+/** What is read from pages, sitemaps and feeds, and how a site is asked for them. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { gzipSync } from "node:zlib";
+import { createOutbound } from "../outbound/outbound.ts";
+import { serveForTest } from "../outbound/testing.ts";
+import { isBelow, normalizedUrl } from "./addresses.ts";
+import { createCrawler } from "./crawler.ts";
+import { readPage } from "./read-page.ts";
+
+const read = (text: string | Uint8Array, contentType = "text/html") =>
+  readPage({ url: "https://sky.example/notes/light", contentType, bytes: Buffer.from(text) });
+const sentence = "Light from a far star travels for many years before it reaches the eye of someone here. ";
+
+test("an article keeps its numbers, formulas, tables and code, and loses what no one sees", async () => {
+  const page = await read(`<html lang="en-GB"><head><title>Light - Sky notes</title>
+    <meta name="author" content="Ada Byron"><meta name="keywords" content="optics, stars">
+    <meta property="article:published_time" content="2026-03-01T00:00:00Z"></head><body>
+    <nav><a href="/">Home</a></nav><article><h1>Light</h1><p>${sentence.repeat(4)}</p>
+    <h2>Speed<a href="#speed">¶</a></h2><p>It covers 3 × 10<sup>8</sup> m in a second, see <a href="waves">waves</a>.
+    <math><msup><mi>c</mi><mn>2</mn></msup></math><span hidden>Unseen</span><span style="font-size:0">Unseen</span></p>
+    <table><tr><th>Medium</th><th>Index</th></tr><tr><td rowspan="2">Glass</td><td>1.5</td></tr><tr><td>1.6</td></tr></table>
+    <pre><code class="language-python">c = 3e8  <span class="comment"># in vacuum</span></code></pre></article>
+    <footer><a rel="license" href="https://creativecommons.org/licenses/by-sa/4.0/">License</a></footer></body></html>`);
+  assert.partialDeepStrictEqual(page?.article, {
+    title: "Light",
+    author: "Ada Byron",
+    publishedAt: Date.UTC(2026, 2, 1),
+    language: "en",
+    license: "CC BY-SA 4.0",
+    topics: ["optics", "stars"],
+  });
+  assert.equal(
+    page?.article?.markdown.split("## Speed\n\n")[1],
+    [
+      "It covers 3 × 10⁸ m in a second, see [waves](https://sky.example/notes/waves). $c^{2}$",
+      "| Medium | Index |\n| --- | --- |\n| Glass | 1.5 |\n| Glass | 1.6 |",
+      "```python\nc = 3e8  # in vacuum\n```",
+    ].join("\n\n"),
+  );
+});
+
+test("a page is read in the encoding that it declares", async () => {
+  const html = `<html lang="pl"><meta charset="iso-8859-2"><body><p>${sentence} \xA3\xF3d\xBC</p></body></html>`;
+  assert.match((await read(Buffer.from(html, "latin1")))?.article?.markdown ?? "", /Łódź/);
+});
+
+test("sitemaps and feeds are recognized by their content", async () => {
+  const sitemap = '<?xml version="1.0"?><urlset><url><loc> https://sky.example/a?x=1&amp;y=2 </loc></url></urlset>';
+  assert.partialDeepStrictEqual(await read(gzipSync(sitemap), "application/gzip"), {
+    kind: "sitemap",
+    links: ["https://sky.example/a?x=1&y=2"],
+  });
+  const atom = '<feed><entry><link rel="replies" href="/comments"/><link href="/post"/></entry></feed>';
+  assert.deepEqual((await read(atom, "text/xml"))?.links, ["https://sky.example/post"]);
+});
+
+test("a site is what lies below its address", () => {
+  assert.equal(normalizedUrl("b?utm_source=x#top", "https://sky.example/a/"), "https://sky.example/a/b");
+  assert.equal(normalizedUrl("javascript:alert(1)"), null);
+  assert(isBelow("https://sky.example/book/index.html", "https://www.sky.example/book/1/2"));
+  assert(!isBelow("https://sky.example/book", "https://sky.example/bookshop"));
+  assert(!isBelow("https://sky.example/", "https://sky.example.evil.example/"));
+});
+
+test("the crawler says who it is, and waits a second between pages unless robots.txt says otherwise", async () => {
+  const agents = new Set<string | null>();
+  await using site = await serveForTest(({ headers }) => {
+    agents.add(headers.get("user-agent"));
+    return new Response("", { status: 404 });
+  });
+  const delays: number[] = [];
+  await using crawler = createCrawler({
+    outbound: createOutbound({ networks: ["127.0.0.1"] }),
+    contactUrl: "https://school.example",
+    // The page has to ask twice for its turn.
+    takeTurn: (_host, delayMs) => (delays.push(delayMs) === 2 ? 1 : null),
+    signal: new AbortController().signal,
+  });
+  await assert.rejects(crawler.fetch(`${site.origin}/a`, { known: null, mayRedirectTo: () => true }), /not_found/);
+  assert.deepEqual(delays, [0, 1_000, 1_000]);
+  assert.deepEqual([...agents], ["LyceumBot/1.0 (+https://school.example)"]);
+});

@@ -1,0 +1,34 @@
+/** The part of the DOM that we use. The server's code doesn't have the browser's types. */
+import { parseHTML } from "linkedom";
+
+export interface PageElement {
+  readonly nodeName: string;
+  readonly parentNode: PageElement | null;
+  readonly outerHTML: string;
+  textContent: string | null;
+  readonly ownerDocument: { createElement(name: string): PageElement };
+  getAttribute(name: string): string | null;
+  setAttribute(name: string, value: string): void;
+  querySelector(selector: string): PageElement | null;
+  querySelectorAll(selector: string): ArrayLike<PageElement>;
+  replaceWith(other: PageElement | string): void;
+  remove(): void;
+}
+
+/** Runs no script and loads nothing. */
+export function parseHtml(html: string): PageElement {
+  // HTML allows leaving out these tags, but the library needs them.
+  const isWhole = /<html[\s>]/i.test(html) && /<body[\s>]/i.test(html);
+  const inner = () => html.replaceAll(/<\/?(?:html|head|body|!doctype)(?:\s[^<>]*)?>/gi, "");
+  const window: unknown = parseHTML(isWhole ? html : `<html><head></head><body>${inner()}</body></html>`);
+  return (window as { document: PageElement }).document;
+}
+
+export function select(root: PageElement, selector: string): PageElement[] {
+  return Array.from(root.querySelectorAll(selector));
+}
+
+/** One attribute of all matching elements, where it isn't empty. */
+export function attributesOf(root: PageElement, selector: string, name: string): string[] {
+  return select(root, selector).flatMap((element) => element.getAttribute(name)?.trim() || []);
+}

@@ -1,0 +1,86 @@
+/** Tells web pages, sitemaps and feeds apart, and finds their links. */
+import { gunzipSync } from "node:zlib";
+import { DomUtils, parseDocument, parseFeed } from "htmlparser2";
+import { decodeText } from "#base/text-kinds.ts";
+import { normalizedUrl } from "./addresses.ts";
+import { readArticle } from "./article.ts";
+import { attributesOf, type PageElement, parseHtml } from "./dom.ts";
+import { shortLine } from "./metadata.ts";
+import type { RawPage, ReadPage } from "./port.ts";
+
+const linksMax = 5_000;
+/** The limit of the sitemap protocol. */
+const unpackedBytesMax = 50 * 1024 ** 2;
+/** An article with a sign-in box in a corner has more text than this. */
+const loginPageLengthMax = 1_000;
+/** Links that aren't worth a request. */
+const otherFiles =
+  /\.(pdf|epub|zip|tgz|gz|tar|exe|dmg|iso|png|jpe?g|gif|webp|svg|ico|mp[34]|m4a|webm|mov|wav|css|js|json|csv|ipynb|docx?|pptx?|xlsx?|od[tps])$/i;
+
+/** Null if it's none of the three. */
+export async function readPage(page: RawPage): Promise<ReadPage | null> {
+  const text = decoded(page);
+  const [, root = ""] = /<([a-z][\w:]*)/i.exec(text.slice(0, 4_000).replaceAll(/<!--.*?-->/gs, "")) ?? [];
+  if (root === "urlset" || root === "sitemapindex") {
+    const { children } = parseDocument(text, { xmlMode: true });
+    const links = DomUtils.getElementsByTagName("loc", children).map((loc) => DomUtils.textContent(loc));
+    return listing("sitemap", "", absolute(links, page.url));
+  }
+  const feed = /^(rss|feed|rdf:RDF)$/.test(root) ? parseFeed(text) : null;
+  if (feed !== null) return listing("feed", feed.title ?? "", absolute(linksOfFeed(feed, text), page.url));
+  const isHtml = /html/i.test(page.contentType) || (page.contentType === "" && /^html$/i.test(root));
+  return isHtml ? readHtml(parseHtml(text), page.url) : null;
+}
+
+function listing(kind: "sitemap" | "feed", title: string, links: readonly string[]): ReadPage {
+  return { kind, title: shortLine(title), links, isNoindex: false, article: null };
+}
+
+/** In Atom, the library takes an entry's first link, which is often its comments. */
+function linksOfFeed(feed: NonNullable<ReturnType<typeof parseFeed>>, text: string): string[] {
+  if (feed.type !== "atom") return feed.items.flatMap(({ link }) => link ?? []);
+  return DomUtils.getElementsByTagName("entry", parseDocument(text, { xmlMode: true }).children).flatMap(
+    (entry) =>
+      DomUtils.getElementsByTagName("link", entry.children, false).find(
+        ({ attribs }) => (attribs.rel ?? "alternate") === "alternate",
+      )?.attribs.href ?? [],
+  );
+}
+
+async function readHtml(document: PageElement, url: string): Promise<ReadPage> {
+  const base = normalizedUrl(attributesOf(document, "base[href]", "href")[0] ?? "", url) ?? url;
+  const robots = attributesOf(document, 'meta[name="robots" i], meta[name="lyceumbot" i]', "content")
+    .flatMap((content) => content.toLowerCase().split(","))
+    .map((rule) => rule.trim());
+  const forbids = (rule: string) => robots.includes(rule) || robots.includes("none");
+  const links = absolute(attributesOf(document, 'a[href]:not([rel~="nofollow"])', "href"), base);
+  const asksForPassword = document.querySelector('input[type="password" i]') !== null;
+  const title = shortLine(document.querySelector("title")?.textContent ?? "");
+  const article = await readArticle(document, base);
+  const isLogin = asksForPassword && (article?.markdown.length ?? 0) < loginPageLengthMax;
+  return {
+    kind: isLogin ? "login" : "page",
+    title: article?.title || title,
+    links: forbids("nofollow") ? [] : links.filter((link) => !otherFiles.test(new URL(link).pathname)),
+    isNoindex: forbids("noindex"),
+    article,
+  };
+}
+
+function absolute(links: readonly string[], base: string): string[] {
+  return [...new Set(links.flatMap((link) => normalizedUrl(link, base) ?? []))].slice(0, linksMax);
+}
+
+/** In the encoding that the header or the page declares. Sitemaps can be compressed. */
+function decoded({ bytes: sent, contentType }: RawPage): string {
+  const isGzip = sent[0] === 0x1f && sent[1] === 0x8b;
+  const bytes = isGzip ? gunzipSync(sent, { maxOutputLength: unpackedBytesMax }) : sent;
+  const declaration = `${contentType} ${Buffer.from(bytes.subarray(0, 1_024)).toString("latin1")}`;
+  const [, charset = "none"] = /(?:charset|encoding)\s*=\s*["']?([\w-]+)/i.exec(declaration) ?? [];
+  try {
+    return new TextDecoder(charset).decode(bytes);
+  } catch {
+    // It declares none, or an unknown one.
+    return decodeText(bytes);
+  }
+}

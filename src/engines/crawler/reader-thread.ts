@@ -1,0 +1,25 @@
+/** The thread that parses everything a website sends. */
+import { createRequire } from "node:module";
+import { serveThread } from "#base/workers/thread.ts";
+import { readPage } from "./read-page.ts";
+
+interface Robots {
+  isAllowed(url: string, robotName: string): boolean | undefined;
+  getCrawlDelay(robotName: string): number | undefined;
+}
+
+// Its own types describe an ES module, which it isn't.
+const parseRobots: (url: string, text: string) => Robots = createRequire(import.meta.url)("robots-parser");
+
+function robotRules(robotsTxt: string, url: string, robotName: string) {
+  const robots = parseRobots(new URL("/robots.txt", url).href, robotsTxt);
+  const delay = robots.getCrawlDelay(robotName);
+  return {
+    isAllowed: robots.isAllowed(url, robotName) === true,
+    delaySeconds: delay !== undefined && delay >= 0 ? delay : null,
+  };
+}
+
+const functions = { robotRules, read: readPage };
+export type ReaderFunctions = typeof functions;
+serveThread(functions);

@@ -1,0 +1,23 @@
+/** Takes a part of a recording's sound. Servers accept about 25 MB, and a lecture on video has a gigabyte. */
+import { type FileInspector, UnreadableFile } from "../inspector/port.ts";
+import type { Cut } from "./port.ts";
+
+/** About two minutes from `fromMs` on. The file is opened in the inspector's process, because anyone may have made it. */
+export async function cutSound(
+  inspector: FileInspector,
+  { path, fromMs }: { readonly path: string; readonly fromMs: number },
+  signal: AbortSignal,
+): Promise<Cut> {
+  let cut: Cut = { problem: "unreadable" };
+  const reader = {
+    program: new URL("./cut-process.ts", import.meta.url),
+    args: [String(fromMs)],
+    async onPiece(piece: Cut) {
+      cut = piece;
+    },
+  };
+  await inspector.readWith(path, reader, signal).catch((error: unknown) => {
+    if (!(error instanceof UnreadableFile)) throw error;
+  });
+  return cut;
+}

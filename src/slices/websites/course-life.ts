@@ -1,0 +1,45 @@
+/** A copy of a course gets the addresses of its websites, and fetches their pages itself. */
+import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
+import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
+import type { WebsitesTables } from "./tables.ts";
+import { deleteSomeOf } from "./website/remove-website.ts";
+import { keptWebsites } from "./website/websites.ts";
+
+const websites = coursePartFor<WebsitesTables>()({
+  choice: "materials",
+  rowsEach: 1,
+  read: ({ db, courseId }) => keptWebsites(db).where("course_id", "=", courseId).orderBy("id").execute(),
+  idOf: (row) => row.id,
+  async write({ tx, courseId, by, now, newIdOf }, rows) {
+    const fresh = { course_id: courseId, created_by: by, last_run_id: null, checked_at: null, next_run_at: now };
+    for (const row of rows)
+      await tx
+        .insertInto("websites")
+        .values({ ...row, ...fresh, id: newIdOf(row.id) })
+        .execute();
+  },
+});
+
+export const websitesLife = courseLifeFor<WebsitesTables>()({
+  parts: [websites],
+  async purge(step, courseId) {
+    if (await dropRowsOfCourse(step.tx, ["web_page_readings"], courseId)) return true;
+    const website = await step.tx
+      .selectFrom("websites")
+      .select("id")
+      .where("course_id", "=", courseId)
+      .limit(1)
+      .executeTakeFirst();
+    if (website !== undefined) await deleteSomeOf(step, website.id);
+    return website !== undefined;
+  },
+  async bytes(db, courseIds) {
+    const rows = await db
+      .selectFrom("web_pages")
+      .select((each) => ["course_id", each.fn.sum("bytes").as("bytes")])
+      .where("course_id", "in", courseIds)
+      .groupBy("course_id")
+      .execute();
+    return new Map(rows.map((row) => [row.course_id, { taught: Number(row.bytes), handedIn: 0 }]));
+  },
+});
