@@ -26,6 +26,7 @@ const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   classes: ["chat", "games", "materials"],
   decks: ["materials", "models"],
   items: ["games", "materials", "models"],
+  websites: ["materials", "tutor"],
   lti: ["identity"],
   practice: ["items", "tutor"],
   quizzes: ["games", "items", "proposals", "tutor"],

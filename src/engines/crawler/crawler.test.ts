@@ -41,7 +41,7 @@ test("an article keeps its numbers, formulas, tables and code, and loses what no
 });
 
 test("a page is read in the encoding that it declares", async () => {
-  const html = `<html lang="pl"><meta charset="iso-8859-2"><body><p>${sentence} \xA3\xF3d\xBC</p></body></html>`;
+  const html = `<html lang="pl"><meta charset="iso-8859-2"><body><p>${sentence.repeat(2)} \xA3\xF3d\xBC</p></body></html>`;
   assert.match((await read(Buffer.from(html, "latin1")))?.article?.markdown ?? "", /Łódź/);
 });
 

@@ -1,7 +1,7 @@
 /** The thread that parses everything a website sends. */
 import { createRequire } from "node:module";
 import { serveThread } from "#base/workers/thread.ts";
-import { readPage } from "./read-page.ts";
+import type { RawPage } from "./port.ts";
 
 interface Robots {
   isAllowed(url: string, robotName: string): boolean | undefined;
@@ -20,6 +20,11 @@ function robotRules(robotsTxt: string, url: string, robotName: string) {
   };
 }
 
-const functions = { robotRules, read: readPage };
+/** The parsers take most of a second to load, and a site that is down never needs them. */
+async function read(page: RawPage) {
+  return (await import("./read-page.ts")).readPage(page);
+}
+
+const functions = { robotRules, read };
 export type ReaderFunctions = typeof functions;
 serveThread(functions);

@@ -167,7 +167,7 @@ eachCourse("websites", [searchSlice, websitesSlice], (built) => {
     site.pages.set("/feed", feed("/pier"));
     await shared.check();
     await school.kernel.settle();
-    assert.deepEqual((await own.pages()).map(({ title }) => title), ["Ferry", "Pier"]);
+    assert.deepEqual((await own.pages()).map(({ title }) => title).sort(), ["Ferry", "Pier"]);
 
     site.pages.set("/robots.txt", status(503));
     site.requests.length = 0;

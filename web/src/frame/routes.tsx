@@ -30,6 +30,7 @@ import { quizzesRoutes } from "../quizzes/routes.ts";
 import { recommendationsRoutes } from "../recommendations/routes.ts";
 import { rostersRoutes } from "../rosters/routes.ts";
 import { scormRoutes } from "../scorm/routes.ts";
+import { websitesRoutes } from "../websites/routes.ts";
 import { searchRoutes } from "../search/routes.ts";
 import { skillsRoutes } from "../skills/routes.ts";
 import { ssoRoutes } from "../sso/routes.ts";
@@ -84,6 +85,7 @@ const routes = [
   ...tutorRoutes,
   ...decksRoutes,
   ...scormRoutes,
+  ...websitesRoutes,
   ...transfersRoutes,
   ...gamesRoutes,
   ...classesRoutes,

@@ -14,5 +14,5 @@ export const feature: Feature = {
   coursePaths: { "/materials": "content", "/reading": "content" },
   things: { material: { icon: "file", searchOrder: 20, beforeId: "/materials/" } },
   copyChoices: { materials: { order: 20, isDefault: true } },
-  notifications: { material_published: { icon: "book", role: "student" } },
+  notifications: { material_published: { icon: "book", role: "student" }, captions_drafted: { icon: "play", role: "teacher" } },
 };

@@ -24,6 +24,11 @@ export const materialsRoutes = [
     component: lazyRouteComponent(() => import("./material/extracted-text.tsx"), "ExtractedTextPage"),
   }),
   createRoute({
+    getParentRoute: () => column,
+    path: "courses/$courseId/materials/$materialId/captions",
+    component: lazyRouteComponent(() => import("./captions/get-transcript.tsx"), "TranscriptPage"),
+  }),
+  createRoute({
     getParentRoute: () => desk,
     path: "courses/$courseId/materials/$materialId",
     component: lazyRouteComponent(() => import("./material/get-course-material.tsx"), "MaterialPage"),

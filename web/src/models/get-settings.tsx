@@ -31,7 +31,8 @@ export function ModelsPage() {
           <>
             <ChatSection settings={data} />
             <EmbeddingSection settings={data} />
-            <SearchSection settings={data} />
+            <ServerSection kind="search" settings={data} />
+            <ServerSection kind="transcription" settings={data} />
             <RulesSection rules={data.rules} />
             <UsageSection rules={data.rules} />
             <RequestsSection />
@@ -42,40 +43,45 @@ export function ModelsPage() {
   );
 }
 
-function SearchSection({ settings: { servers, rules } }: { readonly settings: Settings }) {
+interface ServerSectionProps {
+  readonly kind: "search" | "transcription";
+  readonly settings: Settings;
+}
+
+function ServerSection({ kind, settings: { servers, rules } }: ServerSectionProps) {
   const text = useText();
-  const saved = servers.find(({ kind }) => kind === "search");
+  const saved = servers.find((each) => each.kind === kind);
   const [isEditing, setEditing] = useState(false);
   const editButton = (
     <Button onPress={() => setEditing(true)}>
-      {text(saved === undefined ? "models.search.add" : "models.search.change")}
+      {text(saved === undefined ? `models.${kind}.add` : `models.${kind}.change`)}
     </Button>
   );
   return (
-    <section className="section" aria-labelledby="search-server">
-      <h2 id="search-server">{text("models.search.title")}</h2>
+    <section className="section" aria-labelledby={`${kind}-server`}>
+      <h2 id={`${kind}-server`}>{text(`models.${kind}.title`)}</h2>
       {saved === undefined ? (
         <>
-          <p className="soft prose">{text("models.search.noneHint")}</p>
+          <p className="soft prose">{text(`models.${kind}.noneHint`)}</p>
           <div>{editButton}</div>
         </>
       ) : (
         <ServerCard
           name={serverName(saved)}
           detail={saved.url}
-          isHosted
+          isHosted={saved.isHosted}
           rules={rules}
           actions={
             <>
               {editButton}
-              <RemoveServerButton kind="search" name={serverName(saved)} hasKey={saved.hasKey} />
+              <RemoveServerButton kind={kind} name={serverName(saved)} hasKey={saved.hasKey} />
             </>
           }
         />
       )}
       {isEditing && (
         <ServerDialog
-          start={saved ?? { kind: "search" }}
+          start={saved ?? { kind }}
           saved={saved}
           currency={rules.currency}
           onClose={() => setEditing(false)}

@@ -1,4 +1,4 @@
-/** Enters a chat model, a web search or an embedding server. The first two can be tested before they're saved. */
+/** Enters a chat model, a web search, a transcription or an embedding server. All but the last can be tested first. */
 import { useState } from "react";
 import { numberIn } from "../../../src/base/typed-number.ts";
 import type { CommandInput, ReadOutput } from "../contract.ts";
@@ -95,6 +95,14 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
     onClose();
   }
 
+  const placeField = (
+    <Select
+      label={text("models.place")}
+      options={places.map((value) => ({ value, label: text(`models.place.${value}`) }))}
+      value={place}
+      onChange={setPlace}
+    />
+  );
   return (
     <Dialog title={text(`models.${kind}.title`)} isOpen onClose={onClose}>
       <Form draft={`model-server:${kind}:${start.url ?? ""}:${start.name ?? ""}`} onSubmit={save}>
@@ -158,12 +166,7 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
                 <div className="model-fields">
                   {provider === undefined && (
                     <>
-                      <Select
-                        label={text("models.place")}
-                        options={places.map((value) => ({ value, label: text(`models.place.${value}`) }))}
-                        value={place}
-                        onChange={setPlace}
-                      />
+                      {placeField}
                       <NumberField {...field("waitSeconds")} label={text("models.wait")} min={1} max={120} />
                     </>
                   )}
@@ -186,6 +189,20 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
                   </Checkbox>
                 )}
               </>
+            )}
+            {kind === "transcription" && (
+              <div className="model-fields">
+                {placeField}
+                <NumberField
+                  {...field("inputPrice")}
+                  label={text("models.transcription.price")}
+                  hint={text("models.transcription.priceHint", { currency })}
+                  min={0}
+                  max={10_000}
+                  step={0.01}
+                  isRequired
+                />
+              </div>
             )}
             {kind === "embedding" ? (
               <Checkbox

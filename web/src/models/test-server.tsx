@@ -48,7 +48,7 @@ export function ServerTest({ server, currency }: ServerTestProps) {
           ))}
         </dl>
       )}
-      {failure !== undefined && <FailureNotice failure={failure} kind={kind === "search" ? kind : "chat"} />}
+      {failure !== undefined && <FailureNotice failure={failure} kind={kind === "embedding" ? "chat" : kind} />}
       {problem === undefined ? (
         <ErrorNotice error={error} />
       ) : (
@@ -61,7 +61,7 @@ export function ServerTest({ server, currency }: ServerTestProps) {
 interface FailureNoticeProps {
   readonly failure: NonNullable<StreamPiece<"models.testServer">["failure"]>;
   /** `own` is a model that has no address or key on this page. */
-  readonly kind: "chat" | "search" | "own";
+  readonly kind: "chat" | "search" | "transcription" | "own";
 }
 
 /** Why a model or a search didn't answer, and what to do. */

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { cutPage, offsetOf, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { idField } from "#slices/courses/api.ts";
 import { inspectsWebsite } from "../policy.ts";
 import { VisitOutcome, VisitReason, websiteIdField } from "../schema.ts";
@@ -28,13 +28,21 @@ export const listRunVisits = operation({
   policy: inspectsWebsite,
   async handle({ db, input }) {
     const runs = db.selectFrom("website_runs").select("id").where("website_id", "=", input.websiteId);
-    const visits = db
+    const visits = await db
       .selectFrom("website_visits")
-      .select(["id", "url", "reason", "detail"])
+      .select(["position", "url", "reason", "detail"])
       .where("run_id", "=", input.runId)
       .where("run_id", "in", runs)
-      .where("outcome", "=", input.outcome);
-    const { items, nextCursor } = await pageById(visits, input, "oldest first");
-    return { items: items.map(({ url, reason, detail }) => ({ url, reason, detail })), nextCursor };
+      .where("outcome", "=", input.outcome)
+      .where("position", ">=", offsetOf(input))
+      .orderBy("position")
+      .limit(input.limit + 1)
+      .execute();
+    return cutPage(
+      visits,
+      input.limit,
+      ({ position }) => [position + 1],
+      ({ url, reason, detail }) => ({ url, reason, detail }),
+    );
   },
 });

@@ -5,6 +5,7 @@ import type { Material } from "../../contract.ts";
 import { useCommand, useRead } from "../../data.ts";
 import { forgetDraft } from "../../drafts.ts";
 import { useUploads } from "../../shared/files/upload-queue.ts";
+import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Draft } from "../../ui/forms/draft.tsx";
@@ -78,6 +79,11 @@ function Captions({ material }: { readonly material: Material }) {
         </ul>
       )}
       <ErrorNotice error={remove.error} />
+      <div>
+        <PlaceLink look="plain" icon="microphone" href={places.captions(material.courseId, materialId)}>
+          {text("captions.transcribe")}
+        </PlaceLink>
+      </div>
       <Draft name={draft}>
         <TextField
           label={text("captions.language")}

@@ -152,6 +152,11 @@ function Reader({ material, contents, isRevisionGone }: ReaderProps) {
               {text("extracted.title")}
             </PlaceLink>
           )}
+          {course.data?.mayTeach && isOpen(course.data) && (kind === "audio" || kind === "video") && (
+            <PlaceLink look="quiet" icon="edit" href={places.captions(courseId, materialId)}>
+              {text("captions.draft")}
+            </PlaceLink>
+          )}
           {file !== null && <DownloadLink getUrl={getUrl} fileName={file.fileName} />}
         </div>
       </header>

@@ -14,6 +14,7 @@ export const places = {
   extractedText: (courseId: string, materialId: string) =>
     `/courses/${courseId}/materials/${materialId}/text`,
   editPage: (courseId: string, materialId: string) => `/courses/${courseId}/materials/${materialId}/edit`,
+  captions: (courseId: string, materialId: string) => `/courses/${courseId}/materials/${materialId}/captions`,
   readers: (courseId: string) => `/courses/${courseId}/reading`,
   assignments: (courseId: string) => `/courses/${courseId}/assignments`,
   assignment: (courseId: string, assignmentId: string) => `/courses/${courseId}/assignments/${assignmentId}`,

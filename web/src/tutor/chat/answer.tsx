@@ -5,8 +5,8 @@ import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { Badge } from "../../ui/pieces.tsx";
-import { labelOf, useText } from "../../ui/text.ts";
+import { Badge, dateTimeText } from "../../ui/pieces.tsx";
+import { labelOf, type Text, useText } from "../../ui/text.ts";
 import type { ShownTurn } from "./shown-turns.ts";
 
 type Answer = ShownTurn["answer"];
@@ -28,7 +28,7 @@ export function AnswerView({
     some.map((citation) => (
       <li key={citation.number}>
         <PlaceLink href={citation.path} onClick={onFollowLink}>
-          <SourceName number={citation.number} {...namesOf(citation)} />
+          <SourceName number={citation.number} {...namesOf(citation, text)} />
         </PlaceLink>
       </li>
     ));
@@ -108,11 +108,15 @@ export function AnswerView({
 }
 
 /** The innermost heading names a passage best. The material and the page say where it is. */
-function namesOf({ title, heading, place }: Answer["citations"][number]) {
+function namesOf({ title, heading, place, origin }: Answer["citations"][number], text: Text) {
   const name = heading.split(" › ").at(-1) || title;
+  const where =
+    origin === undefined
+      ? placeLabel(place)
+      : text("chat.fetched", { site: new URL(origin.url).host, date: dateTimeText(origin.fetchedAt, true) });
   return {
     name,
-    place: [name === title ? "" : title, placeLabel(place) ?? ""].filter((part) => part !== "").join(" · "),
+    place: [name === title ? "" : title, where ?? ""].filter((part) => part !== "").join(" · "),
   };
 }
 
