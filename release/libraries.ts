@@ -38,7 +38,7 @@ const emptyPackage = "empty-npm-package";
 const otherProcessors = ["@node-llama-cpp/linux-armv7l", "@node-llama-cpp/linux-riscv64"];
 /** Licenses that let us distribute a library with Lyceum, as SPDX identifiers. */
 const allowedLicenses =
-  /^(0BSD|Apache-2\.0|BlueOak-1\.0\.0|BSD(-[23]-Clause)?|ISC|MIT(-0)?|OFL-1\.1|Unlicense|Zlib)$/;
+  /^(0BSD|Apache-2\.0|BlueOak-1\.0\.0|BSD(-[23]-Clause)?|ISC|MIT(-0)?|MPL-2\.0|OFL-1\.1|Unlicense|Zlib)$/;
 /** Packages that only name their license in their README. */
 const undeclaredLicenses: Versions = { "combine-errors": "MIT" };
 /** Large files that the server never loads. */

@@ -32,6 +32,7 @@ import { proposalsInputs } from "./matrix/proposals.ts";
 import { quizInputs } from "./matrix/quizzes.ts";
 import { rosterInputs, webhookInputs } from "./matrix/rosters.ts";
 import { skillInputs } from "./matrix/skills.ts";
+import { websiteInputs } from "./matrix/websites.ts";
 
 export interface MatrixSchool {
   /** By the name of the column. */
@@ -284,6 +285,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
   };
   const forum = await forumInputs(kernel, school, { courseId, answerId });
   const chat = await chatInputs(kernel, school, courseId);
+  const websites = await websiteInputs(kernel, courseId);
   const owned = {
     courses: {
       createCourse: course("NEW-1"),
@@ -398,6 +400,10 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       addCaptions: { materialId, language: "en", label: "English", uploadId: "an-upload" },
       removeCaptions: { materialId, captionId: "some-captions" },
       getCaptions: { materialId, captionId: "some-captions" },
+      startTranscript: { materialId },
+      getTranscript: { materialId },
+      saveTranscript: { materialId, version: 1 },
+      discardTranscript: { materialId },
       recordReading: { materialId, place: 2 },
       markMaterialRead: { materialId },
       listRecentReading: { courseId },
@@ -667,6 +673,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     rosters: await rosterInputs(kernel, school, courseId),
     webhooks: await webhookInputs(kernel, school),
     scorm: await scormInputs(kernel, student, courseId),
+    websites: websites.inputs,
     transfers: await transferInputs(kernel, instructor, courseId),
     decks: await deckInputs(kernel, instructor, courseId),
     items: {
@@ -709,6 +716,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     setCourseState: (operation) => make(operation, instructor, { courseId }),
     furtherRows: [
       ...chat.furtherRows,
+      ...websites.furtherRows,
       {
         operation: "progress.getCourseProgress",
         about: "of the student",

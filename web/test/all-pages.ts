@@ -1,5 +1,6 @@
 /** Every page of the app, for the tests that visit all of them. */
 import type { PersonKey } from "../../src/app/demo/school.ts";
+import { addSampleWebsite } from "../../src/slices/websites/fixtures.ts";
 import type { Demo } from "./demo.ts";
 import { quizPagesOf } from "./quiz-pages.ts";
 
@@ -80,6 +81,13 @@ export async function pagesOf(
     search: "jonas",
   });
   const otherId = others[0]?.id ?? "";
+  const { websiteId, pageId } = await addSampleWebsite(demo.kernel, {
+    courseId,
+    title: "Why there are tides",
+    text: "The Moon pulls at the sea.",
+    number: Date.now() % 1e12,
+    now: Date.now(),
+  });
   const at = `/courses/${courseId}`;
   const materialAt = (title: string) =>
     `${at}/materials/${contents.items.find((each) => each.title === title)?.materialId}`;
@@ -120,6 +128,11 @@ export async function pagesOf(
     { name: "material-sheet", who: "mira", path: materialAt("Shadow lengths of last year") },
     { name: "material-image", who: "mira", path: materialAt("Orion") },
     { name: "material-recording", who: "mira", path: materialAt("A shadow through the day") },
+    { name: "captions", who: "ines", path: `${materialAt("A shadow through the day")}/captions` },
+    { name: "websites", who: "ines", path: `${at}/websites` },
+    { name: "website", who: "ines", path: `${at}/websites/${websiteId}` },
+    { name: "web-page", who: "mira", path: `${at}/websites/pages/${pageId}` },
+    { name: "library", who: "ines", path: "/library" },
     { name: "announcements", who: "ines", path: `${at}/announcements` },
     { name: "announcements-student", who: "mira", path: `${at}/announcements` },
     { name: "announcement", who: "mira", path: `${at}/announcements/${announced.items[0]?.announcementId}` },

@@ -41,18 +41,26 @@ export interface Demo {
   close(): Promise<void>;
 }
 
+interface DemoOptions {
+  readonly withHistory?: boolean;
+  readonly moreSlices?: readonly Slice[];
+  /** Gets the data folder, so that another process can use it first. */
+  readonly beforeStart?: (data: string) => Promise<void>;
+}
+
 /** Each demo uses the port of the one before, because tabs only keep their compiled code for the same address. */
 let lastPort = 0;
 
 /** With an empty `environment`, it has the embedding model. The course with a history takes seconds to add. */
 export async function openDemo(
   environment: Record<string, string> = withoutModel,
-  { withHistory = false, moreSlices = [] }: { withHistory?: boolean; moreSlices?: readonly Slice[] } = {},
+  { withHistory = false, moreSlices = [], beforeStart }: DemoOptions = {},
 ): Promise<Demo> {
   const webRoot = await builtWeb(() => {});
   const folder = await mkdtemp(join(tmpdir(), "lyceum-demo-"));
   const data = join(folder, "data");
   await copyDemoSchool(data);
+  await beforeStart?.(data);
   const port = (await isFree(lastPort)) ? lastPort : 0;
   const flags = { data, "http-port": String(port), "grpc-port": "0" };
   const { config } = readConfig({ flags, environment, file: null });

@@ -9,6 +9,7 @@ import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import { addSamplePackage } from "#slices/scorm/fixtures.ts";
+import { addSampleWebsite } from "#slices/websites/fixtures.ts";
 import { makeMarkedChat } from "./marked-chat.ts";
 import { makeMarkedClass } from "./marked-classes.ts";
 import { makeMarkedForum } from "./marked-forum.ts";
@@ -380,6 +381,13 @@ export async function makeMarkedCourse(
     const title = mark("SCORM package", state, "title", readers);
     await addSamplePackage(school.kernel, { courseId, title, isPublished: state === "published", number });
   }
+  await addSampleWebsite(school.kernel, {
+    courseId,
+    title: mark("web page", "fetched", "title", everyone),
+    text: mark("web page", "fetched", "text", everyone),
+    number: 3,
+    now: school.now,
+  });
   await makeMarkedGames(school, { courseId, later, mark, staff });
   await makeMarkedClass(school, { courseId, later, mark, staff });
   await makeMarkedPractice(school, { courseId, mark, staff });

@@ -71,7 +71,9 @@ function prepare(document: PageElement, base: string): void {
   for (const math of select(document, "math")) {
     const source = math.querySelector('annotation[encoding="application/x-tex"]')?.textContent;
     const tex = source ?? MathMLToLaTeX.convert(math.outerHTML);
-    math.replaceWith(elementLike(math, "code", tex, { "data-math": math.getAttribute("display") ?? "inline" }));
+    math.replaceWith(
+      elementLike(math, "code", tex, { "data-math": math.getAttribute("display") ?? "inline" }),
+    );
   }
 }
 

@@ -46,7 +46,8 @@ test("a page is read in the encoding that it declares", async () => {
 });
 
 test("sitemaps and feeds are recognized by their content", async () => {
-  const sitemap = '<?xml version="1.0"?><urlset><url><loc> https://sky.example/a?x=1&amp;y=2 </loc></url></urlset>';
+  const sitemap =
+    '<?xml version="1.0"?><urlset><url><loc> https://sky.example/a?x=1&amp;y=2 </loc></url></urlset>';
   assert.partialDeepStrictEqual(await read(gzipSync(sitemap), "application/gzip"), {
     kind: "sitemap",
     links: ["https://sky.example/a?x=1&y=2"],
@@ -77,7 +78,10 @@ test("the crawler says who it is, and waits a second between pages unless robots
     takeTurn: (_host, delayMs) => (delays.push(delayMs) === 2 ? 1 : null),
     signal: new AbortController().signal,
   });
-  await assert.rejects(crawler.fetch(`${site.origin}/a`, { known: null, mayRedirectTo: () => true }), /not_found/);
+  await assert.rejects(
+    crawler.download(`${site.origin}/a`, { known: null, mayRedirectTo: () => true }),
+    /not_found/,
+  );
   assert.deepEqual(delays, [0, 1_000, 1_000]);
   assert.deepEqual([...agents], ["LyceumBot/1.0 (+https://school.example)"]);
 });

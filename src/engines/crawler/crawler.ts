@@ -81,7 +81,7 @@ export function createCrawler({ outbound, contactUrl, takeTurn, signal }: Crawle
   }
 
   return {
-    async fetch(first, { known, mayRedirectTo }) {
+    async download(first, { known, mayRedirectTo }) {
       let url = first;
       for (let redirects = 0; redirects <= redirectsMax; redirects++) {
         const saved = known?.url === url ? known : null;

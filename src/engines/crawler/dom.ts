@@ -17,11 +17,17 @@ export interface PageElement {
 
 /** Runs no script and loads nothing. */
 export function parseHtml(html: string): PageElement {
-  // HTML allows leaving out these tags, but the library needs them.
-  const isWhole = /<html[\s>]/i.test(html) && /<body[\s>]/i.test(html);
-  const inner = () => html.replaceAll(/<\/?(?:html|head|body|!doctype)(?:\s[^<>]*)?>/gi, "");
-  const window: unknown = parseHTML(isWhole ? html : `<html><head></head><body>${inner()}</body></html>`);
+  const window: unknown = parseHTML(withHeadAndBody(html));
   return (window as { document: PageElement }).document;
+}
+
+/** HTML allows leaving out these tags, but the library needs them. */
+function withHeadAndBody(html: string): string {
+  if ([/<html[\s>]/i, /<head[\s>]/i, /<body[\s>]/i].every((tag) => tag.test(html))) return html;
+  const [root = "<html>"] = /<html(?:\s[^<>]*)?>/i.exec(html) ?? [];
+  const [title = ""] = /<title>[^<]*<\/title>/i.exec(html) ?? [];
+  const rest = html.replace(title, "").replaceAll(/<\/?(?:html|head|body|!doctype)(?:\s[^<>]*)?>/gi, "");
+  return `${root}<head>${title}</head><body>${rest}</body></html>`;
 }
 
 export function select(root: PageElement, selector: string): PageElement[] {

@@ -88,7 +88,7 @@ export interface Crawler extends AsyncDisposable {
    * Obeys robots.txt and waits for the host's turn, also for each redirect. Returns null if `known` is still current.
    * Throws `FetchFailure`, or the reason of the signal.
    */
-  fetch(
+  download(
     url: string,
     options: {
       readonly known: (Validators & { readonly url: string }) | null;

@@ -18,7 +18,9 @@ export function spokenCues(segments: readonly Cue[], { sound, terms }: Transcrip
   let before = "";
   let room = (charactersPerSecondMax * sound.durationMs) / 1_000;
   for (const segment of segments) {
-    const text = cleanLine(segment.text.slice(0, Math.max(0, room)).replaceAll(/\p{Cc}/gu, " ")).toWellFormed();
+    const text = cleanLine(
+      segment.text.slice(0, Math.max(0, room)).replaceAll(/\p{Cc}/gu, " "),
+    ).toWellFormed();
     const letters = lettersOf(text.replaceAll(/\[[^[\]]*\]|\([^()]*\)/g, ""));
     const isEcho = text.includes(",") && lettersOf(terms).includes(letters);
     const startMs = Math.round(Math.max(segment.startMs, cues.at(-1)?.endMs ?? 0));
@@ -42,14 +44,19 @@ function shortCues({ startMs, endMs, text }: Cue): Cue[] {
   const timeAt = (index: number) => Math.round(startMs + ((endMs - startMs) * index) / text.length);
   return starts.map((from, at) => {
     const to = starts[at + 1] ?? text.length;
-    return { startMs: timeAt(from), endMs: Math.max(timeAt(to), timeAt(from) + 1), text: text.slice(from, to).trim() };
+    return {
+      startMs: timeAt(from),
+      endMs: Math.max(timeAt(to), timeAt(from) + 1),
+      text: text.slice(from, to).trim(),
+    };
   });
 }
 
 /** A WebVTT file (https://www.w3.org/TR/webvtt1/). Cues without text are left out. */
 export function webVttOf(cues: readonly Cue[]): string {
   const time = (ms: number) => new Date(ms).toISOString().slice(11, 23);
-  const escaped = (text: string) => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
+  const escaped = (text: string) =>
+    text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
   const blocks = cues
     .filter(({ text }) => text !== "")
     .map(({ startMs, endMs, text }) => `${time(startMs)} --> ${time(endMs)}\n${escaped(text)}\n`);

@@ -41,7 +41,8 @@ export async function transcribe(
 ): Promise<Heard> {
   const answer = await post(server, request, "verbose_json", signal).catch((error: unknown) => {
     // Some models, such as OpenAI's newer ones, can't give times.
-    if (error instanceof ModelFailure && error.kind === "rejected") return post(server, request, "json", signal);
+    if (error instanceof ModelFailure && error.kind === "rejected")
+      return post(server, request, "json", signal);
     throw error;
   });
   const segments = answer.segments
@@ -64,7 +65,12 @@ async function post(
 ): Promise<z.output<typeof Answer>> {
   const body = new FormData();
   body.set("file", new Blob([new Uint8Array(sound.bytes)]), sound.fileName);
-  for (const [field, value] of Object.entries({ model: name, response_format: format, language, prompt: terms }))
+  for (const [field, value] of Object.entries({
+    model: name,
+    response_format: format,
+    language,
+    prompt: terms,
+  }))
     if (value !== "") body.set(field, value);
   const timeout = AbortSignal.timeout(waitMsMax);
   try {
@@ -75,7 +81,10 @@ async function post(
       signal: AbortSignal.any([signal, timeout]),
     });
     if (response.ok) return Answer.parse(await response.json());
-    throw new ModelFailure(failureKindOf(response.status), `HTTP ${response.status}: ${await response.text()}`);
+    throw new ModelFailure(
+      failureKindOf(response.status),
+      `HTTP ${response.status}: ${await response.text()}`,
+    );
   } catch (error) {
     signal.throwIfAborted();
     if (timeout.aborted) throw new ModelFailure("slow");

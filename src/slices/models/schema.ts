@@ -29,9 +29,9 @@ export const noModelReasonField = z
   });
 export type NoModelReason = z.output<typeof noModelReasonField>;
 
-export const serverKindField = z
-  .enum(["chat", "search", "embedding", "transcription"])
-  .meta({ description: "A chat model, a web search, an embedding model, or a model that transcribes speech." });
+export const serverKindField = z.enum(["chat", "search", "embedding", "transcription"]).meta({
+  description: "A chat model, a web search, an embedding model, or a model that transcribes speech.",
+});
 export type ServerKind = z.output<typeof serverKindField>;
 
 export const consentField = z.enum(["any", "school", "none"]).meta({

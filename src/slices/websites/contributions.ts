@@ -57,7 +57,10 @@ const indexedPages = searchable({
   changed: on([pageAdded, pageChanged, pageRemoved], ({ pageId }) => pageId),
   hasLongTexts: true,
   async changes(database, sourceIds) {
-    const rows = await articles(database).select("page.text as text").where("page.id", "in", sourceIds).execute();
+    const rows = await articles(database)
+      .select("page.text as text")
+      .where("page.id", "in", sourceIds)
+      .execute();
     return sourceIds.map((sourceId): SourceChange => {
       const row = rows.find(({ id }) => id === sourceId);
       if (row === undefined) return { kind, sourceId, change: "remove" };

@@ -11,7 +11,13 @@ const websites = coursePartFor<WebsitesTables>()({
   read: ({ db, courseId }) => keptWebsites(db).where("course_id", "=", courseId).orderBy("id").execute(),
   idOf: (row) => row.id,
   async write({ tx, courseId, by, now, newIdOf }, rows) {
-    const fresh = { course_id: courseId, created_by: by, last_run_id: null, checked_at: null, next_run_at: now };
+    const fresh = {
+      course_id: courseId,
+      created_by: by,
+      last_run_id: null,
+      checked_at: null,
+      next_run_at: now,
+    };
     for (const row of rows)
       await tx
         .insertInto("websites")

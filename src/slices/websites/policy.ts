@@ -14,13 +14,7 @@ import {
   type SignedInQuestion,
   signedInPolicy,
 } from "#kernel/declare/policy.ts";
-import {
-  type CourseAccess,
-  decideInCourse,
-  onlyMembers,
-  onlyStaff,
-  teaches,
-} from "#slices/courses/api.ts";
+import { type CourseAccess, decideInCourse, onlyMembers, onlyStaff, teaches } from "#slices/courses/api.ts";
 import { inLibrary, type WebsitesTable, type WebsitesTables } from "./tables.ts";
 import { keptWebsites } from "./website/websites.ts";
 
@@ -87,7 +81,10 @@ function websitePolicy(claim: string, rule: Rule) {
   );
 }
 
-export const seesWebsite = websitePolicy("is in the website's course; in the library, is an instructor", onlyMembers);
+export const seesWebsite = websitePolicy(
+  "is in the website's course; in the library, is an instructor",
+  onlyMembers,
+);
 export const inspectsWebsite = websitePolicy(
   "teaches the website's course; in the library, is an instructor",
   onlyStaff,

@@ -86,7 +86,10 @@ export const Website = z
   .object({
     websiteId: z.string(),
     courseId: z.string().nullable().meta({ description: "Null in the school's library." }),
-    libraryId: z.string().nullable().meta({ description: "The library's website that it gets its pages from." }),
+    libraryId: z
+      .string()
+      .nullable()
+      .meta({ description: "The library's website that it gets its pages from." }),
     url: z.string(),
     kind: WebsiteKind,
     title: z.string(),

@@ -13,10 +13,11 @@ interface Delivery {
   readonly problem: string | null;
 }
 
-const waitMsMax = 150_000;
-
 /** Asks until there is an answer other than undefined. */
-export async function eventually<Value>(ask: () => Promise<Value | undefined>): Promise<Value> {
+export async function eventually<Value>(
+  ask: () => Promise<Value | undefined>,
+  waitMsMax = 150_000,
+): Promise<Value> {
   for (const giveUpAt = performance.now() + waitMsMax; performance.now() < giveUpAt; await sleep(250)) {
     const value = await ask();
     if (value !== undefined) return value;

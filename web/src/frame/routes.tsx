@@ -30,7 +30,6 @@ import { quizzesRoutes } from "../quizzes/routes.ts";
 import { recommendationsRoutes } from "../recommendations/routes.ts";
 import { rostersRoutes } from "../rosters/routes.ts";
 import { scormRoutes } from "../scorm/routes.ts";
-import { websitesRoutes } from "../websites/routes.ts";
 import { searchRoutes } from "../search/routes.ts";
 import { skillsRoutes } from "../skills/routes.ts";
 import { ssoRoutes } from "../sso/routes.ts";
@@ -41,6 +40,7 @@ import { ErrorNotice } from "../ui/notice.tsx";
 import { PageHead, Skeleton } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import { webhooksRoutes } from "../webhooks/routes.ts";
+import { websitesRoutes } from "../websites/routes.ts";
 import { Home } from "./home.tsx";
 import { column, course, desk, frame, integrations, root } from "./layouts.tsx";
 

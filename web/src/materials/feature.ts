@@ -14,5 +14,8 @@ export const feature: Feature = {
   coursePaths: { "/materials": "content", "/reading": "content" },
   things: { material: { icon: "file", searchOrder: 20, beforeId: "/materials/" } },
   copyChoices: { materials: { order: 20, isDefault: true } },
-  notifications: { material_published: { icon: "book", role: "student" }, captions_drafted: { icon: "play", role: "teacher" } },
+  notifications: {
+    material_published: { icon: "book", role: "student" },
+    captions_drafted: { icon: "play", role: "teacher" },
+  },
 };

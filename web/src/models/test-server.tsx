@@ -48,7 +48,9 @@ export function ServerTest({ server, currency }: ServerTestProps) {
           ))}
         </dl>
       )}
-      {failure !== undefined && <FailureNotice failure={failure} kind={kind === "embedding" ? "chat" : kind} />}
+      {failure !== undefined && (
+        <FailureNotice failure={failure} kind={kind === "embedding" ? "chat" : kind} />
+      )}
       {problem === undefined ? (
         <ErrorNotice error={error} />
       ) : (

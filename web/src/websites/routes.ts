@@ -11,8 +11,16 @@ export const websitesRoutes = [
     path: "websites",
     component: lazyRouteComponent(() => import("./website/list-websites.tsx"), "CourseWebsitesPage"),
   }),
-  createRoute({ getParentRoute: () => column, path: "courses/$courseId/websites/$websiteId", component: websitePage }),
-  createRoute({ getParentRoute: () => desk, path: "courses/$courseId/websites/pages/$pageId", component: articlePage }),
+  createRoute({
+    getParentRoute: () => column,
+    path: "courses/$courseId/websites/$websiteId",
+    component: websitePage,
+  }),
+  createRoute({
+    getParentRoute: () => desk,
+    path: "courses/$courseId/websites/pages/$pageId",
+    component: articlePage,
+  }),
   createRoute({
     getParentRoute: () => column,
     path: "library",

@@ -1,7 +1,7 @@
 /** The words of a course that a small model would mishear, such as "tuple" or "modulo". */
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { editionOf } from "#kernel/declare/indexed-source.ts";
 import { markedTermsIn } from "#engines/prose/defined-terms.ts";
+import { editionOf } from "#kernel/declare/indexed-source.ts";
 import type { JobRun } from "#kernel/declare/job.ts";
 import type { MaterialsTable, MaterialsTables } from "../tables.ts";
 import { termsLengthMax } from "./schema.ts";
@@ -44,7 +44,10 @@ export async function courseTerms(
   for (const { id, title, description, revision, sha256 } of nearest) {
     const versions = [sha256, editionOf(title, description, revision)];
     const source = { kind: "material", sourceId: id, versions };
-    for (const { markdown, body } of await services.textIndex.entries(source, { offset: 0, limit: passagesMax })) {
+    for (const { markdown, body } of await services.textIndex.entries(source, {
+      offset: 0,
+      limit: passagesMax,
+    })) {
       for (const term of markedTermsIn(markdown ?? body)) add(term);
       await nextTurn();
     }

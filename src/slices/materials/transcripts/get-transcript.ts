@@ -15,9 +15,10 @@ export const getTranscript = operation({
   kind: "read",
   input: z.strictObject({ materialId: materialIdField }),
   output: z.object({
-    server: z
-      .enum(["school", "hosted", "not_set_up", "refused"])
-      .meta({ id: "TranscriptionOffer", description: "Where it would be transcribed for you, or why nowhere." }),
+    server: z.enum(["school", "hosted", "not_set_up", "refused"]).meta({
+      id: "TranscriptionOffer",
+      description: "Where it would be transcribed for you, or why nowhere.",
+    }),
     transcript: Transcript.nullable(),
     job: jobField,
   }),

@@ -53,7 +53,9 @@ export const saveTranscript = operation({
     }
     if (input.publish && cues.every(({ text }) => text === ""))
       throw invalidField("corrections", "All captions are empty. Discard the draft instead.");
-    const file = input.publish ? await storeBytes(services, "system:materials", Buffer.from(webVttOf(cues))) : null;
+    const file = input.publish
+      ? await storeBytes(services, "system:materials", Buffer.from(webVttOf(cues)))
+      : null;
     return { cues: JSON.stringify(cues), file };
   },
   async handle(context) {

@@ -10,7 +10,13 @@ import { materialTranscribed } from "../events.ts";
 import { job, type MaterialsTables } from "../tables.ts";
 import { courseTerms } from "./course-terms.ts";
 import { cuesMax, recordingMsMax, type TranscriptProblem } from "./schema.ts";
-import { changeTranscript, cuesOf, type TranscribeInput, transcribeType, transcriptOf } from "./transcripts.ts";
+import {
+  changeTranscript,
+  cuesOf,
+  type TranscribeInput,
+  transcribeType,
+  transcriptOf,
+} from "./transcripts.ts";
 
 type Part = { cues: Cue[]; doneMs: number; language: string };
 
@@ -75,13 +81,18 @@ export const transcribeRecording = job<TranscribeInput, { problem: TranscriptPro
   },
   async fail({ tx, input }) {
     const running = await runningTranscript(tx, input);
-    if (running !== null) await changeTranscript(tx, running.transcript, { state: "failed", problem: "server" });
+    if (running !== null)
+      await changeTranscript(tx, running.transcript, { state: "failed", problem: "server" });
   },
 });
 
 /** Null if it was discarded or started again, or the file was replaced. */
 async function runningTranscript(db: Kysely<MaterialsTables>, { materialId, transcriptId }: TranscribeInput) {
-  const material = await db.selectFrom("materials").selectAll().where("id", "=", materialId).executeTakeFirst();
+  const material = await db
+    .selectFrom("materials")
+    .selectAll()
+    .where("id", "=", materialId)
+    .executeTakeFirst();
   const transcript = material && (await transcriptOf(db, material));
   return material && transcript?.id === transcriptId && transcript.state === "running"
     ? { material, transcript }

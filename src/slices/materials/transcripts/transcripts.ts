@@ -46,7 +46,11 @@ export function shownTranscript(row: TranscriptsTable): Transcript {
 }
 
 export async function changeTranscript(tx: Db, row: TranscriptsTable, changes: Partial<TranscriptsTable>) {
-  await tx.updateTable("material_transcripts").set(changes).where("material_id", "=", row.material_id).execute();
+  await tx
+    .updateTable("material_transcripts")
+    .set(changes)
+    .where("material_id", "=", row.material_id)
+    .execute();
   return { ...row, ...changes };
 }
 

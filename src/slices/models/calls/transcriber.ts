@@ -52,7 +52,12 @@ export async function transcriberForJob(
   if (plan === null) return null;
   const { server, names, rules, day } = plan;
   const account = { person: use.personId, course: use.courseId, day, isBatch: true };
-  const meter = createMeter({ command: services.command, account, purpose: "captions", keepsText: rules.keepsText });
+  const meter = createMeter({
+    command: services.command,
+    account,
+    purpose: "captions",
+    keepsText: rules.keepsText,
+  });
   return async (request, signal) => {
     const hidden = names === null ? request.terms : new Redactor(names).redact(request.terms);
     const terms = names === null ? hidden : withoutPlaceholders(hidden);

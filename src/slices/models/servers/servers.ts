@@ -1,7 +1,14 @@
 /** The school's servers: checked as an admin enters them, and opened for use. */
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import { chatUrl, embeddingsUrl, isPrivateUrl, looksHosted, serverUrl, transcriptionUrl } from "#engines/chat/addresses.ts";
+import {
+  chatUrl,
+  embeddingsUrl,
+  isPrivateUrl,
+  looksHosted,
+  serverUrl,
+  transcriptionUrl,
+} from "#engines/chat/addresses.ts";
 import { firstPieceMsDefault } from "#engines/chat/guard.ts";
 import type { ChatTarget, StoredModel } from "#engines/chat/host.ts";
 import type { Models } from "#engines/chat/models.ts";
@@ -28,7 +35,12 @@ export interface Server extends Omit<ModelServer, "hasKey"> {
 }
 
 const providerField = z.enum(searchProviders);
-const urlByKind = { chat: chatUrl, search: serverUrl, embedding: embeddingsUrl, transcription: transcriptionUrl };
+const urlByKind = {
+  chat: chatUrl,
+  search: serverUrl,
+  embedding: embeddingsUrl,
+  transcription: transcriptionUrl,
+};
 
 /** The saved row of this kind. */
 export function savedServer(

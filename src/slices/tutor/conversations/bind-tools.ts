@@ -7,7 +7,13 @@ import type { StreamContext } from "#kernel/declare/stream.ts";
 import { type InCourse, outlineOf, practiceOffers } from "#slices/courses/api.ts";
 import { materialSubject, openMaterials } from "#slices/materials/api.ts";
 import { readablePassages, retrieve, stillReadable } from "#slices/search/api.ts";
-import { courseAnswerKind, endorsedAnswerKind, type OutlineEntry, type Tools, webPageKind } from "../pipeline/tools.ts";
+import {
+  courseAnswerKind,
+  endorsedAnswerKind,
+  type OutlineEntry,
+  type Tools,
+  webPageKind,
+} from "../pipeline/tools.ts";
 import type { TutorTables } from "../tables.ts";
 import type { AskInput, SourceVersion } from "./schema.ts";
 import { schoolFacts } from "./school-facts.ts";

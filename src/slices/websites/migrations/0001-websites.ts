@@ -80,6 +80,10 @@ export const websites: Migration = {
       .addColumn("page_id", "text", (column) => column.notNull())
       .addColumn("person_id", "text", (column) => column.notNull())
       .addColumn("opened_at", "integer", (column) => column.notNull()),
-    schema.createIndex("web_page_readings_by_person").unique().on("web_page_readings").columns(["course_id", "person_id", "page_id"]),
+    schema
+      .createIndex("web_page_readings_by_person")
+      .unique()
+      .on("web_page_readings")
+      .columns(["course_id", "person_id", "page_id"]),
   ],
 };

@@ -19,7 +19,16 @@ export function pageHeads(database: Database) {
   return tablesOf<WebsitesTables>(database)
     .selectFrom("web_pages")
     .select(["id", "course_id", "website_id", "url", "run_id", "fetched_at", "final_url", "etag"])
-    .select(["last_modified", "file_name", "media_type", "bytes", "sha256", "title", "fingerprint", "edition"])
+    .select([
+      "last_modified",
+      "file_name",
+      "media_type",
+      "bytes",
+      "sha256",
+      "title",
+      "fingerprint",
+      "edition",
+    ])
     .select(["author", "published_at", "language", "license", "topics", "difficulty"]);
 }
 

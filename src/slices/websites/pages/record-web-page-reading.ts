@@ -19,7 +19,13 @@ export const recordWebPageReading = operation({
     const { personId } = personOf(actor);
     await tx
       .insertInto("web_page_readings")
-      .values({ id: newId(), course_id: courseId, page_id: input.pageId, person_id: personId, opened_at: now })
+      .values({
+        id: newId(),
+        course_id: courseId,
+        page_id: input.pageId,
+        person_id: personId,
+        opened_at: now,
+      })
       .onConflict((conflict) => conflict.columns(["course_id", "person_id", "page_id"]).doNothing())
       .execute();
     return {};

@@ -71,7 +71,8 @@ export const crawl = job<{ runId: string }, { hasMore: boolean; problem: VisitRe
       if (finding.is !== "failed") continue;
       const isStart = run.mode === "fetch" && visit.position === 0;
       const isFinal = finding.reason === "too_many_requests" || finding.reason === "storage_full";
-      if (isStart || isFinal || outagesInARow >= outagesMax) return { hasMore: false, problem: finding.reason };
+      if (isStart || isFinal || outagesInARow >= outagesMax)
+        return { hasMore: false, problem: finding.reason };
     }
     return { hasMore: true, problem: null };
   },
@@ -139,7 +140,9 @@ async function queue(crawling: Crawling, urls: readonly string[], limit: number)
   const unknown = [...new Set(urls)].filter((url) => !known.has(url));
   const taken = unknown.slice(0, Math.max(0, limit - known.size));
   for (let from = 0; from < taken.length; from += visitsAtOnce)
-    await inOpenRun(crawling, (step, { run }) => addVisits(step, run, taken.slice(from, from + visitsAtOnce)));
+    await inOpenRun(crawling, (step, { run }) =>
+      addVisits(step, run, taken.slice(from, from + visitsAtOnce)),
+    );
   if (taken.length < unknown.length)
     await inOpenRun(crawling, ({ tx }, { run }) => changeRun(tx, run.id, { is_cut: 1 }));
   return taken.length > 0;

@@ -25,7 +25,12 @@ export type Finding =
       readonly reason: VisitReason | null;
     }
   /** The site has said so. An earlier copy is deleted. */
-  | { readonly is: "gone"; readonly reason: VisitReason; readonly detail?: string; readonly links?: readonly string[] }
+  | {
+      readonly is: "gone";
+      readonly reason: VisitReason;
+      readonly detail?: string;
+      readonly links?: readonly string[];
+    }
   /** That may pass. An earlier copy is kept. */
   | { readonly is: "failed"; readonly reason: VisitReason; readonly detail?: string };
 
@@ -78,7 +83,7 @@ async function findOnWebsite(tools: Tools, visiting: Visit, saved: PageHead | un
   const isStart = visit.url === website.url;
   const known = saved ? { url: saved.final_url, etag: saved.etag, lastModified: saved.last_modified } : null;
   const mayRedirectTo = (url: string) => isStart || website.kind === "feed" || isSameHost(run.start_url, url);
-  const fetched = run.mode === "fetch" ? await crawler.fetch(visit.url, { known, mayRedirectTo }) : null;
+  const fetched = run.mode === "fetch" ? await crawler.download(visit.url, { known, mayRedirectTo }) : null;
   const raw: RawPage | undefined =
     fetched ??
     (saved && {
@@ -110,7 +115,11 @@ function reasonFor({ kind, article }: ReadPage): VisitReason | null {
 }
 
 /** A feed can list pages anywhere, a sitemap those of its host, and a site has those below its address. */
-function linksToFollow({ kind, links }: ReadPage, start: string, { website, visit }: Visit): readonly string[] {
+function linksToFollow(
+  { kind, links }: ReadPage,
+  start: string,
+  { website, visit }: Visit,
+): readonly string[] {
   const isStart = visit.url === website.url;
   if (kind === "feed") return isStart ? links : [];
   if (kind === "sitemap" && (isStart || website.kind === "sitemap"))

@@ -9,7 +9,9 @@ const WebsiteVisit = z
   .object({
     url: z.string(),
     reason: VisitReason.nullable(),
-    detail: z.string().meta({ description: "An HTTP status, a host, or a duplicate's original. Can be empty." }),
+    detail: z
+      .string()
+      .meta({ description: "An HTTP status, a host, or a duplicate's original. Can be empty." }),
   })
   .meta({ id: "WebsiteVisit" });
 

@@ -11,7 +11,11 @@ import { changeRun } from "./runs.ts";
 type Result = Pick<WebsiteVisitsTable, "reason" | "detail"> & { readonly outcome: VisitOutcome };
 type Found = Extract<Finding, { is: "found" }>;
 
-export async function recordVisit(step: Step<WebsitesTables>, visiting: Visit, finding: Finding): Promise<void> {
+export async function recordVisit(
+  step: Step<WebsitesTables>,
+  visiting: Visit,
+  finding: Finding,
+): Promise<void> {
   const { tx } = step;
   const { website, run, visit } = visiting;
   const saved = await pageHeads(tx)
@@ -93,5 +97,6 @@ async function originalOf(db: Db, { website, run }: Visit, fingerprint: string):
     .execute();
   // Each website of the library must be complete, because a course may add only that one.
   const isInCourse = website.course_id !== inLibrary;
-  return same.find(({ runId, websiteId }) => runId === run.id || (isInCourse && websiteId !== website.id))?.url;
+  return same.find(({ runId, websiteId }) => runId === run.id || (isInCourse && websiteId !== website.id))
+    ?.url;
 }

@@ -115,12 +115,17 @@ export async function dropOldRun(tx: Db, websiteId: string, kept: number): Promi
     .execute();
   const [oldest] = runs;
   if (oldest === undefined || runs.length <= kept) return false;
-  const visits = tx.selectFrom("website_visits").select("id").where("run_id", "=", oldest.id).limit(visitsAtOnce);
+  const visits = tx
+    .selectFrom("website_visits")
+    .select("id")
+    .where("run_id", "=", oldest.id)
+    .limit(visitsAtOnce);
   const { numDeletedRows } = await tx
     .deleteFrom("website_visits")
     .where("id", "in", visits)
     .executeTakeFirstOrThrow();
-  if (numDeletedRows < visitsAtOnce) await tx.deleteFrom("website_runs").where("id", "=", oldest.id).execute();
+  if (numDeletedRows < visitsAtOnce)
+    await tx.deleteFrom("website_runs").where("id", "=", oldest.id).execute();
   return true;
 }
 

@@ -35,7 +35,10 @@ export const addWebsite = operation({
   async prepare({ input, services }) {
     const url = normalizedUrl(input.url.includes("://") ? input.url : `https://${input.url}`);
     if (url === null)
-      throw invalidField("url", "Enter an address that starts with https://, without a user name or password.");
+      throw invalidField(
+        "url",
+        "Enter an address that starts with https://, without a user name or password.",
+      );
     await services.websiteOutbound.check(url).catch((error: unknown) => {
       if (!(error instanceof OutboundFailure)) throw error;
       const { hostname } = new URL(url);

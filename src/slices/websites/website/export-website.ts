@@ -19,7 +19,13 @@ export const exportWebsite = operation({
     const files = rows.map((row, at) => ({ row, file: `raw/${at + 1}-${row.file_name}` }));
     const index = files.map(({ row, file }) => {
       const { pageId: _page, websiteId: _website, path: _path, ...metadata } = shownPage(row);
-      return { file, contentType: row.media_type, sha256: row.sha256, isIndexed: row.edition !== "", ...metadata };
+      return {
+        file,
+        contentType: row.media_type,
+        sha256: row.sha256,
+        isIndexed: row.edition !== "",
+        ...metadata,
+      };
     });
     return {
       fileName: `${new URL(website.url).hostname}.zip`,

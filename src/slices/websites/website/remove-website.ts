@@ -40,7 +40,11 @@ export const deleteWebsite = job<{ websiteId: string }, Record<string, never>>({
 /** Deletes as much of a website as fits into a step. Returns whether there is more. */
 export async function deleteSomeOf(step: Step<WebsitesTables>, websiteId: string): Promise<boolean> {
   const { tx, now } = step;
-  const followers = tx.selectFrom("websites").select("id").where("library_id", "=", websiteId).limit(rowsAtOnce);
+  const followers = tx
+    .selectFrom("websites")
+    .select("id")
+    .where("library_id", "=", websiteId)
+    .limit(rowsAtOnce);
   const { numUpdatedRows } = await tx
     .updateTable("websites")
     .set({ library_id: null, next_run_at: now })

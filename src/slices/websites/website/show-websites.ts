@@ -32,7 +32,9 @@ export async function showWebsites(
     .execute();
   const runIds = seesRuns(found) ? rows.flatMap((row) => row.last_run_id ?? []) : [];
   const runs =
-    runIds.length === 0 ? [] : await db.selectFrom("website_runs").selectAll().where("id", "in", runIds).execute();
+    runIds.length === 0
+      ? []
+      : await db.selectFrom("website_runs").selectAll().where("id", "in", runIds).execute();
   return rows.map((website) => {
     const run = runs.find(({ id }) => id === website.last_run_id);
     return {

@@ -9,7 +9,10 @@ export type Db = Kysely<WebsitesTables>;
 
 /** The websites that haven't been removed. */
 export function keptWebsites(database: Database) {
-  return tablesOf<WebsitesTables>(database).selectFrom("websites").selectAll().where("removed_at", "is", null);
+  return tablesOf<WebsitesTables>(database)
+    .selectFrom("websites")
+    .selectAll()
+    .where("removed_at", "is", null);
 }
 
 export async function changeWebsite(tx: Db, id: string, changes: Partial<WebsitesTable>): Promise<void> {

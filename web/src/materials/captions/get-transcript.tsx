@@ -62,7 +62,10 @@ function Running({ job, materialId }: Pick<Drafting, "job" | "materialId">) {
       <p className="soft">{text("transcript.runningHint")}</p>
       <ErrorNotice error={discard.error} />
       <div>
-        <Button isPending={discard.isPending} onPress={() => void discard.run({ materialId }).catch(() => {})}>
+        <Button
+          isPending={discard.isPending}
+          onPress={() => void discard.run({ materialId }).catch(() => {})}
+        >
           {text("transcript.stop")}
         </Button>
       </div>
@@ -75,10 +78,19 @@ function Start({ server, transcript, materialId }: Drafting) {
   const { run } = useCommand("materials.startTranscript");
   if (server === "not_set_up" || server === "refused") {
     const why = server === "refused" ? server : "notSetUp";
-    return <EmptyState icon="microphoneOff" title={text(`transcript.${why}`)} hint={text(`transcript.${why}Hint`)} />;
+    return (
+      <EmptyState
+        icon="microphoneOff"
+        title={text(`transcript.${why}`)}
+        hint={text(`transcript.${why}Hint`)}
+      />
+    );
   }
   const start = ({ language = "", terms = "" }: Readonly<Record<string, string>>, key: string) =>
-    run({ materialId, terms, ...(language.trim() === "" ? {} : { language: language.trim().toLowerCase() }) }, key);
+    run(
+      { materialId, terms, ...(language.trim() === "" ? {} : { language: language.trim().toLowerCase() }) },
+      key,
+    );
   return (
     <div className="stack prose">
       {transcript?.problem ? (

@@ -35,7 +35,8 @@ const cueLengthMax = 300;
 /** A long lecture has thousands of cues, and typing must stay quick. */
 const cuesAtFirst = 150;
 
-const draftOf = ({ material, transcript }: EditorProps) => `transcript:${material.materialId}:${transcript.version}`;
+const draftOf = ({ material, transcript }: EditorProps) =>
+  `transcript:${material.materialId}:${transcript.version}`;
 
 export function TranscriptEditor(props: EditorProps) {
   return (
@@ -107,7 +108,13 @@ function Editor(props: EditorProps) {
         }}
       />
       <div className="row cue-tools">
-        <TextField label={text("transcript.find")} value={find} onChange={setFind} maxLength={100} isKept={false} />
+        <TextField
+          label={text("transcript.find")}
+          value={find}
+          onChange={setFind}
+          maxLength={100}
+          isKept={false}
+        />
         <TextField
           label={text("transcript.replaceWith")}
           value={replacement}
@@ -165,24 +172,40 @@ function Actions(props: EditorProps & { readonly corrections: Corrections }) {
   const discarding = useCommand("materials.discardTranscript");
   const [language, setLanguage] = useState(props.transcript.language);
   const [isDiscarding, setDiscarding] = useState(false);
-  const corrections = Object.entries(props.corrections).map(([cue, said]) => ({ cue: Number(cue), text: said }));
+  const corrections = Object.entries(props.corrections).map(([cue, said]) => ({
+    cue: Number(cue),
+    text: said,
+  }));
   const isPublished = state === "published" && corrections.length === 0;
   const save = (publish: boolean) =>
-    void saving.run({ materialId, version, corrections, publish, ...(language === "" ? {} : { language }) }).then(
-      () => {
-        forgetDraft(draftOf(props));
-        toast(text(publish ? "transcript.published" : "transcript.saved"));
-      },
-      () => {},
-    );
+    void saving
+      .run({ materialId, version, corrections, publish, ...(language === "" ? {} : { language }) })
+      .then(
+        () => {
+          forgetDraft(draftOf(props));
+          toast(text(publish ? "transcript.published" : "transcript.saved"));
+        },
+        () => {},
+      );
   return (
     <div className="cue-actions stack-tight">
       <ErrorNotice error={saving.error} />
       <div className="row cue-tools">
         {props.transcript.language === "" && (
-          <TextField label={text("transcript.language")} value={language} onChange={setLanguage} maxLength={3} isRequired />
+          <TextField
+            label={text("transcript.language")}
+            value={language}
+            onChange={setLanguage}
+            maxLength={3}
+            isRequired
+          />
         )}
-        <Button look="primary" isDisabled={isPublished} isPending={saving.isPending} onPress={() => save(true)}>
+        <Button
+          look="primary"
+          isDisabled={isPublished}
+          isPending={saving.isPending}
+          onPress={() => save(true)}
+        >
           {text("transcript.publish")}
         </Button>
         <Button isDisabled={corrections.length === 0 || saving.isPending} onPress={() => save(false)}>

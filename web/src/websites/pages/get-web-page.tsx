@@ -24,7 +24,8 @@ type Article = ReadOutput<"websites.getWebPage">;
 export function WebPagePage() {
   const { courseId, pageId = "" } = useParams({ strict: false });
   const article = useRead("websites.getWebPage", { pageId });
-  if (article.data !== undefined) return <Reader key={pageId} article={article.data} courseId={courseId ?? null} />;
+  if (article.data !== undefined)
+    return <Reader key={pageId} article={article.data} courseId={courseId ?? null} />;
   return (
     <div className="page">
       <Loaded of={article}>{() => null}</Loaded>
@@ -35,13 +36,17 @@ export function WebPagePage() {
 function Reader({ article, courseId }: { readonly article: Article; readonly courseId: string | null }) {
   const text = useText();
   const { pageId, websiteId, title, url, fetchedAt, language } = article.page;
-  const course = useRead("courses.getCourse", { courseId: courseId ?? "" }, { enabled: courseId !== null }).data;
+  const course = useRead(
+    "courses.getCourse",
+    { courseId: courseId ?? "" },
+    { enabled: courseId !== null },
+  ).data;
   const reader = useRef<HTMLElement>(null);
   useShownDestination(reader, useDestination());
   const isRecorded = useMe().view === null && course?.myRole === "student" && isOpen(course);
   useEffect(() => {
     // If it fails, the page is only recommended once more.
-    if (isRecorded) command("websites.recordWebPageReading", { pageId }, crypto.randomUUID()).catch(() => {});
+    if (isRecorded) command("websites.recordWebPageReading", { pageId }).catch(() => {});
   }, [isRecorded, pageId]);
   return (
     <article className="reader" ref={reader}>

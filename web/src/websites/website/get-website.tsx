@@ -34,14 +34,16 @@ export function WebsitePage() {
 function WebsiteView({ website }: { readonly website: Website }) {
   const text = useText();
   const { websiteId, courseId, url, lastRun, checkedAt, nextRunAt } = website;
-  const isOpen = useIsOpen() || courseId === null;
+  const isOpen = useIsOpen();
   const [view, setView] = useState<(typeof views)[number]>("pages");
   const [error, setError] = useState<unknown>(null);
   const facts = [
     text(website.libraryId === null ? `websites.kind.${website.kind}` : "websites.fromLibrary"),
     text("websites.pages", { count: website.pages }),
     checkedAt !== null && text("websites.checked", { date: dateTimeText(checkedAt) }),
-    lastRun !== null && nextRunAt !== null && text("websites.nextCheck", { date: dateTimeText(nextRunAt, true) }),
+    lastRun !== null &&
+      nextRunAt !== null &&
+      text("websites.nextCheck", { date: dateTimeText(nextRunAt, true) }),
   ];
   return (
     <>
@@ -69,7 +71,11 @@ function WebsiteView({ website }: { readonly website: Website }) {
             <p className="soft">{facts.filter(Boolean).join(" · ")}</p>
           </>
         }
-        actions={lastRun !== null && <Actions website={website} mayChange={website.mayChange && isOpen} onError={setError} />}
+        actions={
+          lastRun !== null && (
+            <Actions website={website} mayChange={website.mayChange && isOpen} onError={setError} />
+          )
+        }
       />
       <div className="stack">
         <ErrorNotice error={error} />
@@ -92,7 +98,13 @@ function WebsiteView({ website }: { readonly website: Website }) {
   );
 }
 
-function LastRun({ run, hasPages }: { readonly run: NonNullable<Website["lastRun"]>; readonly hasPages: boolean }) {
+function LastRun({
+  run,
+  hasPages,
+}: {
+  readonly run: NonNullable<Website["lastRun"]>;
+  readonly hasPages: boolean;
+}) {
   const text = useText();
   const done = Object.values(run.counts).reduce((sum, count) => sum + count, 0);
   if (run.endedAt === null)
@@ -137,7 +149,8 @@ function Actions({ website, mayChange, onError }: ActionsProps) {
     id: "export",
     label: text("websites.export"),
     icon: "download",
-    run: () => report(read("websites.exportWebsite", { websiteId }).then(({ url }) => location.assign(atNode(url)))),
+    run: () =>
+      report(read("websites.exportWebsite", { websiteId }).then(({ url }) => location.assign(atNode(url)))),
   };
   const reprocess: MenuAction = {
     id: "reprocess",
@@ -149,7 +162,13 @@ function Actions({ website, mayChange, onError }: ActionsProps) {
     { id: "settings", label: text("websites.settings"), icon: "settings", run: () => setDialog("settings") },
     download,
     ...(isRunning || website.libraryId !== null ? [] : [reprocess]),
-    { id: "remove", label: text("websites.remove"), icon: "close", isDangerous: true, run: () => setDialog("remove") },
+    {
+      id: "remove",
+      label: text("websites.remove"),
+      icon: "close",
+      isDangerous: true,
+      run: () => setDialog("remove"),
+    },
   ];
   async function remove(key: string) {
     await removal.run({ websiteId }, key);
@@ -159,7 +178,12 @@ function Actions({ website, mayChange, onError }: ActionsProps) {
   return (
     <>
       {mayChange && (
-        <Button icon="again" isDisabled={isRunning} isPending={check.isPending} onPress={() => report(check.run({ websiteId }))}>
+        <Button
+          icon="again"
+          isDisabled={isRunning}
+          isPending={check.isPending}
+          onPress={() => report(check.run({ websiteId }))}
+        >
           {text("websites.check")}
         </Button>
       )}

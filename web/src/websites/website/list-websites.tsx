@@ -30,7 +30,10 @@ export function LibraryPage() {
   const text = useText();
   return (
     <>
-      <PageHead title={text("websites.library")} lead={<p className="soft prose">{text("websites.libraryLead")}</p>} />
+      <PageHead
+        title={text("websites.library")}
+        lead={<p className="soft prose">{text("websites.libraryLead")}</p>}
+      />
       <Websites courseId={null} mayAdd usesLibrary={false} />
     </>
   );
@@ -65,7 +68,11 @@ function Websites({ courseId, mayAdd, usesLibrary, children }: WebsitesProps) {
       <Loaded of={websites}>
         {({ items }) =>
           items.length === 0 ? (
-            <EmptyState icon="link" title={text("websites.none")} {...(mayAdd && { hint: text("websites.noneHint") })}>
+            <EmptyState
+              icon="link"
+              title={text("websites.none")}
+              {...(mayAdd && { hint: text("websites.noneHint") })}
+            >
               {actions}
             </EmptyState>
           ) : (
@@ -83,7 +90,9 @@ function Websites({ courseId, mayAdd, usesLibrary, children }: WebsitesProps) {
           )
         }
       </Loaded>
-      {isAdding && <AddWebsiteDialog courseId={courseId} usesLibrary={usesLibrary} onClose={() => setAdding(false)} />}
+      {isAdding && (
+        <AddWebsiteDialog courseId={courseId} usesLibrary={usesLibrary} onClose={() => setAdding(false)} />
+      )}
     </>
   );
 }

@@ -13,7 +13,13 @@ import "../messages.ts";
 
 const intervals = ["daily", "weekly", "monthly", "never"] as const;
 
-export function SettingsDialog({ website, onClose }: { readonly website: Website; readonly onClose: () => void }) {
+export function SettingsDialog({
+  website,
+  onClose,
+}: {
+  readonly website: Website;
+  readonly onClose: () => void;
+}) {
   const text = useText();
   const { websiteId } = website;
   const { run } = useCommand("websites.updateWebsite");
@@ -23,8 +29,19 @@ export function SettingsDialog({ website, onClose }: { readonly website: Website
     toast(text("websites.saved"));
   }
   return (
-    <FormDialog title={text("websites.settings")} draft={`website:${websiteId}`} onSubmit={save} onClose={onClose}>
-      <TextField name="title" label={text("websites.title")} defaultValue={website.title} maxLength={200} isRequired />
+    <FormDialog
+      title={text("websites.settings")}
+      draft={`website:${websiteId}`}
+      onSubmit={save}
+      onClose={onClose}
+    >
+      <TextField
+        name="title"
+        label={text("websites.title")}
+        defaultValue={website.title}
+        maxLength={200}
+        isRequired
+      />
       {website.libraryId === null && (
         <CheckFields interval={interval} onInterval={chooseInterval} pagesMax={website.pagesMax} />
       )}
