@@ -81,13 +81,7 @@ export async function pagesOf(
     search: "jonas",
   });
   const otherId = others[0]?.id ?? "";
-  const { websiteId, pageId } = await addSampleWebsite(demo.kernel, {
-    courseId,
-    title: "Why there are tides",
-    text: "The Moon pulls at the sea.",
-    number: Date.now() % 1e12,
-    now: Date.now(),
-  });
+  const { websiteId, pageId } = await libraryWebsite(demo);
   const at = `/courses/${courseId}`;
   const materialAt = (title: string) =>
     `${at}/materials/${contents.items.find((each) => each.title === title)?.materialId}`;
@@ -130,8 +124,8 @@ export async function pagesOf(
     { name: "material-recording", who: "mira", path: materialAt("A shadow through the day") },
     { name: "captions", who: "ines", path: `${materialAt("A shadow through the day")}/captions` },
     { name: "websites", who: "ines", path: `${at}/websites` },
-    { name: "website", who: "ines", path: `${at}/websites/${websiteId}` },
-    { name: "web-page", who: "mira", path: `${at}/websites/pages/${pageId}` },
+    { name: "website", who: "ines", path: `/library/${websiteId}` },
+    { name: "web-page", who: "ines", path: `/library/pages/${pageId}` },
     { name: "library", who: "ines", path: "/library" },
     { name: "announcements", who: "ines", path: `${at}/announcements` },
     { name: "announcements-student", who: "mira", path: `${at}/announcements` },
@@ -257,4 +251,21 @@ export async function pagesOf(
     { name: "cluster", who: "rowan", path: "/cluster" },
     { name: "not-found", who: "mira", path: "/nowhere" },
   ];
+}
+
+/** In the library, where it changes no other page. It's only added once. */
+async function libraryWebsite(demo: Demo): Promise<{ websiteId: string; pageId: string }> {
+  type Listed<Item> = { items: Item[] };
+  const [website] = (await demo.call<Listed<{ websiteId: string }>>("ines", "websites.listWebsites", {}))
+    .items;
+  const sample = {
+    courseId: "",
+    title: "Why there are tides",
+    text: "The Moon pulls at the sea.",
+    number: 1,
+  };
+  if (website === undefined) return addSampleWebsite(demo.kernel, { ...sample, now: Date.now() });
+  const { websiteId } = website;
+  const pages = await demo.call<Listed<{ pageId: string }>>("ines", "websites.listWebPages", { websiteId });
+  return { websiteId, pageId: pages.items[0]?.pageId ?? "" };
 }

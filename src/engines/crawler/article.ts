@@ -1,7 +1,6 @@
 /** Finds the article in a page with Mozilla's Readability, as Firefox does for its reader view. */
 import { createHash } from "node:crypto";
 import { Readability } from "@mozilla/readability";
-import { MathMLToLaTeX } from "mathml-to-latex";
 import { withoutHidden } from "#base/folding.ts";
 import { plainText } from "#base/plain-text.ts";
 import { withoutInjections } from "../chat/untrusted.ts";
@@ -21,7 +20,7 @@ export async function readArticle(document: PageElement, base: string): Promise<
   const declared = declaredMetadata(document, base);
   const headings = select(document, "h1").map(({ textContent }) => shortLine(textContent ?? ""));
   const pageTitle = shortLine(document.querySelector("title")?.textContent ?? "");
-  prepare(document, base);
+  await prepare(document, base);
   const found = new Readability(document as never, { keepClasses: true }).parse();
   const whole = htmlToMarkdown(found?.content ?? "")
     .slice(0, articleLengthMax)
@@ -51,7 +50,7 @@ export async function readArticle(document: PageElement, base: string): Promise<
 }
 
 /** Saves what Readability would lose, and removes what it would keep although no one sees it. */
-function prepare(document: PageElement, base: string): void {
+async function prepare(document: PageElement, base: string): Promise<void> {
   for (const element of select(document, "template, nav, [style]")) {
     const isHidden = hidingStyle.test(element.getAttribute("style") ?? "");
     if (isHidden || /^(template|nav)$/i.test(element.nodeName)) element.remove();
@@ -70,7 +69,7 @@ function prepare(document: PageElement, base: string): void {
   }
   for (const math of select(document, "math")) {
     const source = math.querySelector('annotation[encoding="application/x-tex"]')?.textContent;
-    const tex = source ?? MathMLToLaTeX.convert(math.outerHTML);
+    const tex = source ?? (await import("mathml-to-latex")).MathMLToLaTeX.convert(math.outerHTML);
     math.replaceWith(
       elementLike(math, "code", tex, { "data-math": math.getAttribute("display") ?? "inline" }),
     );

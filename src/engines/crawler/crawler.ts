@@ -105,7 +105,9 @@ export function createCrawler({ outbound, contactUrl, takeTurn, signal }: Crawle
         const isRedirect = response.status >= 300 && response.status < 400 && header("location") !== "";
         const next = isRedirect ? normalizedUrl(header("location"), url) : null;
         if (next === null) throw failureOf(response.status);
-        if (!mayRedirectTo(next)) throw new FetchFailure("other_site", new URL(next).host);
+        const isPermanent = response.status === 301 || response.status === 308;
+        if (!mayRedirectTo(next))
+          throw new FetchFailure(isPermanent ? "other_site" : "detour", new URL(next).host);
         url = next;
       }
       throw new FetchFailure("redirect_loop");

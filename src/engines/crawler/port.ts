@@ -1,6 +1,6 @@
 /** Fetches web pages politely, and reads them in a thread, because they come from anyone. */
 
-/** Why an address gave no page. */
+/** Why an address gave no page. It has moved to an `other_site`, or leads there for now on a `detour`. */
 export const fetchProblems = [
   "not_found",
   "robots",
@@ -13,6 +13,7 @@ export const fetchProblems = [
   "private_address",
   "redirect_loop",
   "other_site",
+  "detour",
   "too_large",
   "too_complex",
   "not_a_page",

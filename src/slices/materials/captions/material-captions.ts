@@ -11,6 +11,7 @@ import { storageRefusals } from "../material/storage.ts";
 import { changesMaterial, opensMaterial } from "../policy.ts";
 import { Caption, captionBytesMax, captionsMax, materialIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { markUnpublished } from "../transcripts/transcripts.ts";
 import { captionOf, isRecording } from "./captions.ts";
 import { readWebVtt } from "./webvtt.ts";
 
@@ -89,6 +90,7 @@ export const removeCaptions = operation({
   async handle({ input, found: { row }, tx, blobs, emit }) {
     const { materialId, captionId } = input;
     const removed = await captionFiles.drop({ tx, blobs }, { id: captionId, material_id: materialId });
+    await markUnpublished(tx, materialId, captionId);
     if (removed > 0) emit(materialUpdated, { materialId, courseId: row.course_id });
     return { captionId };
   },

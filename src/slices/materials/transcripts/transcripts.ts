@@ -58,6 +58,18 @@ export async function dropTranscript(tx: Db, materialId: string): Promise<void> 
   await tx.deleteFrom("material_transcripts").where("material_id", "=", materialId).execute();
 }
 
+/** If these captions came from the transcript, it's a draft again. */
+export async function markUnpublished(tx: Db, materialId: string, captionId: string): Promise<void> {
+  if (!(await hasTranscripts(tx))) return;
+  await tx
+    .updateTable("material_transcripts")
+    .set({ state: "draft" })
+    .where("material_id", "=", materialId)
+    .where("caption_id", "=", captionId)
+    .where("state", "=", "published")
+    .execute();
+}
+
 /** Replaces an earlier transcript. One that failed continues where it stopped, so that nothing is paid for twice. */
 export async function beginTranscript(
   { tx, actor, now, newId, enqueue }: Asking,

@@ -37,7 +37,7 @@ const outages: readonly VisitReason[] = ["unreachable", "timeout", "server_error
 export const crawl = job<{ runId: string }, { hasMore: boolean; problem: VisitReason | null }>({
   name: crawlType.name,
   title: "Check a website",
-  lane: { name: "websites", runningMax: 2, waitsWhileClosed: true },
+  lane: { name: "websites", runningMax: 2, quietMsMax: 20 * minuteMs, waitsWhileClosed: true },
   inputSchema: z.object({ runId: z.string() }),
   async run(crawling) {
     const { read, services, signal, input } = crawling;

@@ -94,6 +94,9 @@ async function findOnWebsite(tools: Tools, visiting: Visit, saved: PageHead | un
   if (raw === undefined || raw.bytes.length === 0) return { is: "gone", reason: "no_text" };
   const page = await crawler.read(raw);
   if (page.kind === "login") return { is: "failed", reason: "login" };
+  // Some sign-in pages draw their form with a script.
+  if (saved?.edition && page.article === null && raw.url !== saved.final_url)
+    return { is: "failed", reason: "no_text" };
   const links = run.mode === "fetch" ? linksToFollow(page, isStart ? raw.url : run.start_url, visiting) : [];
   const isListing = page.kind !== "page";
   if (!isListing && (page.isNoindex || fetched?.isNoindex)) return { is: "gone", reason: "noindex", links };
