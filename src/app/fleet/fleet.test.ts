@@ -1,4 +1,5 @@
 /** Nodes with different roles on one PostgreSQL, which is also their bus. `npm run prove -- fleet` has the real engines. */
+
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { on, once } from "node:events";
@@ -11,10 +12,12 @@ import { pathToFileURL } from "node:url";
 import { WebSocket } from "ws";
 import { defaultRateLimits } from "#api/http/rate-limits.ts";
 import { sharedBatch } from "#api/http/request-counts.ts";
+import { present } from "#base/assert.ts";
 import { freePorts, isFree } from "#base/free-ports.ts";
 import type { JsonObject } from "#base/json.ts";
 import { createTestDatabase } from "#engines/store/testing/postgres-cluster.ts";
-import { knownNodes } from "#slices/cluster/api.ts";
+import { activations } from "#kernel/encryption/tables.ts";
+import { knownNodes, removeNodeRow, saveHeartbeat } from "#slices/cluster/api.ts";
 import { setUpToken } from "#slices/identity/api.ts";
 import { schoolClient } from "../cluster/school-client.ts";
 import { examine } from "../commands/doctor.ts";
@@ -24,6 +27,7 @@ import { dataPathsOf } from "../settings/data-paths.ts";
 import { withoutModel } from "../testing/environment.ts";
 import { adminEmail as email, password } from "../testing/test-node.ts";
 import { eventually } from "../testing/two-processes.ts";
+import { pauseEncryptionForOlderNodes } from "./older-nodes.ts";
 
 interface Member {
   readonly node: Node;
@@ -209,6 +213,21 @@ test("a stopping node says so before it closes its port, and then leaves the lis
     (await reports()).map(({ name }) => name),
     ["live", "web", "worker"],
   );
+});
+
+test("nothing is encrypted while a node of an older version is running", async () => {
+  const { store } = web.node.kernel;
+  const { canDecrypt: _canDecrypt, ...report } = present((await reports())[0], "a report");
+  const isEncrypting = async () => {
+    await pauseEncryptionForOlderNodes(store);
+    return (await store.read(activations)).value !== null;
+  };
+  await eventually(async () => {
+    await store.write(({ database }) => saveHeartbeat(database, "older", report));
+    return !(await isEncrypting());
+  });
+  await store.write(({ database }) => removeNodeRow(database, "older"));
+  await eventually(isEncrypting);
 });
 
 test("a worker whose port is taken works without it", async () => {

@@ -1,4 +1,5 @@
 /** A node's heartbeat: every few seconds, it saves how it is doing, for the cluster page and `lyceum doctor`. */
+
 import { LRUCache } from "lru-cache";
 import { everyNode, nodeOf } from "#engines/bus/port.ts";
 import { Unavailable } from "#engines/errors.ts";
@@ -17,6 +18,7 @@ import {
 } from "#slices/cluster/api.ts";
 import { version } from "../version.ts";
 import { type CheckedEngines, checkEngines, checkReplicas, hostOf } from "./engine-checks.ts";
+import { pauseEncryptionForOlderNodes } from "./older-nodes.ts";
 
 const heartbeats = everyNode("heartbeats");
 const nodesMax = 1_000;
@@ -72,6 +74,7 @@ export function startHeartbeat(options: HeartbeatOptions): Heartbeat {
       ...options.state(),
       roles: [...config.roles],
       version,
+      canDecrypt: true,
       startedAt,
       busNode: bus.node,
       clock: { aheadMs, marginMs: latencyMs / 2 },
@@ -92,6 +95,7 @@ export function startHeartbeat(options: HeartbeatOptions): Heartbeat {
     // The list only grows when a node starts, so that is when it's trimmed.
     if (!hasTrimmed) await store.write(({ database }) => trimHeartbeats(database));
     hasTrimmed = true;
+    await pauseEncryptionForOlderNodes(store);
   }
 
   const loop = createWorkLoop({

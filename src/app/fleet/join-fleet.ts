@@ -1,4 +1,5 @@
 /** What a node on PostgreSQL does because there are others: it gets a search index, reports, and hands over its notes. */
+
 import { hostname } from "node:os";
 import { minuteMs } from "#base/time-units.ts";
 import { everyNode } from "#engines/bus/port.ts";
@@ -12,6 +13,7 @@ import { dataPathsOf } from "../settings/data-paths.ts";
 import { needsOfRoles } from "../settings/roles.ts";
 import { type Heartbeat, type HeartbeatOptions, startHeartbeat } from "./heartbeat.ts";
 import { copyIndex, serveIndexCopies } from "./index-copy.ts";
+import { pauseEncryptionForOlderNodes } from "./older-nodes.ts";
 
 /** If this many nodes can't send their index, building it is faster than asking more. */
 const indexSourcesMax = 3;
@@ -44,6 +46,7 @@ export async function joinFleet(options: FleetOptions): Promise<FleetMember> {
   const { store, services } = kernel;
   const needs = needsOfRoles(config.roles);
   const index = { ...options, folder: dataPathsOf(config).textIndex };
+  await pauseEncryptionForOlderNodes(store);
   await removeUnfinishedCopies(index.folder);
   if (needs.searchAndModels && !hasIndexFile(index.folder) && bus.status().problem === null)
     await copyIndex(await indexSources(kernel), index);

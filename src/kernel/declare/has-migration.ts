@@ -10,9 +10,13 @@ const migrationByName = prepared<Migrations>()((db, p: Parameter<{ name: string 
   db.selectFrom("_migrations").select("name").where("name", "=", p("name")),
 );
 
+export function isPostgres(database: Database): boolean {
+  return tablesOf(database).getExecutor().adapter instanceof PostgresAdapter;
+}
+
 /** Whether a migration of this version has run. On PostgreSQL, a node runs them all before it starts. */
 export async function hasMigration(database: Database, name: string): Promise<boolean> {
-  if (tablesOf(database).getExecutor().adapter instanceof PostgresAdapter) return true;
+  if (isPostgres(database)) return true;
   return (await migrationByName(database, { name })).length > 0;
 }
 

@@ -55,6 +55,8 @@ export function fileConversion(parts: {
 }): Schedule {
   const { store, blobs } = parts;
   async function convertPage(after: string): Promise<Page> {
+    // If this node lacks the key, this throws, and the work waits instead of skipping every file.
+    await store.read((database) => currentKey(database, textKeysOf(database)));
     const { value: rows } = await store.read((database) =>
       tablesOf<BlobTables>(database)
         .selectFrom("blobs")
@@ -188,6 +190,7 @@ function conversion(options: {
 async function convertTexts(store: Store, { table, columns }: EncryptedTable, after: string): Promise<Page> {
   async function findOld(database: Database) {
     const key = await currentKey(database, textKeysOf(database));
+    if (key === null) return { ids: [], old: [] };
     const rows = await tablesOf<TextTables>(database)
       .selectFrom(table)
       .select(["id", ...columns])
@@ -198,19 +201,19 @@ async function convertTexts(store: Store, { table, columns }: EncryptedTable, af
     const ids = rows.map(({ id }) => String(id));
     const old = rows.flatMap((row) =>
       textsIn(row, columns)
-        .filter(([, stored]) => keyIdOfText(stored) !== key?.id)
-        .map(([column, stored]) => ({ cell: { table, column, id: String(row.id) }, stored })),
+        .filter(([, stored]) => keyIdOfText(stored) !== key.id)
+        .map(([column, stored]) => ({ cell: { table, column, id: String(row.id) }, stored, key })),
     );
-    return { key, ids, old };
+    return { ids, old };
   }
   const { value: seen } = await store.read(findOld);
   if (seen.old.length === 0) return { ids: seen.ids, isChanged: false };
   const { value } = await store.write(async ({ database }) => {
     // Again, because someone may have edited a text in the meantime.
-    const { key, ids, old } = await findOld(database);
-    for (const { cell, stored } of old) {
+    const { ids, old } = await findOld(database);
+    for (const { cell, stored, key } of old) {
       const text = await decryptCell(database, cell, stored);
-      if (key === null || text === null) continue;
+      if (text === null) continue;
       await tablesOf<TextTables>(database)
         .updateTable(table)
         .set({ [cell.column]: encryptCell(key, cell, text) })

@@ -1,12 +1,12 @@
 /** Which master key encrypts new data, and how far older data has been converted. No key is stored here. */
 import { type Database, type Migration, tablesOf } from "#engines/store/port.ts";
-import { hasMigration } from "../declare/has-migration.ts";
+import { hasMigration, isPostgres } from "../declare/has-migration.ts";
 import { prepared } from "../declare/prepared.ts";
 
 export interface EncryptionTables {
   /** The master keys that an admin has activated. The latest is the current one. Without a row, it's the first key. */
   master_keys: { id: string; activated_at: number };
-  /** One row for each table with encrypted texts, and one for shared files, once there was something to convert. */
+  /** One row for each table with encrypted texts, and one for shared files, once there was something to convert. A row named `paused` stops encryption on PostgreSQL. */
   encryption_progress: {
     name: string;
     /** The activation that this pass is for. 0 for the first key. */
@@ -18,7 +18,7 @@ export interface EncryptionTables {
   };
 }
 
-/** It only runs when every node knows it. So it also tells when all of them can decrypt. */
+/** In a cluster, it only runs when every node knows it. So it also tells when all of them can decrypt. */
 export const encryptionMigration: Migration = {
   name: "kernel/0021-encryption",
   up: (schema) => [
@@ -43,7 +43,31 @@ const latestFirst = prepared<EncryptionTables>()((db) =>
 
 /** Latest first. Null during the upgrade that brings encryption: until then, nothing may be encrypted. */
 export async function activations(database: Database): Promise<Activation[] | null> {
-  return (await hasMigration(database, encryptionMigration.name)) ? latestFirst(database, {}) : null;
+  const isWaiting = isPostgres(database)
+    ? await isEncryptionPaused(database)
+    : !(await hasMigration(database, encryptionMigration.name));
+  return isWaiting ? null : latestFirst(database, {});
+}
+
+const pause = { name: "paused", activated_at: 0, done_up_to: "", changed_at: 0 };
+const findPause = prepared<EncryptionTables>()((db) =>
+  db.selectFrom("encryption_progress").select("name").where("name", "=", pause.name),
+);
+
+/** Whether nodes of an older version are still running on PostgreSQL. */
+export async function isEncryptionPaused(database: Database): Promise<boolean> {
+  return (await findPause(database, {})).length > 0;
+}
+
+export async function pauseEncryption(database: Database, isPaused: boolean): Promise<void> {
+  const db = tablesOf<EncryptionTables>(database);
+  if (isPaused)
+    await db
+      .insertInto("encryption_progress")
+      .values(pause)
+      .onConflict((conflict) => conflict.doNothing())
+      .execute();
+  else await db.deleteFrom("encryption_progress").where("name", "=", pause.name).execute();
 }
 
 /** Makes this key the current one, even if the clock was set back. */

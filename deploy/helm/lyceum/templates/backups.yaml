@@ -4,7 +4,7 @@
 {{- $hasFiles := and $isFleet .Values.fleet.filesClaim }}
 {{- $settings := dict "data" "/data/school" "master-key" "/secrets/school/master-key" }}
 {{- if $hasFiles }}{{ $_ := set $settings "blobs-url" "file:///files" }}{{ end }}
-# Only where the school is. Other settings can need what only its own pods have, such as a token.
+{{- /* Only where the school is. Other settings can need what only its own pods have, such as a token. */}}
 {{- $settings = mergeOverwrite $settings (pick .Values.settings "data" "blobs-url" "database-url") }}
 apiVersion: batch/v1
 kind: CronJob

@@ -1,4 +1,4 @@
-import { readFile } from "node:fs/promises";
+import { buffer } from "node:stream/consumers";
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
@@ -46,7 +46,7 @@ export const addCaptions = operation({
     const file = uploadOf({ blob });
     if (file.bytes > captionBytesMax)
       throw new Refusal("too_large", `Captions can have at most ${captionBytesMax} bytes.`);
-    const bytes = await readFile(await services.blobs.localPath(file.sha256));
+    const bytes = await buffer(await services.blobs.open(file.sha256));
     const verdict = readWebVtt(decode(bytes));
     if ("cues" in verdict) return;
     const { line, message: reason } = verdict;

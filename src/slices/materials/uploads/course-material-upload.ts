@@ -2,6 +2,7 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
 import { titleOfDocument } from "#engines/inspector/passages/title.ts";
+import { readableKindOf, readingTypeOf } from "#engines/inspector/port.ts";
 import { columnsOfFile } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Services } from "#kernel/declare/services.ts";
@@ -47,7 +48,9 @@ export const courseMaterialUpload = operation({
   async prepare({ input, blob, services }) {
     const file = uploadOf({ blob });
     const { pages } = await checkedFile(file, services);
-    if (!input.titleFromDocument) return { pages, heading: null };
+    // Asking for the path of a video would decrypt gigabytes.
+    const hasText = readableKindOf(readingTypeOf(file.mediaType, file.fileName)) !== null;
+    if (!input.titleFromDocument || !hasText) return { pages, heading: null };
     const path = await services.blobs.localPath(file.sha256);
     return { pages, heading: await titleOfDocument(services.inspector, { ...file, path }, file.sentBy) };
   },
