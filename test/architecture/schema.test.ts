@@ -99,6 +99,7 @@ const notPersonal: Readonly<Record<string, string>> = {
   "assignments.instructions": "course content",
   "assignment_attachment_versions.file_name": "course content",
   "cluster_nodes.name": "the name of a machine",
+  "encryption_progress.name": "the name of a table",
   "school_move.place": "the address of a database",
   "submission_files.place": "its place among the files of an attempt",
 };

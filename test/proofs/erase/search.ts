@@ -3,6 +3,7 @@ import fs from "node:fs";
 import { join, relative } from "node:path";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
+import { gunzipSync } from "node:zlib";
 import { nameIn } from "#engines/encryption/file-header.ts";
 import { decryptFile } from "#engines/encryption/files.ts";
 import type { Keys } from "#engines/encryption/keys.ts";
@@ -14,7 +15,7 @@ export interface Found {
   readonly places: ReadonlyMap<string, number>;
 }
 
-/** Searches `folder`, including the names of files. */
+/** Searches `folder`, including the names of files and what is compressed in the log archive. */
 export function searchFolder(folder: string, words: readonly string[]): Found {
   const forms = [...new Set(words.flatMap(formsOf))];
   const places = new Map<string, number>();
@@ -25,7 +26,7 @@ export function searchFolder(folder: string, words: readonly string[]): Found {
     const name = relative(folder, path);
     let count = forms.filter((form) => Buffer.from(entry.name).includes(form)).length;
     if (entry.isFile()) {
-      const content = fs.readFileSync(path);
+      const content = path.endsWith(".gz") ? gunzipSync(fs.readFileSync(path)) : fs.readFileSync(path);
       files++;
       bytes += content.length;
       for (const form of forms) count += countOf(content, form);

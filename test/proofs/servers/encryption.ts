@@ -3,10 +3,13 @@
  * what people sent. It fails if anything is found in another place than docs/reports/encryption.md says, or isn't found
  * where the report says it is. In between, the master key is rotated, and a stored byte is changed.
  */
+
 import assert from "node:assert/strict";
 import { hash } from "node:crypto";
+import { globSync } from "node:fs";
 import { copyFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -31,7 +34,11 @@ export const hasSample = false;
 /** What people send, each with a word of its own, and where a search of the stopped school must find that word. */
 const sent = {
   submission: { what: "a submitted file", word: "zqsubmission", places: [] },
-  material: { what: "the text of a material", word: "zqmaterial", places: ["search index"] },
+  material: {
+    what: "the text of a material",
+    word: "zqmaterial",
+    places: ["database", "log", "log archive", "search index"],
+  },
   fileName: {
     what: "a file's name",
     word: "zqfilename",
@@ -83,7 +90,13 @@ export async function prove({ print }: ProofOptions): Promise<void> {
       const places = files.map((file) => kindsOfPlaces.find(([pattern]) => pattern.test(file))?.[1] ?? file);
       return { what, word, places: [...new Set(places)].sort() };
     });
-    for (const { what, places } of found) print(`${what}: ${places.join(", ") || "nowhere"}`);
+    const rows = rowsIn(dataPathsOf(config).store);
+    for (const { what, word, places } of found) {
+      const tables = [...rows].flatMap(([table, text]) => (text.includes(word) ? [table] : []));
+      print(
+        `${what}: ${places.join(", ") || "nowhere"}${tables.length > 0 ? ` (in ${tables.join(", ")})` : ""}`,
+      );
+    }
     assert.deepEqual(found, Object.values(sent));
 
     // The search works: with the key, it finds the file in the backup. The private texts are still encrypted in there.
@@ -208,6 +221,19 @@ async function useSchool(cluster: TestCluster): Promise<() => Promise<void>> {
     assert.match(JSON.stringify(await teacher.ask("chat.listMessages", { roomId })), /zqdirect/);
     assert.match(JSON.stringify(await student.ask("tutor.listConversations", { courseId })), /zqquestion/);
   };
+}
+
+/** The rows of each table of a stopped node, as one text. */
+function rowsIn(storeFolder: string): Map<string, string> {
+  const [file = ""] = globSync(join(storeFolder, "*/state.db"));
+  using database = new DatabaseSync(file, { readOnly: true });
+  const tables = database.prepare("select name from sqlite_schema where type = 'table'").all();
+  return new Map(
+    tables.map(({ name }) => [
+      String(name),
+      JSON.stringify(database.prepare(`select * from "${name}"`).all()),
+    ]),
+  );
 }
 
 /** Follows docs/operate/encryption.md. */
