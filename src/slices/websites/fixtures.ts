@@ -21,7 +21,8 @@ export interface TestSite extends TestServer {
 export async function serveSite(
   contents: Readonly<Record<string, string | ((request: Request) => Response)>>,
 ): Promise<TestSite> {
-  const pages = new Map(Object.entries({ "/robots.txt": "User-agent: *\nCrawl-delay: 0\n", ...contents }));
+  const pages = new Map(Object.entries(contents));
+  if (!pages.has("/robots.txt")) pages.set("/robots.txt", "User-agent: *\nCrawl-delay: 0\n");
   const requests: string[] = [];
   function answer(request: Request, path: string): Response {
     const page = pages.get(path) ?? pages.get("*");

@@ -33,6 +33,7 @@ const questionsMax = 25;
 const [changedFile, removedFile] = ["01-03-variables.md", "01-07-comments.md"];
 
 type Book = ReadonlyMap<string, string>;
+type Screenshots = ReturnType<typeof screenshotsIn>;
 type Print = ProofOptions["print"];
 
 const pathOf = (file: string) => `/book/${file.replace(/\.md$/, ".html")}`;
@@ -68,8 +69,6 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   );
   assert(requests.length <= book.size + 2, "only the page that was being fetched is fetched again");
   await compareTexts(demo, websiteId, book, print);
-  await indexed(demo);
-  await askQuestions(demo, courseId, print);
 
   const addition = "A quokka variable is one that is assigned exactly once and never read.";
   site.pages.set(
@@ -88,7 +87,11 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   );
   const count = (change: string) => events.filter(({ type }) => type === `web_page.${change}`).length;
   assert.deepEqual(["added", "changed", "removed"].map(count), [book.size, 1, 1]);
+  const screenshots = screenshotsIn("websites");
+  await lookAsInstructor(demo, { courseId, websiteId }, screenshots);
+
   await indexed(demo);
+  await askQuestions(demo, courseId, print);
   const { citations } = await askTutor(demo, "mira", { courseId, question: "How do I write a comment?" });
   assert(
     !citations.some(({ origin }) => origin?.url.endsWith(pathOf(removedFile))),
@@ -103,7 +106,8 @@ export async function prove({ print }: ProofOptions): Promise<void> {
     recommended.items.some(({ kind }) => kind === "web_page"),
     "pages are recommended",
   );
-  await lookInBrowser(demo, { courseId, websiteId, addition });
+  await lookAsStudent(demo, { courseId, addition }, screenshots);
+  assert.deepEqual(screenshots.problems, []);
   print(
     "the changed page is quoted, its citation says where and when it was fetched, and opens at the quote",
   );
@@ -213,7 +217,7 @@ async function askQuestions(demo: Demo, courseId: string, print: Print): Promise
     .trim()
     .split("\n")
     .map((line): { question: string; kind: string; files: string[] } => JSON.parse(line))
-    .filter(({ kind }) => kind === "answerable")
+    .filter(({ kind, files }) => kind === "answerable" && !files.includes(removedFile))
     .filter((_, at, all) => at % Math.ceil(all.length / questionsMax) === 0);
   let right = 0;
   for (const { question, files } of questions) {
@@ -229,11 +233,11 @@ async function askQuestions(demo: Demo, courseId: string, print: Print): Promise
   assert(right >= 0.6 * questions.length);
 }
 
-async function lookInBrowser(
+async function lookAsStudent(
   demo: Demo,
-  { courseId, websiteId, addition }: Record<"courseId" | "websiteId" | "addition", string>,
+  { courseId, addition }: Record<"courseId" | "addition", string>,
+  { look }: Screenshots,
 ) {
-  const { look, problems } = screenshotsIn("websites");
   const { page, source } = await askInBrowser(demo, courseId, "What is a quokka variable?");
   await source.getByText(/Outside the course: 127\.0\.0\.1:\d+, fetched /).waitFor();
   await look(page, "answer");
@@ -242,7 +246,13 @@ async function lookInBrowser(
     `String([...(CSS.highlights.get("cited") ?? [])][0]).includes(${JSON.stringify(addition)})`,
   );
   await look(page, "article");
+}
 
+async function lookAsInstructor(
+  demo: Demo,
+  { courseId, websiteId }: Record<"courseId" | "websiteId", string>,
+  { look }: Screenshots,
+) {
   const teacher = await demo.openAs("ines", `/courses/${courseId}/websites/${websiteId}`);
   await teacher.getByRole("list", { name: "Pages" }).waitFor();
   await look(teacher, "pages");
@@ -259,5 +269,4 @@ async function lookInBrowser(
   await teacher.getByRole("dialog").getByRole("button", { name: "Add website" }).click();
   await teacher.getByText("The site can't be reached.").waitFor();
   await look(teacher, "down");
-  assert.deepEqual(problems, []);
 }

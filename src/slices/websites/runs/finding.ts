@@ -54,7 +54,9 @@ export async function findAt(tools: Tools, visiting: Visit): Promise<Finding> {
   } catch (error) {
     if (!(error instanceof FetchFailure)) throw error;
     const { problem: reason, detail } = error;
-    return { is: lastingProblems.includes(reason) ? "gone" : "failed", reason, detail };
+    return lastingProblems.includes(reason)
+      ? { is: "gone", reason, detail }
+      : { is: "failed", reason, detail };
   }
 }
 

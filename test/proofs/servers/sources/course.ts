@@ -42,7 +42,7 @@ export async function askTutor(demo: Demo, who: PersonKey, input: { courseId: st
     requestId: "proof",
     origin: { door: "internal", address: null, agent: "proof" },
   });
-  return wholeAnswer((await Array.fromAsync(pieces)) as Piece[]);
+  return wholeAnswer(await Array.fromAsync(pieces as AsyncIterable<unknown> as AsyncIterable<Piece>));
 }
 
 /** Asks on the tutor's page. Returns the page and the link of the first source. */
