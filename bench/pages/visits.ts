@@ -42,7 +42,7 @@ export async function visitsOf(browser: Browser, url: string): Promise<ReadonlyM
 }
 
 async function signIn(browser: Browser, url: string, who: PersonKey): Promise<Page> {
-  const page = await browser.newPage({ baseURL: url });
+  const page = await browser.newPage({ baseURL: url, serviceWorkers: "block" });
   await page.request.post("/api/v1/identity/sign-in", {
     headers: { "lyceum-session": "cookie" },
     data: { email: people[who].email, password },

@@ -39,7 +39,10 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
 async function timesUntilShown({ nodes, courseId, password, announce }: LiveSchool): Promise<number[]> {
   const browser = await launchBrowser();
   try {
-    const page = await browser.newPage({ baseURL: present(nodes.at(-1), "a node").child.url });
+    const page = await browser.newPage({
+      baseURL: present(nodes.at(-1), "a node").child.url,
+      serviceWorkers: "block",
+    });
     await page.request.post("/api/v1/identity/sign-in", {
       headers: { "lyceum-session": "cookie" },
       data: { email: people.mira.email, password },

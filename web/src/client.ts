@@ -126,39 +126,51 @@ export async function read<Name extends ReadName>(
   return (await readAnswer(name, input, signal)).output;
 }
 
-/** The same, with the digest that live updates need. */
-export function readAnswer<Name extends ReadName>(
+export interface ReadAnswer<Name extends ReadName> {
+  readonly output: ReadOutput<Name>;
+  /** What live updates need to tell whether the answer has changed. */
+  readonly digest: string | null;
+}
+
+/** The same, with the digest. */
+export let readAnswer: typeof readOnce = (name, input, signal) =>
+  patiently(() => readOnce(name, input, signal), signal);
+
+/** Lets the app answer from the device while it's offline. The sign-in page doesn't load that code. */
+export function readWith(reader: typeof readOnce): void {
+  readAnswer = reader;
+}
+
+/** Asks the school once. */
+export async function readOnce<Name extends ReadName>(
   name: Name,
   input: ReadInput<Name>,
   signal?: AbortSignal,
-): Promise<{ readonly output: ReadOutput<Name>; readonly digest: string | null }> {
+): Promise<ReadAnswer<Name>> {
   const query = new URLSearchParams();
   for (const [field, value] of Object.entries(input))
     for (const each of [value].flat())
       if (each !== undefined)
         query.append(field, typeof each === "object" ? JSON.stringify(each) : String(each));
-  const path = query.size === 0 ? pathOf(name) : `${pathOf(name)}?${query}`;
-  const init = {
+  const response = await responseTo(query.size === 0 ? pathOf(name) : `${pathOf(name)}?${query}`, {
     headers: { accept: "application/json", ...sessionHeaders, ...announced },
-    ...(signal ? { signal } : {}),
-  };
-  return patiently(async () => {
-    const response = await responseTo(path, init);
-    return { output: await response.json(), digest: response.headers.get("lyceum-digest") };
-  }, signal);
+    signal: signal ?? null,
+  });
+  return { output: await response.json(), digest: response.headers.get("lyceum-digest") };
 }
 
 /**
  * Runs a command. If the school can't be reached, it's sent again with the same key, so it only happens once. Pass
- * `key` to repeat a command whose outcome is unknown.
+ * `key` to repeat a command whose outcome is unknown. `signal` stops waiting, but the command may still have run.
  */
 export function command<Name extends CommandName>(
   name: Name,
   input: CommandInput<Name>,
   key: string = crypto.randomUUID(),
+  signal?: AbortSignal,
 ): Promise<CommandOutput<Name>> {
-  const init = post(input, key, "application/json");
-  return patiently(() => send(pathOf(name), init)) as Promise<CommandOutput<Name>>;
+  const init = { ...post(input, key, "application/json"), signal: signal ?? null };
+  return patiently(() => send(pathOf(name), init), signal) as Promise<CommandOutput<Name>>;
 }
 
 /** Sends a command once and without a key. For commands that are safe to repeat, from callers that retry themselves. */

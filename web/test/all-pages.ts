@@ -102,6 +102,8 @@ export async function pagesOf(
     { name: "home-student", who: "mira", path: "/" },
     { name: "home-instructor", who: "ines", path: "/" },
     { name: "home-admin", who: "rowan", path: "/" },
+    { name: "offline", who: "mira", path: "/offline" },
+    { name: "share", who: "mira", path: "/share" },
     { name: "courses", who: "mira", path: "/courses" },
     { name: "course-settings", who: "ines", path: `${at}/settings` },
     { name: "course-copy", who: "ines", path: `${at}/copy` },

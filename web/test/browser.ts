@@ -25,6 +25,25 @@ const chromiumPaths: Partial<Record<NodeJS.Platform, readonly string[]>> = {
   darwin: ["/Applications/Chromium.app/Contents/MacOS/Chromium"],
 };
 
+/** How every test starts its browser. */
+export const commonOptions: LaunchOptions = {
+  chromiumSandbox: false,
+  args: [
+    "--no-zygote",
+    "--disable-gpu",
+    "--disable-quic",
+    "--disable-background-networking",
+    "--disable-component-update",
+    "--disable-sync",
+    "--no-first-run",
+    "--font-render-hinting=none",
+    // A camera, microphone and screen for live classes, whose media server is on this machine.
+    "--use-fake-device-for-media-stream=fps=5",
+    "--use-fake-ui-for-media-stream",
+    "--allow-loopback-in-peer-connection",
+  ],
+};
+
 export const noBrowser =
   "No Chrome, Edge or Chromium was found. Install one, or name its program in LYCEUM_TEST_BROWSER.";
 
@@ -67,22 +86,5 @@ export function candidates({ platform, arch }: Machine, chosen?: string): readon
 async function start(options: LaunchOptions): Promise<Browser> {
   // It takes half a second to load, and every run of tests imports this file.
   const { chromium } = await import("playwright-core");
-  return chromium.launch({
-    chromiumSandbox: false,
-    args: [
-      "--no-zygote",
-      "--disable-gpu",
-      "--disable-quic",
-      "--disable-background-networking",
-      "--disable-component-update",
-      "--disable-sync",
-      "--no-first-run",
-      "--font-render-hinting=none",
-      // A camera, microphone and screen for live classes, whose media server is on this machine.
-      "--use-fake-device-for-media-stream=fps=5",
-      "--use-fake-ui-for-media-stream",
-      "--allow-loopback-in-peer-connection",
-    ],
-    ...options,
-  });
+  return chromium.launch({ ...commonOptions, ...options });
 }

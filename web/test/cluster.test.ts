@@ -40,7 +40,12 @@ after(async () => {
 });
 
 async function openAs(who: "ines" | "rowan", url: string, path: string): Promise<[Page, BrowserContext]> {
-  const context = await browser.newContext({ baseURL: url, reducedMotion: "reduce", locale: "en-GB" });
+  const context = await browser.newContext({
+    baseURL: url,
+    reducedMotion: "reduce",
+    locale: "en-GB",
+    serviceWorkers: "block",
+  });
   const response = await context.request.post("/api/v1/identity/sign-in", {
     headers: { "lyceum-session": "cookie", origin: url },
     data: { email: people[who].email, password: cluster.password },

@@ -46,6 +46,8 @@ interface DemoOptions {
   readonly moreSlices?: readonly Slice[];
   /** Gets the data folder, so that another process can use it first. */
   readonly beforeStart?: (data: string) => Promise<void>;
+  /** A folder with another build of the web app. */
+  readonly ownBuild?: string;
 }
 
 /** Each demo uses the port of the one before, because tabs only keep their compiled code for the same address. */
@@ -54,9 +56,9 @@ let lastPort = 0;
 /** With an empty `environment`, it has the embedding model. The course with a history takes seconds to add. */
 export async function openDemo(
   environment: Record<string, string> = withoutModel,
-  { withHistory = false, moreSlices = [], beforeStart }: DemoOptions = {},
+  { withHistory = false, moreSlices = [], beforeStart, ownBuild }: DemoOptions = {},
 ): Promise<Demo> {
-  const webRoot = await builtWeb(() => {});
+  const webRoot = ownBuild ?? (await builtWeb(() => {}));
   const folder = await mkdtemp(join(tmpdir(), "lyceum-demo-"));
   const data = join(folder, "data");
   await copyDemoSchool(data);

@@ -249,6 +249,7 @@ export async function signIn({ browser, url, password }: School, name: string): 
     locale: "en-GB",
     timezoneId: "Europe/Berlin",
     reducedMotion: "reduce",
+    serviceWorkers: "block",
   });
   context.setDefaultTimeout(60_000);
   const page = await context.newPage();

@@ -9,6 +9,8 @@ export interface Look {
   readonly width?: number;
   readonly height?: number;
   readonly scheme?: "light" | "dark";
+  /** Only for a new profile. */
+  readonly hasServiceWorker?: boolean;
 }
 
 /** The tabs of one school. Each has its own profile, so its own cookies and storage. */
@@ -51,6 +53,8 @@ export async function openTabs(url: string): Promise<Tabs> {
       timezoneId: "Europe/Berlin",
       locale: "en-GB",
       baseURL: url,
+      // With one, the app answers from the device and queues work, and `route` misses requests.
+      serviceWorkers: look.hasServiceWorker ? "allow" : "block",
     });
 
   async function giveBack(): Promise<void> {

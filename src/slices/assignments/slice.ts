@@ -56,6 +56,7 @@ import { grading } from "./migrations/0003-grading.ts";
 import { movedAttempts } from "./migrations/0004-moved-attempts.ts";
 import { waivedLateness } from "./migrations/0005-waived-lateness.ts";
 import { annotations } from "./migrations/0006-annotations.ts";
+import { queuedAttempts } from "./migrations/0007-queued-attempts.ts";
 import { assignmentsNotifications } from "./notifications.ts";
 import { assignmentsPerson } from "./personal-data/person-life.ts";
 import { getGradeRelease } from "./release/get-grade-release.ts";
@@ -151,7 +152,15 @@ export const assignmentsSlice = {
     removeAnnotation,
     listAnnotations,
   ],
-  migrations: [assignments, settingAndHandingIn, grading, movedAttempts, waivedLateness, annotations],
+  migrations: [
+    assignments,
+    settingAndHandingIn,
+    grading,
+    movedAttempts,
+    waivedLateness,
+    annotations,
+    queuedAttempts,
+  ],
   tables: assignmentsTables,
   things: assignmentsThings,
   jobs: [applyRubricJob, lateDeductionsJob, releaseJob],

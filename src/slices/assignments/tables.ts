@@ -130,6 +130,8 @@ export interface SubmissionAttemptsTable extends FileColumns {
   /** The receipt as issued, with its signature. Null for attempts older than receipts. */
   receipt_text: string | null;
   withdrawn_at: number | null;
+  /** When the student's device says it was queued offline. Only shown, and decides nothing. Missing during an upgrade. */
+  queued_at?: number | null;
 }
 
 /** The second and further files of an attempt. */

@@ -31,7 +31,12 @@ export function stageOf(school: QuizSchool, browser: Browser, folder: string) {
       device: keyof typeof devices,
       baseURL = school.urls[0],
     ): Promise<Page> {
-      const context = await browser.newContext({ ...devices[device], baseURL, reducedMotion: "reduce" });
+      const context = await browser.newContext({
+        ...devices[device],
+        baseURL,
+        reducedMotion: "reduce",
+        serviceWorkers: "block",
+      });
       const response = await context.request.post("/api/v1/identity/sign-in", {
         headers: { "lyceum-session": "cookie" },
         data: { email, password: fixturePassword },

@@ -24,7 +24,7 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   cleanUp.defer(() => demo.close());
   await demo.call("mira", "notices.updateNoticePreferences", { version: 1, quietFrom: null, quietTo: null });
 
-  const profile = await demo.profileOf("mira");
+  const profile = await demo.profileOf("mira", { hasServiceWorker: true });
   await profile.grantPermissions(["notifications"]);
   const { endpoint, ...keys } = service.subscription;
   await profile.addInitScript(`{

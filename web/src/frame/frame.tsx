@@ -12,6 +12,8 @@ import { usePages, useRead } from "../data.ts";
 import { openDraftsOf } from "../drafts.ts";
 import { usePush } from "../notices/use-push.ts";
 import { countMax, useReadNotices } from "../notices/use-read-notices.ts";
+import { OfflineBanner } from "../offline/banner.tsx";
+import { useDevice } from "../offline/use-device.ts";
 import { renewInMs } from "../session.ts";
 import { ArchivedBanner } from "../shared/course/if-open.tsx";
 import { TutorDock } from "../tutor/chat/dock.tsx";
@@ -76,6 +78,7 @@ function FrameOf({ me }: { readonly me: Me }) {
   useKeptFocus();
   useReadNotices(me.view !== null);
   usePush(me);
+  useDevice(me);
   return (
     <div className="frame">
       <a className="skip-link" href="#main">
@@ -222,12 +225,14 @@ function ConnectionBanner() {
   const state = useSyncExternalStore(onConnection, connection);
   return (
     <div role="status">
-      {state !== "fine" && (
-        <p className="connection">
-          {text(`connection.${state}`)}
-          {(state === "moved" || state === "lost") && <OtherNodes />}
-        </p>
-      )}
+      <OfflineBanner>
+        {state !== "fine" && (
+          <p className="connection">
+            {text(`connection.${state}`)}
+            {(state === "moved" || state === "lost") && <OtherNodes />}
+          </p>
+        )}
+      </OfflineBanner>
     </div>
   );
 }

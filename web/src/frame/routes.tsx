@@ -21,6 +21,7 @@ import { modelsRoutes } from "../models/routes.ts";
 import { moderationRoutes } from "../moderation/routes.ts";
 import { noticesRoutes } from "../notices/routes.ts";
 import { observersRoutes } from "../observers/routes.ts";
+import { offlineRoutes } from "../offline/routes.ts";
 import { practiceRoutes } from "../practice/routes.ts";
 import { predictionsRoutes } from "../predictions/routes.ts";
 import { progressRoutes } from "../progress/routes.ts";
@@ -72,6 +73,7 @@ const routes = [
   ...predictionsRoutes,
   ...noticesRoutes,
   ...observersRoutes,
+  ...offlineRoutes,
   ...progressRoutes,
   ...proposalsRoutes,
   ...moderationRoutes,

@@ -1,6 +1,7 @@
 /** The first script in the HTML. It starts the page's reads, and keeps their answers until the app takes over. */
-import { readAnswer } from "../client.ts";
+import { readAnswer, readWith } from "../client.ts";
 import type { ReadInput, ReadName } from "../contract.ts";
+import { readOrRecall } from "../offline/saved/read-or-recall.ts";
 import type { HeadStart, Reader } from "./head-start.ts";
 
 type Answer<Name extends ReadName> = ReturnType<typeof readAnswer<Name>>;
@@ -26,11 +27,17 @@ const reader: Reader = {
   },
 };
 
-const ofPage = Object.values(declared)
-  .flat()
-  .flatMap((load) => load(location.pathname, reader));
+readWith(readOrRecall);
+const ofPage = loadPage(location.pathname, reader);
 // The page shows errors when it asks for the same data.
 const loading = Promise.allSettled(ofPage.length === 0 ? [] : [...ofPage, ...loadFrame(reader)]);
+
+/** The reads and the code of the page at this address. Empty if it has no head start. */
+export function loadPage(pathname: string, using: Reader): readonly Promise<unknown>[] {
+  return Object.values(declared)
+    .flat()
+    .flatMap((load) => load(pathname, using));
+}
 
 /** What the menu and the banners show. */
 export function loadFrame({ read, pages }: Reader): readonly Promise<unknown>[] {

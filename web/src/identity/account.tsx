@@ -2,10 +2,13 @@
 
 import { useState } from "react";
 import { command } from "../client.ts";
-import { countDrafts, forgetDraftsAtSignOut } from "../drafts.ts";
+import { countDrafts } from "../drafts.ts";
 import { useMe } from "../frame/me.ts";
 import { ConsentSection } from "../models/set-consent.tsx";
 import { ObserversSection } from "../observers/get-observers.tsx";
+import { DeviceSection } from "../offline/account-section.tsx";
+import { forgetAtSignOut } from "../offline/forget.ts";
+import { groupEntries, isUnsent, useOutbox } from "../offline/outbox/outbox.ts";
 import { ResearchConsentSection } from "../predictions/set-research-consent.tsx";
 import { PersonalizationSection } from "../skills/set-personalization.tsx";
 import { Button } from "../ui/button.tsx";
@@ -34,6 +37,7 @@ export function AccountPage() {
     <>
       <PageHead title={text("account.title")} actions={<SignOut />} />
       <Profile />
+      <DeviceSection />
       <SessionsSection />
       <UploadsSection />
       <LinkedAccountsSection />
@@ -107,16 +111,18 @@ function SignOut() {
   const [isPending, setPending] = useState(false);
   const [error, setError] = useState<unknown>(null);
   const [isAsking, setAsking] = useState(false);
+  const { person } = useMe();
+  const unsent = groupEntries(useOutbox().filter(isUnsent)).length;
 
   async function signOut() {
     await command("identity.logout", {});
-    forgetDraftsAtSignOut();
+    await forgetAtSignOut(person.id);
     // Reload, so that nothing of this person stays in memory.
     location.assign("/sign-in");
   }
 
   function press() {
-    if (countDrafts() > 0) return setAsking(true);
+    if (unsent + countDrafts() > 0) return setAsking(true);
     setPending(true);
     setError(null);
     signOut().catch((failure: unknown) => {
@@ -132,14 +138,15 @@ function SignOut() {
         {text("account.signOut")}
       </Button>
       <ConfirmDialog
-        title={text("account.signOutTitle")}
+        title={text(unsent > 0 ? "account.signOutUnsentTitle" : "account.signOutTitle")}
         isOpen={isAsking}
         onClose={() => setAsking(false)}
         confirmLabel={text("account.signOut")}
         cancelLabel={text("cancel")}
         onConfirm={signOut}
       >
-        <p>{text("account.signOutDrafts", { count: countDrafts() })}</p>
+        {unsent > 0 && <p>{text("account.signOutUnsent", { count: unsent })}</p>}
+        {countDrafts() > 0 && <p>{text("account.signOutDrafts", { count: countDrafts() })}</p>}
       </ConfirmDialog>
     </>
   );

@@ -2,7 +2,7 @@
 
 import { loadCourseLayout } from "../courses/load-layout.ts";
 import { headStart } from "../head-start/head-start.ts";
-import { contentsPageSize } from "./contents/contents-page-size.ts";
+import { contentsPageSize } from "../shared/course/contents-page-size.ts";
 
 export const headStarts = [
   headStart("/courses/$courseId", ({ courseId }, { read, pages }) => [

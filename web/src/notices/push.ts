@@ -1,6 +1,7 @@
-/** Push notifications in this browser. The service worker is only installed for people who turn them on. */
+/** Push notifications in this browser. */
 import type { PushMessage } from "../../../src/base/push-message.ts";
 import { command } from "../client.ts";
+import { registerServiceWorker } from "../offline/device.ts";
 import { pushOwner, setPushOwner } from "./push-owner.ts";
 
 export interface PushSession {
@@ -15,7 +16,7 @@ export function isPushSupported(): boolean {
 /** Call it right from a click, because browsers only ask for permission then. Returns whether people allowed it. */
 export async function turnOnPush(session: PushSession): Promise<boolean> {
   if ((await Notification.requestPermission()) !== "granted") return false;
-  await navigator.serviceWorker.register("/service-worker.js");
+  await registerServiceWorker();
   await subscribe(session);
   return true;
 }

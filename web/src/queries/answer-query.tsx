@@ -16,6 +16,7 @@ import { useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
 import { useAttachments } from "./attachments.tsx";
 import { useForumSettings } from "./forum/settings.tsx";
+import { forumPath, post } from "./post.ts";
 import type { Answer } from "./posts.tsx";
 import "./messages.ts";
 
@@ -41,9 +42,7 @@ export interface AnswerFormProps {
 
 export function AnswerForm({ thread, manner, isStaff, replyTo, onCancelReply, onSent }: AnswerFormProps) {
   const text = useText();
-  const { queryId, courseId, answerCount, isOwn, assignmentId } = thread.query;
-  const answering = useCommand("queries.answerQuery");
-  const following = useCommand("queries.followUpQuery");
+  const { queryId, courseId, title, answerCount, isOwn, assignmentId } = thread.query;
   const draft = `answer:${queryId}`;
   const [body, setBody] = useState("");
   const [isAnonymous, setAnonymous] = useState(false);
@@ -63,13 +62,21 @@ export function AnswerForm({ thread, manner, isStaff, replyTo, onCancelReply, on
   async function send(_fields: unknown, key: string) {
     const input = { queryId, body, attachmentIds: files.ids, replyTo: replyTo?.answerId };
     const answersSeen = manner === "reply" ? undefined : seen.current;
+    const about = { key, title, text: body, path: forumPath(courseId, queryId) };
     try {
       // If the course has stopped allowing it, the server refuses. The name must not appear instead.
-      onSent(
-        await (manner === "followUp"
-          ? following.run(input, key)
-          : answering.run({ ...input, answersSeen, anonymous: isAnonymous }, key)),
-      );
+      const sent = await (manner === "followUp"
+        ? post({ ...about, operation: "queries.followUpQuery", input })
+        : post({
+            ...about,
+            operation: "queries.answerQuery",
+            input: { ...input, answersSeen, anonymous: isAnonymous },
+          }));
+      if (sent === null) onCancelReply();
+      else {
+        onSent(sent);
+        toast(text(texts[manner].done));
+      }
     } catch (error) {
       if (error instanceof CallError && error.code === "answered_meanwhile")
         seen.current = Number.MAX_SAFE_INTEGER;
@@ -77,7 +84,6 @@ export function AnswerForm({ thread, manner, isStaff, replyTo, onCancelReply, on
     }
     setBody("");
     files.forget();
-    toast(text(texts[manner].done));
   }
   const others = thread.answering.map(({ name }) => name).join(", ");
   const isGraded = manner === "reply" && assignmentId !== null && !isStaff;

@@ -4,7 +4,7 @@ import { Link, useLocation, useNavigate, useParams } from "@tanstack/react-route
 import { useState } from "react";
 import { AttachmentsField } from "../attachments/attachments-field.tsx";
 import type { Course } from "../contract.ts";
-import { useCommand, useRead } from "../data.ts";
+import { useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
 import { isOpen } from "../shared/course/course-context.ts";
 import { RichTextField } from "../shared/editor/rich-text-field.tsx";
@@ -21,6 +21,7 @@ import { aboutFrom, type QuerySubject, useSubjectTitle } from "./about.tsx";
 import { useAttachments } from "./attachments.tsx";
 import { CourseCrumbs } from "./crumbs.tsx";
 import { CategorySelect, useForumSettings } from "./forum/settings.tsx";
+import { forumPath, post } from "./post.ts";
 import { Similar } from "./similar.tsx";
 import "./messages.ts";
 import "./queries.css";
@@ -64,7 +65,7 @@ function Ask({ course }: { readonly course: Course }) {
               replace: true,
             })
           }
-          onCancel={() => void navigate({ to: "/courses/$courseId/queries", params: { courseId } })}
+          onLeave={() => void navigate({ to: "/courses/$courseId/queries", params: { courseId } })}
         />
       ) : (
         <EmptyState
@@ -92,13 +93,13 @@ interface AskFormProps {
   /** The text to start with. */
   readonly begun?: string;
   readonly onAsked: (queryId: string) => Promise<void> | void;
-  readonly onCancel: () => void;
+  /** People have canceled, or their question is waiting in the outbox. */
+  readonly onLeave: () => void;
 }
 
-export function AskForm({ course, subject, begun = "", onAsked, onCancel }: AskFormProps) {
+export function AskForm({ course, subject, begun = "", onAsked, onLeave }: AskFormProps) {
   const text = useText();
   const { courseId } = course;
-  const { run } = useCommand("queries.createQuery");
   const [about, setAbout] = useState(subject);
   // A question that comes from the tutor has its own draft, so that neither replaces the other.
   const draft = `question:${courseId}${begun.slice(0, titleLengthMax)}`;
@@ -124,8 +125,9 @@ export function AskForm({ course, subject, begun = "", onAsked, onCancel }: AskF
       return navigate({ to: "/courses/$courseId/tutor", params: { courseId } });
     }
     const anonymous = audience === "class" && isAnonymous;
-    const query = await run(
-      {
+    const query = await post({
+      operation: "queries.createQuery",
+      input: {
         ...about,
         courseId,
         title,
@@ -136,7 +138,11 @@ export function AskForm({ course, subject, begun = "", onAsked, onCancel }: AskF
         anonymous,
       },
       key,
-    );
+      title,
+      text: body,
+      path: forumPath(courseId),
+    });
+    if (query === null) return onLeave();
     toast(text("ask.done"));
     await onAsked(query.queryId);
   }
@@ -193,7 +199,7 @@ export function AskForm({ course, subject, begun = "", onAsked, onCancel }: AskF
             <Button type="submit" look="primary" isPending={isPending} isDisabled={files.isBusy}>
               {text(audience === "tutor" ? "ask.submitTutor" : "ask.submit")}
             </Button>
-            <Button look="quiet" onPress={onCancel}>
+            <Button look="quiet" onPress={onLeave}>
               {text("cancel")}
             </Button>
           </div>

@@ -1,9 +1,11 @@
 /** The forum: one list of questions and discussions. Instructors start with the questions that have waited longest. */
+
 import { Link, Navigate, useLocation } from "@tanstack/react-router";
 import { type ReactNode, useState } from "react";
 import type { Course, Query } from "../contract.ts";
 import { usePages, useRead } from "../data.ts";
 import { Paged } from "../frame/loaded.tsx";
+import { UnsentEntries } from "../offline/outbox/entry-list.tsx";
 import { isOpen, useCourse } from "../shared/course/course-context.ts";
 import { IconButton } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
@@ -13,6 +15,7 @@ import { useText } from "../ui/text.ts";
 import { aboutFrom } from "./about.tsx";
 import { CategorySelect, useForumSettings } from "./forum/settings.tsx";
 import { ForumSettingsDialog } from "./forum/update-forum-settings.tsx";
+import { forumPath } from "./post.ts";
 import { QueryRow } from "./query-row.tsx";
 import { filters, type Shown, StateFilter } from "./state-filter.tsx";
 import "./messages.ts";
@@ -97,6 +100,7 @@ export function QueriesTab({ course }: { readonly course: Course }) {
           <p>{text("forum.closedBook")}</p>
         </Notice>
       )}
+      <UnsentEntries path={forumPath(courseId)} />
       <QueryList
         courseId={courseId}
         categoryId={categoryId}

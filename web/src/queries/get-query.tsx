@@ -1,10 +1,12 @@
 /** A question or discussion, with one page of its replies. */
+
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { Link, useLocation, useNavigate, useParams, useSearch } from "@tanstack/react-router";
 import { useState } from "react";
 import { CallError } from "../client.ts";
 import type { Course, QueryThread } from "../contract.ts";
 import { readQuery, useRead } from "../data.ts";
+import { UnsentEntries } from "../offline/outbox/entry-list.tsx";
 import { isOpen } from "../shared/course/course-context.ts";
 import { useArrival } from "../ui/arrival.ts";
 import { ErrorNotice } from "../ui/notice.tsx";
@@ -14,6 +16,7 @@ import { SubjectLink } from "./about.tsx";
 import { AnswerForm } from "./answer-query.tsx";
 import { CourseCrumbs } from "./crumbs.tsx";
 import { useCategoryName } from "./forum/settings.tsx";
+import { forumPath } from "./post.ts";
 import { type Answer, FirstPost, ReplyPost } from "./posts.tsx";
 import { MergedNotice, QueryActions } from "./query-actions.tsx";
 import { QueryStateBadge } from "./query-state.tsx";
@@ -108,6 +111,7 @@ function Thread({ course, thread }: { readonly course: Course; readonly thread: 
           <Pager thread={thread} label={text("forum.pagesAbove")} />
           {answers.length > 0 && <ol className="stack">{answers.map(post)}</ol>}
           <Pager thread={thread} label={text("forum.pagesBelow")} />
+          <UnsentEntries path={forumPath(courseId, queryId)} />
         </section>
         {query.state === "closed" && (
           <p className="soft">{text(isDiscussion ? "forum.closedHint" : "query.closedHint")}</p>

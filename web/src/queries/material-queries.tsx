@@ -24,7 +24,7 @@ export function MaterialQueries({ course, about, mayAsk }: MaterialQueriesProps)
   const [isAsking, setAsking] = useState(false);
   const list = usePages("queries.getQueries", { courseId: course.courseId, materialId: about.materialId });
   const stopAsking = () => setAsking(false);
-  if (isAsking) return <AskForm course={course} subject={about} onAsked={stopAsking} onCancel={stopAsking} />;
+  if (isAsking) return <AskForm course={course} subject={about} onAsked={stopAsking} onLeave={stopAsking} />;
   return (
     <div className="stack">
       {mayAsk && (

@@ -6,7 +6,7 @@ export function showNotification(
   message: PushMessage,
 ): Promise<void> {
   const { title, body, tag } = message;
-  return registration.showNotification(title, { body, tag, icon: "/mark.svg", data: message });
+  return registration.showNotification(title, { body, tag, icon: "/icons/192.png", data: message });
 }
 
 /** Never navigates a tab that is open, because someone may be taking a quiz in it. */

@@ -34,6 +34,10 @@ export const submitDraft = operation({
     assignmentId: assignmentIdField,
     version: draftVersionField,
     seenLatePercent: seenLatePercentField,
+    queuedAt: z.int().min(0).optional().meta({
+      description:
+        "When you submitted it without a network, in milliseconds UTC. Graders see this as your claim. Only the time of arrival decides whether it's late.",
+    }),
   }),
   output: SubmissionReceipt,
   policy: handsInAssignment,
@@ -60,7 +64,8 @@ export const submitDraft = operation({
     if (input.seenLatePercent !== undefined)
       requireSeen(await latePercentAt(tx, submitter, now), input.seenLatePercent);
     const context = { tx, now, newId, random, emit, blobs };
-    const receipt = await takeAttempt(context, submitter, personId, { files, text }, facts.sign);
+    const work = { files, text, queuedAt: input.queuedAt };
+    const receipt = await takeAttempt(context, submitter, personId, work, facts.sign);
     await draftFiles.remove({ tx, blobs }, files);
     await touchDraft({ tx, now }, submitter, personId, row, "");
     return receipt;

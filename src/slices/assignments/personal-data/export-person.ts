@@ -50,6 +50,7 @@ export const submissionsSection = section({
         attempts: (byWork.get(work.id) ?? []).map((attempt) => ({
           attempt: attempt.attempt,
           received_at: attempt.received_at,
+          queued_at: attempt.queued_at ?? null,
           late: attempt.late === 1,
           withdrawn_at: attempt.withdrawn_at,
           text: attempt.text_answer,

@@ -109,6 +109,7 @@ async function mySubmissionOf(
         files: [...ofAttempt],
         text: each.text_answer,
         receivedAt: each.received_at,
+        queuedAt: each.queued_at ?? null,
         late: isLate(dueAt, each.received_at),
         handedInBy: personName(each.handed_in_by ?? row.student_id, people),
         withdrawnAt: each.withdrawn_at,

@@ -71,6 +71,11 @@ export const SubmissionReceipt = z
   .meta({ id: "SubmissionReceipt" });
 export type SubmissionReceipt = z.output<typeof SubmissionReceipt>;
 
+const claimedQueueTime = z.int().nullable().meta({
+  description:
+    "When the student's device says it was queued offline, in milliseconds UTC. This can't be verified. Null if it was sent directly, and while names are hidden.",
+});
+
 export const SubmissionAttempt = z
   .object({
     attempt: z.int(),
@@ -89,6 +94,7 @@ export const SubmissionAttempt = z
     receipt: z.string().nullable().meta({
       description: "The signed receipt. Null for attempts from before receipts existed.",
     }),
+    queuedAt: claimedQueueTime,
   })
   .meta({ id: "SubmissionAttempt" });
 export type SubmissionAttempt = z.output<typeof SubmissionAttempt>;
@@ -219,6 +225,7 @@ export const SubmittedWork = z
       description:
         "The people the submission counts for: the student, or the group. Only one while names are hidden.",
     }),
+    queuedAt: claimedQueueTime,
   })
   .meta({ id: "SubmittedWork" });
 export type SubmittedWork = z.output<typeof SubmittedWork>;

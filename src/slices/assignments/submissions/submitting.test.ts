@@ -10,6 +10,7 @@ import { buildAssignment, buildGrade } from "../fixtures.ts";
 import type { Assignment } from "../schema.ts";
 import { assignmentsSlice } from "../slice.ts";
 import { deskOf, setting } from "../testing.ts";
+import type { SubmittedWork } from "./submission-schema.ts";
 
 const sha256 = (bytes: Uint8Array | string) => createHash("sha256").update(bytes).digest("hex");
 
@@ -43,6 +44,35 @@ eachCourse("handing in", [materialsSlice, assignmentsSlice], (built) => {
       .must<{ fileName: string }>("downloadDraftFile", { fileId: "none" })
       .catch(String);
     assert.match(String(second), /Your draft doesn't have this file/);
+  });
+
+  test("graders see when work was queued offline, but only its arrival decides whether it's late", async () => {
+    const { test: kernel, people } = built();
+    const now = kernel.clock.now();
+    const submit = async (queuedAt: number, settings: object = {}) => {
+      const assignment = await setting(built(), { acceptsText: true, dueAt: now - 1_000, ...settings });
+      const desk = deskOf(built(), assignment);
+      const { version } = await desk.write("Written on the train.", 0);
+      const { submissionId } = await desk.must<{ submissionId: string }>("submitDraft", {
+        version,
+        queuedAt,
+      });
+      const { work } = await kernel.must<{ work: SubmittedWork }>(
+        people.instructor.token,
+        "assignments.getSubmission",
+        { submissionId },
+      );
+      return work;
+    };
+    const early = await submit(now - 60_000);
+    assert.deepEqual([early.queuedAt, early.late], [now - 60_000, true]);
+    const fromFastClock = await submit(now + 3_600_000);
+    assert.equal(fromFastClock.queuedAt, fromFastClock.receivedAt);
+    assert.equal(
+      (await submit(now - 60_000, { isAnonymous: true })).queuedAt,
+      null,
+      "it could reveal the student",
+    );
   });
 
   test("files of an attempt are downloaded by their place", async () => {

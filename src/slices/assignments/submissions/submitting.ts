@@ -1,16 +1,19 @@
 /** Accepts work as the next attempt of a student or group, with a receipt. Every way to submit ends up here. */
+
 import { createHash } from "node:crypto";
 import { uuidv4 } from "#base/ids.ts";
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { ownStorageRefusals } from "#kernel/attachments/own-storage.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { hasMigration } from "#kernel/declare/has-migration.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
 import type { HeldBlobs } from "#kernel/files/held-blobs.ts";
 import { type AssignmentDates, isLate, windowAt } from "../deadlines/dates.ts";
 import { datesOf, extensionOf } from "../deadlines/extensions.ts";
 import { submissionReceived } from "../events.ts";
 import { pseudonymKeyOf } from "../grading/pseudonyms.ts";
+import { queuedAttempts } from "../migrations/0007-queued-attempts.ts";
 import type {
   AssignmentExtensionsTable,
   AssignmentsTable,
@@ -86,6 +89,8 @@ export function requireOpen({ owner, dates }: Pick<SubmissionContext, "owner" | 
 export interface Work {
   readonly files: readonly FileColumns[];
   readonly text: string | null;
+  /** What the client says about when it was queued offline. */
+  readonly queuedAt?: number | undefined;
 }
 
 /** Makes `work` the next attempt. The caller has checked the content; this checks whether it can be submitted now. */
@@ -93,7 +98,7 @@ export async function takeAttempt(
   { tx, now, newId, random, emit, blobs }: Context,
   { assignment, owner, extension, dates }: SubmissionContext,
   personId: string,
-  { files, text }: Work,
+  { files, text, queuedAt }: Work,
   sign: Sign,
 ): Promise<SubmissionReceipt> {
   requireOpen({ owner, dates }, now);
@@ -147,7 +152,10 @@ export async function takeAttempt(
   const [first, ...further] = files;
   const step = { tx, blobs };
   const ofAttempt = { submission_id: submissionId, attempt };
+  // During an upgrade, the work matters more than this note about it.
+  const hasQueuedAt = queuedAt !== undefined && (await hasMigration(tx, queuedAttempts.name));
   await attemptRows.insert(step, {
+    ...(hasQueuedAt && { queued_at: Math.min(queuedAt, now) }),
     ...ofAttempt,
     ...fileColumnsOf(first ?? noFile),
     received_at: now,

@@ -26,6 +26,11 @@ export function acceptOf({ acceptedKinds, acceptedEndings }: Assignment): readon
   ];
 }
 
+export function acceptsPdf({ acceptedKinds, acceptedEndings }: Assignment): boolean {
+  const acceptsAll = acceptedKinds.length === 0 && acceptedEndings.length === 0;
+  return acceptsAll || acceptedKinds.includes("pdf") || acceptedEndings.includes("pdf");
+}
+
 export function takenText(assignment: Assignment, text: typeof textOf): string {
   const { acceptedKinds, acceptedEndings, fileBytesMax } = assignment;
   const names = [

@@ -3,9 +3,12 @@
 import { useState } from "react";
 import { AttachmentList } from "../../attachments/attachment-list.tsx";
 import { UploadField } from "../../attachments/upload-field.tsx";
-import { command, read } from "../../client.ts";
+import { command, offline, read } from "../../client.ts";
 import type { Assignment, MySubmission, SubmissionReceipt } from "../../contract.ts";
 import { refresh, useCommand } from "../../data.ts";
+import { isOffline } from "../../offline/device.ts";
+import { UnsentEntries } from "../../offline/outbox/entry-list.tsx";
+import { sendOrQueue } from "../../offline/outbox/outbox.ts";
 import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import { useUploads } from "../../shared/files/upload-queue.ts";
 import { Button } from "../../ui/button.tsx";
@@ -13,9 +16,17 @@ import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { timeText } from "../../ui/pieces.tsx";
 import { locale, useText } from "../../ui/text.ts";
 import { lateRuleText } from "../deadlines/late-rule.ts";
-import { acceptOf, takenText } from "./accepted.ts";
+import { AddPhotos } from "../photos/add-photos.tsx";
+import { acceptOf, acceptsPdf, takenText } from "./accepted.ts";
 import { type DraftText, useDraftText } from "./draft-text.ts";
 import { hasLeftovers, Leftovers } from "./leftovers.tsx";
+import {
+  assignmentPath,
+  queueSubmission,
+  seenLatePercent,
+  useQueuedUploads,
+  useQueuedWork,
+} from "./queued-work.ts";
 import { useUnfinishedFiles } from "./unfinished-files.ts";
 
 export interface DraftDeskProps {
@@ -30,7 +41,7 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
   const text = useText();
   const { assignmentId, filesMax, acceptsText } = assignment;
   const { draft, terms, submission } = mine;
-  const written = useDraftText(assignmentId, draft);
+  const written = useDraftText(assignment, draft);
   const [isHandingIn, setHandingIn] = useState(false);
   const [error, setError] = useState<unknown>(null);
   const uploads = useUploads(async (uploadId, _file, key) => {
@@ -38,24 +49,34 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
     await refresh();
   });
   const { queue, items, pending: waiting } = uploads;
-  const room = filesMax - draft.files.length - waiting;
+  const notQueued = useQueuedUploads(assignment, uploads);
+  const queuedFiles = useQueuedWork(assignment).files;
+  const room = filesMax - draft.files.length - queuedFiles.length - waiting;
   const unfinished = useUnfinishedFiles(assignmentId, items, draft.files);
-  const isEmpty = draft.files.length === 0 && written.text.trim() === "";
+  const isEmpty = draft.files.length + queuedFiles.length === 0 && written.text.trim() === "";
   const isIncomplete =
     waiting > 0 || unfinished.names.length > 0 || hasLeftovers({ assignment, draft, written });
+
+  async function submitNow(signal?: AbortSignal) {
+    if ((await written.flush()) === null) {
+      if (isOffline()) throw offline();
+      return;
+    }
+    const { draft: newest } = await read("assignments.getMySubmission", { assignmentId }, signal);
+    // If it has become late in the meantime, the server asks first.
+    const input = { assignmentId, version: newest.version, seenLatePercent: seenLatePercent(terms) };
+    onReceipt(await command("assignments.submitDraft", input, undefined, signal));
+    for (const { id } of items) queue.dismiss(id);
+  }
 
   async function handIn() {
     setHandingIn(true);
     setError(null);
     onReceipt(null);
+    const submitLater = () => queueSubmission(assignment, { mine, text: written.text, queuedFiles });
     try {
-      if ((await written.flush()) === null) return;
-      const { draft: newest } = await read("assignments.getMySubmission", { assignmentId });
-      // If it has become late in the meantime, the server asks first.
-      const seenLatePercent = terms.window === "late" ? terms.latePercentNow : null;
-      const { version } = newest;
-      onReceipt(await command("assignments.submitDraft", { assignmentId, version, seenLatePercent }));
-      for (const { id } of items) queue.dismiss(id);
+      // It must not overtake its own files.
+      await (queuedFiles.length > 0 ? submitLater() : sendOrQueue(submitNow, submitLater));
     } catch (failure) {
       setError(failure);
     } finally {
@@ -69,6 +90,7 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
       {acceptsText && <Answer written={written} isReadOnly={isReadOnly} />}
       <Leftovers assignment={assignment} draft={draft} written={written} isReadOnly={isReadOnly} />
       <DraftFiles assignmentId={assignmentId} draft={draft} isReadOnly={isReadOnly} />
+      <UnsentEntries path={assignmentPath(assignment)} />
       <UploadField
         uploads={uploads}
         label={text("submit.dropMany", { count: filesMax })}
@@ -77,6 +99,9 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
         room={room}
         isDisabled={isReadOnly}
       />
+      {room > 0 && !isReadOnly && acceptsPdf(assignment) && (
+        <AddPhotos bytesMax={assignment.fileBytesMax} onPdf={(file) => queue.add([file])} />
+      )}
       {unfinished.names.map((name) => (
         <Notice key={name} tone="warm" title={text("submit.unfinished", { file: name })}>
           <p>{text("submit.unfinishedHint")}</p>
@@ -85,7 +110,7 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
           </div>
         </Notice>
       ))}
-      <ErrorNotice error={error} />
+      <ErrorNotice error={error ?? notQueued} />
       {terms.window === "late" && (
         <Notice
           tone="warm"

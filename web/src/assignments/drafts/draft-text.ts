@@ -5,8 +5,16 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
 import { CallError, command, read } from "../../client.ts";
-import type { MySubmission } from "../../contract.ts";
-import { draftOf, forgetDraft, keepField } from "../../drafts.ts";
+import type { Assignment, MySubmission } from "../../contract.ts";
+import { isOffline } from "../../offline/device.ts";
+import {
+  conflictsWith,
+  findUnsavedText,
+  forgetUnsavedText,
+  keepUnsavedText,
+} from "../../offline/outbox/unsaved-text.ts";
+import { useIsOffline } from "../../offline/use-device.ts";
+import { queueText, unqueueText } from "./queued-work.ts";
 
 type Draft = MySubmission["draft"];
 export type SaveState = "saved" | "waiting" | "saving" | "offline" | "refused";
@@ -28,20 +36,14 @@ export interface DraftText {
   readonly flush: () => Promise<Draft | null>;
 }
 
-/** The name under which the browser keeps unsaved text. */
-export function submissionDraftName(assignmentId: string): string {
-  return `submission:${assignmentId}`;
-}
-
-export function useDraftText(assignmentId: string, draft: Draft): DraftText {
+export function useDraftText(assignment: Assignment, draft: Draft): DraftText {
+  const { assignmentId } = assignment;
   const queries = useQueryClient();
-  const name = submissionDraftName(assignmentId);
-  const [text, setText] = useState(() => {
-    const kept = draftOf(name).text;
-    return typeof kept === "string" ? kept : draft.text;
-  });
-  const [state, setState] = useState<SaveState>(() => (text === draft.text ? "saved" : "waiting"));
-  const [theirs, setTheirs] = useState<string | null>(null);
+  const isWithoutNetwork = useIsOffline();
+  const [unsaved] = useState(() => findUnsavedText(assignmentId));
+  const [text, setText] = useState(unsaved?.text ?? draft.text);
+  const [state, setState] = useState<SaveState>(unsaved === null ? "saved" : "waiting");
+  const [theirs, setTheirs] = useState(unsaved !== null && conflictsWith(unsaved, draft) ? draft.text : null);
   const [error, setError] = useState<unknown>(null);
   // The last version from the server that this window knows.
   const server = useRef(draft);
@@ -61,32 +63,53 @@ export function useDraftText(assignmentId: string, draft: Draft): DraftText {
   function write(next: string) {
     latest.current = next;
     setText(next);
-    keepField(name, "text", next);
+    // Until the student has chosen between two texts, the conflict must outlast a reload.
+    keepUnsavedText(assignmentId, next, theirs === null ? server.current : undefined);
     setState("waiting");
+  }
+
+  function resolve(chosen: string) {
+    write(chosen);
+    keepUnsavedText(assignmentId, chosen, server.current);
+    setTheirs(null);
+  }
+
+  // If the outbox can't be changed, the text is still in the browser's draft and is saved from this page.
+  function markSaved() {
+    forgetUnsavedText(assignmentId);
+    unqueueText(assignmentId).catch(() => {});
+    setState("saved");
+  }
+
+  function markOffline() {
+    queueText(assignment).catch(() => {});
+    setState("offline");
   }
 
   async function save(): Promise<Draft | null> {
     const sent = latest.current;
     if (sent === server.current.text) {
-      forgetDraft(name);
-      setState("saved");
+      markSaved();
       return server.current;
+    }
+    if (isOffline()) {
+      markOffline();
+      return null;
     }
     setState("saving");
     try {
       const { version } = server.current;
       server.current = await command("assignments.saveDraft", { assignmentId, text: sent, version });
       setError(null);
-      if (latest.current === sent) {
-        forgetDraft(name);
-        setState("saved");
-      } else setState("waiting");
+      if (latest.current === sent) markSaved();
+      else write(latest.current);
       await queries.invalidateQueries({ queryKey: ["assignments.getMySubmission", { assignmentId }] });
       return server.current;
     } catch (failure) {
       if (failure instanceof CallError && failure.status === 409) return meet();
       setError(failure);
-      setState(failure instanceof CallError && failure.isPassing ? "offline" : "refused");
+      if (failure instanceof CallError && failure.isPassing) markOffline();
+      else setState("refused");
       return null;
     }
   }
@@ -94,7 +117,7 @@ export function useDraftText(assignmentId: string, draft: Draft): DraftText {
   /** The draft has changed on the server: saves again if only its files differ, or else shows both texts. */
   async function meet(): Promise<Draft | null> {
     const { draft: newest } = await read("assignments.getMySubmission", { assignmentId });
-    const isSameText = newest.text === server.current.text;
+    const isSameText = newest.text === server.current.text || newest.text === latest.current;
     server.current = newest;
     if (isSameText) return save();
     setTheirs(newest.text);
@@ -102,13 +125,15 @@ export function useDraftText(assignmentId: string, draft: Draft): DraftText {
     return null;
   }
 
-  const saveRef = useRef(save);
-  saveRef.current = save;
+  const flush = () => (theirs === null ? save() : Promise.resolve(null));
+  const saveRef = useRef(flush);
+  saveRef.current = flush;
   useEffect(() => {
     if (theirs !== null || (state !== "waiting" && state !== "offline")) return;
+    if (state === "offline" && isWithoutNetwork) return;
     const timer = setTimeout(() => void saveRef.current(), state === "offline" ? retryMs : pauseMs);
     return () => clearTimeout(timer);
-  }, [text, state, theirs]);
+  }, [text, state, theirs, isWithoutNetwork]);
   // Save when people leave the page before the pause is over.
   useEffect(
     () => () => {
@@ -124,14 +149,8 @@ export function useDraftText(assignmentId: string, draft: Draft): DraftText {
     theirs,
     error,
     write,
-    keepMine() {
-      setTheirs(null);
-      setState("waiting");
-    },
-    takeTheirs() {
-      write(theirs ?? "");
-      setTheirs(null);
-    },
-    flush: () => (theirs === null ? save() : Promise.resolve(null)),
+    keepMine: () => resolve(text),
+    takeTheirs: () => resolve(theirs ?? ""),
+    flush,
   };
 }

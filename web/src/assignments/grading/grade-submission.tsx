@@ -9,7 +9,7 @@ import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { IconButton } from "../../ui/button.tsx";
-import { ErrorNotice } from "../../ui/notice.tsx";
+import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { Avatar, Badge, EmptyState, PageTitle, Skeleton } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { AnnotatedWork } from "../annotations/annotated-work.tsx";
@@ -148,6 +148,13 @@ function Desk({ found, onStale }: DeskProps) {
             </div>
             {work.late && <Badge tone="danger">{text("grading.late")}</Badge>}
           </div>
+          {typeof work.queuedAt === "number" && (
+            <Notice
+              title={text("grading.queuedAt", { when: dateTimeIn(work.queuedAt, assignment.timeZone) })}
+            >
+              <p>{text("grading.queuedAtHint")}</p>
+            </Notice>
+          )}
           {appeals.map((appeal) => (
             <AnswerAppeal key={appeal.appealId} appeal={appeal} timeZone={assignment.timeZone} />
           ))}

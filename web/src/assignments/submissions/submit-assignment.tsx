@@ -6,6 +6,8 @@ import type { Assignment, MySubmission, SubmissionReceipt } from "../../contract
 import { useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { useMe } from "../../frame/me.ts";
+import { UnsentEntries } from "../../offline/outbox/entry-list.tsx";
+import { submissionDraftName } from "../../offline/outbox/unsaved-text.ts";
 import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { useOverrides } from "../../shared/grading/overrides.ts";
@@ -18,8 +20,9 @@ import { Badge, bytesText } from "../../ui/pieces.tsx";
 import { locale, useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { DraftDesk } from "../drafts/draft-desk.tsx";
-import { submissionDraftName } from "../drafts/draft-text.ts";
+import { assignmentPath, useQueuedWork } from "../drafts/queued-work.ts";
 import { GradebookGrade, MyGrade } from "../grading/my-grade.tsx";
+import { NotArrived } from "./not-arrived.tsx";
 import { Receipt, ReceiptActions } from "./receipt.tsx";
 import "../messages.ts";
 import "../assignments.css";
@@ -43,6 +46,8 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
     if (receipt !== null) section.current?.scrollIntoView({ block: "start" });
   }, [receipt]);
   const isLooking = useMe().view !== null;
+  const queued = useQueuedWork(assignment);
+  const unsent = <UnsentEntries path={assignmentPath(assignment)} />;
   return (
     <section ref={section} className="section" aria-labelledby="my-work">
       <h2 id="my-work">{text(mine.data?.submission?.grade ? "grade.title" : "submit.title")}</h2>
@@ -63,11 +68,16 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
             {receipt !== null ? (
               <Receipt receipt={receipt} timeZone={timeZone} />
             ) : (
-              <Received mine={found} timeZone={timeZone} />
+              queued.submission === undefined && <Received mine={found} timeZone={timeZone} />
             )}
             <Terms terms={found.terms} assignment={assignment} />
-            {found.terms.mayHandIn && isOpenCourse ? (
-              isAgain || !isAllHandedIn(found, assignmentId) ? (
+            {queued.submission !== undefined ? (
+              <>
+                <NotArrived entry={queued.submission} terms={found.terms} timeZone={timeZone} />
+                {unsent}
+              </>
+            ) : found.terms.mayHandIn && isOpenCourse ? (
+              isAgain || queued.files.length > 0 || !isAllHandedIn(found, assignmentId) ? (
                 <DraftDesk
                   assignment={assignment}
                   mine={found}
@@ -83,7 +93,10 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
                 </div>
               )
             ) : (
-              <Closed mine={found} />
+              <>
+                <Closed mine={found} />
+                {unsent}
+              </>
             )}
             {found.submission !== null && (
               <Attempts
@@ -261,6 +274,11 @@ function Attempt({ assignment, submissionId, attempt: each }: AttemptProps) {
         <p className="faint">
           {assignment.groupSetId === null ? when : text("submit.by", { name: each.handedInBy.name, when })}
         </p>
+        {typeof each.queuedAt === "number" && (
+          <p className="faint">
+            {text("submit.queuedAt", { when: dateTimeIn(each.queuedAt, assignment.timeZone) })}
+          </p>
+        )}
         <ErrorNotice error={error} />
         {files.length > 0 && (
           <div className="row">

@@ -1,6 +1,8 @@
 /** A module as a card that people can collapse. The items outside all modules have one too. */
 
 import { type ReactNode, useId, useState } from "react";
+import { KeepButton } from "../../offline/keep-button.tsx";
+import { useCourse } from "../../shared/course/course-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Badge, Skeleton } from "../../ui/pieces.tsx";
@@ -31,7 +33,9 @@ export function titleOfModule(module: ContentsGroup["module"]): string {
 /** A module for people who can't change it. */
 export function ReadOnlyModule({ isStudying, ...props }: ModuleProps & { readonly isStudying: boolean }) {
   const { module, items, isComplete, indexingProblems } = props;
+  const { courseId } = useCourse();
   if (module === null && items.length === 0) return null;
+  const address = { courseId, moduleId: module?.moduleId ?? null, title: titleOfModule(module) };
   const count = items.filter(({ material }) => material !== null).length;
   const progress = text("module.progress", { read: items.filter(isRead).length, count });
   return (
@@ -39,6 +43,7 @@ export function ReadOnlyModule({ isStudying, ...props }: ModuleProps & { readonl
       <ModuleBody
         {...props}
         summary={isStudying && count > 0 ? progress : text("module.count", { count: items.length })}
+        tools={items.length > 0 && <KeepButton module={address} />}
         rowOf={(item) => (
           <li key={item.id} className="contents-row">
             <ItemSummary {...item} isStudying={isStudying} indexingProblem={indexingProblems.get(item.id)} />

@@ -1,9 +1,9 @@
 /** Everything in a course, in the order of its outline. */
 import { useMemo } from "react";
 import { usePages, useRead } from "../../data.ts";
+import { contentsPageSize } from "../../shared/course/contents-page-size.ts";
 import { places } from "../../shared/links/place-link.tsx";
 import { type ContentsItem, contentsOf } from "./contents-order.ts";
-import { contentsPageSize } from "./contents-page-size.ts";
 import { useWhole } from "./use-whole.ts";
 
 export type Contents = NonNullable<ReturnType<typeof useContents>["data"]>;

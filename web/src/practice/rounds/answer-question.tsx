@@ -1,11 +1,13 @@
 /** One question of a round, and the feedback that slides in below it. */
+
 import { type FormEvent, useRef, useState } from "react";
-import { command } from "../../client.ts";
 import type { ReadOutput } from "../../contract.ts";
 import { refresh, useRead } from "../../data.ts";
 import { ItemInput } from "../../items/inputs/item-input.tsx";
 import { Solution } from "../../items/inputs/solution.tsx";
 import type { ItemResponse } from "../../items/item-types.ts";
+import { commandOrQueue } from "../../offline/outbox/outbox.ts";
+import { useIsOffline } from "../../offline/use-device.ts";
 import { askIfSignedOut } from "../../session.ts";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { imageUrlOf } from "../../shared/markdown/picture.tsx";
@@ -16,6 +18,7 @@ import { Badge } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { AskAbout, PassageQuote } from "../passage.tsx";
 import { Footer, StepHeading } from "../screen.tsx";
+import { roundPath } from "./offline-rounds.ts";
 
 type Question = ReadOutput<"practice.getRound">["questions"][number];
 type Result = NonNullable<Question["result"]>;
@@ -43,6 +46,7 @@ export function AnswerQuestion(props: AnswerProps) {
   const [error, setError] = useState<unknown>(null);
   const [isSending, setSending] = useState(false);
   const refreshing = useRef<Promise<void> | null>(null);
+  const isOffline = useIsOffline();
   const result = answered ?? question.result;
 
   /** Not `useCommand`: the feedback shows immediately, while the rest of the round loads. */
@@ -52,7 +56,17 @@ export function AnswerQuestion(props: AnswerProps) {
     setSending(true);
     setError(null);
     try {
-      setAnswered(await command("practice.answerQuestion", { ...address, response: given }));
+      const feedback = await commandOrQueue({
+        kind: "practice",
+        operation: "practice.answerQuestion",
+        input: { ...address, response: given },
+        key: crypto.randomUUID(),
+        title: text("practice.kind.practice"),
+        path: roundPath(address.courseId, address.roundId),
+      });
+      // The device doesn't have the solution, so there is nothing to show yet.
+      if (feedback === null) return onContinue();
+      setAnswered(feedback);
     } catch (failure) {
       askIfSignedOut(failure);
       setError(failure);
@@ -87,6 +101,7 @@ export function AnswerQuestion(props: AnswerProps) {
           onChange={result === null ? setResponse : undefined}
           score={result?.response ? result.score : null}
         />
+        {isOffline && result === null && <p className="faint">{text("practice.offlineHint")}</p>}
         <ErrorNotice error={error} />
       </div>
       {result === null ? (
@@ -94,7 +109,7 @@ export function AnswerQuestion(props: AnswerProps) {
           <div className="practice-actions">
             <Button onPress={() => void send(null)}>{text("practice.unknown")}</Button>
             <Button look="primary" type="submit" isDisabled={response === null}>
-              {text("practice.check")}
+              {text(isOffline ? "practice.saveAnswer" : "practice.check")}
             </Button>
           </div>
         </Footer>

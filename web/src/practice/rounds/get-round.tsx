@@ -1,15 +1,18 @@
 /** A round: one question at a time, then how it went. A reload continues at the first open question. */
+
 import { Link, useParams } from "@tanstack/react-router";
 import { useState } from "react";
 import { CallError } from "../../client.ts";
 import type { ReadOutput } from "../../contract.ts";
 import { useRead } from "../../data.ts";
-import { RoundLink } from "../../shared/practice/round-link.tsx";
+import { useOutbox } from "../../offline/outbox/outbox.ts";
+import { RoundLink, type StartAddress } from "../../shared/practice/round-link.tsx";
 import { WeekRing } from "../../shared/practice/week-ring.tsx";
 import { Badge } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { Finish, Footer, Screen, Waiting } from "../screen.tsx";
 import { AnswerQuestion } from "./answer-question.tsx";
+import { answeredPositions, roundPath } from "./offline-rounds.ts";
 
 type Round = ReadOutput<"practice.getRound">;
 
@@ -22,9 +25,11 @@ export function RoundPage() {
   // If an exam begins, the round must leave the screen. A lost connection must not take it away.
   const round = read.error instanceof CallError && !read.error.isPassing ? undefined : read.data;
   const questions = round?.questions ?? [];
-  const question =
-    questions.find(({ position }) => position === held) ?? questions.find(({ result }) => result === null);
-  const done = questions.filter(({ result }) => result !== null).length;
+  const queued = answeredPositions(useOutbox(roundPath(courseId, roundId)));
+  const unscored = questions.filter(({ result }) => result === null);
+  const open = unscored.filter(({ position }) => !queued.has(position));
+  const question = questions.find(({ position }) => position === held) ?? open[0];
+  const done = questions.length - open.length;
   return (
     <Screen
       title={text(`practice.kind.${round?.kind ?? "practice"}`)}
@@ -33,6 +38,8 @@ export function RoundPage() {
     >
       {round === undefined ? (
         <Waiting error={read.error} onRetry={() => void read.refetch()} />
+      ) : question === undefined && unscored.length > 0 ? (
+        <Queued courseId={courseId} count={unscored.length} />
       ) : question === undefined ? (
         <Summary courseId={courseId} round={round} />
       ) : (
@@ -83,23 +90,40 @@ function Summary({ courseId, round }: { readonly courseId: string; readonly roun
         )}
         {week && <WeekRing week={week} />}
       </Finish>
-      <Footer>
-        <div className="practice-actions">
-          <Link
-            to="/courses/$courseId/home"
-            params={{ courseId }}
-            replace
-            className="button"
-            data-look="plain"
-          >
-            {text("practice.done")}
-          </Link>
-          <RoundLink courseId={courseId} wish={wish} look="primary" replace>
-            {text(round.kind === "practice" ? "practice.again" : "practice.start")}
-          </RoundLink>
-        </div>
-      </Footer>
+      <Onward
+        courseId={courseId}
+        wish={wish}
+        label={text(round.kind === "practice" ? "practice.again" : "practice.start")}
+      />
     </>
+  );
+}
+
+/** The end of a round whose answers are still in the outbox. */
+function Queued({ courseId, count }: { readonly courseId: string; readonly count: number }) {
+  const text = useText();
+  return (
+    <>
+      <Finish icon="clock" title={text("practice.queued", { count })} lead={text("practice.queuedLead")} />
+      <Onward courseId={courseId} wish={{}} label={text("practice.again")} />
+    </>
+  );
+}
+
+function Onward(props: { readonly courseId: string; readonly wish: StartAddress; readonly label: string }) {
+  const text = useText();
+  const { courseId, wish, label } = props;
+  return (
+    <Footer>
+      <div className="practice-actions">
+        <Link to="/courses/$courseId/home" params={{ courseId }} replace className="button" data-look="plain">
+          {text("practice.done")}
+        </Link>
+        <RoundLink courseId={courseId} wish={wish} look="primary" replace>
+          {label}
+        </RoundLink>
+      </div>
+    </Footer>
   );
 }
 

@@ -1,11 +1,15 @@
 /** Starts a round and opens it, so that a plain link can start one. */
+
 import { useNavigate, useParams, useSearch } from "@tanstack/react-router";
 import { useEffect, useState } from "react";
 import { command } from "../../client.ts";
+import { useIsOffline } from "../../offline/use-device.ts";
 import { askIfSignedOut } from "../../session.ts";
 import type { StartAddress } from "../../shared/practice/round-link.tsx";
+import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
 import { Screen, Waiting } from "../screen.tsx";
+import { findSavedRound } from "./offline-rounds.ts";
 
 export function StartRoundPage() {
   const text = useText();
@@ -14,18 +18,23 @@ export function StartRoundPage() {
   const { kind = "practice", skill } = useSearch({ strict: false }) as StartAddress;
   const [key, setKey] = useState(() => crypto.randomUUID());
   const [error, setError] = useState<unknown>(null);
+  const isOffline = useIsOffline();
+  const [hasNoSaved, setHasNoSaved] = useState(false);
   useEffect(() => {
     let isWanted = true;
     setError(null);
-    command(
-      "practice.startRound",
-      { courseId, kind, ...(skill === undefined ? {} : { skillId: skill }) },
-      key,
-    ).then(
-      ({ roundId }) => {
+    setHasNoSaved(false);
+    async function start(): Promise<string | null> {
+      if (isOffline) return kind === "practice" ? findSavedRound(courseId, skill) : null;
+      const input = { courseId, kind, ...(skill === undefined ? {} : { skillId: skill }) };
+      return (await command("practice.startRound", input, key)).roundId;
+    }
+    start().then(
+      (roundId) => {
+        if (!isWanted) return;
+        if (roundId === null) return setHasNoSaved(true);
         const params = { courseId, roundId };
-        if (isWanted)
-          void navigate({ to: "/courses/$courseId/practice/rounds/$roundId", params, replace: true });
+        void navigate({ to: "/courses/$courseId/practice/rounds/$roundId", params, replace: true });
       },
       (failure: unknown) => {
         askIfSignedOut(failure);
@@ -35,10 +44,18 @@ export function StartRoundPage() {
     return () => {
       isWanted = false;
     };
-  }, [courseId, kind, skill, key, navigate]);
+  }, [courseId, kind, skill, key, navigate, isOffline]);
   return (
     <Screen title={text(`practice.kind.${kind}`)} exit={`/courses/${courseId}/practice`}>
-      <Waiting error={error} onRetry={() => setKey(crypto.randomUUID())} />
+      {hasNoSaved ? (
+        <div className="practice-column practice-body">
+          <Notice title={text("practice.noSaved")}>
+            <p>{text("practice.noSavedHint")}</p>
+          </Notice>
+        </div>
+      ) : (
+        <Waiting error={error} onRetry={() => setKey(crypto.randomUUID())} />
+      )}
     </Screen>
   );
 }

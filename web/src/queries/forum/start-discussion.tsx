@@ -1,10 +1,11 @@
 /** Starts a discussion with the class, with a poll or points if wanted. */
+
 import { Link, useNavigate, useParams } from "@tanstack/react-router";
 import { useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
 import { AttachmentsField } from "../../attachments/attachments-field.tsx";
 import type { Course } from "../../contract.ts";
-import { useCommand, useRead } from "../../data.ts";
+import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { isOpen } from "../../shared/course/course-context.ts";
 import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
@@ -19,6 +20,7 @@ import { EmptyState, PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { useAttachments } from "../attachments.tsx";
 import { CourseCrumbs } from "../crumbs.tsx";
+import { forumPath, post } from "../post.ts";
 import { CategorySelect, useForumSettings } from "./settings.tsx";
 import "../messages.ts";
 import "../queries.css";
@@ -48,7 +50,6 @@ export function StartDiscussionPage() {
 function DiscussionForm({ course: { courseId, mayTeach, timeZone } }: { readonly course: Course }) {
   const text = useText();
   const navigate = useNavigate();
-  const { run } = useCommand("queries.startDiscussion");
   const { allowsAnonymous } = useForumSettings(courseId);
   const draft = `discussion:${courseId}`;
   const files = useAttachments(courseId, draft);
@@ -62,8 +63,9 @@ function DiscussionForm({ course: { courseId, mayTeach, timeZone } }: { readonly
       options: options.split("\n").filter((option) => option.trim() !== ""),
       isMultiple: "isMultiple" in fields,
     };
-    const { queryId } = await run(
-      {
+    const started = await post({
+      operation: "queries.startDiscussion",
+      input: {
         courseId,
         title,
         body,
@@ -74,7 +76,13 @@ function DiscussionForm({ course: { courseId, mayTeach, timeZone } }: { readonly
         ...(isGraded && { grading: { pointsMax: numberIn(pointsMax), dueAt: instantOf(dueAt, timeZone) } }),
       },
       key,
-    );
+      title,
+      text: body,
+      path: forumPath(courseId),
+    });
+    if (started === null)
+      return navigate({ to: "/courses/$courseId/queries", params: { courseId }, replace: true });
+    const { queryId } = started;
     await navigate({
       to: "/courses/$courseId/queries/$queryId",
       params: { courseId, queryId },

@@ -1,0 +1,78 @@
+/**
+ * Whose data this device keeps. It only has an owner where a service worker runs. Without one, nothing is saved or
+ * queued, and the app waits for the network.
+ */
+import { connection, onConnection } from "../connection.ts";
+import { cacheNames } from "../service-worker/storage.ts";
+
+const ownerKey = "lyceum-device-owner";
+
+/** Who this page has found to be signed in, as themselves. */
+let confirmed: string | null = null;
+let isViewing = false;
+const listeners = new Set<() => void>();
+
+export function registerServiceWorker(): Promise<ServiceWorkerRegistration> {
+  return navigator.serviceWorker.register("/service-worker.js");
+}
+
+/** The person who last used the app here and hasn't signed out. Null while they view the school as someone else. */
+export function deviceOwner(): string | null {
+  try {
+    return isViewing ? null : localStorage.getItem(ownerKey);
+  } catch {
+    // Browsers can block storage.
+    return null;
+  }
+}
+
+/** Whether this page knows that it shows the owner's data. Another tab may have signed them out. */
+export function isOwnerHere(): boolean {
+  return confirmed !== null && confirmed === deviceOwner();
+}
+
+/** Whether the app is working from what it has saved. */
+export function isOffline(): boolean {
+  return connection() === "lost" && deviceOwner() !== null;
+}
+
+/** Removes what was saved for anyone else first. */
+export async function claimDevice(personId: string): Promise<void> {
+  isViewing = false;
+  const earlier = deviceOwner();
+  if (earlier !== personId) {
+    localStorage.removeItem(ownerKey);
+    const { reads, files, shared } = cacheNames;
+    // Without an earlier owner, shared files are from the person who has just signed in to use them.
+    for (const name of earlier === null ? [reads, files] : [reads, files, shared]) await caches.delete(name);
+    localStorage.setItem(ownerKey, personId);
+  }
+  confirmed = personId;
+  announce();
+}
+
+/** While people view the school as someone else, nothing is saved, recalled or sent. */
+export function suspendDevice(): void {
+  isViewing = true;
+  announce();
+}
+
+/** Removes all caches, and stops every tab from saving more. */
+export async function releaseDevice(): Promise<void> {
+  localStorage.removeItem(ownerKey);
+  for (const name of Object.values(cacheNames)) await caches.delete(name);
+}
+
+/** Calls `listener` when the owner or the connection changes. Returns a function that stops. */
+export function onDeviceChange(listener: () => void): () => void {
+  listeners.add(listener);
+  const stop = onConnection(listener);
+  return () => {
+    listeners.delete(listener);
+    stop();
+  };
+}
+
+function announce(): void {
+  for (const listener of listeners) listener();
+}
