@@ -1,0 +1,37 @@
+/** The short form of `npm run prove -- offline`, and one of the few tests with a service worker. */
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { say } from "../app-text.ts";
+import { type Demo, openDemo } from "../demo.ts";
+
+let demo: Demo;
+before(async () => {
+  demo = await openDemo();
+});
+after(() => demo?.close());
+
+test("a kept module opens without a network, and a question asked there arrives once", async () => {
+  const { courseId } = demo;
+  const title = "Can I see Vega from a train?";
+  await using profile = await demo.profileOf("mira", { width: 390, height: 844, hasServiceWorker: true });
+  // Keeping a module also downloads the whole app.
+  profile.setDefaultTimeout(120_000);
+  const page = await profile.newPage();
+  await page.goto(`/courses/${courseId}`);
+  const module = page.getByRole("region", { name: "Light from the stars" });
+  await module.getByRole("button", { name: say("keep.start") }).click();
+  await module.getByText(say("keep.kept")).waitFor();
+
+  await profile.setOffline(true);
+  await page.goto(`/courses/${courseId}/queries/new`);
+  await page.getByText(say("offline.banner")).waitFor();
+  await page.getByLabel(say("title"), { exact: true }).fill(title);
+  await page.getByLabel(say("ask.body")).fill("It's a night train.");
+  await page.getByRole("button", { name: say("ask.submit") }).click();
+  await page.getByRole("link", { name: say("outbox.waitingCount", { count: 1 }) }).click();
+
+  await profile.setOffline(false);
+  await page.getByRole("list", { name: say("outbox.sent") }).getByText(title).waitFor();
+  const { items } = await demo.call<{ items: { title: string }[] }>("mira", "queries.getQueries", { courseId });
+  assert.equal(items.filter((each) => each.title === title).length, 1);
+});
