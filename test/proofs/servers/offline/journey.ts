@@ -193,7 +193,7 @@ async function readModule(phone: Phone, course: string): Promise<void> {
     const content =
       ".textLayer span, .document-note, .markdown, .reader-image, .media-player, .empty";
     await page.locator(".reader-viewer").locator(content).first().waitFor({ state: "attached" });
-    await page.waitForFunction(
+    await phone.until(
       "[...document.images].every((each) => each.naturalWidth > 0) && [...document.querySelectorAll('.media-player')].every((each) => each.readyState > 0)",
     );
     assert.equal(await page.getByRole("alert").count(), 0);
@@ -236,7 +236,7 @@ async function submit(phone: Phone, path: string): Promise<void> {
     await page.getByRole("img", { name: say("photos.page", { page: number }) }).waitFor();
   }
   await phone.button("photos.turn", { page: 1 }).click();
-  await page.waitForFunction(
+  await phone.until(
     "((image) => image.naturalWidth > image.naturalHeight)(document.querySelector('.photos img'))",
   );
   await phone.look("08-photos");

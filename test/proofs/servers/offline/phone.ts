@@ -9,6 +9,7 @@ import { demoPassword } from "#app/testing/demo-school.ts";
 import { say } from "../../../../web/test/app-text.ts";
 import { findings } from "../../../../web/test/axe.ts";
 import { commonOptions } from "../../../../web/test/browser.ts";
+import { soon } from "../../../../web/test/soon.ts";
 import { type Network, openNetwork } from "./network.ts";
 
 export class Phone {
@@ -62,7 +63,7 @@ export class Phone {
     await page.getByLabel(say("signIn.password")).fill(demoPassword);
     await this.button("signIn.title").click();
     await page.waitForURL("/");
-    await page.waitForFunction("localStorage.getItem('lyceum-device-owner') !== null");
+    await this.until("localStorage.getItem('lyceum-device-owner') !== null");
   }
 
   button(key: string, values?: Readonly<Record<string, string | number>>) {
@@ -72,6 +73,11 @@ export class Phone {
   /** Waits for one of the app's texts. */
   sees(key: string, values?: Readonly<Record<string, string | number>>): Promise<void> {
     return this.page.getByText(say(key, values)).first().waitFor();
+  }
+
+  /** Waits until an expression is true in the page. Its security policy doesn't allow Playwright's own way. */
+  until(expression: string): Promise<void> {
+    return soon(async () => assert(await this.page.evaluate(expression), expression));
   }
 
   /** Checks the page with axe, and keeps a screenshot if asked to. */
@@ -88,7 +94,7 @@ export class Phone {
       await run();
     } catch (error) {
       const shown = await this.page.locator("body").innerText().catch(String);
-      throw new Error(`${name}: ${error}\n${this.page.url()} shows:\n${shown}\n${this.errors}`, {
+      throw new Error(`${name}: ${error}\n${this.page.url()} shows:\n${shown.slice(0, 1_500)}\n${this.errors}`, {
         cause: error,
       });
     }
