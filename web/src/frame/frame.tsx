@@ -13,7 +13,7 @@ import { openDraftsOf } from "../drafts.ts";
 import { usePush } from "../notices/use-push.ts";
 import { countMax, useReadNotices } from "../notices/use-read-notices.ts";
 import { OfflineBanner } from "../offline/banner.tsx";
-import { useDevice } from "../offline/use-device.ts";
+import { useDevice, useIsOffline } from "../offline/use-device.ts";
 import { renewInMs } from "../session.ts";
 import { ArchivedBanner } from "../shared/course/if-open.tsx";
 import { TutorDock } from "../tutor/chat/dock.tsx";
@@ -223,16 +223,18 @@ function CourseLinks() {
 function ConnectionBanner() {
   const text = useText();
   const state = useSyncExternalStore(onConnection, connection);
+  const isOffline = useIsOffline();
   return (
     <div role="status">
       <OfflineBanner>
-        {state !== "fine" && (
+<OtherNodes />
+</OfflineBanner>
+        {state !== "fine" && !isOffline && (
           <p className="connection">
             {text(`connection.${state}`)}
             {(state === "moved" || state === "lost") && <OtherNodes />}
           </p>
         )}
-      </OfflineBanner>
     </div>
   );
 }

@@ -6,16 +6,16 @@ import { groupEntries, isUnsent, useOutbox } from "./outbox/outbox.ts";
 import { useIsOffline } from "./use-device.ts";
 import "./messages.ts";
 
-/** Shows `children` if it has nothing to say. */
+/** `children` say where else to go if the device has a network, but the school doesn't answer. */
 export function OfflineBanner({ children }: { readonly children: ReactNode }) {
   const text = useText();
   const isOffline = useIsOffline();
   const unsent = groupEntries(useOutbox().filter(isUnsent));
   const refused = unsent.filter(([{ problem }]) => problem !== null);
-  if (!isOffline && unsent.length === 0) return children;
+  if (!isOffline && unsent.length === 0) return null;
   return (
     <p className="connection">
-      {isOffline && `${text("offline.banner")} `}
+      {isOffline && `${text(navigator.onLine ? "offline.unreachable" : "offline.banner")} `}
       <Link to="/offline">
         {refused.length > 0
           ? text("outbox.refusedCount", { count: refused.length })
@@ -23,6 +23,7 @@ export function OfflineBanner({ children }: { readonly children: ReactNode }) {
             ? text("outbox.waitingCount", { count: unsent.length })
             : text("offline.seeSaved")}
       </Link>
+      {isOffline && navigator.onLine && children}
     </p>
   );
 }

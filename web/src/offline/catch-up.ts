@@ -8,7 +8,7 @@ import { callPausesMs, spread } from "../patience.ts";
 import { askIfSignedOut } from "../session.ts";
 import { text } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
-import { isOwnerHere } from "./device.ts";
+import { isOwnerHere, updatedKey } from "./device.ts";
 import { removeOldEntries } from "./forget.ts";
 import { groupEntries, outbox } from "./outbox/outbox.ts";
 import { hasSendable, sendOutbox } from "./outbox/send-outbox.ts";
@@ -23,7 +23,6 @@ import "./messages.ts";
 const longPauseMs = 15_000;
 /** Lets the page finish loading first. */
 const updateDelayMs = 3_000;
-const updatedKey = "lyceum-device-updated";
 
 /** Runs until `signal` is aborted. */
 export function catchUp(signal: AbortSignal): void {
@@ -54,7 +53,7 @@ export function catchUp(signal: AbortSignal): void {
     outbox.subscribe(schedule),
     queryClient.getQueryCache().subscribe(schedule),
   ];
-  const updating = setTimeout(() => void updateDevice(signal, { isDue: false }), updateDelayMs);
+  const updating = setTimeout(() => void updateDevice(signal), updateDelayMs);
   signal.addEventListener("abort", () => {
     for (const stop of stops) stop();
     clearTimeout(timer);
@@ -79,7 +78,9 @@ async function reconnect(signal: AbortSignal): Promise<void> {
         : text("outbox.submittedNow", { title: submission.title }),
     );
   }
-  if (wasOffline) void updateDevice(signal, { isDue: sent.length > 0 });
+  // Rounds have been used up, and drafts have changed.
+  if (sent.length > 0) localStorage.removeItem(updatedKey);
+  if (wasOffline) void updateDevice(signal, { wasOffline });
 }
 
 /** Like a live update, this leaves alone what people are editing. */
@@ -90,17 +91,18 @@ function reloadReads(): void {
 }
 
 /** Saves a new release. About once an hour, it also checks what is saved. If this fails, the next visit tries again. */
-async function updateDevice(signal: AbortSignal, { isDue }: { readonly isDue: boolean }): Promise<void> {
+async function updateDevice(signal: AbortSignal, { wasOffline = false } = {}): Promise<void> {
   await navigator.locks
     .request(updatedKey, async () => {
       if (!isOwnerHere() || connection() === "lost") return;
       // A device without room for the app still has to remove what it must no longer have.
       await saveApp().catch(() => {});
-      if (!isDue && Math.abs(Date.now() - Number(localStorage.getItem(updatedKey))) < hourMs) return;
-      await removeLostCourses(signal);
+      const isDue = Math.abs(Date.now() - Number(localStorage.getItem(updatedKey))) > hourMs;
+      if (isDue || wasOffline) await removeLostCourses(signal);
+      if (!isDue) return;
       await Promise.all([trimOpened(), removeOldEntries()]);
       for (const module of await keptModules.load()) await unlessRefused(keepModule(module, { signal }));
-      localStorage.setItem(updatedKey, String(Date.now()));
+      if (isOwnerHere()) localStorage.setItem(updatedKey, String(Date.now()));
     })
     .catch(() => {});
 }

@@ -6,6 +6,8 @@ import { connection, onConnection } from "../connection.ts";
 import { cacheNames } from "../service-worker/storage.ts";
 
 const ownerKey = "lyceum-device-owner";
+/** When the kept modules were last updated. */
+export const updatedKey = "lyceum-device-updated";
 
 /** Who this page has found to be signed in, as themselves. */
 let confirmed: string | null = null;
@@ -59,7 +61,7 @@ export function suspendDevice(): void {
 
 /** Removes all caches, and stops every tab from saving more. */
 export async function releaseDevice(): Promise<void> {
-  localStorage.removeItem(ownerKey);
+  for (const key of [ownerKey, updatedKey]) localStorage.removeItem(key);
   for (const name of Object.values(cacheNames)) await caches.delete(name);
 }
 

@@ -29,7 +29,8 @@ function respond(event: FetchEvent): Promise<Response> | null {
   if (url.origin !== self.location.origin) return null;
   if (request.method === "POST" && url.pathname === sharePath) return receiveShare(request, url.origin);
   if (request.method !== "GET") return null;
-  if (url.pathname.startsWith("/assets/")) return openAsset(event);
+  // A page that is saving the app asks with `force-cache`, and stores the file itself.
+  if (url.pathname.startsWith("/assets/")) return request.cache === "force-cache" ? null : openAsset(event);
   return isOfflinePage(request, url) ? openPage(request) : null;
 }
 

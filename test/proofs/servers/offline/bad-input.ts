@@ -9,8 +9,8 @@ import { dayMs } from "#base/time-units.ts";
 import { say } from "../../../../web/test/app-text.ts";
 import { type Demo, openDemo } from "../../../../web/test/demo.ts";
 import { soon } from "../../../../web/test/soon.ts";
-import { Phone } from "./phone.ts";
-import { changeOutbox, storedOnDevice } from "./stores.ts";
+import { appDownloadMsMax, Phone } from "./phone.ts";
+import { changeOutbox, storedOnDevice, untilAppIsSaved } from "./stores.ts";
 import { Task } from "./task.ts";
 
 export async function proveBadInput(program: string, build: string, print: (line: string) => void) {
@@ -24,7 +24,7 @@ export async function proveBadInput(program: string, build: string, print: (line
   const step = (name: string, run: (demo: Demo, phone: Phone) => Promise<void>) =>
     phone.step(name, print, () => run(demo, phone));
   await phone.signIn("mira");
-  await soon(async () => assert((await storedOnDevice(phone)).includes("lyceum-app /")));
+  await untilAppIsSaved(phone);
 
   await step("a file shared from another app goes into a draft", shareFile);
   await step("a deadline passes offline: the work arrives late, with its claim", missDeadline);
@@ -210,7 +210,7 @@ async function switchAccount(demo: Demo, phone: Phone) {
   assert.deepEqual([(await task.mine()).submission, (await task.mine("jonas")).submission], [null, null]);
   await phone.signIn("mira");
   await task.arrives("Mira's own");
-  await soon(async () => assert((await storedOnDevice(phone)).includes("lyceum-app /")));
+  await untilAppIsSaved(phone);
 }
 
 async function wipeStore(demo: Demo, phone: Phone) {
@@ -225,7 +225,7 @@ async function wipeStore(demo: Demo, phone: Phone) {
   await phone.sees("submit.nothingYet");
   await phone.page.goto(`/courses/${demo.courseId}`);
   await phone.button("keep.start").first().click();
-  await phone.sees("keep.kept");
+  await phone.page.getByText(say("keep.kept")).waitFor({ timeout: appDownloadMsMax });
 }
 
 async function loseAccess(demo: Demo, phone: Phone) {

@@ -16,7 +16,7 @@ import { copyDemoSchoolForCluster, demoPassword } from "#app/testing/demo-school
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { say } from "../../../../web/test/app-text.ts";
-import { Phone } from "./phone.ts";
+import { appDownloadMsMax, Phone } from "./phone.ts";
 
 type Ask = <Output>(operation: string, input: JsonObject) => Promise<Output>;
 type List<Item> = { items: Item[] };
@@ -63,7 +63,7 @@ export async function proveJourney(program: string, print: (line: string) => voi
     await phone.page.goto(course);
     const module = phone.page.getByRole("region", { name: moduleTitle });
     await module.getByRole("button", { name: say("keep.start") }).click();
-    await module.getByText(say("keep.kept")).waitFor();
+    await module.getByText(say("keep.kept")).waitFor({ timeout: appDownloadMsMax });
     await phone.look("02-kept");
   });
   await step("starts again without a network, while its node is killed", async () => {

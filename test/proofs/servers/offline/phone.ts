@@ -12,6 +12,9 @@ import { commonOptions } from "../../../../web/test/browser.ts";
 import { soon } from "../../../../web/test/soon.ts";
 import { type Network, openNetwork } from "./network.ts";
 
+/** The first module comes with the whole app, which takes a while on a busy machine. */
+export const appDownloadMsMax = 240_000;
+
 export class Phone {
   readonly network: Network;
   readonly #program: string;

@@ -1,5 +1,6 @@
 /** Looks into the phone's storage, past the app. The scripts are text, because proofs don't have the browser's types. */
-import type { Phone } from "./phone.ts";
+import { setTimeout as sleep } from "node:timers/promises";
+import { appDownloadMsMax, type Phone } from "./phone.ts";
 
 const helpers = `
   const result = (request) => new Promise((resolve, reject) => {
@@ -36,4 +37,9 @@ export async function changeOutbox({ page }: Phone, change: string): Promise<voi
       if (entry.sentAt === null) await result(store.put((${change})(entry), key));
     }
   })()`);
+}
+
+export async function untilAppIsSaved({ page }: Phone): Promise<void> {
+  const signal = AbortSignal.timeout(appDownloadMsMax);
+  while (!(await page.evaluate(`caches.match("/").then(Boolean)`))) await sleep(500, null, { signal });
 }

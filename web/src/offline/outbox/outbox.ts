@@ -1,7 +1,7 @@
 /** What people did without a network. It waits on the device, in order, until `send-outbox.ts` has sent it. */
 import { CallError, command, offline } from "../../client.ts";
 import type { CommandInput, CommandName, CommandOutput } from "../../contract.ts";
-import { deviceOwner, isOffline } from "../device.ts";
+import { deviceOwner, isOffline, isOwnerHere } from "../device.ts";
 import { DeviceList, type DeviceRecord, useDeviceList } from "../device-list.ts";
 import { withRoom } from "../saved/kept-modules.ts";
 
@@ -75,7 +75,8 @@ export async function enqueue(
   { key = crypto.randomUUID(), wasTried = false }: { key?: string; wasTried?: boolean } = {},
 ): Promise<void> {
   const personId = deviceOwner();
-  if (personId === null) throw offline();
+  // Someone else may have signed in, in another tab.
+  if (personId === null || !isOwnerHere()) throw offline();
   // Entries are sent in the order of this time, so it must grow even if the clock is set back.
   const queuedAt = Math.max(
     Date.now(),

@@ -27,14 +27,15 @@ export function saveApp(): Promise<void> {
 
     const cache = await caches.open(cacheNames.app);
     const saved = new Set((await cache.keys()).map(({ url }) => new URL(url).pathname));
-    const missing = [...needed, ...translationsIn(html)].filter((path) => !saved.has(path)).values();
+    const wanted = [...needed, ...translationsIn(html)];
+    const missing = wanted.filter((path) => !saved.has(path)).values();
     await Promise.all(
       Array.from({ length: concurrency }, async () => {
-        for (const path of missing) await cache.put(path, await download(path));
+        for (const path of missing) await cache.put(path, await download(path, "force-cache"));
       }),
     );
     await cache.put(shellPath, shell);
-    const current = new Set([shellPath, ...needed, ...optional]);
+    const current = new Set([shellPath, ...wanted, ...optional]);
     for (const path of saved) if (!current.has(path)) await cache.delete(path);
   });
 }
@@ -46,8 +47,8 @@ function translationsIn(html: Document): string[] {
   return path ? [path] : [];
 }
 
-async function download(path: string): Promise<Response> {
-  const response = await fetch(path, { priority: "low" }).catch(() => null);
+async function download(path: string, cache: RequestCache = "default"): Promise<Response> {
+  const response = await fetch(path, { cache, priority: "low" }).catch(() => null);
   if (!response?.ok) throw offline();
   return response;
 }
