@@ -28,6 +28,10 @@ export async function decodeWithDetector(
     const text = encoding === undefined ? null : decoded(bytes, encoding);
     if (text !== null) return { text, guessedEncoding: null };
   }
+  const asUtf8 = new TextDecoder().decode(bytes);
+  // One stray byte must not garble every other accent.
+  if (countOf(/\ufffd/g, asUtf8) < countOf(/[^\0-\x7f]/g, asUtf8) / 10)
+    return { text: asUtf8.replace(/\r\n?/g, "\n"), guessedEncoding: null };
   const from = Math.max(0, bytes.findIndex((byte) => byte > 0x7f) - 200);
   const sample = bytes.subarray(from, from + sampleBytes);
   const guesses = (await loadDetector())(sample).flatMap(({ name, confidence }) => {
@@ -40,6 +44,8 @@ export async function decodeWithDetector(
   }
   return { text: decodeText(bytes), guessedEncoding: western };
 }
+
+const countOf = (pattern: RegExp, text: string) => text.length - text.replace(pattern, "").length;
 
 /** By its byte order mark, or by the zero in every other byte. */
 function utf16Of(start: string): string | undefined {
@@ -60,7 +66,7 @@ function decoded(bytes: Uint8Array, encoding: string): string | null {
 /** Wrong encodings give control characters, long runs of accented letters, or other alphabets inside Latin words. */
 function isImplausible(text: string): boolean {
   const mixed = text.match(/[a-z][\u0370-\uffdc](?<=\p{L})[a-z]/gu)?.length ?? 0;
-  const others = text.match(/[^\0-\x7f]/g)?.length ?? 0;
+  const others = countOf(/[^\0-\x7f]/g, text);
   return /[\x80-\x9f\p{Co}]|[\xa1-\u024f]{7}|[\uff66-\uff9f]{7}/u.test(text) || mixed > others / 5;
 }
 

@@ -4,6 +4,7 @@ import { usage } from "#api/cli/failure.ts";
 import { withAllPages } from "#api/cli/pages.ts";
 import { foldText } from "#base/folding.ts";
 import type { JsonObject } from "#base/json.ts";
+import { readPlace } from "#base/place-address.ts";
 import type { Citation, Piece } from "#slices/tutor/pipeline/pieces.ts";
 import { type WholeAnswer, wholeAnswer } from "#slices/tutor/pipeline/whole-answer.ts";
 import type { OutputOf } from "../client-types.ts";
@@ -116,7 +117,9 @@ function notesOf(
 
 function nameOf({ title, heading, place }: Citation): string {
   const name = [...new Set([title, ...heading.split(" › ")])].filter((part) => part !== "").join(" › ");
-  return /^(page|slide|line)=/.test(place) ? `${name}, ${place.replace("=", " ")}` : name;
+  const found = readPlace(place);
+  if (found === null || found.kind === "heading" || found.kind === "time") return name;
+  return `${name}, ${found.kind} ${found.label ?? found.number}`;
 }
 
 function traceOf({ trace }: WholeAnswer): string {

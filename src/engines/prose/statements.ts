@@ -102,6 +102,8 @@ export function statementsOf(passage: Prose): Statement[] {
         opensParagraph: position === 0 && parts[at - 1]?.block !== part.block,
         standsAlone:
           !isAside &&
+          // Struck text no longer holds, and a sentence without its formula says something else.
+          !/~~|\(image:page-/.test(sentence) &&
           !(position === 0 && titledStep.test(part.markdown)) &&
           isWhole(markdown, part) &&
           ![leansBack, pointsAway].some((each) => each.test(text)),

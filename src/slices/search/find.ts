@@ -152,7 +152,7 @@ function placeOf(
   { place }: IndexHit,
   { heading, excerpt }: { readonly heading: string; readonly excerpt: Marked },
 ): HitLocation {
-  const [name = "", value = ""] = place.split("=");
+  const [name = "", value = ""] = place.split(/[=&]/);
   return {
     place,
     page: name === "page" ? Number(value) : null,

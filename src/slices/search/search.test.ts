@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
+import { printedPdf } from "#engines/inspector/sample-pdfs.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { buildAssignment } from "../assignments/fixtures.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
@@ -234,6 +235,24 @@ eachCourse("search", slices, (built) => {
     assert.equal(place?.heading, "One › Two sticks");
     assert.equal(place?.excerpt.map(({ text }) => text).join(""), "A camel walks.");
     assert.deepEqual(await found(built(), "student", "影で測る"), ["material: 地"]);
+  });
+
+  onSqlite().test("a page has its printed number, an exponent stays one, and a guessed encoding is named", async () => {
+    const { test: kernel, people, course } = built();
+    const page = [[60, 100, "Erythrocytes: 10"], [140, 96, "6", 7]] as const;
+    await addFile(built(), "blood.pdf", printedPdf([page], "/PageLabels << /Nums [0 << /S /D /St 942 >>] >>"));
+    const { materialId } = await addFile(built(), "lakes.txt", Buffer.from("Le lac Léman à Genève", "latin1"));
+    await settle(built());
+    const [place] = (await ask(built(), "student", "erythrocytes")).items[0]?.places ?? [];
+    assert.deepEqual([place?.place, place?.page], ["page=1&label=942", 1]);
+    assert.equal(place?.excerpt.map(({ text }) => text).join(""), "Erythrocytes: 10^6");
+    const { sources } = await kernel.must<{ sources: { sourceId: string; problem: string | null }[] }>(
+      people.instructor.token,
+      "search.getCourseIndex",
+      { courseId: course.courseId, kind: "material" },
+    );
+    assert.match(sources.find(({ sourceId }) => sourceId === materialId)?.problem ?? "", /read as windows-1252/);
+    assert.equal((await found(built(), "student", "Léman")).length, 1);
   });
 
   test("a recording is found by its captions at their time, until they are removed", async () => {

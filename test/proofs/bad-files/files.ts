@@ -51,7 +51,7 @@ export const badFiles: readonly BadFile[] = [
     read,
     { gnomon: "heading=1", stolen: null },
   ),
-  file("CSV from Excel, not UTF-8", "a.csv", () => Buffer.from("Town;Lake\r\nGenève;Léman", "latin1"), read, {
+  file("CSV from Excel, not UTF-8", "a.csv", () => Buffer.from("Town;Lake\r\nGenève;Léman", "latin1"), /read as windows-1252/, {
     Léman: "line=2",
   }),
   file(
@@ -150,6 +150,8 @@ export const badFiles: readonly BadFile[] = [
   file("Japanese without spaces", "a.txt", () => "地球の大きさは影で測る。".repeat(500), read, {
     影で測る: "line=1",
   }),
+  file("Notebook with 100 MB of output", "a.ipynb", longNotebook, read, { gnomon: "heading=1", loss: null }),
+  file("Notebook that breaks off", "a.ipynb", () => '{"cells": [{"source": "', damaged),
   file("Binary data named .py", "a.py", () => Buffer.from([7, 0, 200, 0, 9]), /isn't text.*Save it as/),
   file("CSV with an unclosed quote", "a.csv", () => 'a,b\n"gnomon,2\n3', read, { gnomon: "line=1" }),
   file(
@@ -173,4 +175,13 @@ function blackPng(side: number): Buffer {
     ...chunk("IDAT", deflateSync(Buffer.alloc((side + 1) * side), { level: 1 })),
     ...chunk("IEND"),
   ]);
+}
+
+function longNotebook(): string {
+  const text = Array(2_000_000).fill("step 1234567 loss 0.123456789 accuracy 0.98765432\n");
+  const cells = [
+    { cell_type: "markdown", source: "# Shadows\nA gnomon." },
+    { cell_type: "code", source: "train()", outputs: [{ text }] },
+  ];
+  return JSON.stringify({ cells });
 }

@@ -139,3 +139,6 @@ export function cleaned(html: string): string {
 
 /** The prefix of ids inside a document. */
 export const idPrefix = "document-";
+
+/** A longer paragraph in a monospace font is prose from a typewriter. */
+export const codeLineCharactersMax = 200;

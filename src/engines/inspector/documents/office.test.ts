@@ -206,3 +206,14 @@ test("OpenDocument slides and sheets: what is hidden is left out", async () => {
     <table:table-column table:visibility="collapse"/>${row(["Peat", "secret", "4 m"]) + row(["secret"], 'table:visibility="filter"')}</table:table>`;
   assert.equal(await shown(openDocument("spreadsheet", tables, styles), "ods"), "Peat; 4 m");
 });
+
+test("code keeps its indentation in every format", async () => {
+  const lines = ["if wet:", "    wait()"];
+  const code = "```\nif wet:\n    wait()\n```";
+  const inWord = lines.map((line) => `<w:p>${run(line, '<w:rFonts w:ascii="Consolas"/>')}</w:p>`);
+  assert.equal(await word(inWord.join("")), code);
+  const onSlide = lines.map((line) => slideRun(line, "", '<a:latin typeface="Courier New"/>'));
+  assert.equal(await shown(presentation(shape(onSlide)), "pptx"), code);
+  const open = lines.map((line) => `<text:p text:style-name="C">${line.replace("    ", '<text:s text:c="4"/>')}</text:p>`);
+  assert.equal(await shown(openDocument("text", open.join(""), style("C", 'style:font-name="Liberation Mono"')), "odt"), code);
+});

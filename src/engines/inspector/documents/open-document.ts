@@ -46,7 +46,7 @@ export const readOpenPresentation: ReadFormat = async (document) => {
       const role = attributeOf(node, "class");
       if (box !== null && !overlaps(box, area)) hidden.push(textIn(node));
       else if (role === "title")
-        title += (await writer.block(node, around)).replaceAll(/<\/?(?:p|[uo]l|li|br)\b[^>]*>/g, " ");
+        title += (await writer.block(node, around)).replaceAll(/<\/?(?:p|pre|[uo]l|li|br)\b[^>]*>/g, " ");
       else if (!runningClasses.includes(role)) contents.push({ box, html: await writer.block(node, around) });
     }
     html += `<h2>${`${index + 1}. ${title}`.replace(/\s+/g, " ").trim()}</h2>`;

@@ -1,7 +1,7 @@
 /** Writes the content of an OpenDocument text, cell or frame as HTML. */
-import { inFont } from "../passages/formatting.ts";
+import { inFont, isMonospaceFont } from "../passages/formatting.ts";
 import type { Viewer } from "../visible/sight.ts";
-import { element, escaped, imageTypeOf, imageWriter, isShownImage, tableCell, withLooks } from "./html.ts";
+import { codeLineCharactersMax, element, escaped, imageTypeOf, imageWriter, isShownImage, tableCell, withLooks } from "./html.ts";
 import { ListCounter, listItem, numberIn } from "./list-labels.ts";
 import { noteOf } from "./objects.ts";
 import { openObject } from "./open-objects.ts";
@@ -71,7 +71,7 @@ export class OpenWriter {
   async blocks(node: Xml, around: Around): Promise<string> {
     let html = "";
     for (const child of childrenOf(node)) html += await this.block(child, around);
-    return html;
+    return html.replaceAll("</pre><pre>", "\n");
   }
 
   async block(node: Xml, outer: Around): Promise<string> {
@@ -89,7 +89,8 @@ export class OpenWriter {
       }
       case "p": {
         const level = this.#styles.headingLevel(attributeOf(node, "style-name"));
-        return element(level === null || around.isInner ? "p" : `h${level}`, await this.inline(node, around));
+        const plain = this.#isCode(node, around) ? "pre" : "p";
+        return element(level === null || around.isInner ? plain : `h${level}`, await this.inline(node, around));
       }
       case "list":
         return this.#list(node, this.#outerList(node), around);
@@ -115,6 +116,16 @@ export class OpenWriter {
       styles: [style, ...around.styles],
       background: color ?? (isFilled ? null : around.background),
     };
+  }
+
+  /** Indentation means something in code, and only a monospace font tells that it is code. */
+  #isCode(paragraph: Xml, { styles }: Around): boolean {
+    const fonts = contentOf(paragraph)
+      .filter((each) => (typeof each === "string" ? each : textIn(each)).trim() !== "")
+      .map((each) => (typeof each === "string" ? styles : [attributeOf(each, "style-name"), ...styles]))
+      .map((names) => this.#styles.property(names, "text", "font-name"));
+    const lines = 1 + allIn(paragraph, "line-break").length;
+    return fonts.length > 0 && fonts.every(isMonospaceFont) && textIn(paragraph).length <= codeLineCharactersMax * lines;
   }
 
   #isHidden(node: Xml): boolean {
@@ -259,7 +270,7 @@ export class OpenWriter {
       case "s":
         return " ".repeat(Math.min(countOf(node, "c"), 100));
       case "tab":
-        return " ";
+        return "\t";
       case "line-break":
         return "<br />";
       case "span": {

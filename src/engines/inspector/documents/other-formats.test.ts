@@ -106,6 +106,8 @@ test("an older encoding is recognized, and named as a guess", async () => {
 });
 
 test("Unicode and a declared encoding are no guess", async () => {
+  const damaged = Buffer.concat([Buffer.from("Лёсс состоит из пыли"), Buffer.from([0xff, 0x2e])]);
+  assert.equal((await decodeFile(damaged)).text, "Лёсс состоит из пыли\ufffd.");
   const page = `<meta charset="koi8-r">Пыль`;
   assert.deepEqual(await decodeFile(encoded(page, "koi8-r")), { text: page, guessedEncoding: null });
   for (const file of [Buffer.from("Loess ü\r\n"), Buffer.from("Loess ü\n", "utf16le")])

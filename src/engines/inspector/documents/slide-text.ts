@@ -1,5 +1,5 @@
 /** The text of a shape or a cell on a PowerPoint slide (ECMA-376, part 1, 21.1). */
-import { inFont } from "../passages/formatting.ts";
+import { inFont, isMonospaceFont } from "../passages/formatting.ts";
 import type { Viewer } from "../visible/sight.ts";
 import { formulaHtml } from "./formulas.ts";
 import { escaped, withLooks } from "./html.ts";
@@ -10,7 +10,9 @@ import { allIn, childOf, childrenOf, descend, nameOf, textIn, type Xml } from ".
 export interface SlideParagraph {
   /** Such as "2." or "b)". Empty if it isn't numbered. */
   readonly label: string;
+  /** With its indentation. */
   readonly html: string;
+  readonly isCode: boolean;
 }
 
 interface Setting {
@@ -30,7 +32,7 @@ export function paragraphsIn(node: Xml, setting: Setting): SlideParagraph[] {
     const html = childrenOf(paragraph)
       .map((run) => runOf(run, defaults, setting))
       .join("")
-      .trim();
+      .trimEnd();
     if (html.replaceAll("<br />", "") === "") return [];
     const bullet = [...childrenOf(paragraph, "pPr"), ...inherited]
       .flatMap((each) => childrenOf(each))
@@ -40,7 +42,11 @@ export function paragraphsIn(node: Xml, setting: Setting): SlideParagraph[] {
     if (schemes[level] !== type + startAt) counter.restart(level);
     schemes[level] = type + startAt;
     const number = numberIn(type, counter.next(level, Number(startAt) || 1));
-    return [{ label: type === "" ? "" : punctuated(number, type), html }];
+    const isCode = childrenOf(paragraph, "r")
+      .filter((run) => textIn(run).trim() !== "")
+      .map((run) => isMonospaceFont(descend(run, "rPr", "latin")?.attribs.typeface ?? ""));
+    const label = type === "" ? "" : punctuated(number, type);
+    return [{ label, html, isCode: isCode.length > 0 && isCode.every(Boolean) && label === "" }];
   });
 }
 

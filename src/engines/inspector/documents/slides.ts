@@ -118,6 +118,8 @@ async function shapeOf(shape: Shape, of: Slide): Promise<string> {
   if (nameOf(shape.node) === "pic") return pictureOf(shape.node, of);
   if (nameOf(shape.node) === "graphicFrame") return frameOf(shape, of);
   const paragraphs = paragraphsOf(shape.node, shape, of);
+  if (paragraphs.every(({ isCode, html }) => isCode && !html.includes("<math")))
+    return element("pre", paragraphs.map(({ html }) => html).join("\n"));
   // Several paragraphs in one shape are bullet points.
   if (paragraphs.length > 1)
     return element("ul", paragraphs.map(({ label, html }) => listItem(label, html)).join(""));

@@ -1,5 +1,6 @@
 /** Rewrites what Mammoth would overlook in a Word document: formatting from styles, symbol fonts, fields and gaps. */
-import { inFont } from "../passages/formatting.ts";
+import { inFont, isMonospaceFont } from "../passages/formatting.ts";
+import { codeLineCharactersMax } from "./html.ts";
 import { isOn, settingOf, type WordStyles } from "./word-styles.ts";
 import { allIn, childOf, childrenOf, descend, nameOf, rootOf, textIn, type Xml } from "./xml.ts";
 
@@ -9,6 +10,8 @@ const wrappers = ["fldSimple", "dir", "bdo"];
 /** In half points. Text that is moved less only lines up with something. */
 const shiftMin = 4;
 const columnsMax = 63;
+/** The id of a style that we give to lines of code. */
+export const codeStyle = "LyceumCode";
 
 /** New elements of a Word document, from XML with the prefix `w`. */
 export function wordElements(xml: string): Xml[] {
@@ -23,10 +26,26 @@ export function spellOutFormatting(node: Xml, styles: WordStyles, around: readon
   if (name === "oMath") return;
   if (name === "r") spellOutRun(node, styles.ofRun(node, around));
   const own = name === "p" ? styles.ofParagraph(node) : around;
+  if (name === "p" && isCode(node, styles, own)) {
+    if (childOf(node, "pPr") === undefined) node.children.unshift(...wordElements("<w:pPr/>"));
+    childOf(node, "pPr")?.children.unshift(...wordElements(`<w:pStyle w:val="${codeStyle}"/>`));
+  }
   for (const child of childrenOf(node)) spellOutFormatting(child, styles, own);
   node.children = node.children.flatMap((child) => ("attribs" in child ? replacementsOf(child) : [child]));
   const skipped = Math.min(columnsMax, Number(settingOf(descend(node, "trPr", "gridBefore"))) || 0);
   if (skipped > 0) node.children.unshift(...wordElements("<w:tc><w:p/></w:tc>".repeat(skipped)));
+}
+
+/** Indentation means something in code, and only a monospace font tells that it is code. */
+function isCode(paragraph: Xml, styles: WordStyles, own: readonly Xml[]): boolean {
+  const runs = childrenOf(paragraph, "r").filter((run) => textIn(run).trim() !== "");
+  const isListed = [paragraph, ...own].some((each) => descend(each, "pPr", "numPr") ?? descend(each, "pPr", "outlineLvl"));
+  return (
+    runs.length > 0 &&
+    !isListed &&
+    runs.every((run) => isMonospaceFont(settingOf(styles.ofRun(run, own)("rFonts"), "ascii") ?? "")) &&
+    textIn(paragraph).length <= codeLineCharactersMax * (1 + allIn(paragraph, "br").length)
+  );
 }
 
 function replacementsOf(node: Xml): Xml["children"] {

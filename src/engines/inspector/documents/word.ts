@@ -3,9 +3,10 @@ import mammoth from "mammoth";
 import { cleaned, escaped, idPrefix, imageWriter } from "./html.ts";
 import type { ReadFormat } from "./read-document.ts";
 import { redrawnWord } from "./word-drawings.ts";
+import { codeStyle } from "./word-formatting.ts";
 
 /** Mammoth uses the meaning of styles, not their look. These are the ones it doesn't know. */
-const styleMap = ["p[style-name='Title'] => h1:fresh", "p[style-name='Subtitle'] => p > em:fresh", "u => u"];
+const styleMap = ["p[style-name='Title'] => h1:fresh", "p[style-name='Subtitle'] => p > em:fresh", "u => u", `p.${codeStyle} => pre:separator('\\n')`];
 
 export const readWord: ReadFormat = async (document) => {
   const write = imageWriter();

@@ -5,15 +5,13 @@ import type { Line, PrintedPage } from "./layout.ts";
 const charactersMax = 100;
 
 /**
- * The printed number of each page that has one, by the page's position. Labels in the file come first. Otherwise it's a
- * number in `margins` that counts up from page to page.
+ * The printed number of each page, by the page's position. That is a number in `margins` that
+ * counts up from page to page, or else the file's label. Labels are often out of date, but they know "xii" and "A-3".
  */
 export function printedNumbers(
   pages: readonly PrintedPage[],
   margins: ReadonlySet<Line>,
 ): Map<number, string> {
-  if (pages.some(({ number, label }) => label && label !== String(number)))
-    return new Map(pages.map(({ number, label = "" }) => [number, label]));
   const candidates = pages.map(({ number, lines }) =>
     lines
       .filter((line) => margins.has(line) && line.text.length <= charactersMax)
@@ -25,7 +23,7 @@ export function printedNumbers(
       ),
   );
   const numbers = new Map<number, string>();
-  for (const [at, { number }] of pages.entries()) {
+  for (const [at, { number, label = "" }] of pages.entries()) {
     const nearby = candidates.slice(Math.max(0, at - 3), at + 4);
     const support = (offset: number) =>
       nearby.filter((page) => page.some((each) => each.offset === offset)).length;
@@ -34,7 +32,8 @@ export function printedNumbers(
     const own = sure.filter((each) => candidates[at]?.includes(each));
     const offsets = new Set((own.length > 0 ? own : sure).map(({ offset }) => offset));
     const [offset = 0] = offsets;
-    if (offsets.size === 1 && number + offset > 0) numbers.set(number, String(number + offset));
+    const isCounted = offsets.size === 1 && number + offset > 0 && /^\d*$/.test(label);
+    numbers.set(number, isCounted ? String(number + offset) : label);
   }
   return numbers;
 }

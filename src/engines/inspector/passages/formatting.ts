@@ -48,3 +48,8 @@ export function inFont(font: string, text: string): string {
     return shown ?? character;
   });
 }
+
+/** Whether the name of a font says that it's for code. */
+export function isMonospaceFont(name: string): boolean {
+  return /mono(?!type)|courier|consolas|menlo|monaco|lucida console|source code|cmtt|sftt/i.test(name);
+}

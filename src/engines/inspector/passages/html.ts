@@ -11,6 +11,7 @@ type Node = Element["children"][number];
 const isHeading = ({ name }: Element) => /^h[1-6]$/.test(name);
 const isBlock = (element: Element) =>
   isHeading(element) || /^(p|pre|table|blockquote|[uo]l|li|hr)$/.test(element.name);
+const isCell = ({ name }: Element) => name === "td" || name === "th";
 const oneLine = (text: string) => text.replace(/\s+/g, " ").trim();
 
 /** The blocks of a document. In a presentation, each slide starts with a heading such as "3. Title". */
@@ -36,7 +37,7 @@ export function blocksOfHtml(html: string, isSlides: boolean): Iterable<Block> {
     // Otherwise 10² would become 102. Word's footnotes have their marks in brackets.
     if ((node.name === "sup" || node.name === "sub") && !/^\\\[.*\\\]$/.test(inner))
       return asScript(node.name, inner.replaceAll("**", ""));
-    return isBlock(node) || /^(br|t[dh])$/.test(node.name) ? ` ${inner} ` : inner;
+    return isBlock(node) || isCell(node) || node.name === "br" ? ` ${inner} ` : inner;
   }
 
   function* blocksIn(nodes: readonly Node[]): Generator<Block> {
@@ -60,9 +61,10 @@ export function blocksOfHtml(html: string, isSlides: boolean): Iterable<Block> {
         kind: "code",
         place,
         language: element.attribs["data-language"] ?? "",
-        code: DomUtils.textContent(element),
+        code: codeIn(element),
       };
-    else if (element.name === "table")
+    // A table of one cell is only a frame.
+    else if (element.name === "table" && DomUtils.findAll(isCell, element.children).length > 1)
       yield* rowBlocks(gridOf(element, markdownOf).map((cells) => ({ place, cells })));
     else if (element.name === "ul" || element.name === "ol") yield* itemsOf(element);
     else yield* blocksIn(element.children);
@@ -113,4 +115,9 @@ function joinedRuns(nodes: readonly Node[]): Node[] {
     else joined.push(node);
   }
   return joined;
+}
+
+function codeIn(node: Node): string {
+  if (!("attribs" in node)) return DomUtils.textContent(node);
+  return node.name === "br" ? "\n" : node.children.map(codeIn).join("");
 }

@@ -1,5 +1,6 @@
 /** Where a glyph lands on the page (ISO 32000-1, 9.4.4). */
 import type { Font } from "../pages/glyphs.ts";
+import { isMonospaceFont } from "../passages/formatting.ts";
 import { pointAt } from "./pdf-paths.ts";
 
 /** As pdf.js has it. Widths are in the font's units. */
@@ -26,7 +27,7 @@ function fontOf(loaded: LoadedFont): Font {
   const name = (loaded.name ?? "").replace(/^[A-Z]{6}\+/, "");
   const font = fonts.get(loaded) ?? {
     name,
-    isMonospace: /mono(?!type)|courier|consolas|menlo|cmtt|sftt/i.test(`${loaded.fallbackName} ${name}`),
+    isMonospace: isMonospaceFont(`${loaded.fallbackName} ${name}`),
     isType3: loaded.isType3Font === true,
   };
   fonts.set(loaded, font);
