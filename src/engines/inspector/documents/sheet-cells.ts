@@ -73,7 +73,7 @@ export function cellReader({ styles, strings, is1904 }: Workbook, viewer: Viewer
         .map((run) => write(childrenOf(run, "t").map(unescaped).join(""), childOf(run, "rPr") ?? font))
         .join("");
     if (type === "b") return write(value === "1" ? "TRUE" : "FALSE", font);
-    const number = type === "d" ? parseDate(value.replace("T", " ").replace("Z", ""))?.v : Number(value);
+    const number = type === "d" ? parseDate(value.replace("T", " ").replace("Z", ""))?.value : Number(value);
     const isNumber =
       (type === "n" || type === "d") && value !== "" && number !== undefined && Number.isFinite(number);
     return write(isNumber ? numberText(number, pattern).trim() : value, font);

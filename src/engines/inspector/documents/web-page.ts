@@ -31,7 +31,7 @@ export function parsePage(html: string): Page {
 export function shownPage(page: Page, viewer: Viewer, sheets: readonly string[] = []): string {
   const styles = stylesIn(page, sheets);
   function visit(parent: Page | Xml, background: string | null): void {
-    parent.children = parent.children.flatMap((node) => {
+    parent.children = parent.children.flatMap((node): Page["children"] => {
       if (node.type === "comment") viewer.hidden.push(node.data);
       if (!("attribs" in node)) return [node];
       const style = styles.get(node) ?? {};

@@ -147,7 +147,7 @@ function withAccents(glyphs: readonly PlacedText[]): PlacedText[] {
   });
 }
 
-/** A large first letter stands on a later line than the word that it begins. */
+/** A large first letter is on a later line than the word that it begins. */
 function withoutDropCap(glyph: PlacedText, at: number, all: readonly PlacedText[]): PlacedText {
   const next = all[at + 1];
   if (next === undefined || glyph.size < 2 * next.size || all[at - 1]?.size === glyph.size) return glyph;

@@ -81,7 +81,7 @@ function longestGutter(rows: readonly Row[], layout: PageLayout): Gutter | null 
     const isFar = row[0].baseline - above[0].baseline > stepMax * Math.max(above[0].size, row[0].size);
     return isFar && !(isBoxed(above, layout) && isBoxed(row, layout));
   });
-  let best: Gutter | null = null;
+  let best: Gutter = { x: 0, from: 0, to: 0, lines: 0 };
   for (const [x, size] of edges) {
     const crosses = ({ left, right }: Fragment) => left < x && right > x - (gutterMin - 0.1) * size;
     let [from, onLeft, onRight] = [0, 0, 0];
@@ -92,16 +92,16 @@ function longestGutter(rows: readonly Row[], layout: PageLayout): Gutter | null 
       onLeft += Number(row[0].left < x);
       onRight += Number(row.some(({ left }) => left >= x));
       const lines = Math.min(onLeft, onRight);
-      const isSame = best?.x === x && best.from === from;
-      const isAside = lines === 1 && (best?.lines ?? 0) <= 1 && isTextBox(rows.slice(from, at + 1), x);
-      if ((lines >= 2 || isAside) && (isSame || lines > (best?.lines ?? 0)))
+      const isSame = best.x === x && best.from === from;
+      const isAside = lines === 1 && best.lines <= 1 && isTextBox(rows.slice(from, at + 1), x);
+      if ((lines >= 2 || isAside) && (isSame || lines > best.lines))
         best = { x, from, to: at + 1, lines };
     }
   }
-  return best;
+  return best.lines > 0 ? best : null;
 }
 
-/** A single line beside others, at a height of its own, that was drawn before or after all of them. */
+/** A single line next to others, at a height of its own, that was drawn before or after all of them. */
 function isTextBox(rows: readonly Row[], x: number): boolean {
   if (rows.length < 3 || rows.length > 12 || rows.some(({ length }) => length > 1)) return false;
   const drawn = inDrawingOrder(rows.flat());

@@ -22,7 +22,7 @@ export function asScript(script: Script, markdown: string): string {
   // These are raised in any case.
   if (/^(?:[®™©°′″'’†‡∗]|\\\*)*$/.test(inner)) return markdown;
   const { sign, forms } = scripts[script];
-  const characters = [...inner.replaceAll(/\s*([+−=])\s*/g, "$1")].map((each) => forms.get(each));
+  const characters = [...inner.replaceAll(/ ?([+−=]) ?/g, "$1")].map((each) => forms.get(each));
   const written = characters.includes(undefined) ? `${sign}(${inner})` : characters.join("");
   return markdown.replace(inner, () => written);
 }
