@@ -41,7 +41,7 @@ export function inReadingOrder(fragments: readonly Fragment[], layout: PageLayou
   const sides = [beside.flat().filter(({ left }) => left < x), beside.flat().filter(({ left }) => left >= x)];
   return [
     ...inReadingOrder(rows.slice(0, from).flat(), layout),
-    ...(areColumns(beside, x, layout.rules)
+    ...(areColumns(beside, x, layout)
       ? (layout.isRightToLeft ? sides.reverse() : sides).flatMap((side) => inReadingOrder(side, layout))
       : tablesIn(beside, layout)),
     ...inReadingOrder(rows.slice(to).flat(), layout),
@@ -112,7 +112,7 @@ function isTextBox(rows: readonly Row[], x: number): boolean {
   );
 }
 
-function areColumns(rows: readonly Row[], x: number, rules: readonly Box[]): boolean {
+function areColumns(rows: readonly Row[], x: number, layout: PageLayout): boolean {
   const lefts = rows.flatMap((row) => row.findLast(({ left }) => left < x) ?? []);
   const rights = rows.flatMap((row) => row.find(({ left }) => left >= x) ?? []);
   const all = rows.flat();
@@ -125,9 +125,9 @@ function areColumns(rows: readonly Row[], x: number, rules: readonly Box[]): boo
   const isShort = (side: readonly Fragment[]) => side.every((each) => each.right - each.left < 8 * each.size);
   const isGrid = pairs >= 3 && pairs >= 0.75 * rows.length && (isShort(lefts) || isShort(rights));
   if (Math.min(lefts.length, rights.length) === 1) return true;
-  if (turns <= 1 + rows.length / 12) return !isGrid;
+  if (turns <= 1 + rows.length / 12) return !isGrid || tablesIn(rows, layout).every((each) => "row" in each);
   const [top = 0, bottom = 0] = [rows[0]?.[0].baseline, rows.at(-1)?.[0].baseline];
-  const across = rules.filter(([left, y, right]) => left < x - 1 && right > x && y > top && y < bottom);
+  const across = layout.rules.filter(([left, y, right]) => left < x - 1 && right > x && y > top && y < bottom);
   if (across.length >= Math.max(1, rows.length / 12)) return false;
   return isProse(lefts) && isProse(rights);
 }

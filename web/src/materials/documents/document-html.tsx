@@ -71,6 +71,8 @@ function elementOf(node: Node, state: State): ReactNode {
         {createElement("table", { className: "markdown-table" }, ...inner)}
       </div>
     );
+  // The corner of a table names nothing.
+  if (name === "th" && node.textContent?.trim() === "") return createElement("td", attributesOf(node, name), ...inner);
   const label = name === "li" ? node.getAttribute("data-label") : null;
   // The list's own numbers, such as "b)" or "2.1".
   const style = label === null ? undefined : { listStyleType: JSON.stringify(`${label} `) };

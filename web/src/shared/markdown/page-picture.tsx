@@ -19,7 +19,7 @@ interface PdfFile {
 const scale = 3;
 const sideMax = 1_200;
 /** Print of this size appears as large as the text around it. */
-const pointsPerEm = 10;
+const pointsPerEm = 9;
 
 /** Shows what was read there until the picture is ready, or if it can't be drawn. */
 export function PagePicture({ materialId, area, alt }: { materialId: string; area: Area; alt: string }) {
