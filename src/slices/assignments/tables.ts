@@ -131,7 +131,7 @@ export interface SubmissionAttemptsTable extends FileColumns {
   receipt_text: string | null;
   withdrawn_at: number | null;
   /** When the student's device says it was queued offline. Only shown, and decides nothing. Missing during an upgrade. */
-  queued_at?: number | null;
+  queued_at?: number | null | undefined;
 }
 
 /** The second and further files of an attempt. */

@@ -38,7 +38,8 @@ const lesson = (school: string) => `<!doctype html><title>Lesson</title><script>
     "the school's API": () => call("${school}/api/v1/courses/list-courses", { credentials: "include" }),
     "a blind command": () => fetch("${school}/api/v1/identity/sign-out", { method: "POST", mode: "no-cors", credentials: "include" }),
     "a path out": () => call("..%2f..%2fcontent-host"),
-    "a service worker": () => navigator.serviceWorker.register("worker.js"),
+    // Through the prototype, because the tests replace the method to block the app's own worker.
+    "a service worker": () => ServiceWorkerContainer.prototype.register.call(navigator.serviceWorker, "worker.js"),
     "moving the page": () => (top.location = "https://other.example/"),
   };
   async function attack() {

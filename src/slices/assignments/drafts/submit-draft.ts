@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { instantField } from "#kernel/declare/instant-field.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { latePercentAt, requireSeen } from "../deadlines/late-now.ts";
 import { handsInAssignment } from "../policy.ts";
@@ -34,10 +35,10 @@ export const submitDraft = operation({
     assignmentId: assignmentIdField,
     version: draftVersionField,
     seenLatePercent: seenLatePercentField,
-    queuedAt: z.int().min(0).optional().meta({
-      description:
-        "When you submitted it without a network, in milliseconds UTC. Graders see this as your claim. Only the time of arrival decides whether it's late.",
-    }),
+    queuedAt: instantField(
+      "start",
+      "When you submitted it without a network. Graders see this as your claim. Only the time of arrival decides whether it's late.",
+    ).optional(),
   }),
   output: SubmissionReceipt,
   policy: handsInAssignment,

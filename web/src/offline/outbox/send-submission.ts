@@ -50,8 +50,14 @@ export async function sendSubmission(
   if (step === "conflict") throw conflict();
   if (step === "submit") {
     const version = await saveText(assignmentId, text, mine.draft, signal);
-    const input = { assignmentId, version, queuedAt, seenLatePercent: seen.latePercent };
-    await command("assignments.submitDraft", input, undefined, signal);
+    const input = { assignmentId, version, seenLatePercent: seen.latePercent };
+    await command("assignments.submitDraft", { ...input, queuedAt }, undefined, signal).catch(
+      (error: unknown) => {
+        // A clock that is years off, or a node of an older release, must not cost the submission.
+        if (!(error instanceof CallError) || error.problems.length === 0) throw error;
+        return command("assignments.submitDraft", input, undefined, signal);
+      },
+    );
   }
   forgetIfUnchanged(assignmentId, text);
 }

@@ -26,7 +26,7 @@ export function StartRoundPage() {
     setHasNoSaved(false);
     async function start(): Promise<string | null> {
       if (isOffline) return kind === "practice" ? findSavedRound(courseId, skill) : null;
-      const input = { courseId, kind, ...(skill === undefined ? {} : { skillId: skill }) };
+      const input = { courseId, kind, ...(skill === undefined ? {} : { skillId: skill }) } as const;
       return (await command("practice.startRound", input, key)).roundId;
     }
     start().then(
