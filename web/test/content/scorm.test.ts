@@ -38,8 +38,7 @@ const lesson = (school: string) => `<!doctype html><title>Lesson</title><script>
     "the school's API": () => call("${school}/api/v1/courses/list-courses", { credentials: "include" }),
     "a blind command": () => fetch("${school}/api/v1/identity/sign-out", { method: "POST", mode: "no-cors", credentials: "include" }),
     "a path out": () => call("..%2f..%2fcontent-host"),
-    // Through the prototype, because the tests replace the method to block the app's own worker.
-    "a service worker": () => ServiceWorkerContainer.prototype.register.call(navigator.serviceWorker, "worker.js"),
+    "a service worker": () => navigator.serviceWorker.register("worker.js"),
     "moving the page": () => (top.location = "https://other.example/"),
   };
   async function attack() {
@@ -65,7 +64,11 @@ test("a package reports its score and resumes, but reaches neither cookies nor t
   await button(teacher, say("transfers.apply", { count: 1 })).click();
   const path = await teacher.getByRole("link", { name: "Lab safety" }).getAttribute("href");
 
-  const page = await demo.openAs("mira", path ?? "");
+  // Only the app's own service worker is blocked here, so that the package really tries to install one.
+  const profile = await demo.profileOf("mira", { hasServiceWorker: true });
+  await profile.addInitScript("if (self === top) delete Navigator.prototype.serviceWorker");
+  const page = await profile.newPage();
+  await page.goto(path ?? "");
   await button(page, say("scorm.start")).waitFor();
   assert.deepEqual(await findings(page), []);
   await button(page, say("scorm.start")).click();
