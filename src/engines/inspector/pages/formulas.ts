@@ -25,7 +25,8 @@ export function isWordless(glyphs: readonly PlacedText[]): boolean {
   // Next to a fraction or a sum, a single word is a name such as "argmax".
   const hasDoubt = glyphs.some((glyph) => glyph.doubt !== undefined && isMath(glyph));
   const text = hasDoubt ? prose.join("").replace(/(?<== ?)[a-z]{4,7}(?![a-z])/, "") : prose.join("");
-  return !/\p{L}{4}|\p{Lo}|\p{L}{2} \p{L}{2}/u.test(text);
+  const hasShortWords = /\p{L}{2} \p{L}{2}/u.test(text) && glyphs.filter(isMath).length < glyphs.length / 3;
+  return !/\p{L}{4}|\p{Lo}/u.test(text) && !hasShortWords;
 }
 
 export function areaOf(boxes: readonly Box[], margin = 0): Box {

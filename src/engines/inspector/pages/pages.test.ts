@@ -154,6 +154,15 @@ test("a table keeps its columns, with empty cells and cells of several lines", a
   );
 });
 
+test("a table of contents has no head", async () => {
+  const entries = ["Peat", "Dunes", "Loess"].map((title, at) => [
+    `1.${at + 1}`,
+    `${title} ..........`,
+    `${at + 4}`,
+  ]);
+  assert.doesNotMatch(await shown(...grid(entries)), /\|/);
+});
+
 test("options and numbered lists aren't taken for tables", async () => {
   assert.doesNotMatch(
     await shown(

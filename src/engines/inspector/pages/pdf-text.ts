@@ -44,7 +44,7 @@ function groupedFormulas(stretches: readonly Stretch[]): Stretch[][] {
     const line = "row" in stretch && isWordless(glyphsOf(stretch.row)) ? stretch.row[0] : null;
     const step = line && above ? (line.baseline - above.baseline) / Math.max(line.size, above.size) : 0;
     const group = groups.at(-1);
-    if (group && step > 0 && step < 1.7 && group.length < formulaLinesMax) group.push(stretch);
+    if (group && step > 0 && step < 2 && group.length < formulaLinesMax) group.push(stretch);
     else groups.push([stretch]);
     above = line;
   }

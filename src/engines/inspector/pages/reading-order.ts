@@ -94,8 +94,7 @@ function longestGutter(rows: readonly Row[], layout: PageLayout): Gutter | null 
       const lines = Math.min(onLeft, onRight);
       const isSame = best.x === x && best.from === from;
       const isAside = lines === 1 && best.lines <= 1 && isTextBox(rows.slice(from, at + 1), x);
-      if ((lines >= 2 || isAside) && (isSame || lines > best.lines))
-        best = { x, from, to: at + 1, lines };
+      if ((lines >= 2 || isAside) && (isSame || lines > best.lines)) best = { x, from, to: at + 1, lines };
     }
   }
   return best.lines > 0 ? best : null;
@@ -119,7 +118,10 @@ function areColumns(rows: readonly Row[], x: number, layout: PageLayout): boolea
   if (all.every(({ glyphs }) => isWordless(glyphs)) && all.some(({ glyphs }) => glyphs.some(isMath)))
     return false;
   // A table is drawn cell by cell, and a column or a text box as a whole.
-  const drawn = inDrawingOrder(all);
+  const from = Math.max(lefts[0]?.baseline ?? 0, rights[0]?.baseline ?? 0);
+  const to = Math.min(lefts.at(-1)?.baseline ?? 0, rights.at(-1)?.baseline ?? 0);
+  const isAlongside = ({ baseline, size }: Fragment) => baseline > from - size && baseline < to + size;
+  const drawn = inDrawingOrder(all.filter(isAlongside));
   const turns = drawn.filter(({ left }, at) => at > 0 && left < x !== (drawn[at - 1]?.left ?? 0) < x).length;
   const pairs = lefts.length + rights.length - rows.length;
   const isShort = (side: readonly Fragment[]) => side.every((each) => each.right - each.left < 8 * each.size);
@@ -127,7 +129,9 @@ function areColumns(rows: readonly Row[], x: number, layout: PageLayout): boolea
   if (Math.min(lefts.length, rights.length) === 1) return true;
   if (turns <= 1 + rows.length / 12) return !isGrid || tablesIn(rows, layout).every((each) => "row" in each);
   const [top = 0, bottom = 0] = [rows[0]?.[0].baseline, rows.at(-1)?.[0].baseline];
-  const across = layout.rules.filter(([left, y, right]) => left < x - 1 && right > x && y > top && y < bottom);
+  const across = layout.rules.filter(
+    ([left, y, right]) => left < x - 1 && right > x && y > top && y < bottom,
+  );
   if (across.length >= Math.max(1, rows.length / 12)) return false;
   return isProse(lefts) && isProse(rights);
 }

@@ -113,7 +113,8 @@ function isTable(rows: readonly Row[], columns: readonly Column[], layout: PageL
   const isFormula = cells.every((cell) => isWordless(cell.glyphs)) && glyphs.some(isMath);
   const isList = head.filter((cell) => listMark.test(lettersOf(cell))).length > head.length / 2;
   const isForm = lettersOf(head[0]).endsWith(":");
-  if (isCode || isFormula || isList || isForm || head.length < columns.length / 2) return false;
+  const isContents = cells.some((cell) => lettersOf(cell).includes("....."));
+  if (isContents || isCode || isFormula || isList || isForm || head.length < columns.length / 2) return false;
   if (columns.length > 2) return full >= 3 || rows.every(({ length }) => length === columns.length);
   const isBold = (row: Row | undefined) =>
     row?.every((cell) => cell.glyphs.every((each) => lookOf(each) === "bold"));
