@@ -4,6 +4,7 @@
  * whose grade it is.
  */
 
+import { keyInReadingOrder } from "../ui/reading-order.ts";
 import { type ClipboardEvent, type KeyboardEvent, useEffect, useRef } from "react";
 import { Button as AriaButton } from "react-aria-components/Button";
 import { percentText, pointsText } from "../shared/numbers.ts";
@@ -77,7 +78,7 @@ export function GradebookGrid({ book, rows, loadRows, saver, onColumn, onDetails
 
   function onKey(event: KeyboardEvent, at: Spot) {
     if (event.metaKey || event.altKey || (event.ctrlKey && !["Home", "End"].includes(event.key))) return;
-    const to = moveBy(event.key, at, size, event.ctrlKey);
+    const to = moveBy(keyInReadingOrder(event.key), at, size, event.ctrlKey);
     if (to !== null) go(to);
     else if (event.key === "Enter" || event.key === "F2") type(at, valueAt(at));
     else if (event.key === "Delete" || event.key === "Backspace") save(shown, at, "");

@@ -1,4 +1,5 @@
 /** What every import shows: that it's being read, its preview, its progress, and its result. */
+import { listText } from "../ui/list-text.ts";
 import { Link } from "@tanstack/react-router";
 import { type ReactNode, useState } from "react";
 import type { ReadOutput } from "../contract.ts";
@@ -64,7 +65,7 @@ export function ImportView({ one, linesRead, preview, result, downloads, another
         job && <JobProgress job={job} label={text(`import.state.${state}`)} />
       )}
       {ignoredColumns.length > 0 && (
-        <Notice tone="accent">{text("import.ignored", { columns: ignoredColumns.join(", ") })}</Notice>
+        <Notice tone="accent">{text("import.ignored", { columns: listText(ignoredColumns) })}</Notice>
       )}
       {state === "ready" && preview}
       {state === "done" && result}

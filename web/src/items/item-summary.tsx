@@ -1,4 +1,5 @@
 /** A question with its key and feedback, for people who teach. */
+import { percentText } from "../shared/numbers.ts";
 import type { ReactNode } from "react";
 import { useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
@@ -47,7 +48,7 @@ export function ItemSummary({ content, images }: ItemSummaryProps) {
         </div>
         {shown !== 0 && (
           <Badge tone={shown > 0 ? "good" : "danger"}>
-            {shown === 1 ? text("bank.correct") : `${Math.round(shown * 100)}%`}
+            {shown === 1 ? text("bank.correct") : percentText(Math.round(shown * 100))}
           </Badge>
         )}
       </li>

@@ -1,5 +1,6 @@
 /** The form for an answer, a follow-up or a reply. The browser keeps the draft until it's sent. */
 
+import { listText } from "../ui/list-text.ts";
 import { useEffect, useRef, useState } from "react";
 import { AttachmentsField } from "../attachments/attachments-field.tsx";
 import { CallError } from "../client.ts";
@@ -85,7 +86,7 @@ export function AnswerForm({ thread, manner, isStaff, replyTo, onCancelReply, on
     setBody("");
     files.forget();
   }
-  const others = thread.answering.map(({ name }) => name).join(", ");
+  const others = listText(thread.answering.map(({ name }) => name));
   const isGraded = manner === "reply" && assignmentId !== null && !isStaff;
   return (
     <Form draft={draft} onSubmit={send}>

@@ -1,4 +1,5 @@
 /** After the dates or the late policy change, shows whose grades would change and recalculates them. */
+import { percentText } from "../../shared/numbers.ts";
 import { useState } from "react";
 import { useCommand, usePages } from "../../data.ts";
 import { pointsText } from "../../shared/grading/points-text.ts";
@@ -51,7 +52,7 @@ function RecalculateDialog({ assignmentId, preview, onClose }: RecalculateDialog
   const side = (percent: number, points: number) => (
     <span className="number">
       {pointsText(points)}
-      {percent > 0 && <span className="faint"> (−{percent}%)</span>}
+      {percent > 0 && <span className="faint"> (−{percentText(percent)})</span>}
     </span>
   );
   return (

@@ -1,4 +1,5 @@
 /** The files that an assignment accepts, in words and for the file dialog. */
+import { listText } from "../../ui/list-text.ts";
 import type { Assignment } from "../../contract.ts";
 import { bytesText } from "../../ui/pieces.tsx";
 import type { text as textOf } from "../../ui/text.ts";
@@ -40,5 +41,5 @@ export function takenText(assignment: Assignment, text: typeof textOf): string {
   const size = bytesText(fileBytesMax);
   return names.length === 0
     ? text("submit.takenAny", { size })
-    : text("submit.taken", { names: names.join(", "), size });
+    : text("submit.taken", { names: listText(names), size });
 }

@@ -2,6 +2,7 @@
  * The form for points, rubric levels and feedback. Nothing typed is lost, even if two people grade at the same time.
  */
 
+import { listText } from "../../ui/list-text.ts";
 import { type KeyboardEvent, useState } from "react";
 import { CallError } from "../../client.ts";
 import type { CommandInput, SubmissionToGrade, SubmittedWork } from "../../contract.ts";
@@ -157,7 +158,7 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
         <>
           <RubricLevels rubric={rubric} chosen={shown.levels} onChange={(levels) => type({ levels })} />
           {isWrong && missing.length > 0 && (
-            <Notice tone="danger" title={text("grading.levelsOpen", { criteria: missing.join(", ") })} />
+            <Notice tone="danger" title={text("grading.levelsOpen", { criteria: listText(missing) })} />
           )}
         </>
       )}

@@ -1,4 +1,5 @@
 /** A student's own groups. If sign-up is open, they can choose or leave one. */
+import { listText } from "../../ui/list-text.ts";
 import { useCommand, usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
 import { useIsOpen } from "../../shared/course/if-open.tsx";
@@ -62,7 +63,7 @@ function MySet({ set }: { readonly set: GroupSet }) {
                     <span className="item-title">{name}</span>
                     <span className="faint">
                       {isMine
-                        ? members.map((member) => member.name).join(", ")
+                        ? listText(members.map((member) => member.name))
                         : sizeMax === null
                           ? text("groups.members", { count: memberCount })
                           : text("groups.membersOf", { count: memberCount, max: sizeMax })}

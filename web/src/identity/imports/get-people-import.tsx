@@ -1,4 +1,5 @@
 /** An import of people: first its preview, then its progress and result. */
+import { listText } from "../../ui/list-text.ts";
 import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
 import { command, read } from "../../client.ts";
@@ -132,7 +133,7 @@ function Rows({ one }: { readonly one: PeopleImport }) {
       more={[
         {
           title: text("person.roles"),
-          cell: (row) => row.roles.map((role) => text(`role.${role}`)).join(", "),
+          cell: (row) => listText(row.roles.map((role) => text(`role.${role}`))),
         },
       ]}
     />

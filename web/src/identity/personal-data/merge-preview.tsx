@@ -1,4 +1,5 @@
 /** What a merge will do. Admins type the name to confirm it. */
+import { listText } from "../../ui/list-text.ts";
 import { useState } from "react";
 import type { Person, ReadOutput } from "../../contract.ts";
 import { useCommand, useRead } from "../../data.ts";
@@ -93,7 +94,7 @@ function Outcome({ preview }: { readonly preview: Preview }) {
       <ul className="merge-outcome prose">
         <li>{text("merge.signIn", { email: into.email })}</li>
         <li>{text(fromTwoStep ? "merge.keysEndTwoStep" : "merge.keysEnd", { email: from.email })}</li>
-        <li>{text("merge.roles", { roles: roles.map((role) => text(`role.${role}`)).join(", ") })}</li>
+        <li>{text("merge.roles", { roles: listText(roles.map((role) => text(`role.${role}`))) })}</li>
         <li>{text("merge.preferences")}</li>
       </ul>
       {conflicts.length > 0 && (

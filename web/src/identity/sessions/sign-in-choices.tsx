@@ -1,4 +1,5 @@
 /** The parts of the sign-in page that only some schools have. They load when needed, to keep the page small. */
+import { listText } from "../../ui/list-text.ts";
 import type { ReadOutput, School } from "../../contract.ts";
 import { Button } from "../../ui/button.tsx";
 import { useText } from "../../ui/text.ts";
@@ -47,7 +48,7 @@ export function DemoAccounts({ accounts, onChoose }: DemoAccountsProps) {
           <li key={email}>
             <Button onPress={() => onChoose(email)}>
               {name}
-              <span className="badge">{roles.map((role) => text(`role.${role}`)).join(", ")}</span>
+              <span className="badge">{listText(roles.map((role) => text(`role.${role}`)))}</span>
             </Button>
           </li>
         ))}

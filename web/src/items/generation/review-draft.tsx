@@ -1,4 +1,5 @@
 /** One draft at a time, next to its source. Single keys decide, but only while the focus is here (WCAG 2.1.4). */
+import { keyInReadingOrder } from "../../ui/reading-order.ts";
 import { type KeyboardEvent, useEffect, useRef, useState } from "react";
 import type { CommandInput, ReadOutput } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
@@ -69,7 +70,8 @@ export function Review({ generation: { courseId, drafts, images } }: { readonly 
     // A key that is held down must not accept questions that no one has seen.
     if (isEditing || event.repeat || event.ctrlKey || event.metaKey || event.altKey) return;
     const action = actions.find((each) => keys[each] === event.key.toUpperCase());
-    const to = at + Number(event.key === "ArrowRight") - Number(event.key === "ArrowLeft");
+    const arrow = keyInReadingOrder(event.key);
+    const to = at + Number(arrow === "ArrowRight") - Number(arrow === "ArrowLeft");
     if (action === undefined && (to === at || drafts[to] === undefined)) return;
     event.preventDefault();
     heading.current?.focus();

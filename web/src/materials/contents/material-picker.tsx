@@ -1,4 +1,5 @@
 /** Chooses the materials that questions or slides are made from. */
+import { listText } from "../../ui/list-text.ts";
 import { useState } from "react";
 import { usePages, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
@@ -114,7 +115,7 @@ export function MaterialPicker({ courseId, value, onChange }: Props) {
       <Loaded of={index}>{() => <Loaded of={contents}>{list}</Loaded>}</Loaded>
       <p className="field-hint" role="status">
         {text("materials.picker.chosen", { chosen: value.length })}
-        {waiting.length > 0 && ` · ${text("materials.picker.reading", { titles: waiting.join(", ") })}`}
+        {waiting.length > 0 && ` · ${text("materials.picker.reading", { titles: listText(waiting) })}`}
       </p>
     </fieldset>
   );

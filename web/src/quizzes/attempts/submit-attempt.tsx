@@ -1,4 +1,5 @@
 /** All questions of an open attempt at a glance, and the button that submits it. */
+import { listText } from "../../ui/list-text.ts";
 import { useState } from "react";
 import { useCommand } from "../../data.ts";
 import { Button } from "../../ui/button.tsx";
@@ -43,7 +44,7 @@ export function Overview({ sitting: { attemptId, queue }, entries, isUploading }
   }
   function warning(about: "Unanswered" | "Flagged" | "Unsaved", applies: (entry: Entry) => boolean) {
     const numbers = entries.filter(applies).map(({ answer }) => answer.position + 1);
-    const title = text(`take.submit${about}`, { count: numbers.length, numbers: numbers.join(", ") });
+    const title = text(`take.submit${about}`, { count: numbers.length, numbers: listText(numbers.map(String)) });
     return numbers.length > 0 && <Notice tone="warm" title={title} />;
   }
   return (

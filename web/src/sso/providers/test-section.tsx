@@ -1,4 +1,5 @@
 /** A test run: which claims arrive, and what a real sign-in would do with them. */
+import { listText } from "../../ui/list-text.ts";
 import type { ReadOutput } from "../../contract.ts";
 import { useCommand, useRead } from "../../data.ts";
 import { Button } from "../../ui/button.tsx";
@@ -73,7 +74,7 @@ function TestResult({ signIn }: { readonly signIn: TestedSignIn }) {
         title={text(`sso.outcome.${outcome}`, { name: accountName ?? "" })}
       >
         {getsIn && (
-          <p>{text("sso.testRoles", { roles: roles.map((role) => text(`role.${role}`)).join(", ") })}</p>
+          <p>{text("sso.testRoles", { roles: listText(roles.map((role) => text(`role.${role}`))) })}</p>
         )}
         <p className="sso-value">
           {text("sso.testPerson", { name: name ?? missing, email: email ?? missing, subject })}

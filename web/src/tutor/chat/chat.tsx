@@ -1,4 +1,5 @@
 /** A conversation with the tutor: its turns, and the field for the next question. */
+import { listText } from "../../ui/list-text.ts";
 import { useLayoutEffect, useRef } from "react";
 import { plainText } from "../../../../src/base/plain-text.ts";
 import { useRead } from "../../data.ts";
@@ -123,7 +124,7 @@ function WhoSees({ showsNames }: { readonly showsNames: boolean }) {
   if (models?.consent !== "any" || models.hosts.length === 0) return instructors;
   return (
     <>
-      {instructors} {text("chat.sentTo", { hosts: models.hosts.join(", ") })}{" "}
+      {instructors} {text("chat.sentTo", { hosts: listText(models.hosts) })}{" "}
       {models.keepsText && text("chat.sentIsKept")}{" "}
       <PlaceLink href="/account#language-models">{text("chat.changeConsent")}</PlaceLink>
     </>

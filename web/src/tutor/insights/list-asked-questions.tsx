@@ -1,4 +1,5 @@
 /** Questions that students asked the tutor. Instructors can answer each for the whole course. */
+import { listText } from "../../ui/list-text.ts";
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import type { ReadInput, ReadOutput } from "../../contract.ts";
@@ -67,7 +68,7 @@ function Question({ asked, showsPlace }: { readonly asked: Asked; readonly shows
       </p>
       <p className="row faint">
         <span>{text("insights.students", { count: students })}</span>
-        {names.length > 0 && <span>{names.join(", ")}</span>}
+        {names.length > 0 && <span>{listText(names)}</span>}
         {showsPlace && place !== null && <Link to={place.path}>{placeName(place)}</Link>}
         {unhelpful > 0 && <Badge tone="warm">{text("insights.unhelpful", { count: unhelpful })}</Badge>}
       </p>
