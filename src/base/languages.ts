@@ -22,9 +22,9 @@ export function serverLocale(language: Language): string {
  * the other end (Unicode Bidirectional Algorithm, UAX #9).
  */
 export function isolated(value: string, language: Language): string {
-  const isAtRisk =
-    directionOf(language) === "rtl" && /[a-z]/i.test(value) && /^\P{L}|[^\p{L}\d]$/u.test(value);
-  return isAtRisk ? `\u2068${value}\u2069` : value;
+  // Mail programs would take the marks for a part of a link.
+  if (directionOf(language) === "ltr" || !/[a-z]/i.test(value) || /:\/\//.test(value)) return value;
+  return /^\P{L}|\P{L}$/u.test(value) ? `\u2068${value}\u2069` : value;
 }
 
 /** Marks a text of the server for translation, such as the subject of an email. Whole sentences need no mark. */

@@ -16,7 +16,7 @@ import { textOfFile } from "#engines/inspector/passages/read-file.ts";
 import { translator } from "#engines/translations/translations.ts";
 import { pagesOf } from "../../../web/test/all-pages.ts";
 import { type Demo, openDemo } from "../../../web/test/demo.ts";
-import { openSettled } from "../../../web/test/settled.ts";
+import { openSettled, settledAfter } from "../../../web/test/settled.ts";
 import { textsOf } from "../browser/page-texts.ts";
 import type { ProofOptions } from "../run.ts";
 
@@ -62,23 +62,25 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   const main = all.filter(({ name }) => mainPages.includes(name));
   assert.equal(main.length, mainPages.length);
 
-  const problems: string[] = [];
+  const problems = isWanted("scans") ? await readScans(demo, print) : [];
   for (const language of languages.slice(1).filter(isWanted))
-    problems.push(...(await visit(demo, main, { language, isPseudo: false })));
-  if (isWanted("scans")) await readScans(demo, print);
+    problems.push(...(await visit(demo, main, { language, isPseudo: false }, print)));
   // The server's texts are in German, whose words are the longest.
-  if (isWanted("pseudo")) problems.push(...(await visit(demo, all, { language: "de", isPseudo: true })));
-  for (const problem of problems) print(problem);
+  if (isWanted("pseudo")) problems.push(...(await visit(demo, all, { language: "de", isPseudo: true }, print)));
   print(`${all.length} pages, ${main.length} of them in each language. The screenshots are in ${folder}.`);
   assert.equal(problems.length, 0, "every text is translated and fits");
 }
 
 /** Opens the pages in a school with this language, and returns what is wrong with them. */
-async function visit(demo: Demo, visits: readonly Visit[], look: { language: Language; isPseudo: boolean }) {
+async function visit(demo: Demo, visits: readonly Visit[], look: { language: Language; isPseudo: boolean }, print: ProofOptions["print"]) {
   const { language, isPseudo } = look;
   const { version } = await demo.call<{ version: number }>("rowan", "identity.getSchool", {});
   await demo.call("rowan", "identity.updateSchool", { version, language });
-  const problems = new Map<string, string>();
+  const problems = new Set<string>();
+  const report = (place: string, problem: string) => {
+    if (!problems.has(problem)) print(`${place}: ${problem}`);
+    problems.add(problem);
+  };
   for (const [who, ofPerson] of Map.groupBy(visits, (each) => each.who)) {
     const profile = await demo.profileOf(who);
     const page = await profile.newPage();
@@ -89,27 +91,41 @@ async function visit(demo: Demo, visits: readonly Visit[], look: { language: Lan
     for (const { name, path } of ofPerson) {
       const url = new URL(path, demo.url);
       if (isPseudo) url.searchParams.set("locale", "en-XA");
-      await openSettled(page, url.href);
+      await open(page, url);
       for (const width of [390, 1280]) {
         await page.setViewportSize({ width, height: 860 });
         await page.evaluate("new Promise((done) => requestAnimationFrame(() => setTimeout(done)))");
         const file = `${isPseudo ? "pseudo" : language}-${name}-${width}.png`;
         const found = (await problemsOn(page, answered, isPseudo)).filter((each) => !problems.has(each));
-        for (const problem of found) problems.set(problem, `${file}: ${problem}`);
+        for (const problem of found) report(file, problem);
         if (!isPseudo || found.length > 0) await page.screenshot({ path: join(folder, file) });
       }
     }
     // A sentence that the server could have translated is in a field that isn't a `serverText`.
     for (const text of answered)
       if (text.endsWith(".") && translator(language)(text) !== text)
-        problems.set(text, `in English: ${text}`);
+        report(language, `in English: ${text}`);
     await profile.close();
   }
-  return [...problems.values()];
+  return [...problems];
+}
+
+/** Goes to a page as a link in the app would, which saves starting the app again. */
+async function open(page: Page, url: URL): Promise<void> {
+  if ((await page.locator(".frame").count()) === 0) return openSettled(page, url.href);
+  await settledAfter(page, async () => {
+    // "Page not found" replaces all of the previous page.
+    for (const address of ["/nowhere", url.href]) {
+      const heading = await page.locator("h1").first().elementHandle();
+      await page.evaluate(`history.pushState(null, "", ${JSON.stringify(address)})`);
+      if (url.pathname !== "/nowhere") await heading?.waitForElementState("hidden");
+    }
+  });
 }
 
 /** Photographs a few lines in each language, and counts the words that are read exactly, with and without the language. */
-async function readScans(demo: Demo, print: ProofOptions["print"]): Promise<void> {
+async function readScans(demo: Demo, print: ProofOptions["print"]): Promise<string[]> {
+  const problems: string[] = [];
   const page = await demo.tabOf(null);
   for (const [language, text] of scans) {
     const path = join(folder, `scan-${language}.png`);
@@ -122,15 +138,17 @@ async function readScans(demo: Demo, print: ProofOptions["print"]): Promise<void
     const readAs = async (language: Language) => {
       const file = { path, mediaType: "image/png", fileName: "scan.png" };
       const options = { sentBy: "proof", charactersMax: 1_000, language };
-      const read = await textOfFile(createFileInspector(), file, options).catch(() => "");
+      const read = await textOfFile(createFileInspector(), file, options).catch(String);
+      if (language !== "en") print(read.trim());
       return words.filter((word) => read.includes(word)).length;
     };
     const [own, english] = [await readAs(language), await readAs("en")];
     print(
       `${language}: ${own} of ${words.length} scanned words are right, and ${english} when read as English`,
     );
-    assert(own > english && own >= 0.8 * words.length);
+    if (own <= english || own < 0.8 * words.length) problems.push(`scans in ${language}`);
   }
+  return problems;
 }
 
 /** Every string that the server sends to the page. */

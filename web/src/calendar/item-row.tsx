@@ -1,5 +1,7 @@
 /** A calendar item in a list. Instructors can edit and remove events. */
 
+import { language } from "../language.ts";
+import { isolated } from "../../../src/base/languages.ts";
 import { useCommand } from "../data.ts";
 import { zoneName } from "../shared/dates/local-time.ts";
 import { PlaceLink } from "../shared/links/place-link.tsx";
@@ -45,8 +47,8 @@ export function ItemRow({ item, day, course, onEdit }: ItemRowProps) {
         </ItemLink>
         <p className="faint">
           {[
-            course?.code ?? "",
-            place,
+            isolated(course?.code ?? "", language),
+            isolated(place, language),
             zone === zoneName()
               ? ""
               : text("calendar.there", {

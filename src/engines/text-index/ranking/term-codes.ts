@@ -1,4 +1,4 @@
-/** Which code stands for a term of a question in each segment. It depends on the segment's language. */
+/** The code of a question's term in each segment, which depends on the segment's language. */
 import { termCode } from "./analysis.ts";
 import { entriesWith, type Segment } from "./segments.ts";
 import { stemsByTerm } from "./stems.ts";

@@ -2,6 +2,7 @@
  * Shows the text of an office document. Only the elements listed below are ever created, so safety doesn't depend on
  * the server's cleaning alone.
  */
+import { useContentLanguage } from "../../shared/course/content-language.ts";
 import { createElement, Fragment, type ReactNode } from "react";
 import { headingLevels } from "../../shared/markdown/heading-levels.ts";
 import "../../shared/markdown/markdown.css";
@@ -27,9 +28,10 @@ const address = /^(https?:|mailto:|#document-)/i;
 
 /** Each heading gets an id, such as `heading=3` or `slide=3`, so that links can point to it. */
 export function DocumentHtml({ html, isSlides }: { readonly html: string; readonly isSlides: boolean }) {
+  const language = useContentLanguage();
   const { body } = new DOMParser().parseFromString(html, "text/html");
   const state = { isSlides, headings: 0, levelOf: headingLevels() };
-  return createElement("div", { className: "markdown prose document" }, ...childrenOf(body, state));
+  return createElement("div", { className: "markdown prose document", ...language }, ...childrenOf(body, state));
 }
 
 interface State {
