@@ -8,6 +8,7 @@ import { calendarSlice } from "#slices/calendar/slice.ts";
 import { chatSlice } from "#slices/chat/slice.ts";
 import { classesSlice } from "#slices/classes/slice.ts";
 import { clusterSlice } from "#slices/cluster/slice.ts";
+import { consentSlice } from "#slices/consent/slice.ts";
 import { coursesTaughtBy } from "#slices/courses/api.ts";
 import { coursesSlice } from "#slices/courses/slice.ts";
 import { decksSlice } from "#slices/decks/slice.ts";
@@ -57,6 +58,7 @@ const owners = [
   calendarSlice,
   progressSlice,
   modelsSlice,
+  consentSlice,
   tutorSlice,
   itemsSlice,
   quizzesSlice,

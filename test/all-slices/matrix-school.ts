@@ -20,6 +20,7 @@ import { ssoInputs } from "#slices/sso/testing/matrix-inputs.ts";
 import { scormInputs, transferInputs } from "#slices/transfers/testing/matrix-inputs.ts";
 import { bankInputs } from "./matrix/bank.ts";
 import { classInputs } from "./matrix/classes.ts";
+import { consentInputs } from "./matrix/consent.ts";
 import { deckInputs } from "./matrix/decks.ts";
 import { gameInputs } from "./matrix/games.ts";
 import { generationInputs } from "./matrix/generation.ts";
@@ -671,6 +672,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     predictions: await predictionInputs(kernel, school.admin.id),
     lti: await ltiInputs(kernel, school, courseId),
     rosters: await rosterInputs(kernel, school, courseId),
+    consent: await consentInputs(kernel, school, courseId),
     webhooks: await webhookInputs(kernel, school),
     scorm: await scormInputs(kernel, student, courseId),
     websites: websites.inputs,

@@ -1,4 +1,5 @@
 /** Chat from the users' view. `test/all-slices` checks who reads what, merging, erasure and deleting a course. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { systemRandom } from "#base/random.ts";
@@ -6,6 +7,7 @@ import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { stepsOf } from "#kernel/declare/step.ts";
 import { connectMember } from "#kernel/rooms/testing/members.ts";
 import { tokenOf } from "#kernel/testing.ts";
+import { consentSlice } from "#slices/consent/slice.ts";
 import type { Persona } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { moderationSlice } from "../moderation/slice.ts";
@@ -17,7 +19,7 @@ import { typingMs } from "./rooms/presence.ts";
 import { chatSlice } from "./slice.ts";
 import { chatOf } from "./testing.ts";
 
-eachCourse("chat", [moderationSlice, noticesSlice, chatSlice], (built) => {
+eachCourse("chat", [moderationSlice, noticesSlice, consentSlice, chatSlice], (built) => {
   const notified = async (who: Persona, roomId: string) => {
     await built().test.kernel.settle();
     const { items } = await chatOf(built()).call<{ items: { kind: string; subjectId: string }[] }>(
@@ -282,6 +284,17 @@ eachCourse("chat", [moderationSlice, noticesSlice, chatSlice], (built) => {
     clock.advance(typingMs);
     await reader.until(() => reader.view.typing.length === 0);
     assert.equal(reader.ended, null);
-    for (const member of [reader, writer]) member.close();
+
+    await built().test.must(people.classmate.token, "consent.setChoice", {
+      purpose: "directory",
+      isGiven: false,
+    });
+    const unlisted = await connectMember<View>(kernel, hello, people.classmate.token);
+    await reader.until(() => reader.view.count === 3);
+    assert(
+      !JSON.stringify(reader.view).includes(people.classmate.id),
+      "who withholds their name is only counted",
+    );
+    for (const member of [reader, writer, unlisted]) member.close();
   });
 });

@@ -1,4 +1,5 @@
 /** Everything that belongs to the chat slice. */
+
 import type { Slice } from "#kernel/declare/slice.ts";
 import { copyChoice } from "#slices/courses/api.ts";
 import { indexedChats } from "./contributions/indexed.ts";
@@ -13,6 +14,7 @@ import { dropUnsentFiles } from "./messages/files.ts";
 import { getChatFile } from "./messages/get-chat-file.ts";
 import { listMessages } from "./messages/list-messages.ts";
 import { postMessage } from "./messages/post-message.ts";
+import { messageRetention } from "./messages/retention.ts";
 import { setReaction } from "./messages/set-reaction.ts";
 import { roomTopic } from "./messages/topic.ts";
 import { chat } from "./migrations/0001-chat.ts";
@@ -70,6 +72,7 @@ export const chatSlice = {
     ...chatNotifications,
     indexedChats,
     moderatedMessages,
+    messageRetention,
     copyChoice({ name: "chat", isDefault: true }),
   ],
 } as const satisfies Slice;

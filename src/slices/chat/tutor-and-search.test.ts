@@ -1,8 +1,10 @@
 /** The tutor in a room, and finding messages. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
+import { consentSlice } from "#slices/consent/slice.ts";
 import type { Persona } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { gradesSlice } from "../grades/slice.ts";
@@ -13,7 +15,7 @@ import { tutorSlice } from "../tutor/slice.ts";
 import { chatSlice } from "./slice.ts";
 import { chatOf } from "./testing.ts";
 
-const slices = [materialsSlice, gradesSlice, searchSlice, modelsSlice, tutorSlice, chatSlice];
+const slices = [materialsSlice, gradesSlice, searchSlice, consentSlice, modelsSlice, tutorSlice, chatSlice];
 
 eachCourse("the tutor and search in chats", slices, (built) => {
   async function settle() {

@@ -140,6 +140,7 @@ export {
   type StudentWork,
   WorkState,
 } from "./contributions/work.ts";
+export { coursesArchivedBefore, trashExpiredCourse } from "./course/expired-courses.ts";
 export { courseLanguage, courseLanguagesAfter } from "./course/languages.ts";
 export {
   courseCopied,

@@ -1,15 +1,17 @@
 /** An instructor at work on decks, for tests and the proof. */
+
 import { readFileSync } from "node:fs";
 import type { z } from "zod";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
+import { consentSlice } from "#slices/consent/slice.ts";
 import type { BuiltCourse } from "../courses/fixtures.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { modelsSlice } from "../models/slice.ts";
 import { searchSlice } from "../search/slice.ts";
 import { decksSlice } from "./slice.ts";
 
-export const slicesForDecks = [materialsSlice, searchSlice, modelsSlice, decksSlice];
+export const slicesForDecks = [materialsSlice, searchSlice, consentSlice, modelsSlice, decksSlice];
 
 type Operation = (typeof decksSlice.operations)[number];
 type Named<Name> = Extract<Operation, { name: Name }>;

@@ -14,7 +14,7 @@ import { findSchool, schoolId, sealSetUp } from "./school/school.ts";
 import { beginPreview, beginView } from "./sessions/views.ts";
 import type { IdentityTables } from "./tables.ts";
 
-export { personMerged } from "./events.ts";
+export { personErasureBegun, personExported, personMerged } from "./events.ts";
 export {
   addExternalPerson,
   type ExternalIdentity,
@@ -124,6 +124,13 @@ export async function schoolSettings(database: Database): Promise<SchoolSettings
     timeZone: school.time_zone,
     language: school.language ?? "en",
   };
+}
+
+/** The date in the school's time zone: `2026-10-21`. */
+export async function schoolDay(database: Database, at: number): Promise<string> {
+  const timeZone = (await findSchool(database))?.time_zone ?? "UTC";
+  // Swedish dates follow ISO 8601.
+  return new Date(at).toLocaleDateString("sv", { timeZone });
 }
 
 /** The token for the setup link that the server prints until there is an admin. */

@@ -12,6 +12,8 @@ export const personActivated = eventType<{ personId: string }>("person.activated
 export const personDeactivated = eventType<{ personId: string }>("person.deactivated");
 /** Everything of `personId` now belongs to `intoId`. */
 export const personMerged = eventType<{ personId: string; intoId: string }>("person.merged");
+/** An admin can now download the person's data. */
+export const personExported = eventType<{ personId: string; adminId: string }>("person.exported");
 export const passwordChanged = eventType<{ personId: string }>("password.changed");
 /** A session ended early. Connections for it must be closed. */
 export const sessionRevoked = eventType<{ sessionId: string; personId: string }>("session.revoked");

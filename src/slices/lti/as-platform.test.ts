@@ -173,6 +173,22 @@ eachStage("Lyceum as a platform", (stage) => {
     assert.doesNotMatch(JSON.stringify([claims, members.json]), /Lovelace|ada@/);
   });
 
+  test("a tool gets no name of someone who withholds it, and what it gets is in their log", async () => {
+    const { school, send, begin, connect, courseId, tool, test: kernel } = await withTool(stage());
+    const as = school.student;
+    const listMembers = async () => (await (await connect())(`${paths.members(courseId)}?role=Learner`)).json;
+    assert.match(JSON.stringify(await listMembers()), /Lovelace/);
+    await kernel.must(as.token, "consent.setChoice", { purpose: "directory", isGiven: false });
+    const claims = decodeJwt(valueIn((await send(await begin(as), { as })).text, "id_token"));
+    assert.doesNotMatch(JSON.stringify([claims, await listMembers()]), /Lovelace|ada@/);
+    const log = await kernel.must<{ items: JsonObject[] }>(as.token, "consent.listDisclosures", {});
+    assert.deepEqual(
+      new Set(log.items.map(({ kind, recipient }) => `${kind} ${recipient}`)),
+      new Set([`tool ${tool.name}`, `tool_without_name ${tool.name}`]),
+    );
+    await kernel.must(as.token, "consent.setChoice", { purpose: "directory", isGiven: true });
+  });
+
   test("a deep linking response is accepted once, and only with the tool's signature", async () => {
     const { school, send, begin, sign, forgeries, toolId, courseId, teach } = await withTool(stage());
     const as = school.instructor;

@@ -22,6 +22,7 @@ const needed = [
   "identity",
   "courses",
   "observers",
+  "consent",
   "materials",
   "grades",
   "assignments",

@@ -5,7 +5,7 @@ import { settleCall } from "./calls/settle-call.ts";
 export { modelsFor, modelsForJob, namesAround } from "./calls/models-for.ts";
 export { Redactor } from "./calls/redactor.ts";
 export { transcriberForJob, transcriptionOffer } from "./calls/transcriber.ts";
-export { refusingIn } from "./rules/rules.ts";
+export { refusingIn } from "./rules/purposes.ts";
 export { type NoModelReason, noModelReasonField } from "./schema.ts";
 export { chosenEmbedding } from "./servers/embedding.ts";
 export { modelTrial, runTrial, type Trial, type TrialContext } from "./trials/trial.ts";

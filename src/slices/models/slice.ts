@@ -1,5 +1,7 @@
 /** Everything that belongs to the models slice. */
+
 import type { Slice } from "#kernel/declare/slice.ts";
+import { consentPurpose } from "#slices/consent/api.ts";
 import { modelCommands } from "./api.ts";
 import { getUsage } from "./calls/get-usage.ts";
 import { listRequests } from "./calls/list-requests.ts";
@@ -19,6 +21,7 @@ import { modelsPerson } from "./person-life.ts";
 import { getConsent } from "./rules/get-consent.ts";
 import { getCourseModel } from "./rules/get-course-model.ts";
 import { getSettings } from "./rules/get-settings.ts";
+import { anyModels, hostedModels } from "./rules/purposes.ts";
 import { setConsent } from "./rules/set-consent.ts";
 import { updateRules } from "./rules/update-rules.ts";
 import { findServers } from "./servers/find-servers.ts";
@@ -66,4 +69,5 @@ export const modelsSlice = {
   nodeSchedules: [syncFiles],
   course: modelsLife,
   person: modelsPerson,
+  contributes: [consentPurpose(anyModels), consentPurpose(hostedModels)],
 } as const satisfies Slice;

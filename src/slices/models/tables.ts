@@ -28,7 +28,7 @@ export interface ModelRulesTable {
   rules: string;
 }
 
-/** What a person allows. No row means everything that the school allows. */
+/** Refusals from before the consent slice. Nothing adds to it anymore (`rules/purposes.ts`). */
 export interface ModelConsentsTable {
   person_id: string;
   consent: Consent;

@@ -18,7 +18,7 @@ import { sendNotices } from "./send-notices.ts";
 import { noticesTables } from "./tables.ts";
 import { mailNotices } from "./take-up.ts";
 import { notifyPeople, spreadNotice, tellOfEvents } from "./tell.ts";
-import { trimNotices } from "./trim-notices.ts";
+import { noticeRetention, trimNotices } from "./trim-notices.ts";
 import { unsubscribe } from "./unsubscribe.ts";
 import { updateNoticePreferences } from "./update-notice-preferences.ts";
 
@@ -44,4 +44,5 @@ export const noticesSlice = {
   tables: noticesTables,
   course: noticesLife,
   person: noticesPerson,
+  contributes: [noticeRetention],
 } as const satisfies Slice;

@@ -5,6 +5,7 @@ import { dayMs } from "#base/time-units.ts";
 import { hasMigration } from "#kernel/declare/has-migration.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { retentionRuleFor } from "#slices/consent/api.ts";
 import { push } from "./migrations/0002-push.ts";
 import { noticeRetentionMs } from "./schema.ts";
 import { job, type NoticesTables } from "./tables.ts";
@@ -22,6 +23,24 @@ export const trimNotices = job({
     while (await write(trimPushes)) signal.throwIfAborted();
     return {};
   },
+});
+
+/** A school can keep them for a shorter time. */
+export const noticeRetention = retentionRuleFor<NoticesTables>()({
+  kind: "notifications",
+  daysMin: 30,
+  daysMax: noticeRetentionMs / dayMs,
+  atOnce: chunkMax,
+  async expired(db, before, limit) {
+    const rows = await db
+      .selectFrom("notices")
+      .select("id")
+      .where("created_at", "<", before)
+      .limit(limit)
+      .execute();
+    return rows.map(({ id }) => id);
+  },
+  drop: ({ tx }, ids) => tx.deleteFrom("notices").where("id", "in", ids).execute(),
 });
 
 /** Returns whether there may be more. */

@@ -32,7 +32,7 @@ export async function linkBetween(
   return row ?? null;
 }
 
-/** Links two people and emails both. If they're already linked, nothing changes. */
+/** Links two people and emails both, unless the caller does that. If they're already linked, nothing changes. */
 export async function makeLink(
   step: LinkStep,
   options: {
@@ -40,6 +40,7 @@ export async function makeLink(
     readonly studentId: string;
     readonly origin: ObserverLinksTable["origin"];
     readonly by: string;
+    readonly isMailedByCaller?: true;
   },
 ): Promise<ObserverLink> {
   const { tx, now, newId, emit } = step;
@@ -69,6 +70,7 @@ export async function makeLink(
   await tx.insertInto("observer_links").values(row).execute();
   emit(observerLinked, { linkId: row.id, observerId, studentId });
   const link = await nameLink(tx, row);
+  if (options.isMailedByCaller) return link;
   await mailPerson(step, { personId: studentId, key: `observed ${row.id}`, ...observedMail(link) });
   await mailPerson(step, { personId: observerId, key: `observing ${row.id}`, ...linkedMail(link) });
   return link;

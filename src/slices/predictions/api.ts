@@ -1,5 +1,6 @@
 /** What other slices and the composition root may use from predictions. Everything else in this folder is private. */
 export { modelActivated } from "./events.ts";
+export { stopExports } from "./exports/consent.ts";
 export { predictionMetrics } from "./metrics.ts";
 export { type ActiveVersion, activeVersion } from "./registry/active-version.ts";
 export { dotProduct, fitLogisticRegression, logit, sigmoid } from "./statistics/logistic-regression.ts";

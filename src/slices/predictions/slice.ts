@@ -1,9 +1,12 @@
 /** Everything that belongs to the predictions slice. */
+
 import type { Slice } from "#kernel/declare/slice.ts";
+import { consentPurpose } from "#slices/consent/api.ts";
 import { cleanUp } from "./clean-up.ts";
 import { listDeliveries } from "./deliveries/list-deliveries.ts";
 import { streamEvents } from "./deliveries/stream-events.ts";
 import { trackRuns } from "./deliveries/track-runs.ts";
+import { onAccountEnded, research } from "./exports/consent.ts";
 import { downloadFeatures } from "./exports/download-features.ts";
 import { exportFeatures } from "./exports/export-features.ts";
 import { exportJob } from "./exports/export-job.ts";
@@ -41,5 +44,7 @@ export const predictionsSlice = {
   tables: predictionsTables,
   jobs: [checkJob, exportJob],
   schedules: [checkDaily, streamEvents, trackRuns, cleanUp],
+  subscribers: [onAccountEnded],
   person: predictionsPerson,
+  contributes: [consentPurpose(research)],
 } as const satisfies Slice;

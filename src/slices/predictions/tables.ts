@@ -73,7 +73,7 @@ export interface OutboundDeliveriesTable {
   gap_found_at: number | null;
 }
 
-/** A student who allows research on their data. The row is deleted when they withdraw. */
+/** Consent from before the consent slice. Nothing adds to it anymore (`exports/consent.ts`). */
 export interface ResearchConsentsTable {
   person_id: string;
   given_at: number;

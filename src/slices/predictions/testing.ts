@@ -1,9 +1,12 @@
 /** A school for the tests of this slice, with the model from `fixtures.ts`. */
+
 import { ManualClock } from "#base/clock.ts";
 import type { JsonObject } from "#base/json.ts";
 import type { TestEngine } from "#engines/store/testing/each-engine.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
 import { migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel, personToken, type TestKernelOptions } from "#kernel/testing.ts";
+import { consentSlice } from "#slices/consent/slice.ts";
 import { buildPassingModel } from "./fixtures.ts";
 import { activeVersion } from "./registry/active-version.ts";
 import type { PredictionModel } from "./registry/model-status.ts";
@@ -16,7 +19,9 @@ export async function openPredictions(
 ) {
   const passing = buildPassingModel();
   const clock = new ManualClock();
-  const slices = [...options.slices, predictionsSlice, passing.slice];
+  const all: readonly Slice[] = [...options.slices, consentSlice, predictionsSlice, passing.slice];
+  // Subscribers keep the last thousand events from being trimmed, and the test of a gap in Kafka only has a few.
+  const slices = options.kafka ? all.map((slice) => ({ ...slice, subscribers: [] })) : all;
   const store = await engine.open(t, { clock, migrations: migrationsOf(slices) });
   const kernel = await openTestKernel({ ...options, slices, store, clock });
   t.after(() => kernel.close());

@@ -1,4 +1,5 @@
 /** One class is graded from start to end. Each test continues where the one before it stopped. */
+
 import assert from "node:assert/strict";
 import test, { after, before } from "node:test";
 import type { z } from "zod";
@@ -9,6 +10,7 @@ import { seededRandom } from "#base/random.ts";
 import { startModelServer } from "#engines/chat/testing/model-server.ts";
 import { retryDelayMs } from "#kernel/jobs/dispatcher.ts";
 import { tokenOf } from "#kernel/testing.ts";
+import { consentSlice } from "#slices/consent/slice.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
 import type { BuiltCourse } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
@@ -43,7 +45,16 @@ const texts = [
 
 eachCourse(
   "grading with AI",
-  [assignmentsSlice, materialsSlice, searchSlice, modelsSlice, itemsSlice, quizzesSlice, proposalsSlice],
+  [
+    assignmentsSlice,
+    materialsSlice,
+    searchSlice,
+    consentSlice,
+    modelsSlice,
+    itemsSlice,
+    quizzesSlice,
+    proposalsSlice,
+  ],
   gradeClass,
   { isLong: true },
 );
@@ -341,6 +352,30 @@ function gradeClass(built: () => BuiltCourse): void {
       assert.equal((await call("addFeedback", { answers, text: "Not the distance." })).done, expected);
     }
     assert.equal((await counted(mistaken)).feedback, "Not the distance.");
+  });
+
+  test("a student who withdraws consent in the middle of a job is in no later request, and the job goes on", async () => {
+    const { test: school } = built();
+    const { token } = student(1);
+    const hasTheirWork = (request: string) => request.includes(present(texts[1], "their answer"));
+    let withdrawnAfter = 0;
+    server.reply = async (request) => {
+      if (withdrawnAfter === 0 && hasTheirWork(request.text)) {
+        withdrawnAfter = server.requests.length;
+        await school.must(token, "consent.setChoice", { purpose: "hosted_models", isGiven: false });
+      }
+      return replyByKeyWords(request);
+    };
+    sent();
+    assert.equal((await run("calibrate", true)).problem, null);
+    server.reply = replyByKeyWords;
+    const later = sent().slice(withdrawnAfter);
+    assert(withdrawnAfter > 0 && later.length > 0 && !later.some(hasTheirWork));
+    const kindsOf = async (at: number) =>
+      (
+        await school.must<{ items: JsonObject[] }>(student(at).token, "consent.listDisclosures", {})
+      ).items.map(({ kind }) => kind);
+    assert.deepEqual([await kindsOf(1), await kindsOf(refuses)], [["grading_model"], []]);
   });
 
   test("a mistake's materials say whether students can open them", async () => {

@@ -16,7 +16,7 @@ import {
   studentIdsOf,
   studyItems,
 } from "#slices/courses/api.ts";
-import { optedOutPeople } from "#slices/skills/api.ts";
+import { loadPersonalized } from "#slices/skills/api.ts";
 import { ofCatalog, storeItemUse } from "./item-use.ts";
 import { CoUseCounter, peopleMin } from "./ranking/co-use.ts";
 import { job, type RecommendationsTables } from "./tables.ts";
@@ -33,15 +33,15 @@ export const countItemUse = job({
   everyMs: dayMs,
   inputSchema: z.object({}),
   async run(run) {
-    const optedOut = await run.read(optedOutPeople);
+    const isPersonalized = await run.read(loadPersonalized);
     const courseIds = await run.read(liveCourseIds);
     for (const [done, courseId] of courseIds.entries()) {
       run.signal.throwIfAborted();
       run.progress(done / courseIds.length, "Counting what students use together");
-      await storeItemUse(run, courseId, await countInCourse(run, courseId, optedOut));
+      await storeItemUse(run, courseId, await countInCourse(run, courseId, isPersonalized));
       await setImmediate();
     }
-    await storeItemUse(run, ofCatalog, await countInCatalog(run, optedOut));
+    await storeItemUse(run, ofCatalog, await countInCatalog(run, isPersonalized));
     return {};
   },
 });
@@ -57,9 +57,13 @@ export async function countItemUseNow(
   await kernel.settle();
 }
 
-async function countInCourse({ read, services }: Run, courseId: string, optedOut: ReadonlySet<string>) {
+async function countInCourse(
+  { read, services }: Run,
+  courseId: string,
+  isPersonalized: (personId: string) => boolean,
+) {
   const counter = new CoUseCounter();
-  const students = [...(await read((db) => studentIdsOf(db, courseId))).difference(optedOut)].sort();
+  const students = [...(await read((db) => studentIdsOf(db, courseId)))].filter(isPersonalized).sort();
   if (students.length < peopleMin) return counter.result();
   for (let from = 0; from < students.length; from += peopleAtOnce.inCourse) {
     const some = students.slice(from, from + peopleAtOnce.inCourse);
@@ -75,12 +79,12 @@ async function countInCourse({ read, services }: Run, courseId: string, optedOut
 }
 
 /** By code, so that what students took in earlier terms speaks for this term's course. */
-async function countInCatalog({ read }: Run, optedOut: ReadonlySet<string>) {
+async function countInCatalog({ read }: Run, isPersonalized: (personId: string) => boolean) {
   const counter = new CoUseCounter();
   for (let after: string | undefined = ""; after !== undefined; ) {
     const from: string = after;
     const people = await read((db) => enrolledPeopleAfter(db, from, peopleAtOnce.inCatalog));
-    const counted = people.filter((id) => !optedOut.has(id));
+    const counted = people.filter(isPersonalized);
     const taken = await read((db) => coursesTakenBy(db, counted));
     for (const own of Map.groupBy(taken, ({ personId }) => personId).values())
       counter.add(own.map(({ codeKey }) => codeKey));

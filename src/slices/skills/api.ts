@@ -27,5 +27,5 @@ export {
   type DayOfActivity,
 } from "./mastery/stored-mastery.ts";
 export { masteryOfStudent, masteryOfStudents, type StudentMastery } from "./mastery/student-mastery.ts";
-export { isPersonalized, optedOutPeople } from "./personalization/opt-outs.ts";
+export { isPersonalized, loadPersonalized } from "./personalization/opt-outs.ts";
 export { updateSkillsNow } from "./updates/update-now.ts";

@@ -1,10 +1,12 @@
 /** Skills and mastery in a real course: what is derived, what counts, and what students never see. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { hourMs } from "#base/time-units.ts";
 import { assignmentsSlice } from "#slices/assignments/slice.ts";
+import { consentSlice } from "#slices/consent/slice.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { buildGame } from "#slices/games/fixtures.ts";
@@ -42,6 +44,7 @@ const used = [
   itemsSlice,
   quizzesSlice,
   gamesSlice,
+  consentSlice,
   predictionsSlice,
 ];
 

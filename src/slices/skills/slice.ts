@@ -1,5 +1,7 @@
 /** Everything that belongs to the skills slice. */
+
 import type { Slice } from "#kernel/declare/slice.ts";
+import { consentPurpose, withoutConsent } from "#slices/consent/api.ts";
 import { trainableModel, trainingOptOuts } from "#slices/predictions/api.ts";
 import { skillsLife } from "./course-life.ts";
 import { deriveSkills } from "./deriving/derive-skills.ts";
@@ -16,7 +18,7 @@ import { skills } from "./migrations/0001-skills.ts";
 import { tracingModel } from "./model/tracing-model.ts";
 import { skillsPerson } from "./person-life.ts";
 import { getPersonalization } from "./personalization/get-personalization.ts";
-import { optedOutPeople } from "./personalization/opt-outs.ts";
+import { personalization } from "./personalization/opt-outs.ts";
 import { setPersonalization } from "./personalization/set-personalization.ts";
 import { skillsTables } from "./tables.ts";
 import { onChanges } from "./updates/on-changes.ts";
@@ -47,8 +49,7 @@ export const skillsSlice = {
   jobs: [deriveSkills, recomputeClass],
   contributes: [
     trainableModel(tracingModel),
-    trainingOptOuts(async (database, personIds) =>
-      (await optedOutPeople(database)).intersection(new Set(personIds)),
-    ),
+    trainingOptOuts((database, personIds) => withoutConsent(database, personalization, personIds)),
+    consentPurpose(personalization),
   ],
 } as const satisfies Slice;

@@ -74,7 +74,7 @@ export interface SkillsTables {
   skill_courses: SkillCoursesTable;
   student_mastery: StudentMasteryTable;
   skill_updates: SkillUpdatesTable;
-  /** The people who have turned personalization off. */
+  /** From before the consent slice. Nothing adds to it anymore. */
   personalization_opt_outs: { person_id: string; since_at: number };
 }
 

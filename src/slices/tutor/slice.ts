@@ -4,7 +4,7 @@ import type { Slice } from "#kernel/declare/slice.ts";
 import { closedBooks, copyChoice } from "#slices/courses/api.ts";
 import { askLlm } from "./conversations/ask-llm.ts";
 import { attachFile } from "./conversations/attach-file.ts";
-import { forgetConversations } from "./conversations/conversations.ts";
+import { conversationRetention, forgetConversations } from "./conversations/conversations.ts";
 import { deleteConversation } from "./conversations/delete-conversation.ts";
 import { getConversation } from "./conversations/get-conversation.ts";
 import { listConversations } from "./conversations/list-conversations.ts";
@@ -82,6 +82,7 @@ export const tutorSlice = {
     indexedCourseAnswers,
     approvedCourseAnswers,
     launchableTutor,
+    conversationRetention,
     closedBooks(closedBooksAmong),
     copyChoice({ name: "tutor", isDefault: true }),
     ...writingTrials,

@@ -5,6 +5,7 @@ import { beforeEach, test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { hourMs } from "#base/time-units.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
+import { consentSlice } from "#slices/consent/slice.ts";
 import { buildAssignment, buildGrade, buildSubmission } from "../assignments/fixtures.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
 import { type BuiltCourse, buildBareCourse, type Persona } from "../courses/fixtures.ts";
@@ -16,7 +17,7 @@ import type { Outcome } from "./pipeline/pieces.ts";
 import { tutorRules } from "./rules/tutor-rules.ts";
 import { tutorSlice } from "./slice.ts";
 
-const slices = [materialsSlice, assignmentsSlice, searchSlice, modelsSlice, tutorSlice];
+const slices = [materialsSlice, assignmentsSlice, searchSlice, consentSlice, modelsSlice, tutorSlice];
 const students = ["student", "classmate", "former"] as const;
 let built: BuiltCourse;
 let courseId: string;

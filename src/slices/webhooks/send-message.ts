@@ -1,4 +1,5 @@
 /** Sends a message, and plans the next attempt if that fails. Each attempt is a job that can run on any node. */
+
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
@@ -6,6 +7,7 @@ import { dayMs, hourMs, minuteMs } from "#base/time-units.ts";
 import { OutboundFailure } from "#engines/outbound/port.ts";
 import type { AnyNodeRun, Lane } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { logDisclosure } from "#slices/consent/api.ts";
 import { signedHeaders } from "./signing.ts";
 import { job, type WebhookMessagesTable, type WebhooksTables } from "./tables.ts";
 import { actorOfToken, changeWebhook, findWebhook, maySee, offersByType } from "./webhooks.ts";
@@ -149,6 +151,14 @@ async function record(step: Step<WebhooksTables>, address: Address, outcome: Out
   const ended = { problem, job_id: null, next_attempt_at: null };
   if (outcome.isWithheld || webhook === undefined)
     return changeMessage(tx, address, { ...ended, state: "failed" });
+
+  // Also after a failure, because the receiver may have read it anyway.
+  if (message.person_id !== null)
+    await logDisclosure(step, {
+      kind: "webhook",
+      personIds: [message.person_id],
+      recipient: new URL(webhook.url).host,
+    });
 
   const failingSince = problem === null ? null : (webhook.failing_since_at ?? now);
   const pausedBecause =

@@ -10,6 +10,7 @@ import { eachEngine, type TestEngine } from "#engines/store/testing/each-engine.
 import { webhookOffers } from "#kernel/contributions/webhook-events.ts";
 import { migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel } from "#kernel/testing.ts";
+import { consentSlice } from "#slices/consent/slice.ts";
 import { coursesTaughtBy } from "../courses/api.ts";
 import { coursesSlice } from "../courses/slice.ts";
 import { createAuthenticator } from "../identity/api.ts";
@@ -17,7 +18,7 @@ import { buildSchool, fixturePassword } from "../identity/fixtures.ts";
 import { identitySlice } from "../identity/slice.ts";
 import { webhooksSlice } from "./slice.ts";
 
-const own = [identitySlice({ coursesTaughtBy }), coursesSlice, webhooksSlice];
+const own = [identitySlice({ coursesTaughtBy }), coursesSlice, consentSlice, webhooksSlice];
 
 async function open(t: TestContext, engine: TestEngine) {
   const clock = new ManualClock();
@@ -114,6 +115,14 @@ eachEngine("webhooks", (engine) => {
     assert.deepEqual(
       receiver.got.map(({ body }) => JSON.parse(body).data.courseId),
       [mine],
+    );
+
+    const log = await must<{ items: JsonObject[] }>("consent.listDisclosures", {
+      personId: school.student.id,
+    });
+    assert.deepEqual(
+      log.items.map(({ kind }) => kind),
+      ["webhook"],
     );
 
     await must("identity.revokeAccessToken", { accessTokenId: settings.accessTokenId });

@@ -7,6 +7,7 @@ import { calendarRoutes } from "../calendar/routes.ts";
 import { chatRoutes } from "../chat/routes.ts";
 import { classesRoutes } from "../classes/routes.ts";
 import { clusterRoutes } from "../cluster/routes.ts";
+import { consentRoutes } from "../consent/routes.ts";
 import { coursesRoutes } from "../courses/routes.ts";
 import { decksRoutes } from "../decks/routes.ts";
 import { gamesRoutes } from "../games/routes.ts";
@@ -59,6 +60,7 @@ const routes = [
   ...calendarRoutes,
   ...chatRoutes,
   ...clusterRoutes,
+  ...consentRoutes,
   ...coursesRoutes,
   ...gradesRoutes,
   ...identityRoutes,

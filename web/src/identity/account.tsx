@@ -2,15 +2,13 @@
 
 import { useState } from "react";
 import { command } from "../client.ts";
+import { PrivacySection } from "../consent/privacy-links.tsx";
 import { countDrafts } from "../drafts.ts";
 import { useMe } from "../frame/me.ts";
-import { ConsentSection } from "../models/set-consent.tsx";
 import { ObserversSection } from "../observers/get-observers.tsx";
 import { DeviceSection } from "../offline/account-section.tsx";
 import { forgetAtSignOut } from "../offline/forget.ts";
 import { groupEntries, isUnsent, useOutbox } from "../offline/outbox/outbox.ts";
-import { ResearchConsentSection } from "../predictions/set-research-consent.tsx";
-import { PersonalizationSection } from "../skills/set-personalization.tsx";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/dialog.tsx";
 import { Select } from "../ui/forms/choices.tsx";
@@ -32,7 +30,6 @@ import { UploadsSection } from "./uploads/list-uploads.tsx";
 
 export function AccountPage() {
   const text = useText();
-  const isStudent = useMe().person.roles.includes("student");
   return (
     <>
       <PageHead title={text("account.title")} actions={<SignOut />} />
@@ -46,9 +43,7 @@ export function AccountPage() {
       <ChangePasswordSection />
       <ObserversSection />
       <AccessTokensSection />
-      <ConsentSection />
-      {isStudent && <PersonalizationSection />}
-      {isStudent && <ResearchConsentSection />}
+      <PrivacySection />
       <OwnDataSection />
     </>
   );

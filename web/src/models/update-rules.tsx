@@ -12,7 +12,7 @@ import { NumberField } from "../ui/forms/number-field.tsx";
 import { useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
 import "./messages.ts";
-import { ConsentSelect } from "./set-consent.tsx";
+import { ConsentSelect } from "./consent-select.tsx";
 
 export type Rules = CommandOutput<"models.updateRules">;
 

@@ -1,5 +1,7 @@
 /** A student's page for observers: what's due, what's new, and their courses. */
+
 import { Link, useParams } from "@tanstack/react-router";
+import { GuardianLink } from "../consent/privacy-links.tsx";
 import type { ReadOutput } from "../contract.ts";
 import { useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
@@ -36,6 +38,7 @@ function ObservedStudent({ observed }: { readonly observed: Observed }) {
           </nav>
         }
         lead={<p className="soft">{text("observed.lead", { name })}</p>}
+        actions={<GuardianLink studentId={observed.student.personId} />}
       />
       <div className="observed-person">
         <Due observed={observed} />

@@ -24,6 +24,9 @@ type Item = Progress["modules"][number]["items"][number];
 // Loaded separately, because students never see these.
 const ClassPage = lazyPart(async () => (await import("./dashboard/class-page.tsx")).ClassPage, <Skeleton />);
 const ReachOut = lazyPart(async () => (await import("./interventions/record-intervention.tsx")).ReachOut);
+const RecordDisclosure = lazyPart(
+  async () => (await import("../consent/record-disclosure.tsx")).RecordDisclosure,
+);
 
 /** Students see their own progress; instructors see everyone's. */
 export function ProgressPage() {
@@ -43,7 +46,10 @@ export function StudentProgressPage() {
           {text("progress.back")}
         </Link>
         {mayTeach && state !== "archived" && student !== undefined && (
-          <ReachOut courseId={courseId} student={student} />
+          <div className="row">
+            <RecordDisclosure courseId={courseId} person={student} />
+            <ReachOut courseId={courseId} student={student} />
+          </div>
         )}
       </div>
       <OneProgress courseId={courseId} studentId={studentId} />

@@ -55,7 +55,7 @@ export function RecommendationsPage() {
             )}
             <p className="faint">
               {text(isPersonalized ? "recommended.personal" : "recommended.notPersonal")}{" "}
-              <PlaceLink href="/account">{text("recommended.settings")}</PlaceLink>
+              <PlaceLink href="/privacy">{text("recommended.settings")}</PlaceLink>
             </p>
           </>
         )}

@@ -43,10 +43,11 @@ test("an admin approves the version in shadow, and rolls it back", async () => {
 
 test("an export for research can be downloaded until a student in it withdraws", async () => {
   const student = await demo.tabOf("mira");
-  await openSettled(student, "/account");
-  const consent = student.getByText(say("predictions.consent.label"));
-  await consent.click();
-  await student.getByText(say("predictions.consent.given")).waitFor();
+  await openSettled(student, "/privacy");
+  const purpose = say("privacy.purpose.research");
+  const consent = student.getByRole("switch", { name: purpose });
+  await consent.press("Space");
+  await student.getByText(say("privacy.given", { purpose })).waitFor();
 
   const page = await demo.tabOf("rowan");
   await openSettled(page, "/predictions");
@@ -65,6 +66,6 @@ test("an export for research can be downloaded until a student in it withdraws",
   assert.match((await download).suggestedFilename(), /-research-.*\.parquet$/);
   assert.equal(await (await download).failure(), null);
 
-  await consent.click();
+  await consent.press("Space");
   await line.getByText(say("predictions.exports.state.withdrawn")).waitFor();
 });

@@ -2,6 +2,7 @@
  * Adds a class with five weeks of history to the demo school, so that skills, practice and insights have something to
  * show. It takes seconds, so tests only get it if they ask.
  */
+
 import { dayMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { Kernel } from "#kernel/kernel.ts";
@@ -16,6 +17,7 @@ import { instructor, type SeededWeek, seedWeeks } from "./seed-course.ts";
 import { seedHelp } from "./seed-help.ts";
 import { seedPractice } from "./seed-practice.ts";
 import { seedPredictions } from "./seed-predictions.ts";
+import { seedPrivacy } from "./seed-privacy.ts";
 import { SimulatedStudent } from "./seed-student.ts";
 
 export interface DemoHistory {
@@ -53,6 +55,7 @@ export async function seedHistory(
   await seedPractice(history);
   await seedPredictions(history);
   await seedHelp(history);
+  await seedPrivacy(history);
   return history;
 }
 

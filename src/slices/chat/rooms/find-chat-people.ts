@@ -1,6 +1,7 @@
 import { z } from "zod";
 import type { Database } from "#engines/store/port.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
+import { directory, withoutConsent } from "#slices/consent/api.ts";
 import {
   type CourseRole,
   courseIdField,
@@ -23,7 +24,10 @@ const shownMax = 8;
 /** Enough to get past observers and people who have left. */
 const candidatesMax = 100;
 
-/** Searches names only. Searching addresses would let students guess those of their classmates. */
+/**
+ * Searches names only. Searching addresses would let students guess those of their classmates. Students don't find
+ * classmates who withhold their directory information.
+ */
 export const findChatPeople = operation({
   name: "chat.findChatPeople",
   summary: "Finds people that you can mention in a chat room, or write to directly.",
@@ -47,10 +51,9 @@ export const findChatPeople = operation({
     const [room] = await roomsSeenBy(db, actor, roomId === undefined ? [] : [roomId]);
     if (roomId !== undefined && room?.course_id !== courseId)
       throw refusalOfDecision(denyNotFound("chat room"));
+    const ownRole = (await roleOf(db, courseId, ownId)) ?? undefined;
     const wanted: readonly CourseRole[] =
-      room === undefined
-        ? rolesInReach(await directMessagesRule(db), (await roleOf(db, courseId, ownId)) ?? undefined)
-        : [...staffRoles, "student"];
+      room === undefined ? rolesInReach(await directMessagesRule(db), ownRole) : [...staffRoles, "student"];
     const few = wanted.includes("student") ? await fewIn(db, room, ownId) : await courseStaff(db, courseId);
     if (few?.length === 0) return { people: [] };
     // Keys are in hex, where 20 is a space.
@@ -71,7 +74,16 @@ export const findChatPeople = operation({
       courseId,
       candidates.map(({ id }) => id),
     );
+    // People in a group or a conversation already know each other.
+    const strangers =
+      ownRole === "student" && few === null ? [...roles].filter(([, role]) => role === "student") : [];
+    const unlisted = await withoutConsent(
+      db,
+      directory,
+      strangers.map(([id]) => id),
+    );
     const people = candidates
+      .filter(({ id }) => !unlisted.has(id))
       .filter(({ id }) => wanted.some((role) => role === roles.get(id)))
       .map(({ id, name }) => ({ personId: id, name, isStaff: roles.get(id) !== "student" }));
     return { people: people.slice(0, shownMax) };

@@ -1,6 +1,8 @@
 /** Who has a room open, and who is typing. None of it is stored. */
+
 import { z } from "zod";
 import { roomFor } from "#kernel/declare/room.ts";
+import { directory, hasConsent } from "#slices/consent/api.ts";
 import type { PersonName } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import { isInRoom } from "../policy.ts";
@@ -14,7 +16,7 @@ const namedMax = 12;
 const typistsMax = 4;
 
 interface Presence {
-  /** Names by id, in the order of arrival. */
+  /** Names by id, in the order of arrival. Empty for people who withhold theirs: they are only counted. */
   readonly here: Map<string, string>;
   /** Until when each counts as typing, in milliseconds UTC. */
   readonly typing: Map<string, number>;
@@ -29,7 +31,9 @@ export const presenceRoom = roomFor<ChatTables>()({
       const decision = await isInRoom.decide({ ...question, input: { roomId: question.input.id } });
       if (!decision.allowed) return decision;
       const personId = personIdOf(question.actor);
-      return { ...decision, found: { name: (await namesOf(question.database, [personId]))(personId) } };
+      const isListed = await hasConsent(question.database, directory, personId);
+      const name = isListed ? (await namesOf(question.database, [personId]))(personId) : "";
+      return { ...decision, found: { name } };
     },
   },
   load: async (): Promise<Presence> => ({ here: new Map(), typing: new Map() }),
@@ -49,6 +53,7 @@ export const presenceRoom = roomFor<ChatTables>()({
   view({ here, typing }) {
     const first = (ids: Iterator<string>, count: number): PersonName[] =>
       Iterator.from(ids)
+        .filter((personId) => here.get(personId) !== "")
         .take(count)
         .map((personId) => ({ personId, name: here.get(personId) ?? "" }))
         .toArray();

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { denyNotFound, personOf, refusalOfDecision } from "#kernel/declare/policy.ts";
+import { personExported } from "../events.ts";
 import { findPerson } from "../people/people.ts";
 import { exportsPerson } from "../people/person-policy.ts";
 import { idField } from "../schema.ts";
@@ -32,7 +33,7 @@ export const exportPerson = operation({
     })
     .meta({ id: "PersonExport" }),
   policy: exportsPerson,
-  async handle({ input, actor, tx, now, newId }) {
+  async handle({ input, actor, tx, now, newId, emit }) {
     const by = personOf(actor).personId;
     const person = await findPerson(tx, input.personId ?? by);
     if (person === null) throw refusalOfDecision(denyNotFound("person"));
@@ -62,6 +63,7 @@ export const exportPerson = operation({
       expires_at: now + exportHoldsMs,
     };
     await tx.insertInto("person_exports").values(row).execute();
+    if (personId !== by) emit(personExported, { personId, adminId: by });
     return { exportId: row.id, personId, expiresAt: row.expires_at };
   },
 });

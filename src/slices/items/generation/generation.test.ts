@@ -1,4 +1,5 @@
 /** From a material to the bank: without a chat model, with a good one, and with bad ones. */
+
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import type { z } from "zod";
@@ -7,6 +8,7 @@ import { seededRandom } from "#base/random.ts";
 import { type Reply, type SeenRequest, startModelServer } from "#engines/chat/testing/model-server.ts";
 import { noEmbedder } from "#engines/embedder/port.ts";
 import { focusOn } from "#engines/prose/focus.ts";
+import { consentSlice } from "#slices/consent/slice.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { materialsSlice } from "../../materials/slice.ts";
 import { modelsSlice } from "../../models/slice.ts";
@@ -227,78 +229,82 @@ for (const [what, flaw, reply] of badModels)
     if (flaw === "unreadable") assert.equal(server.requests.length, 3, "nothing is repaired");
   });
 
-eachCourse("generated questions", [materialsSlice, searchSlice, modelsSlice, itemsSlice], (built) => {
-  const teach = <Output>(name: string, input: JsonObject) =>
-    built().test.must<Output>(built().people.instructor.token, name, input);
-  const settle = () => built().test.kernel.settle();
-  const get = (which: JsonObject) => teach<z.output<typeof ItemGeneration>>("items.getGeneration", which);
-  const inBank = async () =>
-    (await teach<{ items: unknown[] }>("items.listItems", { courseId: built().course.courseId })).items
-      .length;
-  async function generate(count: number): Promise<JsonObject> {
-    const { courseId } = built().course;
-    const { materialId } = await teach<{ materialId: string }>("materials.createPage", {
-      courseId,
-      title: "Rivers",
-      text,
-    });
-    await settle();
-    return teach("items.generateItems", { courseId, materialIds: [materialId], count });
-  }
+eachCourse(
+  "generated questions",
+  [materialsSlice, searchSlice, consentSlice, modelsSlice, itemsSlice],
+  (built) => {
+    const teach = <Output>(name: string, input: JsonObject) =>
+      built().test.must<Output>(built().people.instructor.token, name, input);
+    const settle = () => built().test.kernel.settle();
+    const get = (which: JsonObject) => teach<z.output<typeof ItemGeneration>>("items.getGeneration", which);
+    const inBank = async () =>
+      (await teach<{ items: unknown[] }>("items.listItems", { courseId: built().course.courseId })).items
+        .length;
+    async function generate(count: number): Promise<JsonObject> {
+      const { courseId } = built().course;
+      const { materialId } = await teach<{ materialId: string }>("materials.createPage", {
+        courseId,
+        title: "Rivers",
+        text,
+      });
+      await settle();
+      return teach("items.generateItems", { courseId, materialIds: [materialId], count });
+    }
 
-  test("a draft is only in the bank while it's accepted, and a replacement is new", async () => {
-    const which = await generate(2);
-    await settle();
-    const { drafts } = await get(which);
-    const review = (at: number, decision: string, more = {}) =>
-      teach("items.reviewDraft", { draftId: drafts[at]?.draftId ?? "", decision, ...more });
-    await assert.rejects(
-      review(0, "accept", { item: { content: { type: "single_choice", text: "No options?" } } }),
-    );
-    assert.equal(await inBank(), 0);
-    const accepted = await review(0, "accept");
-    await assert.rejects(review(0, "accept"), /already accepted/);
-    await review(0, "undo");
-    assert.equal(await inBank(), 0);
-    assert.deepEqual(await review(0, "accept"), accepted);
-    await review(1, "replace");
-    await settle();
-    const now = await get(which);
-    assert.deepEqual(
-      [now.job, ...now.drafts.map(({ state }) => state)],
-      [null, "accepted", "rejected", "waiting"],
-    );
-    assert.equal(new Set(now.drafts.map(({ source }) => source.quote)).size, 3);
-    built().test.clock.advance(generationRetentionMs + 1);
-    await settle();
-    await assert.rejects(get(which), { code: "not_found" });
-    assert.equal(await inBank(), 1);
-  });
+    test("a draft is only in the bank while it's accepted, and a replacement is new", async () => {
+      const which = await generate(2);
+      await settle();
+      const { drafts } = await get(which);
+      const review = (at: number, decision: string, more = {}) =>
+        teach("items.reviewDraft", { draftId: drafts[at]?.draftId ?? "", decision, ...more });
+      await assert.rejects(
+        review(0, "accept", { item: { content: { type: "single_choice", text: "No options?" } } }),
+      );
+      assert.equal(await inBank(), 0);
+      const accepted = await review(0, "accept");
+      await assert.rejects(review(0, "accept"), /already accepted/);
+      await review(0, "undo");
+      assert.equal(await inBank(), 0);
+      assert.deepEqual(await review(0, "accept"), accepted);
+      await review(1, "replace");
+      await settle();
+      const now = await get(which);
+      assert.deepEqual(
+        [now.job, ...now.drafts.map(({ state }) => state)],
+        [null, "accepted", "rejected", "waiting"],
+      );
+      assert.equal(new Set(now.drafts.map(({ source }) => source.quote)).size, 3);
+      built().test.clock.advance(generationRetentionMs + 1);
+      await settle();
+      await assert.rejects(get(which), { code: "not_found" });
+      assert.equal(await inBank(), 1);
+    });
 
-  test("a model that hangs is given up, and a stopped job saves nothing more", async () => {
-    const { test: school, people } = built();
-    await passTrials(school.kernel, { url: server.url, name: "test-model" });
-    await school.must(people.admin.token, "models.setServer", {
-      kind: "chat",
-      url: server.url,
-      name: "test-model",
-      waitSeconds: 1,
+    test("a model that hangs is given up, and a stopped job saves nothing more", async () => {
+      const { test: school, people } = built();
+      await passTrials(school.kernel, { url: server.url, name: "test-model" });
+      await school.must(people.admin.token, "models.setServer", {
+        kind: "chat",
+        url: server.url,
+        name: "test-model",
+        waitSeconds: 1,
+      });
+      const stopped = await generate(1);
+      server.reply = (request) => teach("items.stopGeneration", stopped).then(() => writes()(request));
+      await settle();
+      assert.partialDeepStrictEqual(await get(stopped), { wanted: 0, job: null });
+      assert.deepEqual((await get(stopped)).drafts, []);
+      server.reply = () => {
+        school.clock.advance(1_000);
+        return { text: "", end: "hang" };
+      };
+      const hung = await generate(1);
+      await settle();
+      assert.partialDeepStrictEqual(await get(hung), {
+        noModelReason: "down",
+        job: null,
+        drafts: [{ model: null }],
+      });
     });
-    const stopped = await generate(1);
-    server.reply = (request) => teach("items.stopGeneration", stopped).then(() => writes()(request));
-    await settle();
-    assert.partialDeepStrictEqual(await get(stopped), { wanted: 0, job: null });
-    assert.deepEqual((await get(stopped)).drafts, []);
-    server.reply = () => {
-      school.clock.advance(1_000);
-      return { text: "", end: "hang" };
-    };
-    const hung = await generate(1);
-    await settle();
-    assert.partialDeepStrictEqual(await get(hung), {
-      noModelReason: "down",
-      job: null,
-      drafts: [{ model: null }],
-    });
-  });
-});
+  },
+);

@@ -2,11 +2,13 @@
  * Sends released grades to the platforms that launched their activities. It compares the grades with what was sent, so
  * regrades, late releases and outages need no special handling, and a score that is sent twice does no harm.
  */
+
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { dayMs, hourMs, minuteMs } from "#base/time-units.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { ScheduleRun } from "#kernel/declare/slice-schedule.ts";
+import { logDisclosure } from "#slices/consent/api.ts";
 import { gradeColumns, isLiveCourse, launchable, markKey } from "#slices/courses/api.ts";
 import { askPlatform } from "../platforms/requests.ts";
 import { jwtBearer, scope } from "../protocol/claims.ts";
@@ -95,7 +97,8 @@ async function takeTurn(
     problems.push(error.message);
   };
   const token = await accessToken(run, platform, passback.id).catch(note);
-  if (token !== undefined) for (const score of turn) await send(run, passback, token, score).catch(note);
+  if (token !== undefined)
+    for (const score of turn) await send(run, { platform, passback, token }, score).catch(note);
   const madeProgress = token !== undefined && problems.length < turn.length;
   const isDone = madeProgress && problems.length === 0 && turn.length === changed.length;
   return { isDone, problem: madeProgress ? null : (problems[0] ?? null) };
@@ -178,8 +181,14 @@ async function accessToken(
   ).access_token;
 }
 
+interface Destination {
+  readonly platform: LtiPlatformsTable;
+  readonly passback: LtiPassbacksTable;
+  readonly token: string;
+}
+
 /** A score without points withdraws a grade that is hidden again. */
-async function send(run: Run, passback: LtiPassbacksTable, token: string, row: LtiPassbackScoresTable) {
+async function send(run: Run, { platform, passback, token }: Destination, row: LtiPassbackScoresTable) {
   const [scoreGiven, scoreMaximum] = row.sent?.split("/").map((hundredths) => Number(hundredths) / 100) ?? [];
   const url = new URL(passback.line_item_url);
   url.pathname = `${url.pathname.replace(/\/$/, "")}/scores`;
@@ -195,14 +204,15 @@ async function send(run: Run, passback: LtiPassbacksTable, token: string, row: L
       scoreMaximum,
     }),
   });
-  await run.write(({ tx }) =>
-    tx
+  await run.write(async (step) => {
+    await logDisclosure(step, { kind: "platform", personIds: [row.person_id], recipient: platform.name });
+    await step.tx
       .updateTable("lti_passback_scores")
       .set({ sent: row.sent })
       .where("course_id", "=", row.course_id)
       .where("id", "=", row.id)
-      .execute(),
-  );
+      .execute();
+  });
 }
 
 /** Deletes a passback whose course was disconnected. */

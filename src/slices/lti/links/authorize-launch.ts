@@ -1,8 +1,10 @@
 /** The second step of launching a tool: it asks for an ID token, and gets it if all fits (Security Framework §5.1.1.2). */
+
 import { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
 import { formPost, redirectTo } from "#kernel/declare/endpoint.ts";
 import { systemOnly } from "#kernel/declare/policy.ts";
+import { logDisclosure } from "#slices/consent/api.ts";
 import { roleOf } from "#slices/courses/api.ts";
 import { linkCompleted } from "../events.ts";
 import { findLaunch, updateLaunch } from "../launches/launches.ts";
@@ -74,6 +76,8 @@ export const authorizeLaunch = operation({
     const all = await launchClaims(tx, { issuer, launch, tool, link: link ?? null });
     const claims = JSON.stringify({ ...all, nonce: request.nonce });
     await updateLaunch(tx, launch.id, { state: "sent", claims });
+    const kind = all.name === undefined ? "tool_without_name" : "tool";
+    await logDisclosure({ tx, now }, { kind, personIds: [personId], recipient: tool.name });
     const isGraded = (all[claim.grades] as JsonObject | undefined)?.lineitem !== undefined;
     if (link !== undefined && !isGraded && (await roleOf(tx, link.course_id, personId)) === "student")
       emit(linkCompleted, { linkId: link.id, courseId: link.course_id, studentId: personId });

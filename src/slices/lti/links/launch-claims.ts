@@ -1,7 +1,9 @@
-/** What a tool is told in a launch. Names and email addresses are only included if the admin has allowed it. */
+/** What a tool is told in a launch. Names and email addresses are only included if the admin and the person allow it. */
+
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
+import { directory, hasConsent } from "#slices/consent/api.ts";
 import { courseName, roleOf } from "#slices/courses/api.ts";
 import { type Person, personById, schoolSettings } from "#slices/identity/api.ts";
 import { administratorRole, claim, gradeScopes, ltiRoles, ltiVersion } from "../protocol/claims.ts";
@@ -19,12 +21,13 @@ export interface OutgoingLaunch {
   readonly link: LtiLinksTable | null;
 }
 
-/** The claims about a person, in launches and in the list of members. */
+/** The claims about a person, in launches and in the list of members. `isListed`: their consent to `directory`. */
 export function identityClaims(
   tool: LtiToolsTable,
   { name, email }: Person,
+  isListed: boolean,
 ): { name?: string; email?: string } {
-  return tool.shares_identity === 1 ? { name, email } : {};
+  return tool.shares_identity === 1 && isListed ? { name, email } : {};
 }
 
 /** The claims of the ID token, except the nonce and the times. */
@@ -34,7 +37,7 @@ export async function launchClaims(db: Kysely<LtiTables>, outgoing: OutgoingLaun
   const { courseId } = course;
   const person = present(await personById(db, launch.person_id ?? ""), "the person is signed in");
   const role = await roleOf(db, courseId, person.id);
-  const identity = identityClaims(tool, person);
+  const identity = identityClaims(tool, person, await hasConsent(db, directory, person.id));
   const variables = new Map([
     ["$User.id", person.id],
     ["$Person.name.full", identity.name],

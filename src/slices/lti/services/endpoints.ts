@@ -1,9 +1,11 @@
 /** The services of LTI Advantage over HTTP, with their media types and `Link` headers. */
+
 import type { z } from "zod";
 import { type EndpointReply, type EndpointRequest, jsonReply } from "#kernel/declare/endpoint.ts";
 import { pageLimitMax, pageOfList } from "#kernel/declare/paging.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { parseInput } from "#kernel/declare/problems.ts";
+import { logDisclosures } from "#slices/consent/api.ts";
 import { scope } from "../protocol/claims.ts";
 import { parseJson } from "../protocol/messages.ts";
 import { paths, withQuery } from "../protocol/paths.ts";
@@ -113,7 +115,15 @@ const members = serviceEndpoint(
   { GET: [scope.readMembers] },
   async (request, caller) => {
     const asked = { ...caller, role: request.query.get("role"), ...pageAskedBy(request) };
-    const { context, items, nextCursor } = await request.call(listMembers, asked);
+    const { context, toolName, items, nextCursor } = await request.call(listMembers, asked);
+    for (const [kind, some] of Map.groupBy(items, ({ name }) =>
+      name === undefined ? "tool_without_name" : "tool",
+    ))
+      await request.call(logDisclosures, {
+        kind,
+        personIds: some.map((each) => each.user_id),
+        recipient: toolName,
+      });
     const body = { id: request.url.href, context, members: items };
     return pageReply(request, body, "application/vnd.ims.lti-nrps.v2.membershipcontainer+json", nextCursor);
   },

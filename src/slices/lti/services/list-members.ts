@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { decodeCursor, encodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { systemOnly } from "#kernel/declare/policy.ts";
+import { directory, withoutConsent } from "#slices/consent/api.ts";
 import { CourseRole, courseName, membersOfCourse, rolesIn } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { identityClaims } from "../links/launch-claims.ts";
@@ -24,6 +25,7 @@ export const listMembers = operation({
   input: z.strictObject({ ...callerFields, role: z.string().nullable(), ...pageFields }),
   output: pageOf(Member).extend({
     context: z.object({ id: z.string(), label: z.string(), title: z.string() }),
+    toolName: z.string(),
   }),
   policy: systemOnly,
   async handle({ input, db, now }) {
@@ -34,16 +36,22 @@ export const listMembers = operation({
     const roles = CourseRole.options.filter(
       (each) => each !== "observer" && (role === null || ltiRoles[each].includes(fullRole(role))),
     );
-    if (roles.length === 0) return { context, items: [], nextCursor: null };
+    if (roles.length === 0) return { context, toolName: tool.name, items: [], nextCursor: null };
     const after = cursor === undefined ? "" : decodeCursor(cursor, ["text"])[0];
     const { personIds, next } = await membersOfCourse(db, { courseId, roles, after, limit });
     const people = await peopleByIds(db, personIds);
+    const unlisted = await withoutConsent(db, directory, personIds);
     const items = [...(await rolesIn(db, courseId, personIds))].flatMap(([personId, courseRole]) => {
       const person = people.get(personId);
       if (person === undefined) return [];
       const status = person.active ? ("Active" as const) : ("Inactive" as const);
-      return { user_id: personId, roles: [...ltiRoles[courseRole]], status, ...identityClaims(tool, person) };
+      return {
+        user_id: personId,
+        roles: [...ltiRoles[courseRole]],
+        status,
+        ...identityClaims(tool, person, !unlisted.has(personId)),
+      };
     });
-    return { context, items, nextCursor: next === null ? null : encodeCursor([next]) };
+    return { context, toolName: tool.name, items, nextCursor: next === null ? null : encodeCursor([next]) };
   },
 });

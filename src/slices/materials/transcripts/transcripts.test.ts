@@ -6,6 +6,7 @@ import { serveForTest } from "#engines/outbound/testing.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { spokenCues } from "#engines/transcription/cues.ts";
 import { silence } from "#engines/transcription/silence.ts";
+import { consentSlice } from "#slices/consent/slice.ts";
 import type { BuiltCourse, Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { modelsSlice } from "#slices/models/slice.ts";
@@ -50,7 +51,7 @@ test("what a model writes when no one speaks is left out, and long cues are spli
   assert.deepEqual(said("word ".repeat(30)), Array(2).fill("word ".repeat(15).trim()));
 });
 
-eachCourse("transcripts", [materialsSlice, searchSlice, modelsSlice], (built) => {
+eachCourse("transcripts", [materialsSlice, searchSlice, consentSlice, modelsSlice], (built) => {
   test("a recording is transcribed in parts with the course's terms, and students find it once it's published", async () => {
     const { test: school, people } = built();
     await buildMaterial(built(), { published: true, bytes: Buffer.from("A **tuple** can't be changed.\n") });

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { systemOnly } from "#kernel/declare/policy.ts";
+import { logDisclosure } from "#slices/consent/api.ts";
 import { sentFields } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { blurredTime, isPrivateRequest } from "./private-requests.ts";
@@ -30,6 +31,11 @@ export const beginCall = operation({
         .insertInto("model_requests")
         .values({ ...sent, ...when, person_id: charge.person, course_id: charge.course })
         .execute();
+      // In other requests, the person is an instructor, and `quoting` logs the students.
+      if (isPrivateRequest(sent)) {
+        const kind = sent.kind === "search" ? "web_search" : "tutor_model";
+        await logDisclosure({ tx, now }, { kind, personIds: [charge.person], recipient: sent.host });
+      }
     }
     return { isAllowed: true };
   },

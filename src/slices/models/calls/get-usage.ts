@@ -1,10 +1,11 @@
 import { z } from "zod";
 import { CourseName, courseNames } from "#slices/courses/api.ts";
+import { schoolDay } from "#slices/identity/api.ts";
 import { seesModels } from "../policy.ts";
 import { requireTables } from "../rules/rules.ts";
 import { million } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { dayOf, monthOf } from "./usage.ts";
+import { monthOf } from "./usage.ts";
 
 const coursesMax = 20;
 const used = { answers: z.int(), cost: z.number() };
@@ -26,7 +27,7 @@ export const getUsage = operation({
     const months = await usage.where("course_id", "is", null).orderBy("month", "desc").limit(12).execute();
     const top = await usage
       .where("course_id", "is not", null)
-      .where("month", "=", monthOf(await dayOf(db, now)))
+      .where("month", "=", monthOf(await schoolDay(db, now)))
       .$narrowType<{ course_id: string }>()
       .orderBy("cost", "desc")
       .orderBy("answers", "desc")

@@ -1,14 +1,17 @@
 /** The only way to a model or a web search. Consent, limits, redaction and the record are inside what it returns. */
+
 import type { Kysely } from "kysely";
 import { chatModel } from "#engines/chat/chat-model.ts";
-import { type ChatModel, ModelFailure } from "#engines/chat/port.ts";
+import { type ChatModel, type Complete, ModelFailure } from "#engines/chat/port.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { WebSearch } from "#engines/web-search/port.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import type { StreamContext } from "#kernel/declare/stream.ts";
+import { logDisclosureOutside } from "#slices/consent/api.ts";
 import { everEnrolledQuery } from "#slices/courses/api.ts";
-import { namesQuery } from "#slices/identity/api.ts";
-import { hasTables, refusingIn, rulesOf } from "../rules/rules.ts";
+import { namesQuery, schoolDay } from "#slices/identity/api.ts";
+import { refusingAmong, refusingIn } from "../rules/purposes.ts";
+import { hasTables, rulesOf } from "../rules/rules.ts";
 import type { NoModelReason } from "../schema.ts";
 import {
   chatServerOf,
@@ -23,7 +26,7 @@ import { modelKey, trialResults, whyUnable } from "../trials/results.ts";
 import { createMeter } from "./meter.ts";
 import { redacted } from "./redacted.ts";
 import { countPlaceholders, Redactor, withoutPlaceholders } from "./redactor.ts";
-import { dayOf, obstacleTo, smallCall } from "./usage.ts";
+import { obstacleTo, smallCall } from "./usage.ts";
 
 export interface ModelUse {
   readonly personId: string;
@@ -45,6 +48,11 @@ export interface ModelsInUse {
   can(ability: string): boolean;
   /** The people of the course who don't allow this chat model now. Their words must not be sent. */
   refusing(): Promise<ReadonlySet<string>>;
+  /**
+   * The chat model for requests with the work of these people. Each request checks their consent again, and fails with
+   * `not_allowed` without it. A hosted one is in their log of disclosures.
+   */
+  quoting(authorIds: readonly string[]): ChatModel | null;
 }
 
 interface Context extends Pick<StreamContext<never, unknown>, "command" | "services" | "now"> {
@@ -56,9 +64,9 @@ interface Context extends Pick<StreamContext<never, unknown>, "command" | "servi
 export async function modelsFor(context: Context, use: ModelUse): Promise<ModelsInUse> {
   const plan = await context.read((database) => planFor(tablesOf<ModelsTables>(database), context, use));
   const isHosted = typeof plan === "string" || plan.chat.isHosted;
-  const refusing = () => context.read((database) => refusingIn(tablesOf(database), use.courseId, isHosted));
+  const refusing = () => context.read((database) => refusingIn(database, use.courseId, isHosted));
   if (typeof plan === "string")
-    return { chat: null, webSearch: null, reason: plan, can: () => false, refusing };
+    return { chat: null, webSearch: null, reason: plan, can: () => false, refusing, quoting: () => null };
   const { chat, search, account, rules, results } = plan;
   const keepsText = rules.keepsText && !use.quotesOthers;
   const models = context.services.languageModels;
@@ -79,13 +87,32 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
       return models.search(searchServerOf(server))(text, signal);
     };
   const caller = context.isBatch ? { id: use.courseId, isBatch: true } : { id: use.personId, isBatch: false };
-  const complete = meter.metered(chat, completeOn(models, chat, { ...caller, rules }));
+  const send = completeOn(models, chat, { ...caller, rules });
+  const modelOf = (complete: Complete) =>
+    chatModel(chat.isHosted ? redacted(complete, loadRedactor) : complete, chat);
+  function quoting(personIds: readonly string[]): ChatModel {
+    const logged = meter.metered(chat, async function* (completion, signal) {
+      if (chat.isHosted)
+        await logDisclosureOutside(context, {
+          kind: "grading_model",
+          personIds,
+          recipient: new URL(chat.url).host,
+        });
+      yield* send(completion, signal);
+    });
+    return modelOf(async function* (completion, signal) {
+      const withdrawn = await context.read((database) => refusingAmong(database, personIds, chat.isHosted));
+      if (withdrawn.size > 0) throw new ModelFailure("not_allowed");
+      yield* logged(completion, signal);
+    });
+  }
   return {
-    chat: chatModel(chat.isHosted ? redacted(complete, loadRedactor) : complete, chat),
+    chat: modelOf(meter.metered(chat, send)),
     webSearch: search === null ? null : searchOn(search),
     reason: null,
     can: (ability) => whyUnable(results, ability) === null,
     refusing,
+    quoting,
   };
 }
 
@@ -111,7 +138,7 @@ async function planFor(
   const account = {
     person: personId,
     course: courseId,
-    day: await dayOf(db, now),
+    day: await schoolDay(db, now),
     ...(isBatch && { isBatch }),
   };
   const charge = { ...account, answers: 1, cost: costOf(chat, smallCall) };

@@ -4,14 +4,15 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Transcribe } from "#engines/transcription/port.ts";
 import { transcribe } from "#engines/transcription/transcribe.ts";
 import type { Services } from "#kernel/declare/services.ts";
-import { consentOf, covers, hasTables, rulesOf } from "../rules/rules.ts";
+import { schoolDay } from "#slices/identity/api.ts";
+import { consentOf } from "../rules/purposes.ts";
+import { covers, hasTables, rulesOf } from "../rules/rules.ts";
 import { million } from "../schema.ts";
 import { savedServer, serverInUse } from "../servers/servers.ts";
 import type { ModelsTables } from "../tables.ts";
 import { createMeter } from "./meter.ts";
 import { type ModelUse, namesAround } from "./models-for.ts";
 import { countPlaceholders, Redactor, withoutPlaceholders } from "./redactor.ts";
-import { dayOf } from "./usage.ts";
 
 /** Where a person's recordings would be transcribed: at the `school`, by a `hosted` server, or why nowhere. */
 export async function transcriptionOffer(
@@ -47,7 +48,7 @@ export async function transcriberForJob(
     if (server === null || (server.isHosted && !use.allowsHosted)) return null;
     const isRefused = (await transcriptionOffer(db, use.personId)) === "refused";
     const names = server.isHosted ? await namesAround(db, use) : null;
-    return isRefused ? null : { server, names, rules: await rulesOf(db), day: await dayOf(db, now) };
+    return isRefused ? null : { server, names, rules: await rulesOf(db), day: await schoolDay(db, now) };
   });
   if (plan === null) return null;
   const { server, names, rules, day } = plan;

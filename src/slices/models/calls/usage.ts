@@ -2,8 +2,8 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { idField } from "#slices/courses/api.ts";
-import { schoolSettings } from "#slices/identity/api.ts";
-import { consentOf, covers, rulesOf } from "../rules/rules.ts";
+import { consentOf } from "../rules/purposes.ts";
+import { covers, rulesOf } from "../rules/rules.ts";
 import { batchShare, million } from "../schema.ts";
 import type { ModelsTables, ModelUsageTable } from "../tables.ts";
 
@@ -26,13 +26,6 @@ export type Charge = z.output<typeof Charge>;
 export const smallCall = { inputTokens: 1_000, outputTokens: 100 };
 
 export type Obstacle = "school_refused" | "student_refused" | "limit_reached";
-
-/** The date in the school's time zone: `2026-10-21`. */
-export async function dayOf(db: Kysely<ModelsTables>, now: number): Promise<string> {
-  const timeZone = (await schoolSettings(db))?.timeZone ?? "UTC";
-  // Swedish dates follow ISO 8601.
-  return new Date(now).toLocaleDateString("sv", { timeZone });
-}
 
 /** `2026-10` for a day in it. */
 export function monthOf(day: string): string {

@@ -1,4 +1,5 @@
 /** From an admin's click to an answer from a model file, on the real runtime. */
+
 import assert from "node:assert/strict";
 import { readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -12,6 +13,7 @@ import type { Store } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel, personToken } from "#kernel/testing.ts";
+import { consentSlice } from "#slices/consent/slice.ts";
 import { coursesTaughtBy } from "../../courses/api.ts";
 import { coursesSlice } from "../../courses/slice.ts";
 import { identitySlice } from "../../identity/slice.ts";
@@ -40,7 +42,7 @@ const speaking = modelTrial({
       await chat.text({ system: "", messages: [{ role: "user", text }], tokensMax: 20, signal }),
     ),
 });
-const others = [identitySlice({ coursesTaughtBy }), coursesSlice];
+const others = [identitySlice({ coursesTaughtBy }), coursesSlice, consentSlice];
 
 async function openSchool(t: TestContext, options: { store?: Store; isTested?: true }) {
   const hub = await startHubMirror();

@@ -2,7 +2,8 @@ import { z } from "zod";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";
 import { consentField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { consentOf, covers, requireTables, rulesOf } from "./rules.ts";
+import { consentOf } from "./purposes.ts";
+import { covers, requireTables, rulesOf } from "./rules.ts";
 
 /** People need to know where their questions go before they can choose. */
 export const getConsent = operation({

@@ -1,7 +1,8 @@
 import { z } from "zod";
 import { changedBy } from "#kernel/declare/actor.ts";
 import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
-import { dayOf, obstacleTo, smallCall } from "../calls/usage.ts";
+import { schoolDay } from "#slices/identity/api.ts";
+import { obstacleTo, smallCall } from "../calls/usage.ts";
 import { noModelReasonField } from "../schema.ts";
 import { chatModelInUse, costOf } from "../servers/servers.ts";
 import { operation } from "../tables.ts";
@@ -33,7 +34,7 @@ export const getCourseModel = operation({
     const charge = {
       person: changedBy(actor),
       course: input.courseId,
-      day: await dayOf(db, now),
+      day: await schoolDay(db, now),
       answers: 1,
       cost: costOf(chat, smallCall),
       isBatch: true,

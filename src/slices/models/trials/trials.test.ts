@@ -1,9 +1,11 @@
 /** A model is tested automatically, and features only get it for what it passed. */
+
 import assert from "node:assert/strict";
 import test, { after, beforeEach } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { startModelServer } from "#engines/chat/testing/model-server.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
+import { consentSlice } from "#slices/consent/slice.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { modelsForJob, modelTrial } from "../api.ts";
 import { modelsSlice } from "../slice.ts";
@@ -41,7 +43,7 @@ interface Report {
   trials: { outcome: string | null; tried: number; mistakes: string[] }[];
 }
 
-eachCourse("trials", [{ ...modelsSlice, contributes }], (built) => {
+eachCourse("trials", [consentSlice, { ...modelsSlice, contributes }], (built) => {
   const admin = <Output>(name: string, input: JsonObject = {}) =>
     built().test.must<Output>(built().people.admin.token, `models.${name}`, input);
   const choose = (name: string) => admin("setServer", { kind: "chat", url: server.url, name });

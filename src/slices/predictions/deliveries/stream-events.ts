@@ -2,10 +2,12 @@
  * Sends the event log to Kafka, at least once and in order. The position is saved after Kafka has confirmed a batch, so
  * an outage only delays events. It's a schedule, because a subscriber can't wait for a network in its transaction.
  */
+
 import type { KafkaMessage } from "#engines/kafka/producer.ts";
 import type { LoggedEvent } from "#kernel/declare/event.ts";
 import { readEvents } from "#kernel/events/event-log.ts";
 import { eventLogStart } from "#kernel/events/event-log-ends.ts";
+import { logDisclosureOutside } from "#slices/consent/api.ts";
 import { schedule } from "../tables.ts";
 import { optedOutAmong } from "../training/examples.ts";
 import { deliver, openDelivery } from "./delivery.ts";
@@ -30,8 +32,11 @@ export const streamEvents = schedule({
     const people = new Set(events.flatMap(({ data }) => peopleIn(data)));
     const optedOut = await optedOutAmong({ read: run.read, slices }, [...people]);
     const source = `urn:lyceum:${restoredCopy.copyId}`;
+    const sent = events.map((event) => disclosed(event, optedOut));
     const isDelivered = await deliver(run, row, async () => {
-      await kafka.send(events.flatMap((event) => messagesFor(disclosed(event, optedOut), source)));
+      await kafka.send(sent.flatMap((event) => messagesFor(event, source)));
+      const personIds = sent.flatMap(({ data }) => peopleIn(data));
+      await logDisclosureOutside(run, { kind: "event_stream", personIds });
       // The log doesn't wait for Kafka, or an outage could fill the disk.
       const hasGap = row.delivered_at !== null && row.position < start;
       return { position: last.position, ...(hasGap && { gap_found_at: run.now }) };

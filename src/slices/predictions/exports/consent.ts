@@ -1,37 +1,64 @@
 /** Who allows research on their data, and what happens when they no longer do. */
-import type { Kysely } from "kysely";
-import type { Step } from "#kernel/declare/step.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { hasMigration } from "#kernel/declare/has-migration.ts";
+import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
+import { loadConsent, type Purpose } from "#slices/consent/api.ts";
+import { personErasureBegun, personMerged } from "#slices/identity/api.ts";
+import { consentChanged } from "../events.ts";
+import { predictions } from "../migrations/0001-predictions.ts";
+import type { ExportKind } from "../schema.ts";
 import type { PredictionsTables } from "../tables.ts";
 import { downloadableMs } from "./exports.ts";
 
+export const research: Purpose = {
+  name: "research",
+  mode: "opt_in",
+  earlier: {
+    async read(database, personId) {
+      const all = tablesOf<PredictionsTables>(database).selectFrom("research_consents").selectAll();
+      const rows = await (personId === null ? all : all.where("person_id", "=", personId)).execute();
+      return rows.map((row) => ({ personId: row.person_id, isGiven: true, at: row.given_at }));
+    },
+    forget: (database, personId) =>
+      tablesOf<PredictionsTables>(database)
+        .deleteFrom("research_consents")
+        .where("person_id", "=", personId)
+        .execute(),
+  },
+  async onChange(step, { personId, isGiven, previousSince }) {
+    if (!isGiven) await stopExports(step, { kinds: ["research"], madeSince: previousSince });
+    step.emit(consentChanged, { personId, isGiven });
+  },
+};
+
 /** The people who had consented by this time, and still do. */
-export async function consentingAt(db: Kysely<PredictionsTables>, at: number): Promise<Set<string>> {
-  const rows = await db
-    .selectFrom("research_consents")
-    .select("person_id")
-    .where("given_at", "<=", at)
-    .execute();
-  return new Set(rows.map((row) => row.person_id));
+export async function consentingAt(database: Database, at: number): Promise<Set<string>> {
+  const { of, chosenIds } = await loadConsent(database, research);
+  return new Set(chosenIds.filter((id) => of(id).isGiven && of(id).since <= at));
 }
 
-export function findConsent(db: Kysely<PredictionsTables>, personId: string) {
-  return db.selectFrom("research_consents").selectAll().where("person_id", "=", personId).executeTakeFirst();
-}
-
-/** Also stops every research export that may contain the person. */
-export async function withdrawConsent({ tx, now }: Step<PredictionsTables>, personId: string): Promise<void> {
-  const consent = await findConsent(tx, personId);
-  if (consent === undefined) return;
-  await tx.deleteFrom("research_consents").where("person_id", "=", personId).execute();
-  await tx
+/** Stops the exports that are being written or can be downloaded, and were asked for from `madeSince` until `now`. */
+export async function stopExports(
+  { tx, now }: { readonly tx: Database; readonly now: number },
+  { kinds, madeSince }: { readonly kinds: readonly ExportKind[]; readonly madeSince: number },
+): Promise<void> {
+  await tablesOf<PredictionsTables>(tx)
     .updateTable("feature_exports")
     .set({ state: "withdrawn", file: null })
-    .where("kind", "=", "research")
-    .where("created_at", ">=", consent.given_at)
-    .where((row) =>
-      row("state", "=", "working").or(
-        row("state", "=", "ready").and("created_at", ">", now - downloadableMs),
-      ),
-    )
+    .where("kind", "in", kinds)
+    .where("created_at", ">=", Math.max(madeSince, now - downloadableMs + 1))
+    .where("created_at", "<=", now)
+    .where("state", "in", ["working", "ready"])
     .execute();
 }
+
+/** An account's consent ends with it, and a merge can bring a refusal. By now, no row says who had consented. */
+export const onAccountEnded: ClusterSubscriber = {
+  where: "once",
+  name: "predictions.onAccountEnded",
+  events: [personErasureBegun, personMerged],
+  async take({ database, event }) {
+    if (await hasMigration(database, predictions.name))
+      await stopExports({ tx: database, now: event.at }, { kinds: ["research"], madeSince: 0 });
+  },
+};

@@ -17,7 +17,10 @@ export const exportFeatures = operation({
   input: z.strictObject({
     model: modelField,
     kind: exportKindField,
-    purpose: lineField(200, "Who gets the data, and for what. Other admins can read this."),
+    purpose: lineField(
+      200,
+      "Who gets the data, and for what. Other admins and the students in it can read this.",
+    ),
   }),
   output: z.object({ exportId: z.string() }),
   policy: seesPredictions,

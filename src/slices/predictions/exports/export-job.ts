@@ -1,14 +1,16 @@
 /** Writes the examples of a model, as of the time of the request, to a Parquet file. */
+
 import { z } from "zod";
 import { FinalFailure } from "#kernel/declare/job.ts";
 import { storeBytes } from "#kernel/files/store-bytes.ts";
+import { logDisclosureOutside } from "#slices/consent/api.ts";
 import { modelNamed } from "../registry/versions.ts";
 import { job } from "../tables.ts";
 import { trainingLane } from "../training/check-job.ts";
 import { loadExamples } from "../training/examples.ts";
 import { consentingAt } from "./consent.ts";
 import { parquetFile } from "./parquet.ts";
-import { pseudonymize } from "./pseudonymize.ts";
+import { pseudonymize, withoutSmallCourses } from "./pseudonymize.ts";
 
 export const exportJob = job({
   name: "predictions.writeExport",
@@ -17,11 +19,13 @@ export const exportJob = job({
   where: "anyNode",
   attemptsMax: 3,
   inputSchema: z.object({ exportId: z.string() }),
-  async run({ input: { exportId }, read, services, signal, progress }) {
+  async run({ input: { exportId }, read, services, signal, progress, now }) {
     const { slices } = services;
-    const row = await read((db) =>
-      db.selectFrom("feature_exports").selectAll().where("id", "=", exportId).executeTakeFirstOrThrow(),
-    );
+    const readRow = () =>
+      read((db) =>
+        db.selectFrom("feature_exports").selectAll().where("id", "=", exportId).executeTakeFirstOrThrow(),
+      );
+    const row = await readRow();
     const model = await read((db) => modelNamed(db, slices, row.model));
     if (model === undefined) throw new FinalFailure("This release doesn't have this model.");
     const { examples, isSample } = await loadExamples(
@@ -34,8 +38,9 @@ export const exportJob = job({
       },
     );
     progress(0.6, "Writing the file");
+    const kept = await withoutSmallCourses(examples);
     // Each export has its own pseudonyms, so that two of them can't be joined by student.
-    const rows = await pseudonymize(examples, services.tokens.secretFor("export-pseudonyms", exportId));
+    const rows = await pseudonymize(kept, services.tokens.secretFor("export-pseudonyms", exportId));
     const counts = {
       row_count: rows.length,
       student_count: rows.filter(({ sequence }) => sequence === 1).length,
@@ -48,6 +53,11 @@ export const exportJob = job({
     const { sha256, bytes } = await storeBytes(services, "system:predictions", parquet);
     const fileName = `${model.name}-${row.kind}-${new Date(row.created_at).toISOString().slice(0, 10)}.parquet`;
     const file = JSON.stringify({ fileName, mediaType: "application/vnd.apache.parquet", sha256, bytes });
+    if ((await readRow()).state === "working") {
+      const kind = row.kind === "research" ? "research_export" : "feature_export";
+      const personIds = kept.map(({ personId }) => personId);
+      await logDisclosureOutside({ read, services, now }, { kind, personIds, recipient: row.purpose });
+    }
     return { ...counts, state: "ready" as const, file };
   },
   async finish({ tx, input, result }) {

@@ -3,10 +3,13 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { parquetReadObjects } from "hyparquet";
+import { systemRandom } from "#base/random.ts";
 import { dayMs } from "#base/time-units.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
+import { stepsOf } from "#kernel/declare/step.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import { personToken } from "#kernel/testing.ts";
+import { personErasureBegun } from "../../identity/api.ts";
 import { identitySlice } from "../../identity/slice.ts";
 import { studentIds } from "../fixtures.ts";
 import { openPredictions } from "../testing.ts";
@@ -63,6 +66,16 @@ eachEngine("exports of features", (engine) => {
       exports.map(({ suppressedCount }) => suppressedCount),
       [6, 6],
     );
+  });
+
+  test("erasing someone stops the research exports that may have them", async (t) => {
+    const { kernel, store, clock, start, download, attempt } = await open(t);
+    const finished = await start("research");
+    await download(finished);
+    const steps = stepsOf({ store, clock, random: systemRandom });
+    await steps.write(async ({ emit }) => emit(personErasureBegun, { erasureId: "any" }));
+    await kernel.kernel.settle();
+    assert.equal(await attempt("predictions.downloadFeatures", finished), "no_file");
   });
 
   test("withdrawing consent stops finished and unfinished exports, and files expire", async (t) => {

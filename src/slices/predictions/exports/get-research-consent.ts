@@ -1,8 +1,9 @@
 import { z } from "zod";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";
+import { hasConsent } from "#slices/consent/api.ts";
 import { requireTables } from "../registry/versions.ts";
 import { operation } from "../tables.ts";
-import { findConsent } from "./consent.ts";
+import { research } from "./consent.ts";
 
 /** No one has consented until they say so. */
 export const getResearchConsent = operation({
@@ -14,6 +15,6 @@ export const getResearchConsent = operation({
   policy: signedIn,
   async handle({ db, actor }) {
     await requireTables(db);
-    return { isGiven: (await findConsent(db, personOf(actor).personId)) !== undefined };
+    return { isGiven: await hasConsent(db, research, personOf(actor).personId) };
   },
 });

@@ -7,6 +7,7 @@ import { seesPredictions } from "../policy.ts";
 import { requireTables } from "../registry/versions.ts";
 import { exportKindField, groupSizeMin, instantField } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { consentingAt } from "./consent.ts";
 import { stateOfExport } from "./exports.ts";
 
 const listedMax = 50;
@@ -54,10 +55,6 @@ export const listFeatureExports = operation({
       db,
       rows.map((row) => row.created_by),
     );
-    const { count } = await db
-      .selectFrom("research_consents")
-      .select((each) => each.fn.countAll().as("count"))
-      .executeTakeFirstOrThrow();
     const exports = await gather(rows, async (row) => [
       {
         exportId: row.id,
@@ -75,6 +72,6 @@ export const listFeatureExports = operation({
         job: row.state === "working" ? await jobProgress(db, row.job_id) : null,
       },
     ]);
-    return { exports, consentCount: Number(count), groupSizeMin };
+    return { exports, consentCount: (await consentingAt(db, now)).size, groupSizeMin };
   },
 });

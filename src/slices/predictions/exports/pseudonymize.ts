@@ -18,19 +18,23 @@ export interface ExportedRow {
   readonly outcome: number;
 }
 
+/** Leaves out courses with fewer than `groupSizeMin` students among the examples. */
+export async function withoutSmallCourses(examples: readonly Example[]): Promise<Example[]> {
+  const largeCourses = await largeGroups(examples, ({ courseId }) => courseId);
+  return examples.filter(({ courseId }) => largeCourses.has(courseId));
+}
+
 /**
- * Leaves out courses with fewer than `groupSizeMin` students among the examples, and replaces all ids with pseudonyms
- * made with `secret`. The rows are sorted by pseudonym, because the order of ids shows who joined first.
+ * Replaces all ids with pseudonyms made with `secret`. The rows are sorted by pseudonym, because the order of ids shows
+ * who joined first.
  */
-export async function pseudonymize(examples: readonly Example[], secret: Uint8Array): Promise<ExportedRow[]> {
+export async function pseudonymize(kept: readonly Example[], secret: Uint8Array): Promise<ExportedRow[]> {
   const pseudonyms = new Map<string, string>();
   function pseudonym(id: string): string {
     const known = pseudonyms.get(id) ?? createHmac("sha256", secret).update(id).digest("hex").slice(0, 16);
     pseudonyms.set(id, known);
     return known;
   }
-  const largeCourses = await largeGroups(examples, ({ courseId }) => courseId);
-  const kept = examples.filter(({ courseId }) => largeCourses.has(courseId));
   const largeKeys = await largeGroups(kept, ({ key = "" }) => key);
   const byStudent = Map.groupBy(kept, ({ personId }) => pseudonym(personId));
   const sorted = [...byStudent.keys()]

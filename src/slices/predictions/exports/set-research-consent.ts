@@ -1,11 +1,10 @@
 import { z } from "zod";
 import { notByToken, personOf, signedIn } from "#kernel/declare/policy.ts";
-import { consentChanged } from "../events.ts";
-import { requireTables } from "../registry/versions.ts";
+import { changeOwnConsent, choiceRefusals } from "#slices/consent/api.ts";
 import { operation } from "../tables.ts";
-import { findConsent, withdrawConsent } from "./consent.ts";
+import { research } from "./consent.ts";
 
-/** After a withdrawal, the research exports that may contain you can no longer be downloaded. */
+/** The same as `consent.setChoice` for this purpose. A withdrawal stops the exports that may contain you. */
 export const setResearchConsent = operation({
   name: "predictions.setResearchConsent",
   summary: "Allows research on your learning data under a pseudonym, or withdraws that.",
@@ -13,15 +12,10 @@ export const setResearchConsent = operation({
   input: z.strictObject({ isGiven: z.boolean().meta({ description: "Whether you allow it." }) }),
   output: z.object({ isGiven: z.boolean() }),
   policy: notByToken(signedIn),
+  refusals: choiceRefusals,
   async handle(context) {
-    const { tx, now, actor, emit, input } = context;
-    await requireTables(tx);
-    const { personId } = personOf(actor);
-    if (input.isGiven === ((await findConsent(tx, personId)) !== undefined)) return input;
-    if (input.isGiven)
-      await tx.insertInto("research_consents").values({ person_id: personId, given_at: now }).execute();
-    else await withdrawConsent(context, personId);
-    emit(consentChanged, { personId, isGiven: input.isGiven });
+    const { actor, input } = context;
+    await changeOwnConsent(context, research, personOf(actor).personId, input.isGiven);
     return input;
   },
 });

@@ -64,7 +64,7 @@ export async function reportMistakes(run: Run, work: Work): Promise<Outcome> {
     signal: run.signal,
     async chatFor(id: string) {
       const allowed = await model.allowed(copies.filter((copy) => copy.id === id));
-      return allowed.length === 0 ? null : model.chat;
+      return allowed.length === 0 ? null : model.chatAbout(allowed);
     },
   };
   const grades = new Map<string, Grade>();

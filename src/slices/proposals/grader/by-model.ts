@@ -38,7 +38,12 @@ const spreadMax = 0.2;
  * be used to calibrate. Throws `ModelFailure` if the server fails. A reply that can't be used becomes a concern.
  */
 export async function proposeByModel(
-  { chat, signal }: { readonly chat: ChatModel; readonly signal: AbortSignal },
+  model: {
+    readonly chat: ChatModel;
+    /** For students' work: the same model, for requests with the answers that have these ids. */
+    readonly chatWith?: (ids: readonly string[]) => ChatModel;
+    readonly signal: AbortSignal;
+  },
   {
     task,
     answer,
@@ -51,6 +56,7 @@ export async function proposeByModel(
     readonly runs?: number | undefined;
   },
 ): Promise<Proposal> {
+  const { signal } = model;
   const screened = screen(task, answer);
   if (screened.text === "") return withheld(screened);
   const criteria = task.criteria.length > 0 ? task.criteria : [overall(task.pointsMax)];
@@ -59,6 +65,7 @@ export async function proposeByModel(
     examples.filter(({ id }) => id !== answer.id),
     pacer(signal),
   );
+  const chat = model.chatWith?.([answer, ...shown].map(({ id }) => id)) ?? model.chat;
   const concerns = new Set<Concern>();
   const usable: Choice[][] = [];
   for (let run = 0; run < runs; run++) {
@@ -74,7 +81,7 @@ export async function proposeByModel(
       .object({
         ...requestFor("grade", task, [
           tagged("rubric", rubric.join("\n")),
-          ...inOrder(shown),
+          ...inOrder(shown).map(({ part }) => part),
           tagged("work", screened.text),
         ]),
         schema: replySchema(criteria),

@@ -18,12 +18,15 @@ export async function exampleParts(
   task: GradingTask,
   examples: readonly Example[],
   pause: Pause,
-): Promise<string[]> {
+): Promise<{ readonly id: string; readonly part: string }[]> {
   const left = examples.toSorted((a, b) => a.grade.points - b.grade.points || a.text.length - b.text.length);
-  const chosen = new Map<string, Grade>();
+  const chosen = new Map<string, Example>();
   // Highest for the grade that is least like those shown so far.
   const novelty = ({ grade }: Example) =>
-    -[...chosen.values()].reduce((sum, { points }) => sum + 1 / (0.01 + Math.abs(points - grade.points)), 0);
+    -[...chosen.values()].reduce(
+      (sum, shown) => sum + 1 / (0.01 + Math.abs(shown.grade.points - grade.points)),
+      0,
+    );
   let room = charactersMax;
   for (let tries = 0; tries < 3 * examplesMax && left.length > 0 && chosen.size < examplesMax; tries++) {
     const next = left.reduce((best, each) => (novelty(each) > novelty(best) ? each : best));
@@ -34,17 +37,18 @@ export async function exampleParts(
     await pause();
     if (concerns.length > 0 || chosen.has(text)) continue;
     room -= characters;
-    chosen.set(text, next.grade);
+    chosen.set(text, next);
   }
-  return [...chosen].map(([text, grade]) => {
+  return [...chosen].map(([text, { id, grade }]) => {
     const levels = task.criteria.flatMap((criterion) => {
       const level = levelIn(grade, criterion);
       return level === undefined ? [] : [` ${criterion.title}: ${level.title}.`];
     });
     const cut = text.length > charactersEachMax ? " Only its beginning is shown." : "";
-    return tagged(
+    const part = tagged(
       "example",
       `Graded ${grade.points} of ${task.pointsMax} points.${levels.join("")}${cut}\n${text.slice(0, charactersEachMax).toWellFormed()}`,
     );
+    return { id, part };
   });
 }

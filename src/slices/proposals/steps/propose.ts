@@ -1,5 +1,7 @@
 /** Sorts answers, tries proposals on graded ones, and proposes grades for the rest. */
+
 import { present } from "#base/assert.ts";
+import { ModelFailure } from "#engines/chat/port.ts";
 import { agreementOf } from "../grader/agreement.ts";
 import { proposeByModel } from "../grader/by-model.ts";
 import { gradeFirst, proposeByNeighbors } from "../grader/by-neighbors.ts";
@@ -101,16 +103,21 @@ async function proposerFor(run: Run, work: Work): Promise<Proposer> {
     return { model: null, propose: async ({ id }) => all.get(id) ?? noProposal };
   }
   const model = await chatFor(run);
-  return {
-    model: model.chat.name,
-    async propose(answer) {
-      const others = examples.filter((example) => example !== answer);
-      const [first, ...allowed] = await model.allowed([answer, ...others]);
-      if (first !== answer) return noProposal;
-      const shown = allowed.map((copy) => ({ id: copy.id, text: copy.text, grade: bare(copy) }));
-      return proposeByModel(model, { task: work.grading, answer, examples: shown });
-    },
-  };
+  async function propose(answer: Copy): Promise<Proposal> {
+    const copies = await model.allowed([answer, ...examples.filter((example) => example !== answer)]);
+    if (copies[0] !== answer) return noProposal;
+    const shown = copies.slice(1).map((copy) => ({ id: copy.id, text: copy.text, grade: bare(copy) }));
+    const chatWith = (ids: readonly string[]) => model.chatAbout(copies.filter(({ id }) => ids.includes(id)));
+    try {
+      return await proposeByModel({ ...model, chatWith }, { task: work.grading, answer, examples: shown });
+    } catch (error) {
+      // If someone withdrew their consent between two requests, the job goes on without their work.
+      const isRefused = error instanceof ModelFailure && error.kind === "not_allowed";
+      if (isRefused && (await model.allowed(copies)).length < copies.length) return propose(answer);
+      throw error;
+    }
+  }
+  return { model: model.chat.name, propose };
 }
 
 /** Saves as it goes, so that another node can continue. */

@@ -68,10 +68,13 @@ export function spaceOf({ services, signal, progress }: Run, { grading }: Work, 
   return answerSpace(services.embedder, grading, copies, { signal, onProgress });
 }
 
-/** The chat model, if it has passed the test for grading. It comes with a filter for the answers whose authors all allow it at that moment. */
+/**
+ * The chat model, if it has passed the test for grading. `allowed` filters the answers whose authors all allow it at that
+ * moment. Answers must be sent through `chatAbout`, which asks again before each request.
+ */
 export async function chatFor(run: Run) {
   const { personId, courseId } = run.input;
-  const { chat, reason, refusing } = await modelsForJob(run, {
+  const { chat, reason, refusing, quoting } = await modelsForJob(run, {
     personId,
     courseId,
     purpose: "grading",
@@ -85,5 +88,7 @@ export async function chatFor(run: Run) {
     const refused = await refusing();
     return copies.filter(({ entry }) => !entry.authorIds.some((id) => refused.has(id)));
   }
-  return { chat, signal: run.signal, allowed };
+  const chatAbout = (copies: readonly Copy[]) =>
+    quoting(copies.flatMap(({ entry }) => entry.authorIds)) ?? chat;
+  return { chat, signal: run.signal, allowed, chatAbout };
 }

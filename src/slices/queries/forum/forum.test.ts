@@ -1,4 +1,5 @@
 /** Discussions, polls, votes and following, long threads, and what an anonymous author can rely on. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
@@ -7,6 +8,7 @@ import { seededRandom } from "#base/random.ts";
 import { dayMs, hourMs, minuteMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
+import { consentSlice } from "#slices/consent/slice.ts";
 import { assignmentsSlice } from "../../assignments/slice.ts";
 import type { Persona } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
@@ -28,6 +30,7 @@ const slices = [
   queriesSlice,
   noticesSlice,
   searchSlice,
+  consentSlice,
   modelsSlice,
   tutorSlice,
 ];

@@ -3,7 +3,7 @@ import { setImmediate } from "node:timers/promises";
 import { studentIdsOf } from "#slices/courses/api.ts";
 import type { ExampleSource } from "#slices/predictions/api.ts";
 import { type AnswerCounts, countAnswers } from "../model/difficulty.ts";
-import { optedOutPeople } from "../personalization/opt-outs.ts";
+import { loadPersonalized } from "../personalization/opt-outs.ts";
 import { loadSkillAssigner, type SkillEvidence, shownEvidence } from "./evidence.ts";
 
 /** With 1,000 answers each, they take about 50 ms. */
@@ -20,8 +20,8 @@ export async function* classAnswers(
   courseId: string,
 ): AsyncGenerator<{ readonly studentId: string; readonly answers: readonly SkillAnswer[] }> {
   const { assign, all } = await read(async (database) => {
-    const optedOut = await optedOutPeople(database);
-    const ids = [...(await studentIdsOf(database, courseId))].filter((id) => !optedOut.has(id));
+    const isPersonalized = await loadPersonalized(database);
+    const ids = [...(await studentIdsOf(database, courseId))].filter(isPersonalized);
     return { assign: await loadSkillAssigner(database, courseId), all: ids.sort() };
   });
   for (let start = 0; start < all.length; start += studentsAtOnce) {

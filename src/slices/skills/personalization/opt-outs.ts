@@ -1,28 +1,40 @@
 /**
- * Who has turned personalization off. For them, nothing is chosen or ordered by what they did, and what they do trains
+ * Who has personalization off. For them, nothing is chosen or ordered by what they did, and what they do trains
  * no model and shapes no one else's recommendations. Their results still exist, for them and their instructors.
  */
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import { hasConsent, loadConsent, type Purpose } from "#slices/consent/api.ts";
+import { stopExports } from "#slices/predictions/api.ts";
 import { hasSkillTables } from "../map/skills.ts";
 import type { SkillsTables } from "../tables.ts";
 
-/** It's on unless the person has turned it off. */
-export async function isPersonalized(database: Database, personId: string): Promise<boolean> {
-  if (!(await hasSkillTables(database))) return true;
-  const row = await tablesOf<SkillsTables>(database)
-    .selectFrom("personalization_opt_outs")
-    .select("person_id")
-    .where("person_id", "=", personId)
-    .executeTakeFirst();
-  return row === undefined;
+export const personalization: Purpose = {
+  name: "personalization",
+  mode: "opt_out",
+  earlier: {
+    async read(database, personId) {
+      if (!(await hasSkillTables(database))) return [];
+      const all = tablesOf<SkillsTables>(database).selectFrom("personalization_opt_outs").selectAll();
+      const rows = await (personId === null ? all : all.where("person_id", "=", personId)).execute();
+      return rows.map((row) => ({ personId: row.person_id, isGiven: false, at: row.since_at }));
+    },
+    forget: (database, personId) =>
+      tablesOf<SkillsTables>(database)
+        .deleteFrom("personalization_opt_outs")
+        .where("person_id", "=", personId)
+        .execute(),
+  },
+  async onChange(step, { isGiven, previousSince }) {
+    if (!isGiven) await stopExports(step, { kinds: ["research", "training"], madeSince: previousSince });
+  },
+};
+
+export function isPersonalized(database: Database, personId: string): Promise<boolean> {
+  return hasConsent(database, personalization, personId);
 }
 
-/** The ids of everyone in the school who has turned it off. */
-export async function optedOutPeople(database: Database): Promise<ReadonlySet<string>> {
-  if (!(await hasSkillTables(database))) return new Set();
-  const rows = await tablesOf<SkillsTables>(database)
-    .selectFrom("personalization_opt_outs")
-    .select("person_id")
-    .execute();
-  return new Set(rows.map(({ person_id }) => person_id));
+/** Returns a test for whether someone in the school has it on. */
+export async function loadPersonalized(database: Database): Promise<(personId: string) => boolean> {
+  const { of } = await loadConsent(database, personalization);
+  return (personId) => of(personId).isGiven;
 }

@@ -1,9 +1,10 @@
 import { z } from "zod";
 import { notByToken, personOf, signedIn } from "#kernel/declare/policy.ts";
-import { requireSkillTables } from "../map/skills.ts";
+import { changeOwnConsent, choiceRefusals } from "#slices/consent/api.ts";
 import { operation } from "../tables.ts";
+import { personalization } from "./opt-outs.ts";
 
-/** `opt-outs.ts` says what it means. */
+/** The same as `consent.setChoice` for this purpose. `opt-outs.ts` says what it means. */
 export const setPersonalization = operation({
   name: "skills.setPersonalization",
   summary: "Turns personalization on or off for you, in all courses.",
@@ -11,16 +12,10 @@ export const setPersonalization = operation({
   input: z.strictObject({ isOn: z.boolean() }),
   output: z.object({ isOn: z.boolean() }),
   policy: notByToken(signedIn),
-  async handle({ input: { isOn }, actor, tx, now }) {
-    await requireSkillTables(tx);
-    const { personId } = personOf(actor);
-    await tx.deleteFrom("personalization_opt_outs").where("person_id", "=", personId).execute();
-    // Only turning it off has a row, so that choice survives when two accounts are merged.
-    if (!isOn)
-      await tx
-        .insertInto("personalization_opt_outs")
-        .values({ person_id: personId, since_at: now })
-        .execute();
+  refusals: choiceRefusals,
+  async handle(context) {
+    const { isOn } = context.input;
+    await changeOwnConsent(context, personalization, personOf(context.actor).personId, isOn);
     return { isOn };
   },
 });

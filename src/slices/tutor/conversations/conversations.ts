@@ -1,16 +1,19 @@
 /** Rows of conversations: showing them, deleting them, and how long they're kept. */
+
 import type { Kysely } from "kysely";
+import { dayMs } from "#base/time-units.ts";
 import type { Database } from "#engines/store/port.ts";
 import { hasMigration } from "#kernel/declare/has-migration.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { retentionRuleFor } from "#slices/consent/api.ts";
 import { conversations } from "../migrations/0001-conversations.ts";
 import { conversationTexts, type TutorConversationsTable, type TutorTables } from "../tables.ts";
 import { tutorFiles } from "./attachments.ts";
 import type { Conversation } from "./schema.ts";
 
 /** Counted from the last question. */
-export const conversationKeptMs = 365 * 24 * 3_600_000;
+export const conversationKeptMs = 365 * dayMs;
 
 /** False during the upgrade that adds the tables. */
 export function keepsConversations(database: Database): Promise<boolean> {
@@ -37,19 +40,34 @@ export async function dropConversation(step: Step<TutorTables>, id: string): Pro
   await step.tx.deleteFrom("tutor_conversations").where("id", "=", id).execute();
 }
 
+function askedBefore(db: Kysely<TutorTables>, before: number, limit: number) {
+  return db
+    .selectFrom("tutor_conversations")
+    .select("id")
+    .where("asked_at", "<", before)
+    .limit(limit)
+    .execute();
+}
+
+/** A school can keep them for less than a year. */
+export const conversationRetention = retentionRuleFor<TutorTables>()({
+  kind: "tutor_conversations",
+  daysMin: 7,
+  daysMax: conversationKeptMs / dayMs,
+  atOnce: 1,
+  expired: askedBefore,
+  async drop(step, rows) {
+    for (const { id } of rows) await dropConversation(step, id);
+  },
+});
+
 /** Deletes old conversations, and files that no one asked about. */
 export const forgetConversations = scheduleFor<TutorTables>()({
   name: "tutor.forgetConversations",
   everyMs: 3_600_000,
   async run(run) {
     if (!(await run.read(keepsConversations))) return false;
-    const findOld = (db: Kysely<TutorTables>) =>
-      db
-        .selectFrom("tutor_conversations")
-        .select("id")
-        .where("asked_at", "<", run.now - conversationKeptMs)
-        .limit(1)
-        .execute();
+    const findOld = (db: Kysely<TutorTables>) => askedBefore(db, run.now - conversationKeptMs, 1);
     if ((await run.read(findOld)).length === 0) return tutorFiles.dropUnsent(run);
     await run.write(async (step) => {
       for (const { id } of await findOld(step.tx)) await dropConversation(step, id);

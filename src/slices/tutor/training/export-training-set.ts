@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { hasRole } from "#kernel/declare/policy.ts";
+import { logDisclosureOutside } from "#slices/consent/api.ts";
 import { approvedAnswers, courseIdField, liveCourseIds } from "#slices/courses/api.ts";
 import { materialSubject, openToAllStudents } from "#slices/materials/api.ts";
 import { namesAround, Redactor, refusingIn } from "#slices/models/api.ts";
@@ -42,12 +42,14 @@ export const exportTrainingSet = operation({
         yield { progress: { done, total: courseIds.length } };
       const answers = await read(async (db) => {
         // The file leaves Lyceum, so it needs the same consent as a hosted model.
-        const refusing = await refusingIn(tablesOf(db), courseId, true);
+        const refusing = await refusingIn(db, courseId, true);
         const all = [];
         for (const list of approvedAnswers.of(services.slices)) all.push(...(await list(db, courseId)));
         return all.filter(({ studentIds }) => !studentIds.some((id) => refusing.has(id)));
       });
       if (answers.length === 0) continue;
+      const personIds = answers.flatMap(({ studentIds }) => studentIds);
+      await logDisclosureOutside({ read, services, now }, { kind: "training_set", personIds });
       const personId = actor.kind === "person" ? actor.personId : "";
       const redactor = new Redactor(await read((db) => namesAround(db, { personId, courseId })));
       for (const approved of answers) {

@@ -1,7 +1,9 @@
 /** What is in the training set, and what must never be. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
+import { consentSlice } from "#slices/consent/slice.ts";
 import { buildAssignment } from "../../assignments/fixtures.ts";
 import { assignmentsSlice } from "../../assignments/slice.ts";
 import type { Persona } from "../../courses/fixtures.ts";
@@ -14,7 +16,15 @@ import { searchSlice } from "../../search/slice.ts";
 import { tutorSlice } from "../slice.ts";
 import type { TrainingExample } from "./training-example.ts";
 
-const slices = [materialsSlice, assignmentsSlice, queriesSlice, searchSlice, modelsSlice, tutorSlice];
+const slices = [
+  materialsSlice,
+  assignmentsSlice,
+  queriesSlice,
+  searchSlice,
+  consentSlice,
+  modelsSlice,
+  tutorSlice,
+];
 
 eachCourse("the training set", slices, (built) => {
   const must = <Output>(as: Persona, operation: string, input: JsonObject) =>

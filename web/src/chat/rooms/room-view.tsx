@@ -89,8 +89,10 @@ function OpenRoom({
 
 function presenceText(names: readonly string[], count: number): string {
   if (count <= 0) return "";
-  const more = count > namesMax ? [text("rooms.others", { count: count - namesMax })] : [];
-  return text("rooms.here", { count, names: listOf([...names.slice(0, namesMax), ...more]) });
+  // People who withhold their name are only counted.
+  const named = names.slice(0, namesMax);
+  const more = count > named.length ? [text("rooms.others", { count: count - named.length })] : [];
+  return text("rooms.here", { count, names: listOf([...named, ...more]) });
 }
 
 function typingText(names: readonly string[]): string {

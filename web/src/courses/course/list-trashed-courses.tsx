@@ -42,7 +42,10 @@ export function TrashPage() {
                       {code} · {term}
                     </p>
                     <p className="faint">
-                      {text("trash.by", { name: trashedBy, at: dateTimeText(trashedAt, true) })}{" "}
+                      {text(trashedBy === "" ? "trash.on" : "trash.by", {
+                        name: trashedBy,
+                        at: dateTimeText(trashedAt, true),
+                      })}{" "}
                       {text("trash.deletedAt", { at: dateTimeText(deletedAt, true) })}
                     </p>
                   </div>

@@ -3,6 +3,7 @@ import type { ReadOutput } from "../../contract.ts";
 import { useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { useMe } from "../../frame/me.ts";
+import { dayText } from "../../shared/dates/day-text.ts";
 import { SystemPath } from "../../shared/system-path.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog, Dialog } from "../../ui/dialog.tsx";
@@ -11,7 +12,7 @@ import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { Badge, EmptyState, PageHead } from "../../ui/pieces.tsx";
-import { locale, useText } from "../../ui/text.ts";
+import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "../messages.ts";
 
@@ -197,10 +198,4 @@ function TermDialog({ edited, onClose }: { readonly edited: Edited; readonly onC
       </Form>
     </Dialog>
   );
-}
-
-/** Uses UTC, because a calendar day is the same everywhere. */
-function dayText(day: string): string {
-  const parts = { day: "numeric", month: "short", year: "numeric", timeZone: "UTC" } as const;
-  return new Intl.DateTimeFormat(locale, parts).format(Date.parse(day));
 }

@@ -1,6 +1,7 @@
 /** A person's page, for admins. */
 
 import { Link, useParams } from "@tanstack/react-router";
+import { PersonPrivacySection } from "../../consent/privacy-links.tsx";
 import type { ReadOutput } from "../../contract.ts";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
@@ -75,6 +76,7 @@ function PersonView({ person }: { readonly person: PersonDetails }) {
             </section>
             <PersonAccess person={person} isMe={person.id === me.person.id} />
             <PersonLinks person={person} />
+            <PersonPrivacySection personId={person.id} />
           </>
         )}
         <p className="row">

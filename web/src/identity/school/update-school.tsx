@@ -28,6 +28,7 @@ import { KeysSection } from "./rotate-keys.tsx";
 /** The other admin pages. */
 const machinery = [
   { to: "/integrations", title: "nav.integrations", hint: "school.integrationsHint" },
+  { to: "/school-privacy", title: "school.privacy", hint: "school.privacyHint" },
   { to: "/models", title: "school.models", hint: "school.modelsHint" },
   { to: "/predictions", title: "school.predictions", hint: "school.predictionsHint" },
   { to: "/tutor-rules", title: "school.tutor", hint: "school.tutorHint" },

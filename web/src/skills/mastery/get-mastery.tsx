@@ -50,10 +50,7 @@ export function MasteryMap({ studentId }: { readonly studentId: string | undefin
             </SkillGraph>
             {studentId === undefined && (
               <p className="soft prose">
-                {text("skills.whoSees")}{" "}
-                <Link to="/account" hash="personalization">
-                  {text("skills.personalization.link")}
-                </Link>
+                {text("skills.whoSees")} <Link to="/privacy">{text("skills.personalization.link")}</Link>
               </p>
             )}
           </section>

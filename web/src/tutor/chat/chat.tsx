@@ -126,7 +126,7 @@ function WhoSees({ showsNames }: { readonly showsNames: boolean }) {
     <>
       {instructors} {text("chat.sentTo", { hosts: listText(models.hosts) })}{" "}
       {models.keepsText && text("chat.sentIsKept")}{" "}
-      <PlaceLink href="/account#language-models">{text("chat.changeConsent")}</PlaceLink>
+      <PlaceLink href="/privacy">{text("chat.changeConsent")}</PlaceLink>
     </>
   );
 }

@@ -1,0 +1,28 @@
+import { z } from "zod";
+import { personOf, signedIn } from "#kernel/declare/policy.ts";
+import { PersonName } from "#slices/courses/api.ts";
+import { inOrderOfName, namesOf } from "#slices/identity/api.ts";
+import { operation } from "../tables.ts";
+
+/** It's short, because a guardian is also an observer, and those have a limit. */
+export const listMinorsInCare = operation({
+  name: "consent.listMinorsInCare",
+  summary: "Lists the minors for whom you decide as a guardian.",
+  kind: "read",
+  input: z.strictObject({}),
+  output: z.object({ minors: z.array(PersonName) }),
+  policy: signedIn,
+  underView: "closed",
+  async handle({ db, actor }) {
+    const { personId, scope } = personOf(actor);
+    if (scope !== "full") return { minors: [] };
+    const rows = await db
+      .selectFrom("guardians")
+      .select("student_id")
+      .where("guardian_id", "=", personId)
+      .execute();
+    const ids = rows.map((row) => row.student_id);
+    const nameOf = await namesOf(db, ids);
+    return { minors: inOrderOfName(ids.map((id) => ({ personId: id, name: nameOf(id) }))) };
+  },
+});
