@@ -12,8 +12,8 @@ import { type Article, articleLengthMax } from "./port.ts";
 
 /** Letters outside of links. A table of contents has fewer. */
 const lettersMin = 80;
-/** Readability leaves out what is `hidden`, `display: none` or `visibility: hidden`. These hide text too. */
-const hidingStyle = /(?:^|[;\s])(?:font-size|opacity):\s*0(?![.\d])|(?:left|text-indent):\s*-\d{4}/i;
+const hidingStyle =
+  /display:\s*none|visibility:\s*hidden|(?:^|[;\s])(?:font-size|opacity):\s*0(?![.\d])|(?:left|text-indent):\s*-\d{4}/i;
 
 /** Null if the page has hardly any text. It changes `document`. */
 export async function readArticle(document: PageElement, base: string): Promise<Article | null> {
@@ -51,10 +51,14 @@ export async function readArticle(document: PageElement, base: string): Promise<
 
 /** Saves what Readability would lose, and removes what it would keep although no one sees it. */
 async function prepare(document: PageElement, base: string): Promise<void> {
-  for (const element of select(document, "template, nav, [style]")) {
-    const isHidden = hidingStyle.test(element.getAttribute("style") ?? "");
-    if (isHidden || /^(template|nav)$/i.test(element.nodeName)) element.remove();
-  }
+  for (const element of select(document, "template, nav, [hidden]")) element.remove();
+  for (const element of select(document, "[style]"))
+    if (hidingStyle.test(element.getAttribute("style") ?? "")) element.remove();
+  // Readability ignores that a page has marked its content. Scripts stay for their metadata (JSON-LD).
+  if (select(document, "main").length === 1)
+    for (const element of select(document, "body > *, body :has(main) > *"))
+      if (!/^(main|script)$/i.test(element.nodeName) && element.querySelector("main") === null)
+        element.remove();
   for (const link of select(document, "a[href]")) {
     const href = link.getAttribute("href") ?? "";
     // The sign that links to a heading's own anchor.

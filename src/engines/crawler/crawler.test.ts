@@ -40,6 +40,11 @@ test("an article keeps its numbers, formulas, tables and code, and loses what no
   );
 });
 
+test("if a page marks its main content, nothing around it is taken", async () => {
+  const html = `<body><div><div><p>${"Press the arrow keys, or swipe. ".repeat(9)}</p></div><main>${sentence.repeat(2)}</main></div></body>`;
+  assert.equal((await read(html))?.article?.markdown, sentence.repeat(2).trim());
+});
+
 test("a page is read in the encoding that it declares", async () => {
   const html = `<html lang="pl"><meta charset="iso-8859-2"><body><p>${sentence.repeat(2)} \xA3\xF3d\xBC</p></body></html>`;
   assert.match((await read(Buffer.from(html, "latin1")))?.article?.markdown ?? "", /Łódź/);

@@ -43,8 +43,9 @@ async function cut(fromSeconds: number): Promise<Cut> {
     },
     prefetchProfile: "fileSystem",
   });
-  const track = await new Input({ source, formats: ALL_FORMATS }).getPrimaryAudioTrack();
-  if (track === null) return { problem: "no_sound" };
+  const input = new Input({ source, formats: ALL_FORMATS });
+  const track = await input.getPrimaryAudioTrack();
+  if (track === null) return { problem: (await input.getTracks()).length === 0 ? "unreadable" : "no_sound" };
   const [codec, decoderConfig] = [await track.getCodec(), await track.getDecoderConfig()];
   const format = codec === null ? undefined : formatFor(codec);
   if (codec === null || format === undefined || decoderConfig === null) return { problem: "unreadable" };

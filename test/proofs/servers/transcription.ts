@@ -97,8 +97,12 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   const { page, source } = await askInBrowser(demo, courseId, question);
   await source.click();
   const played = 'document.querySelector(".media-player")?.currentTime';
-  await page.waitForFunction(`${played} >= ${from - 5} && ${played} <= ${to}`);
-  print(`in the browser, the citation opens the player at second ${await page.evaluate(played)}`);
+  const second = await eventually(
+    async () => (await page.evaluate<number | undefined>(played)) || undefined,
+    30_000,
+  );
+  print(`in the browser, the citation opens the player at second ${second}`);
+  assert(second >= from - 5 && second <= to);
   await look(page, "cited");
 
   const silentId = await upload(demo, courseId, "Silence.wav", silence(20).bytes);

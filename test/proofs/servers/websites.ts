@@ -242,9 +242,8 @@ async function lookAsStudent(
   await source.getByText(/Outside the course: 127\.0\.0\.1:\d+, fetched /).waitFor();
   await look(page, "answer");
   await source.click();
-  await page.waitForFunction(
-    `String([...(CSS.highlights.get("cited") ?? [])][0]).includes(${JSON.stringify(addition)})`,
-  );
+  const highlighted = () => page.evaluate<string>('String([...(CSS.highlights.get("cited") ?? [])][0])');
+  await eventually(async () => (await highlighted()).includes(addition) || undefined, 30_000);
   await look(page, "article");
 }
 
