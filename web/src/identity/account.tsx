@@ -106,12 +106,11 @@ function SignOut() {
   const [isPending, setPending] = useState(false);
   const [error, setError] = useState<unknown>(null);
   const [isAsking, setAsking] = useState(false);
-  const { person } = useMe();
   const unsent = groupEntries(useOutbox().filter(isUnsent)).length;
 
   async function signOut() {
     await command("identity.logout", {});
-    await forgetAtSignOut(person.id);
+    await forgetAtSignOut();
     // Reload, so that nothing of this person stays in memory.
     location.assign("/sign-in");
   }

@@ -1,6 +1,6 @@
 /** The line above every page while the app is offline, or while something hasn't been sent. */
 import { Link } from "@tanstack/react-router";
-import type { ReactNode } from "react";
+import { type ReactNode, useSyncExternalStore } from "react";
 import { useText } from "../ui/text.ts";
 import { groupEntries, isUnsent, useOutbox } from "./outbox/outbox.ts";
 import { useIsOffline } from "./use-device.ts";
@@ -10,12 +10,13 @@ import "./messages.ts";
 export function OfflineBanner({ children }: { readonly children: ReactNode }) {
   const text = useText();
   const isOffline = useIsOffline();
+  const hasNetwork = useSyncExternalStore(onNetworkChange, () => navigator.onLine);
   const unsent = groupEntries(useOutbox().filter(isUnsent));
   const refused = unsent.filter(([{ problem }]) => problem !== null);
   if (!isOffline && unsent.length === 0) return null;
   return (
     <p className="connection">
-      {isOffline && `${text(navigator.onLine ? "offline.unreachable" : "offline.banner")} `}
+      {isOffline && `${text(hasNetwork ? "offline.unreachable" : "offline.banner")} `}
       <Link to="/offline">
         {refused.length > 0
           ? text("outbox.refusedCount", { count: refused.length })
@@ -23,7 +24,13 @@ export function OfflineBanner({ children }: { readonly children: ReactNode }) {
             ? text("outbox.waitingCount", { count: unsent.length })
             : text("offline.seeSaved")}
       </Link>
-      {isOffline && navigator.onLine && children}
+      {isOffline && hasNetwork && children}
     </p>
   );
+}
+
+function onNetworkChange(listener: () => void): () => void {
+  const stopping = new AbortController();
+  for (const event of ["online", "offline"]) addEventListener(event, listener, { signal: stopping.signal });
+  return () => stopping.abort();
 }

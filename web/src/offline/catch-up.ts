@@ -59,7 +59,8 @@ export function catchUp(signal: AbortSignal): void {
     clearTimeout(timer);
     clearTimeout(updating);
   });
-  schedule();
+  if (navigator.onLine) schedule();
+  else void run();
 }
 
 /** Rejects if the school can't be reached. */

@@ -9,28 +9,44 @@ const ownerKey = "lyceum-device-owner";
 /** When the kept modules were last updated. */
 export const updatedKey = "lyceum-device-updated";
 
-/** Who this page has found to be signed in, as themselves. */
-let confirmed: string | null = null;
-let isViewing = false;
+/** Who this page has found to be signed in. Null while they view the school as someone else, undefined at first. */
+let signedIn: string | null | undefined;
 const listeners = new Set<() => void>();
 
 export function registerServiceWorker(): Promise<ServiceWorkerRegistration> {
   return navigator.serviceWorker.register("/service-worker.js");
 }
 
-/** The person who last used the app here and hasn't signed out. Null while they view the school as someone else. */
-export function deviceOwner(): string | null {
+/** The person who last used the app here and hasn't signed out. */
+export function storedOwner(): string | null {
   try {
-    return isViewing ? null : localStorage.getItem(ownerKey);
+    return localStorage.getItem(ownerKey);
   } catch {
     // Browsers can block storage.
     return null;
   }
 }
 
+/** The same, but null once this page knows that it's showing anyone else. Then nothing is saved, recalled or sent. */
+export function deviceOwner(): string | null {
+  const owner = storedOwner();
+  return signedIn === undefined || signedIn === owner ? owner : null;
+}
+
 /** Whether this page knows that it shows the owner's data. Another tab may have signed them out. */
 export function isOwnerHere(): boolean {
-  return confirmed !== null && confirmed === deviceOwner();
+  return signedIn !== undefined && deviceOwner() !== null;
+}
+
+/** Whether this page shows the school as someone else sees it. */
+export function isViewing(): boolean {
+  return signedIn === null;
+}
+
+/** Call this before a page is drawn. Pass null for a view as someone else. */
+export function noteSignedIn(personId: string | null): void {
+  signedIn = personId;
+  queueMicrotask(announce);
 }
 
 /** Whether the app is working from what it has saved. */
@@ -40,8 +56,7 @@ export function isOffline(): boolean {
 
 /** Removes what was saved for anyone else first. */
 export async function claimDevice(personId: string): Promise<void> {
-  isViewing = false;
-  const earlier = deviceOwner();
+  const earlier = storedOwner();
   if (earlier !== personId) {
     localStorage.removeItem(ownerKey);
     const { reads, files, shared } = cacheNames;
@@ -49,13 +64,6 @@ export async function claimDevice(personId: string): Promise<void> {
     for (const name of earlier === null ? [reads, files] : [reads, files, shared]) await caches.delete(name);
     localStorage.setItem(ownerKey, personId);
   }
-  confirmed = personId;
-  announce();
-}
-
-/** While people view the school as someone else, nothing is saved, recalled or sent. */
-export function suspendDevice(): void {
-  isViewing = true;
   announce();
 }
 

@@ -1,7 +1,7 @@
 /** Removes people's data from the device. */
 import { dayMs } from "../../../src/base/time-units.ts";
 import { forgetDraftsAtSignOut } from "../drafts.ts";
-import { deviceOwner, releaseDevice } from "./device.ts";
+import { deviceOwner, releaseDevice, storedOwner } from "./device.ts";
 import { outbox } from "./outbox/outbox.ts";
 import { keptModules } from "./saved/kept-modules.ts";
 
@@ -9,10 +9,10 @@ import { keptModules } from "./saved/kept-modules.ts";
 const abandonedMsMax = 60 * dayMs;
 
 /** Removes everything of the person who has signed out. Another account's unsent work stays, and stays hidden. */
-export async function forgetAtSignOut(personId: string): Promise<void> {
-  const hadOwner = deviceOwner() !== null;
+export async function forgetAtSignOut(): Promise<void> {
+  const personId = storedOwner();
   // A part that fails must not keep the others, or the person, from going.
-  if (hadOwner)
+  if (personId !== null)
     await Promise.allSettled([
       releaseDevice(),
       keptModules.removeWhere(() => true),

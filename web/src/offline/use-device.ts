@@ -1,26 +1,24 @@
 /** Connects the frame and its pages to what the device keeps. */
-import { useEffect, useSyncExternalStore } from "react";
+import { useEffect, useState, useSyncExternalStore } from "react";
 import type { Me } from "../frame/me.ts";
 import {
   claimDevice,
   deviceOwner,
   isOffline,
+  noteSignedIn,
   onDeviceChange,
   registerServiceWorker,
-  suspendDevice,
 } from "./device.ts";
 import { keptModules } from "./saved/kept-modules.ts";
-import { dropUnclaimedReads } from "./saved/read-or-recall.ts";
 import "./install.ts";
 
 /** Makes the signed-in person the device's owner, if its browser can work offline. Used once, in the frame. */
 export function useDevice({ person: { id: personId }, view }: Me): void {
   const isViewing = view !== null;
+  // Not in an effect, or pages would show the last owner's outbox for a moment.
+  useState(() => noteSignedIn(isViewing ? null : personId));
   useEffect(() => {
-    if (isViewing) {
-      suspendDevice();
-      return dropUnclaimedReads;
-    }
+    if (isViewing) return;
     // Browsers only have service workers on https and on localhost.
     if (!("serviceWorker" in navigator)) return;
     const leaving = new AbortController();

@@ -27,7 +27,7 @@ function respond(event: FetchEvent): Promise<Response> | null {
   // A page that has moved to another node puts that node's origin in front of these, too.
   if (url.pathname.startsWith(savedFilesPath)) return openSavedFile(request, url);
   if (url.origin !== self.location.origin) return null;
-  if (request.method === "POST" && url.pathname === sharePath) return receiveShare(request, url.origin);
+  if (request.method === "POST" && url.pathname === sharePath) return receiveShare(request);
   if (request.method !== "GET") return null;
   // A page that is saving the app asks with `force-cache`, and stores the file itself.
   if (url.pathname.startsWith("/assets/")) return request.cache === "force-cache" ? null : openAsset(event);

@@ -4,11 +4,12 @@ import { cacheNames, sharePath } from "./storage.ts";
 /** More than any assignment accepts. */
 const filesMax = 20;
 
-/** Keeps the files for the page that it leads to. They replace those that were shared before. */
-export async function receiveShare(request: Request, origin: string): Promise<Response> {
-  // Another site's form could post here too. The share menu has no referrer.
-  const isForeign = request.referrer !== "" && new URL(request.referrer).origin !== origin;
-  const isSaved = !isForeign && (await saveFiles(request).catch(() => false));
+/**
+ * Keeps the files for the page that it leads to. They replace those that were shared before. Another site's form could
+ * post here too, so that page names the files, and nothing is uploaded until people choose an assignment.
+ */
+export async function receiveShare(request: Request): Promise<Response> {
+  const isSaved = await saveFiles(request).catch(() => false);
   return Response.redirect(isSaved ? sharePath : `${sharePath}?failed=true`, 303);
 }
 

@@ -5,7 +5,7 @@
 import { CallError, offline, patiently, type ReadAnswer, readOnce } from "../../client.ts";
 import { reportConnection } from "../../connection.ts";
 import type { ReadInput, ReadName, ReadOutput } from "../../contract.ts";
-import { deviceOwner, isOffline, isOwnerHere, onDeviceChange } from "../device.ts";
+import { deviceOwner, isOffline, isOwnerHere, isViewing, onDeviceChange } from "../device.ts";
 import { isRefusal } from "../refusal.ts";
 import { linkToSavedFiles, saveOpenedFiles } from "./saved-files.ts";
 import { findSavedRead, maySave, removeSavedRead, savedReadPath, saveRead } from "./saved-reads.ts";
@@ -21,9 +21,8 @@ let hasReachedSchool = false;
 let isOutdated = false;
 
 onDeviceChange(() => {
-  if (!isOwnerHere()) return;
-  for (const save of unclaimed.values()) save();
-  unclaimed.clear();
+  if (isOwnerHere()) for (const save of unclaimed.values()) save();
+  if (isOwnerHere() || isViewing()) unclaimed.clear();
 });
 setTimeout(() => {
   if (!hasReachedSchool && deviceOwner() !== null) reportConnection("lost");
@@ -56,11 +55,6 @@ export function hasOutdatedReads(): boolean {
 
 export function markReadsCurrent(): void {
   isOutdated = false;
-}
-
-/** Call this when a view as someone else ends or begins, because its answers must never be saved. */
-export function dropUnclaimedReads(): void {
-  unclaimed.clear();
 }
 
 async function ask<Name extends ReadName>(name: Name, input: ReadInput<Name>, signal?: AbortSignal) {
@@ -101,7 +95,7 @@ function remember(path: string, output: unknown, courseId: string): void {
     );
   }
   if (isOwnerHere()) save();
-  else if (unclaimed.size < unclaimedMax) unclaimed.set(path, save);
+  else if (!isViewing() && unclaimed.size < unclaimedMax) unclaimed.set(path, save);
 }
 
 /** Whether the school has answered for the owner of this device, as themselves. */
