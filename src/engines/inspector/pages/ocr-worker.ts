@@ -29,7 +29,8 @@ export async function startWorker(): Promise<Tesseract.Worker> {
     // For names, code and English pages. The library only loads models from one folder, so we hand it the second one.
     const english = gunzipSync(await readFile(join(folderOf("eng"), "eng.traineddata.gz")));
     await worker.FS("writeFile", ["eng.traineddata", english]);
-    await worker.reinitialize(name, OEM.LSTM_ONLY, "tessedit_load_sublangs eng");
+    // Given names, it would look for both in that folder again. Given an object, it passes `data` to Tesseract as the names.
+    await worker.reinitialize([{ code: "both", data: `${name}+eng` }]);
   }
   await worker.setParameters({ tessedit_pageseg_mode: PSM.AUTO });
   return worker;

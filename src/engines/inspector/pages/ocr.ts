@@ -75,5 +75,5 @@ function worthOf(page: Tesseract.Page): number {
 function sureLines({ blocks }: Tesseract.Page): Tesseract.Line[] {
   return (blocks ?? [])
     .flatMap(({ paragraphs }) => paragraphs.flatMap(({ lines }) => lines))
-    .filter(({ confidence, text }) => confidence >= confidenceMin && /\w.*\w/.test(text));
+    .filter(({ confidence, text }) => confidence >= confidenceMin && /[\p{L}\d].*[\p{L}\d]/u.test(text));
 }
