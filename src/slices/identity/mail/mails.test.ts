@@ -1,10 +1,12 @@
 /** Emails to people: sent once, with links that aren't stored, and what happens if they are refused. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sql } from "kysely";
 import { MailRefused } from "#engines/mail/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
+import { translator } from "#engines/translations/translations.ts";
 import { mailPerson } from "../api.ts";
 import type { IdentityTables } from "../tables.ts";
 import { openSchool, type TestSchool } from "../testing.ts";
@@ -70,6 +72,22 @@ eachEngine("mails", (engine) => {
     const [row] = await mailsOf(school);
     assert.equal(mail?.messageId, `${row?.id}@school.test`);
     assert.deepEqual([row?.subject, row?.body, row?.sent_at], [null, null, school.clock.now()]);
+  });
+
+  onSqlite().test("a mail is in the reader's own language, or else in the school's", async (t) => {
+    const school = await openSchool(t, engine);
+    const { admin, student } = school.school;
+    const english = "If this wasn't you, contact your school right away.";
+    const { version } = await school.must<{ version: number }>(null, "identity.getSchool", {});
+    await school.must(admin.token, "identity.updateSchool", { version, language: "es" });
+    await write(school, "first", english);
+    await school.kernel.settle();
+    await school.must(student.token, "identity.setLanguage", { language: "fr" });
+    await write(school, "second", english);
+    await school.kernel.settle();
+    const texts = school.mailer.sent.map(({ text }) => text);
+    assert.deepEqual(texts, [translator("es")(english), translator("fr")(english)]);
+    assert.equal(new Set([english, ...texts]).size, 3);
   });
 
   onSqlite().test("a server that is away is asked again, and gets the same mail", async (t) => {
