@@ -48,6 +48,11 @@ test("titles and quotations stay as people wrote them", () => {
   assert.equal(translate("> Look. Try again."), "> Look. Try again.");
 });
 
+test("a title that looks like many nested texts is only read in part", () => {
+  const title = Array.from({ length: 200 }, (_, at) => at).join(" of ");
+  assert.match(translate(title), /^0 von 1 .* 198 of 199$/);
+});
+
 test("the count selects the plural form, and a missing form falls back to English", () => {
   const arabic = createTranslator("ar", english, {
     open_two: "لديك سؤالان.",

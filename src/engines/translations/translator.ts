@@ -33,6 +33,8 @@ type Known = Map<string, Reading>;
 /** The server never writes longer lines itself. These two also limit the work for one line. */
 const lineLengthMax = 2_000;
 const sentencesPerEntryMax = 8;
+/** People's words can look like hundreds of nested texts. Values beyond this number stay as they are. */
+const valuesPerLineMax = 32;
 const sentenceGap = /(?<=[.?!:](?:\*\*|”)?) /;
 /** Indentation and the mark of a list item. */
 const linePrefix = /^\s*(?:- )?/;
@@ -80,6 +82,10 @@ export function createTranslator(language: Language, english: Catalog, translate
   function read(line: string, known: Known): Reading {
     const before = known.get(line);
     if (before !== undefined) return before;
+    const unchanged = { text: line, weight: 0 };
+    if (known.size > valuesPerLineMax) return unchanged;
+    // Counted before its own values are read, which limits the depth too.
+    known.set(line, unchanged);
     const candidates = patterns.filter(({ longestLiteral }) => line.includes(longestLiteral));
     const sentences = line.split(sentenceGap);
     const best: Reading[] = [];
@@ -92,7 +98,7 @@ export function createTranslator(language: Language, english: Catalog, translate
       }
       best.push(chosen);
     }
-    const reading = best.at(-1) ?? { text: line, weight: 0 };
+    const reading = best.at(-1) ?? unchanged;
     known.set(line, reading);
     return reading;
   }
