@@ -2,6 +2,7 @@
 import { useState } from "react";
 import { command } from "../client.ts";
 import { useCommand, useRead } from "../data.ts";
+import { releaseDevice } from "../offline/device.ts";
 import { Gate } from "../shared/gate/gate.tsx";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/dialog.tsx";
@@ -19,6 +20,8 @@ export function ClosedSchool() {
   async function signOut() {
     try {
       await command("identity.logout", {});
+      // This page can't warn about unsent work, so that stays, hidden until they sign in again.
+      await releaseDevice().catch(() => {});
       location.assign("/sign-in");
     } catch (failure) {
       setError(failure);

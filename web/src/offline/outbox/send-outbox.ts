@@ -5,6 +5,7 @@ import { isRefusal } from "../refusal.ts";
 import { isOwnSession } from "../saved/read-or-recall.ts";
 import { type Entry, entryFormat, inOrder, isUnsent, outbox } from "./outbox.ts";
 import { sendDraftFile, sendDraftText, sendSubmission } from "./send-submission.ts";
+import { findUnsavedText } from "./unsaved-text.ts";
 
 /** A day less than the school remembers a key. */
 const keyMsMax = 6 * dayMs;
@@ -50,6 +51,11 @@ function nextEntry(entries: readonly Entry[], tried: ReadonlySet<string>): Entry
 
 /** Returns whether it was sent. Throws if that is unknown. */
 async function settle(entry: Entry): Promise<boolean> {
+  // Drafts are removed when someone else signs in. Then the outbox must not say that the text was sent.
+  if (entry.work?.kind === "draftText" && findUnsavedText(entry.work.assignmentId) === null) {
+    await outbox.remove(entry);
+    return false;
+  }
   try {
     if (!(await outbox.update(entry, { triedAt: entry.triedAt ?? Date.now() }))) return false;
     await send(entry);
