@@ -61,6 +61,8 @@ export interface IndexedKind {
     question: { readonly database: Database; readonly actor: Actor; readonly now: number },
     sourceIds: readonly string[],
   ): Promise<ReadonlyMap<string, ReadableSource>>;
+  /** The ids of the people whose words these things have. For a kind that the tutor reads and students can write. */
+  authorsOf?(database: Database, sourceIds: readonly string[]): Promise<readonly string[]>;
 }
 
 /** Makes a kind of thing searchable. */

@@ -54,8 +54,8 @@ export async function answerForGroup(run: Run, asked: GroupQuestion): Promise<Gr
   try {
     const options = await optionsFor(context, asked);
     const use = { courseId, personId: asker.personId, purpose: "tutor", ability: "explain" };
-    const { chat, can } = await modelsForJob(run, use);
-    const tools = withoutPersonalFacts(bindTools(context, { chat, can }).tools);
+    const { chat, can, refusing } = await modelsForJob(run, use);
+    const tools = withoutPersonalFacts(bindTools(context, { chat, can, refusing }).tools);
     const pieces: Piece[] = await Array.fromAsync(answer(asked.question, tools, options));
     const { explanation, flags, text, citations } = wholeAnswer(pieces);
     // A chat has no way to mark the sentences that the sources don't support.

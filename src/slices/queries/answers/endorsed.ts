@@ -56,6 +56,11 @@ export const indexedEndorsedAnswers = searchable({
       sources.filter(([, { courseId }]) => takesPart(access.get(courseId) ?? { kind: "outsider" })),
     );
   },
+  async authorsOf(database, sourceIds) {
+    const sources = [...(await endorsedIn(database, sourceIds)).values()];
+    // The title is from the person who asked.
+    return sources.flatMap(({ answers }) => answers.flatMap((row) => [row.asker_id, row.author_id]));
+  },
 });
 
 /** Only what the whole class sees. Questions about assignments are left out, because the tutor must not give solutions. */
@@ -64,6 +69,7 @@ async function endorsedIn(database: Database, queryIds: readonly string[]) {
     .selectFrom("answers")
     .innerJoin("queries", "queries.id", "answers.query_id")
     .select(["answers.id", "answers.body", "answers.version", "query_id", "course_id", "title"])
+    .select(["asker_id", "author_id"])
     .where("query_id", "in", queryIds)
     .where("endorsed_by", "is not", null)
     .where("visibility", "=", "class")

@@ -26,8 +26,14 @@ export interface ToolContext extends Pick<AskContext, "actor" | "clock" | "read"
   readonly input: { readonly courseId: string };
 }
 
+interface Models extends Pick<Tools, "chat" | "can" | "webSearch"> {
+  /** The people whose words the chat model must not get. */
+  readonly refusing?: () => Promise<ReadonlySet<string>>;
+}
+
 /** Only what instructors wrote, endorsed or added. */
 const kinds = [materialSubject.kind, courseAnswerKind, endorsedAnswerKind, "announcement", webPageKind];
+const kindsByInstructors = kinds.filter((kind) => kind !== endorsedAnswerKind);
 const topicsMax = 6;
 /** Enough to get past drafts and locked materials. */
 const topicCandidates = 50;
@@ -37,7 +43,7 @@ const outlineMaterialsMax = 500;
 /** The tools, and the sources that they have handed out so far. */
 export function bindTools(
   context: ToolContext,
-  models: Pick<Tools, "chat" | "can" | "webSearch">,
+  { refusing, ...models }: Models,
 ): {
   tools: Tools;
   sources: ReadonlyMap<string, SourceVersion>;
@@ -55,13 +61,24 @@ export function bindTools(
     for (const { kind, sourceId, version } of seen)
       sources.set(sourceId + version, { kind, sourceId, version });
   };
+  /** Whether one of these is an endorsed answer with the words of someone who doesn't allow the chat model. */
+  async function lacksConsent(passages: readonly SourceVersion[]): Promise<boolean> {
+    const ids = passages.filter(({ kind }) => kind === endorsedAnswerKind).map(({ sourceId }) => sourceId);
+    if (!models.chat || refusing === undefined || ids.length === 0) return false;
+    const authors = await read(async (database) => kindOf(endorsedAnswerKind).authorsOf?.(database, ids));
+    return !(await refusing()).isDisjointFrom(new Set(authors));
+  }
   const tools: Tools = {
     ...models,
     clock,
     signal,
     embedder: services.embedder,
     async retrieve(question, limit, expansion = "") {
-      const retrieved = await retrieve(search(), { courseId, question, kinds, limit, expansion });
+      const wanted = { courseId, question, kinds, limit, expansion };
+      let retrieved = await retrieve(search(), wanted);
+      // Search again, because the relevance of the result rests on its best passages.
+      if (await lacksConsent(retrieved.passages))
+        retrieved = await retrieve(search(), { ...wanted, kinds: kindsByInstructors });
       note(retrieved.passages);
       return retrieved;
     },

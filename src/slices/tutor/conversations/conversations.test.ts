@@ -12,6 +12,7 @@ import { tokenOf } from "#kernel/testing.ts";
 import { passTrials } from "#slices/models/testing.ts";
 import { type Persona, personas } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
+import { buildQuery } from "../../queries/fixtures.ts";
 import { agreeableReply, promptOf } from "../explanation/testing.ts";
 import type { Piece } from "../pipeline/pieces.ts";
 import { wholeAnswer } from "../pipeline/whole-answer.ts";
@@ -255,5 +256,28 @@ eachCourse("conversations with the tutor", others, (built) => {
     const sent = JSON.stringify(server.requests.slice(before));
     assert.match(sent, /What is a nebula/);
     assert.doesNotMatch(sent, /glowing/);
+  });
+
+  test("an endorsed answer only goes to the model while its author allows that", async (t) => {
+    const server = await startModelServer(async (request) => agreeableReply(request) ?? "What is it?");
+    t.after(() => server.close());
+    await passTrials(built().test.kernel, { url: server.url, name: "test-model" });
+    await must("admin", "models.setServer", { kind: "chat", url: server.url, name: "test-model" });
+    const about = { visibility: "class" };
+    const { queryId } = await buildQuery(built(), { as: "student", title: "Do axolotls glow?", about });
+    const { answers } = await must<{ answers: { answerId: string }[] }>("classmate", "queries.answerQuery", {
+      queryId,
+      body: "Axolotls glow under blue light.",
+    });
+    await must("instructor", "queries.endorseAnswer", { answerId: answers[0]?.answerId ?? "" });
+    await built().test.kernel.settle();
+    async function sentToModel() {
+      const before = server.requests.length;
+      await ask("Do axolotls glow?");
+      return JSON.stringify(server.requests.slice(before));
+    }
+    assert.match(await sentToModel(), /blue light/);
+    await must("classmate", "models.setConsent", { consent: "none" });
+    assert.doesNotMatch(await sentToModel(), /blue light/);
   });
 });
