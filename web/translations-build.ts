@@ -15,14 +15,17 @@ export function translationsBuild(): Plugin {
       // After Vite has written the HTML.
       order: "post",
       handler(_options, bundle) {
+        const emitted = new Set<string>();
         for (const entry of Object.values(bundle)) {
           const page = bundle[`${entry.name}.html`];
           if (entry.type !== "chunk" || !entry.isEntry || page?.type !== "asset") continue;
           const catalogs = catalogsOf(entry, bundle);
           const elements = languages.slice(1).map((language) => {
             const source = translationsOf(catalogs, language);
-            const fileName = `assets/language-${entry.name}-${language}-${hash("sha256", source).slice(0, 8)}.json`;
-            this.emitFile({ type: "asset", fileName, source });
+            const fileName = `assets/language-${language}-${hash("sha256", source).slice(0, 8)}.json`;
+            // Pages with the same texts share a file, so that people only download it once.
+            if (!emitted.has(fileName)) this.emitFile({ type: "asset", fileName, source });
+            emitted.add(fileName);
             return `\n    <meta name="catalog-${language}" content="/${fileName}" />`;
           });
           page.source = String(page.source).replace("</title>", `$&${elements.join("")}`);

@@ -16,7 +16,7 @@ const notForPeople =
   /^(?:summary|description|describe|meta|examples|tool|shown|never|assert|present|log|sql|counter|histogram|gauge|(?!invalid)\w+Field|(?:Type|Range|Syntax)?Error)$/;
 
 const sentenceStart = /^(?:\*\*|[“"])?(?:\p{Lu}|\{\{)/u;
-const sentenceEnd = /(?:[.?!:](?:\*\*|”)?|: \{\{\w+\}\})$|\p{L}\. /u;
+const sentenceEnd = /(?:[.?!:](?:\*\*|”)?|[.:] \{\{\w+\}\})$|\p{L}\. /u;
 
 /** Every wording that is made of whole sentences or is marked, line by line. */
 export function textsInCode(path: string, source: string): string[] {

@@ -2,7 +2,7 @@
  * Translates English that the server has already written. Like gettext, it looks texts up by their wording, so code
  * stays plain English, and a text that was stored once can be shown to each reader in their own language.
  */
-import { type Catalog, type Forms, formsByKey, placeholder, usableTranslations } from "#base/catalog.ts";
+import { type Catalog, defectOf, type Forms, formsByKey, placeholder } from "#base/catalog.ts";
 import { isolated, type Language, serverLocale } from "#base/languages.ts";
 
 /** Returns the text in one language. Whatever has no translation stays as it is. */
@@ -18,6 +18,7 @@ interface Entry {
   /** "{{done}} of {{total}}" must not take the title "Theory of Mind", so its values must have digits. */
   readonly needsDigits: boolean;
   readonly key: string;
+  readonly forms: Forms;
   readonly translations: Forms;
 }
 
@@ -40,7 +41,7 @@ const sentenceGap = /(?<=[.?!:](?:\*\*|”)?) /;
 const linePrefix = /^\s*(?:- )?/;
 
 export function createTranslator(language: Language, english: Catalog, translated: Catalog): Translate {
-  const entries = entriesOf(english, usableTranslations(english, translated));
+  const entries = entriesOf(english, translated);
   const fixed = new Map(
     entries.filter(({ names }) => names.length === 0).map((entry) => [entry.longestLiteral, entry]),
   );
@@ -49,10 +50,12 @@ export function createTranslator(language: Language, english: Catalog, translate
   const numbers = new Intl.NumberFormat(serverLocale(language), { maximumFractionDigits: 10 });
 
   function fill(entry: Entry, values: readonly string[], known: Known): Reading | null {
-    const { key, translations, names } = entry;
+    const { key, forms, translations, names } = entry;
     const category = plurals.select(numberIn(values[names.indexOf("count")] ?? ""));
-    const translation = translations.get(`${key}_${category}`) ?? translations.get(key);
-    if (translation === undefined) return null;
+    const formKey = forms.has(key) ? key : `${key}_${category}`;
+    const translation = translations.get(formKey);
+    // Checked on use, because checking all texts would hold up a language's first reader.
+    if (translation === undefined || defectOf(forms, formKey, translation) !== null) return null;
     const readings = values.map((value, at): Reading => {
       // Other values that look like numbers may be versions or titles.
       const isNumber = /count|points/i.test(names[at] ?? "") && !Number.isNaN(numberIn(value));
@@ -130,6 +133,7 @@ function entriesOf(english: Catalog, translated: Catalog): Entry[] {
         weight: literals.join("").length,
         needsDigits: /^[^.,:?“]{0,15}$/.test(literals.join("")),
         key,
+        forms,
         translations,
       };
     });

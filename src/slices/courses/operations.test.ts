@@ -63,6 +63,7 @@ const scenarios: readonly Row[] = [
         mayManage: true,
         version: 1,
         timeZone: "Europe/Vienna",
+        language: "en",
         state: "published",
       });
     },

@@ -60,6 +60,7 @@ const scenarios: readonly Scenario[] = [
         demoAccounts: [],
         version: 1,
         timeZone: "Europe/Vienna",
+        language: "en",
         sendsMail: true,
         closedSince: null,
         color: "",
@@ -145,6 +146,7 @@ const scenarios: readonly Scenario[] = [
         instructorsCreateCourses: false,
         version: 2,
         timeZone: "Europe/Vienna",
+        language: "en",
         twoStepRequiredFor: "nobody",
         questionBytesMax: 1e9,
         tutorBytesMax: 5e8,
@@ -815,6 +817,16 @@ const scenarios: readonly Scenario[] = [
     about: "with a weak password",
     input: ({ resetLink }) => ({ resetToken: resetLink, password: "password1" }),
     outcome: "weak_password",
+  },
+
+  ...noOutsiders("identity.setLanguage"),
+  { operation: "identity.setLanguage", as: "student", outcome: "done" },
+  {
+    operation: "identity.setLanguage",
+    as: "student",
+    about: "that Lyceum doesn't speak",
+    input: () => ({ language: "tlh" }),
+    outcome: "invalid_input",
   },
 
   ...noOutsiders("identity.setTimeZone"),

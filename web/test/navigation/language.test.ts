@@ -19,7 +19,7 @@ test("a language that is chosen on the sign-in page is used for errors too, and 
   const page = await (await demo.profileOf(null)).newPage();
   const loaded = new Set<string>();
   page.on("request", (request) => {
-    const language = /\/language-.+-([a-z]{2})-\w+\.json$/.exec(request.url())?.[1];
+    const language = /\/language-([a-z]{2})-\w+\.json$/.exec(request.url())?.[1];
     if (language !== undefined) loaded.add(language);
   });
   await page.goto("/sign-in");

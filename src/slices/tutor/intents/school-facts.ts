@@ -106,7 +106,8 @@ function replyTo(topic: SchoolTopic, facts: SchoolFacts, named: readonly WorkFac
     const due = dueAt === null ? "has no due date" : `${dueAt < now ? "was" : "is"} due ${time(dueAt)}`;
     const state =
       submittedAt === null ? "You haven't submitted it." : `You submitted it ${time(submittedAt)}.`;
-    return `**${asMarkdown(title)}** ${due}. ${state}`;
+    const deadline = `**${asMarkdown(title)}** ${due}.`;
+    return `${deadline} ${state}`;
   });
   const how =
     topic === "submitting"
