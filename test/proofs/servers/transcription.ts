@@ -57,17 +57,16 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   await admin.getByRole("button", { name: "Edit transcription server" }).waitFor();
 
   const courseId = await createCourse(demo.call);
-  const materialId = await upload(demo, courseId, "Lecture 2.webm", lecture);
-  const without = accuracyOf(await drafted(demo, materialId));
-  print(`without the course's terms: ${without.summary}`);
   const text = `Next week's words are ${terms.map((term) => `**${term}**`).join(", ")}.`;
-  await upload(demo, courseId, "Preview.md", Buffer.from(text));
+  const previewId = await upload(demo, courseId, "Preview.md", Buffer.from(text));
   await indexed(demo);
-  await demo.call("ines", "materials.startTranscript", { materialId });
+  const materialId = await upload(demo, courseId, "Lecture 2.webm", lecture);
   const draft = await drafted(demo, materialId);
   const accuracy = accuracyOf(draft);
-  print(`with them: ${accuracy.summary}; ${draft.cues.length} cues in the language "${draft.language}"`);
-  assert(accuracy.wordErrors < 0.1 && accuracy.termsRight >= without.termsRight);
+  print(
+    `with the course's terms: ${accuracy.summary}; ${draft.cues.length} cues in the language "${draft.language}"`,
+  );
+  assert(accuracy.wordErrors < 0.1);
   const early = await askTutor(demo, "mira", { courseId, question: questions[0].question });
   assert(!early.citations.some(({ sourceId }) => sourceId === materialId), "a draft isn't cited");
 
@@ -112,6 +111,12 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   await look(teacher, "silent");
   print("a silent recording gets no captions, and the instructor is told why");
   assert.deepEqual(problems, []);
+
+  await demo.call("ines", "materials.removeMaterial", { materialId: previewId });
+  await demo.call("ines", "materials.startTranscript", { materialId });
+  const without = accuracyOf(await drafted(demo, materialId));
+  print(`without the course's terms: ${without.summary}`);
+  assert(accuracy.termsRight >= without.termsRight);
 }
 
 async function upload(demo: Demo, courseId: string, fileName: string, bytes: Uint8Array): Promise<string> {
