@@ -17,7 +17,7 @@ export function spokenCues(segments: readonly Cue[], { sound, terms }: Transcrip
   const cues: Cue[] = [];
   let before = "";
   let room = (charactersPerSecondMax * sound.durationMs) / 1_000;
-  for (const segment of segments) {
+  for (const segment of withWholeWords(segments)) {
     const text = cleanLine(
       segment.text.slice(0, Math.max(0, room)).replaceAll(/\p{Cc}/gu, " "),
     ).toWellFormed();
@@ -31,6 +31,18 @@ export function spokenCues(segments: readonly Cue[], { sound, terms }: Transcrip
     room -= text.length;
   }
   return cues;
+}
+
+/** whisper.cpp can end a segment inside a word. The next one then lacks the space that Whisper puts before each word. */
+function withWholeWords(segments: readonly Cue[]): Cue[] {
+  const joined: Cue[] = [];
+  for (const segment of segments) {
+    const last = joined.at(-1);
+    if (last?.text.startsWith(" ") && /^\S/.test(segment.text) && segment.startMs - last.endMs < 100)
+      joined.splice(-1, 1, { ...last, endMs: segment.endMs, text: last.text + segment.text });
+    else joined.push(segment);
+  }
+  return joined;
 }
 
 /** Splits a long cue between words, and shares its time by the number of characters. */

@@ -24,6 +24,8 @@ export const hasSample = false;
 const script = readFileSync(join(import.meta.dirname, "sources/lecture.txt"), "utf8");
 const lecture = readFileSync(join(import.meta.dirname, "sources/lecture.webm"));
 const terms = ["tuple", "modulo", "traceback", "docstring"];
+/** A citation opens at the start of its passage. */
+const earlySecondsMax = 30;
 /** With the seconds in which the lecture answers them. */
 const questions = [
   { question: "What does the modulo operator give?", from: 51, to: 84 },
@@ -90,7 +92,7 @@ export async function prove({ print }: ProofOptions): Promise<void> {
     const { place, quote } = present(citations[0], `"${question}" has an answer`);
     print(`"${question}" is answered from second ${from} to ${to}, and cites ${place}: "${quote}"`);
     const second = Number(place.replace("time=", ""));
-    assert(second >= from - 5 && second <= to, "it opens where the lecture speaks about it");
+    assert(second >= from - earlySecondsMax && second <= to, "it opens where the lecture speaks about it");
   }
   const { question, from, to } = questions[2];
   const { page, source } = await askInBrowser(demo, courseId, question);
@@ -101,7 +103,7 @@ export async function prove({ print }: ProofOptions): Promise<void> {
     30_000,
   );
   print(`in the browser, the citation opens the player at second ${second}`);
-  assert(second >= from - 5 && second <= to);
+  assert(second >= from - earlySecondsMax && second <= to);
   await look(page, "cited");
 
   const silentId = await upload(demo, courseId, "Silence.wav", silence(20).bytes);

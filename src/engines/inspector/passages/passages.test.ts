@@ -109,3 +109,13 @@ test("a photo is read, even if it was taken sideways", async () => {
   const text = await textOfFile(createFileInspector(), photo, { sentBy: "ada", charactersMax: 1_000 });
   assert.match(text, /^Tides and the Moon\n\nThe Moon pulls on the oceans and raises two bulges of water\./);
 });
+
+test("a passage of speech is short, so that its citation opens the recording near the quote", () => {
+  const said = [0, 10, 19, 25, 40, 51].map(
+    (second) => ({ kind: "text", place: `time=${second}`, markdown: "A sentence." }) as const,
+  );
+  assert.deepEqual(
+    [...passagesOfBlocks(said)].map(({ place }) => place),
+    ["time=0", "time=25", "time=51"],
+  );
+});

@@ -2,12 +2,15 @@
  * Joins blocks into passages: long enough to make sense alone, short enough for an embedding model. A passage never
  * crosses a heading or a page, so that its place is exact.
  */
+import { readPlace } from "#base/place-address.ts";
 import { plainText } from "#base/plain-text.ts";
 import type { IndexEntry } from "#engines/text-index/port.ts";
 import { type Block, rowText } from "./blocks.ts";
 
 const wordsMin = 60;
 const wordsMax = 220;
+/** About 60 words of a lecture. */
+const speechSecondsMax = 20;
 /** Text without spaces, such as Chinese, is measured by its characters. */
 const charactersPerWordMax = 10;
 /** Only longer code is split, between its lines. */
@@ -55,7 +58,7 @@ export function* passagesOfBlocks(blocks: Iterable<Block>): Generator<IndexEntry
       isBare = title !== "";
       continue;
     }
-    if (block.place.startsWith("page=") && block.place !== pieces[0]?.place) yield* takeDownTo(0);
+    if (isTooFar(pieces[0]?.place ?? "", block.place)) yield* takeDownTo(0);
     for (const piece of piecesOf(block)) {
       if (piece.text.trim() === "") continue;
       isBare = false;
@@ -66,6 +69,13 @@ export function* passagesOfBlocks(blocks: Iterable<Block>): Generator<IndexEntry
   }
   yield* takeDownTo(0);
   if (isBare) yield passageOf([], path);
+}
+
+/** Whether a passage that starts at `start` must end before `place`, because its citations open at its start. */
+function isTooFar(start: string, place: string): boolean {
+  if (place.startsWith("page=")) return place !== start;
+  const secondOf = (time: string) => readPlace(time)?.number ?? 0;
+  return place.startsWith("time=") && secondOf(place) - secondOf(start) >= speechSecondsMax;
 }
 
 /** Hands over the passages a few at a time, while `take` returns true. Returns whether it got all of them. */

@@ -47,7 +47,8 @@ test("what a model writes when no one speaks is left out, and long cues are spli
       texts.map((text, at) => ({ startMs: 5_000 * at, endMs: 5_000 * (at + 1), text })),
       { sound: { ...silence(0), durationMs: 30_000 }, language: "", terms: "tuple, modulo, traceback." },
     ).map(({ text }) => text);
-  assert.deepEqual(said(" [BLANK_AUDIO]", "(music)", "♪", "Tuple, modulo.", "Yes.", "Yes."), ["Yes."]);
+  assert.deepEqual(said(" A trace", "back.", " Next."), ["A traceback.", "Next."]);
+  assert.deepEqual(said("[BLANK_AUDIO]", "(music)", "♪", "Tuple, modulo.", "Yes.", "Yes."), ["Yes."]);
   assert.deepEqual(said("word ".repeat(30)), Array(2).fill("word ".repeat(15).trim()));
 });
 
