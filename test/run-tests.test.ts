@@ -66,3 +66,22 @@ test("without a browser the run passes, and one line says what was skipped and w
   assert.equal(status, 0, stdout);
   assert.match(stdout, /^The browser tests were skipped \(1 of 2 files\)\. .*Install one/m);
 });
+
+for (const { kind, mark, status } of [
+  { kind: "a browser test passes, and is reported as flaky", mark: "// launchBrowser", status: 0 },
+  { kind: "any other test fails", mark: "", status: 1 },
+])
+  test(`after failing once, ${kind}`, async (t) => {
+    const file = join(folder, `once-${status}.test.ts`);
+    const seen = JSON.stringify(`${file}.seen`);
+    await writeFile(
+      file,
+      `import { existsSync, writeFileSync } from "node:fs"; ${good}
+      test("once", () => { if (existsSync(${seen})) return; writeFileSync(${seen}, ""); throw new Error("x"); }); ${mark}`,
+    );
+    const { NODE_TEST_CONTEXT: _ours, ...env } = process.env;
+    const run = spawnSync(process.execPath, [runner, file], { env, encoding: "utf8" });
+    if (run.stdout.includes("browser tests were skipped")) return t.skip("there is no browser");
+    assert.equal(run.status, status, run.stdout);
+    assert.equal(run.stdout.includes("is flaky"), status === 0);
+  });

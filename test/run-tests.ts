@@ -18,9 +18,12 @@ const slowestListed = 10;
 /** V8 then collects garbage less often, which saves a quarter of the time to load Lyceum. */
 const roomForGarbage = "--min-semi-space-size=32";
 
-/** Runs these files, prints the results, and returns the exit status. */
-export async function runTests(files: readonly string[]): Promise<number> {
-  if (files.length === 0) return 0;
+/** If more files than this fail, it isn't bad luck. */
+const retriedFilesMax = 3;
+
+/** Runs these files, prints the results, and returns those that failed. */
+async function runTests(files: readonly string[]): Promise<readonly string[]> {
+  if (files.length === 0) return [];
   const folder = mkdtempSync(join(tmpdir(), "lyceum-batches-"));
   const programs = inBatches(files).map((batch, at) => {
     const program = join(folder, `${at}.mjs`);
@@ -29,7 +32,7 @@ export async function runTests(files: readonly string[]): Promise<number> {
   });
   const unfinished = new Set(files);
   const durationsMs = new Map<string, number>();
-  let hasFailed = false;
+  const failed = new Set<string>();
   let testsInFile = 0;
   // Results come in order: the tests of a file, then its suite.
   const count = ({ name, nesting, skip, details }: EventData.TestPass | EventData.TestFail) => {
@@ -43,7 +46,8 @@ export async function runTests(files: readonly string[]): Promise<number> {
   const events = run({ files: programs, concurrency: 2, execArgv: [roomForGarbage] });
   events.on("test:pass", count);
   events.on("test:fail", (result) => {
-    hasFailed = true;
+    // A failed test fails its file's suite. A batch that fails outside of its suites counts under its own name.
+    if (result.nesting === 0) failed.add(result.name);
     count(result);
   });
   for await (const text of events.compose(spec)) process.stdout.write(text);
@@ -51,12 +55,30 @@ export async function runTests(files: readonly string[]): Promise<number> {
   for (const [file, ms] of [...durationsMs].sort(([, a], [, b]) => b - a).slice(0, slowestListed))
     say(`ℹ ${file} took ${Math.round(ms / 1_000)} s`);
   for (const file of unfinished) say(`✖ ${file} ran no test, or its process ended before its tests did`);
-  return hasFailed || unfinished.size > 0 ? 1 : 0;
+  return [...failed.union(unfinished)];
+}
+
+/**
+ * Whether the files pass. We can't control a browser's timing, so a few of its files may run a second time, and are then
+ * reported as flaky. No other test may: there, a rare failure can be a race in the product.
+ */
+async function passes(files: readonly string[]): Promise<boolean> {
+  const failed = await runTests(files);
+  if (failed.length === 0) return true;
+  const mayRetry =
+    failed.length <= retriedFilesMax && failed.every((file) => files.includes(file) && usesBrowser(file));
+  if (!mayRetry || (await runTests(failed)).length > 0) return false;
+  for (const file of failed) say(`⚠ ${file} is flaky: it failed, and passed the second time. Please fix it.`);
+  return true;
+}
+
+function usesBrowser(file: string): boolean {
+  return /\b(launchBrowser|openDemo)\b/.test(readFileSync(file, "utf8"));
 }
 
 /** Files whose tests can't run here because they need a browser and there is none. */
 async function withoutTheirBrowser(files: readonly string[]): Promise<readonly string[]> {
-  const inBrowser = files.filter((file) => /\b(launchBrowser|openDemo)\b/.test(readFileSync(file, "utf8")));
+  const inBrowser = files.filter(usesBrowser);
   if (inBrowser.length === 0) return [];
   const browser = await findBrowser();
   await browser?.close();
@@ -80,7 +102,7 @@ if (import.meta.main) {
   const postgres = named.length === 0 ? await serverForTests() : null;
   if (postgres !== null) process.env.LYCEUM_TEST_DATABASE_URL = postgres.url;
   const skipped = await withoutTheirBrowser(files);
-  process.exitCode = await runTests(files.filter((file) => !skipped.includes(file)));
+  process.exitCode = (await passes(files.filter((file) => !skipped.includes(file)))) ? 0 : 1;
   await postgres?.stop();
   // Last, so that people see it.
   if (skipped.length > 0)
