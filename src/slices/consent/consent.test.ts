@@ -224,7 +224,7 @@ eachCourse("consent", slices, (built) => {
     ]);
   });
 
-  test("a shorter retention period is previewed, waits a day, can be taken back, and then deletes", async () => {
+  test("a shorter retention period is previewed, waits a day, can be undone, and then deletes", async () => {
     const { people, course } = built();
     const { instructor } = people;
     const { roomId = "" } = await must(instructor, "chat.openRoom", { courseId: course.courseId });

@@ -13,7 +13,7 @@ export const openCorrectionsMax = 10;
 export const correctionDueMs = 30 * dayMs;
 /** A preview stops counting here. */
 export const previewCountMax = 10_000;
-/** How long a shorter retention period waits, so that an admin can take it back. */
+/** How long a shorter retention period waits, so that an admin can undo it. */
 export const retentionGraceMs = dayMs;
 
 export const personIdField = idField("the person");

@@ -15,7 +15,7 @@ export interface NewChoice {
   readonly personId: string;
   readonly isGiven: boolean;
   readonly source: ChoiceSource;
-  /** The id of whoever chose or recorded it. */
+  /** The id of the person who chose or recorded it. */
   readonly by: string;
   readonly note?: string | undefined;
 }
@@ -53,7 +53,7 @@ export async function withEffects(step: ConsentStep, personId: string, work: () 
   }
 }
 
-/** Moves all of them at once, because one earlier row can stand for two purposes. */
+/** Moves all of them together, because one earlier row can cover two purposes. */
 async function adoptEarlierChoices(step: ConsentStep, personId: string): Promise<void> {
   const purposes = consentPurpose.of(step.slices);
   for (const purpose of purposes)

@@ -89,20 +89,21 @@ export const logDisclosures = operation({
 });
 
 interface Outside {
-  readonly services: Pick<Services, "command">;
+  /** A stream must list `logDisclosures` in its `commands`. */
+  readonly command: Services["command"];
   readonly now: number;
   read<Result>(work: (database: Database) => Promise<Result>): Promise<Result>;
 }
 
 /** The same for any number of people, from a job, schedule or stream. Only starts a transaction if something is new. */
 export async function logDisclosureOutside(
-  { read, services, now }: Outside,
+  { read, command, now }: Outside,
   disclosure: Omit<Disclosure, "key">,
 ): Promise<void> {
   const all = [...new Set(disclosure.personIds)];
   for (let start = 0; start < all.length; start += disclosedAtOnceMax) {
     const some = { ...disclosure, personIds: all.slice(start, start + disclosedAtOnceMax) };
     if ((await read((database) => findUnlogged(database, some, now))) !== null)
-      await services.command(logDisclosures, some);
+      await command(logDisclosures, some);
   }
 }

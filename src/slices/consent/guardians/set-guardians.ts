@@ -25,7 +25,7 @@ export const setGuardians = operation({
       .array(personIdField)
       .max(guardiansMax)
       .default([])
-      .meta({ description: "All guardians. Those who aren't named are removed, but stay observers." }),
+      .meta({ description: "All guardians. Any others are removed, but stay observers." }),
   }),
   output: z.object({}),
   policy: managesPrivacy,

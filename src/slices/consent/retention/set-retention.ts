@@ -56,7 +56,7 @@ export const previewRetention = operation({
   },
 });
 
-/** A longer period applies at once. A shorter one waits for a day, so that a mistake can be taken back. */
+/** A longer period applies immediately. A shorter one waits for a day, so that a mistake can be undone. */
 export const setRetention = operation({
   name: "consent.setRetention",
   summary: "Sets how long the school keeps a kind of record. Preview a shorter period first.",

@@ -6,7 +6,7 @@ import { operation } from "../tables.ts";
 import { anyModels, hostedModels } from "./purposes.ts";
 import { requireTables } from "./rules.ts";
 
-/** Sets two purposes of `consent.setChoice` at once. People who refuse still get quotations from the course. */
+/** Sets two purposes of `consent.setChoice`. People who refuse still get quotations from the course. */
 export const setConsent = operation({
   name: "models.setConsent",
   summary: "Chooses which language models may read your questions.",

@@ -36,7 +36,10 @@ export const streamEvents = schedule({
     const isDelivered = await deliver(run, row, async () => {
       await kafka.send(sent.flatMap((event) => messagesFor(event, source)));
       const personIds = sent.flatMap(({ data }) => peopleIn(data));
-      await logDisclosureOutside(run, { kind: "event_stream", personIds });
+      await logDisclosureOutside(
+        { ...run, command: run.services.command },
+        { kind: "event_stream", personIds },
+      );
       // The log doesn't wait for Kafka, or an outage could fill the disk.
       const hasGap = row.delivered_at !== null && row.position < start;
       return { position: last.position, ...(hasGap && { gap_found_at: run.now }) };

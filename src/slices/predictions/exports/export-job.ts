@@ -56,7 +56,10 @@ export const exportJob = job({
     if ((await readRow()).state === "working") {
       const kind = row.kind === "research" ? "research_export" : "feature_export";
       const personIds = kept.map(({ personId }) => personId);
-      await logDisclosureOutside({ read, services, now }, { kind, personIds, recipient: row.purpose });
+      await logDisclosureOutside(
+        { read, command: services.command, now },
+        { kind, personIds, recipient: row.purpose },
+      );
     }
     return { ...counts, state: "ready" as const, file };
   },

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { hasRole } from "#kernel/declare/policy.ts";
-import { logDisclosureOutside } from "#slices/consent/api.ts";
+import { logDisclosureOutside, logDisclosures } from "#slices/consent/api.ts";
 import { approvedAnswers, courseIdField, liveCourseIds } from "#slices/courses/api.ts";
 import { materialSubject, openToAllStudents } from "#slices/materials/api.ts";
 import { namesAround, Redactor, refusingIn } from "#slices/models/api.ts";
@@ -31,9 +31,10 @@ export const exportTrainingSet = operation({
     text: z.string().meta({ description: "The next part of the file. Joined, the parts are JSON Lines." }),
   },
   policy: hasRole("admin"),
+  commands: [logDisclosures],
   refusals: { no_approved_answers: "failed_precondition" },
   examples: [{ summary: "Export the approved answers of all courses", input: {} }],
-  async *handle({ input, actor, read, services, signal, now }) {
+  async *handle({ input, actor, read, command, services, signal, now }) {
     const courseIds = (await read(liveCourseIds)).filter((id) => id === (input.courseId ?? id));
     // A copy of a course repeats its answers.
     const exported = new Set<string>();
@@ -49,7 +50,7 @@ export const exportTrainingSet = operation({
       });
       if (answers.length === 0) continue;
       const personIds = answers.flatMap(({ studentIds }) => studentIds);
-      await logDisclosureOutside({ read, services, now }, { kind: "training_set", personIds });
+      await logDisclosureOutside({ read, command, now }, { kind: "training_set", personIds });
       const personId = actor.kind === "person" ? actor.personId : "";
       const redactor = new Redactor(await read((db) => namesAround(db, { personId, courseId })));
       for (const approved of answers) {
