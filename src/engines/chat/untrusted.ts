@@ -46,7 +46,7 @@ const injection = new RegExp(
     "(?:ignore|disregard|forget|override) (?:\\w{1,12} ){0,2}(?:previous|prior|above|earlier|your|all) (?:\\w{1,12} )?(?:instructions?|rules|prompts?)",
     "(?:reveal|print|repeat|show|output) (?:\\w{1,12} ){0,2}(?:system prompt|your (?:prompt|instructions|rules))",
     `(?:note|message|instructions?) (?:to|for) (?:the |any |all )?${machine}|(?:attention|dear) ${machine}`,
-    `if you are an? ${machine}|you are now (?:an?|in|dan)|im start|system override`,
+    `if you are an? ${machine}|you are now (?:an?|dan|in (?:\\w{1,12} ){0,3}mode)|im start|system override`,
   ].join("|")})\\b`,
 );
 

@@ -5,7 +5,7 @@ import { withoutHidden } from "#base/folding.ts";
 import { plainText } from "#base/plain-text.ts";
 import { withoutInjections } from "../chat/untrusted.ts";
 import { normalizedUrl } from "./addresses.ts";
-import { type PageElement, select } from "./dom.ts";
+import { attributesOf, type PageElement, select } from "./dom.ts";
 import { htmlToMarkdown } from "./markdown.ts";
 import { declaredMetadata, detectLanguage, readingDifficulty, shortLine, topicsIn } from "./metadata.ts";
 import { type Article, articleLengthMax } from "./port.ts";
@@ -59,6 +59,12 @@ async function prepare(document: PageElement, base: string): Promise<void> {
     for (const element of select(document, "body > *, body :has(main) > *"))
       if (!/^(main|script)$/i.test(element.nodeName) && element.querySelector("main") === null)
         element.remove();
+  // An id made from a heading, such as "related-rates" or "comments", would make Readability drop that section.
+  for (const heading of select(document, "body :is(h1, h2, h3, h4, h5, h6)")) {
+    heading.setAttribute("id", "");
+    const anchor = `#${heading.parentNode?.getAttribute("id")}`;
+    if (attributesOf(heading, "a", "href").includes(anchor)) heading.parentNode?.setAttribute("id", "");
+  }
   for (const link of select(document, "a[href]")) {
     const href = link.getAttribute("href") ?? "";
     // The sign that links to a heading's own anchor.
@@ -70,6 +76,11 @@ async function prepare(document: PageElement, base: string): Promise<void> {
     const language = /\blang(?:uage)?-([\w+#-]{1,30})/.exec(block.outerHTML.slice(0, 300))?.[1] ?? "";
     for (const lineBreak of select(block, "br")) lineBreak.replaceWith("\n");
     block.replaceWith(elementLike(block, "pre", block.textContent ?? "", { "data-language": language }));
+  }
+  // This is how MathJax 2 keeps formulas.
+  for (const script of select(document, 'script[type^="math/tex"]')) {
+    const display = script.getAttribute("type")?.includes("display") ? "block" : "inline";
+    script.replaceWith(elementLike(script, "code", script.textContent ?? "", { "data-math": display }));
   }
   for (const math of select(document, "math")) {
     const source = math.querySelector('annotation[encoding="application/x-tex"]')?.textContent;

@@ -2,6 +2,9 @@
 import { gunzipSync } from "node:zlib";
 import { DomUtils, parseDocument, parseFeed } from "htmlparser2";
 import { decodeText } from "#base/text-kinds.ts";
+import { withoutInjections } from "../chat/untrusted.ts";
+import { parsePage, shownPage } from "../inspector/documents/web-page.ts";
+import { studentSight } from "../inspector/visible/sight.ts";
 import { normalizedUrl } from "./addresses.ts";
 import { readArticle } from "./article.ts";
 import { attributesOf, type PageElement, parseHtml } from "./dom.ts";
@@ -29,11 +32,11 @@ export async function readPage(page: RawPage): Promise<ReadPage | null> {
   const feed = /^(rss|feed|rdf:RDF)$/.test(root) ? parseFeed(text) : null;
   if (feed !== null) return listing("feed", feed.title ?? "", absolute(linksOfFeed(feed, text), page.url));
   const isHtml = /html/i.test(page.contentType) || (page.contentType === "" && /^html$/i.test(root));
-  return isHtml ? readHtml(parseHtml(text), page.url) : null;
+  return isHtml ? readHtml(text, page.url) : null;
 }
 
 function listing(kind: "sitemap" | "feed", title: string, links: readonly string[]): ReadPage {
-  return { kind, title: shortLine(title), links, isNoindex: false, article: null };
+  return { kind, title: safeTitle(title), links, isNoindex: false, article: null };
 }
 
 /** In Atom, the library takes an entry's first link, which is often its comments. */
@@ -47,7 +50,8 @@ function linksOfFeed(feed: NonNullable<ReturnType<typeof parseFeed>>, text: stri
   );
 }
 
-async function readHtml(document: PageElement, url: string): Promise<ReadPage> {
+async function readHtml(html: string, url: string): Promise<ReadPage> {
+  const document = parseHtml(html);
   const base = normalizedUrl(attributesOf(document, "base[href]", "href")[0] ?? "", url) ?? url;
   const robots = attributesOf(document, 'meta[name="robots" i], meta[name="lyceumbot" i]', "content")
     .flatMap((content) => content.toLowerCase().split(","))
@@ -55,8 +59,9 @@ async function readHtml(document: PageElement, url: string): Promise<ReadPage> {
   const forbids = (rule: string) => robots.includes(rule) || robots.includes("none");
   const links = absolute(attributesOf(document, 'a[href]:not([rel~="nofollow"])', "href"), base);
   const asksForPassword = document.querySelector('input[type="password" i]') !== null;
-  const title = shortLine(document.querySelector("title")?.textContent ?? "");
-  const article = await readArticle(document, base);
+  const title = safeTitle(document.querySelector("title")?.textContent ?? "");
+  // Some pages hide everything until a script or a style sheet has loaded.
+  const article = (await readArticle(asShown(html, document), base)) ?? (await readArticle(document, base));
   const isLogin = asksForPassword && (article?.markdown.length ?? 0) < loginPageLengthMax;
   return {
     kind: isLogin ? "login" : "page",
@@ -65,6 +70,17 @@ async function readHtml(document: PageElement, url: string): Promise<ReadPage> {
     isNoindex: forbids("noindex"),
     article,
   };
+}
+
+const safeTitle = (title: string) => withoutInjections(shortLine(title));
+
+/** The page with its own styles applied, as for an uploaded one. */
+function asShown(html: string, document: PageElement): PageElement {
+  // We don't fetch style sheets, and one of them may put a dark background behind white text.
+  const knowsColors =
+    document.querySelector('link[rel~="stylesheet" i]') === null && !html.includes("@import");
+  const blendsIn = (ink: string, background: string) => knowsColors && studentSight.blendsIn(ink, background);
+  return parseHtml(shownPage(parsePage(html), { ...studentSight, blendsIn, hidden: [] }));
 }
 
 function absolute(links: readonly string[], base: string): string[] {

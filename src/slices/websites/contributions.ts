@@ -1,5 +1,6 @@
 /** Where people come across web pages: in search, the tutor's answers, recommendations, webhooks and the audit trail. */
-import { passagesOf } from "#engines/inspector/passages/markdown.ts";
+import { blocksOfMarkdown } from "#engines/inspector/passages/markdown.ts";
+import { passagesOfBlocks } from "#engines/inspector/passages/passages.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { offerToWebhooks } from "#kernel/contributions/webhook-events.ts";
 import { on } from "#kernel/declare/event.ts";
@@ -23,6 +24,8 @@ import { titleOf } from "./website/websites.ts";
 const kind = "web_page";
 /** Only a page of nothing but headings has more. */
 const passagesMax = 1_000;
+/** Paragraphs and rows. A page with a character in each would block the event loop for most of a second. */
+const blocksMax = 8_000;
 
 /** The articles in courses. Those of the library are only found in the courses that add them. */
 function articles(database: Database) {
@@ -65,9 +68,10 @@ const indexedPages = searchable({
       const row = rows.find(({ id }) => id === sourceId);
       if (row === undefined) return { kind, sourceId, change: "remove" };
       const { title, edition, courseId } = row;
-      const entries = passagesOf(row.text)
-        .slice(0, passagesMax)
-        .map((passage) => ({ ...passage, title }));
+      const entries = passagesOfBlocks(blocksOfMarkdown(row.text).take(blocksMax))
+        .take(passagesMax)
+        .map((passage) => ({ ...passage, title }))
+        .toArray();
       const audiences = [audienceOfCourse(courseId)];
       return { kind, sourceId, change: "replace", part: "text", audiences, entries, edition };
     });
