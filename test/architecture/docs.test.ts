@@ -13,6 +13,7 @@ const besideCode = [
   "src/kernel/jobs",
   "src/kernel/rooms",
   "src/raft",
+  "src/engines",
   "src/engines/peer",
   ...slices.map(({ name }) => `src/slices/${name}`),
 ];
