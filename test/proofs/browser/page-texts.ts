@@ -23,6 +23,8 @@ export function textsOf(page: Page): Promise<PageText[]> {
         const { left, right, width } = box.getBoundingClientRect();
         const isForScreenReaders = clipPath !== "none" || (overflowX !== "visible" && width <= 1);
         if (isForScreenReaders || overflowX === "auto" || overflowX === "scroll") return false;
+        // These are previews, which end with an ellipsis in English too.
+        if (box.matches(".calendar-chip-text, .annotation-facts")) return false;
         const isLimit = overflowX !== "visible" || box.matches("html, .button, .badge, .bar-link");
         if (isLimit && (text.left < left - 2 || text.right > right + 2)) return true;
       }

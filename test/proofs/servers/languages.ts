@@ -1,7 +1,7 @@
 /**
  * Lyceum in each language. It keeps screenshots of the ten main pages in `tmp/languages`, and visits every page in a
  * pseudo-locale to find texts that are cut off or can't be translated. Needs a font with Arabic letters, such as DejaVu Sans.
- * Set `LYCEUM_PROOF_ONLY` to some of `es,de,fr,ar,scans,pseudo` for a part of it.
+ * Set `LYCEUM_PROOF_ONLY` to some of `es,de,fr,ar,scans,pseudo,pseudo-main` for a part of it.
  */
 
 import assert from "node:assert/strict";
@@ -66,13 +66,19 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   for (const language of languages.slice(1).filter(isWanted))
     problems.push(...(await visit(demo, main, { language, isPseudo: false }, print)));
   // The server's texts are in German, whose words are the longest.
-  if (isWanted("pseudo")) problems.push(...(await visit(demo, all, { language: "de", isPseudo: true }, print)));
+  const pseudoPages = isWanted("pseudo") ? all : isWanted("pseudo-main") ? main : [];
+  problems.push(...(await visit(demo, pseudoPages, { language: "de", isPseudo: true }, print)));
   print(`${all.length} pages, ${main.length} of them in each language. The screenshots are in ${folder}.`);
   assert.equal(problems.length, 0, "every text is translated and fits");
 }
 
 /** Opens the pages in a school with this language, and returns what is wrong with them. */
-async function visit(demo: Demo, visits: readonly Visit[], look: { language: Language; isPseudo: boolean }, print: ProofOptions["print"]) {
+async function visit(
+  demo: Demo,
+  visits: readonly Visit[],
+  look: { language: Language; isPseudo: boolean },
+  print: ProofOptions["print"],
+) {
   const { language, isPseudo } = look;
   const { version } = await demo.call<{ version: number }>("rowan", "identity.getSchool", {});
   await demo.call("rowan", "identity.updateSchool", { version, language });
@@ -103,8 +109,7 @@ async function visit(demo: Demo, visits: readonly Visit[], look: { language: Lan
     }
     // A sentence that the server could have translated is in a field that isn't a `serverText`.
     for (const text of answered)
-      if (text.endsWith(".") && translator(language)(text) !== text)
-        report(language, `in English: ${text}`);
+      if (text.endsWith(".") && translator(language)(text) !== text) report(language, `in English: ${text}`);
     await profile.close();
   }
   return [...problems];
@@ -139,7 +144,6 @@ async function readScans(demo: Demo, print: ProofOptions["print"]): Promise<stri
       const file = { path, mediaType: "image/png", fileName: "scan.png" };
       const options = { sentBy: "proof", charactersMax: 1_000, language };
       const read = await textOfFile(createFileInspector(), file, options).catch(String);
-      if (language !== "en") print(read.trim());
       return words.filter((word) => read.includes(word)).length;
     };
     const [own, english] = [await readAs(language), await readAs("en")];
