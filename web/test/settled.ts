@@ -29,8 +29,7 @@ export async function visitSettled(page: Page, path: string): Promise<void> {
   });
 }
 
-/** Waits for the same after any way to get to a page. */
-export async function settledAfter(page: Page, navigate: () => Promise<unknown>): Promise<void> {
+async function settledAfter(page: Page, navigate: () => Promise<unknown>): Promise<void> {
   const open = new Set<Request>();
   let asked = 0;
   const onRequest = (request: Request) => {

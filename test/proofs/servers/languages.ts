@@ -16,7 +16,7 @@ import { textOfFile } from "#engines/inspector/passages/read-file.ts";
 import { translator } from "#engines/translations/translations.ts";
 import { pagesOf } from "../../../web/test/all-pages.ts";
 import { type Demo, openDemo } from "../../../web/test/demo.ts";
-import { openSettled, settledAfter } from "../../../web/test/settled.ts";
+import { openSettled } from "../../../web/test/settled.ts";
 import { textsOf } from "../browser/page-texts.ts";
 import type { ProofOptions } from "../run.ts";
 
@@ -63,11 +63,11 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   assert.equal(main.length, mainPages.length);
 
   const problems = isWanted("scans") ? await readScans(demo, print) : [];
-  for (const language of languages.slice(1).filter(isWanted))
-    problems.push(...(await visit(demo, main, { language, isPseudo: false }, print)));
   // The server's texts are in German, whose words are the longest.
   const pseudoPages = isWanted("pseudo") ? all : isWanted("pseudo-main") ? main : [];
   problems.push(...(await visit(demo, pseudoPages, { language: "de", isPseudo: true }, print)));
+  for (const language of languages.slice(1).filter(isWanted))
+    problems.push(...(await visit(demo, main, { language, isPseudo: false }, print)));
   print(`${all.length} pages, ${main.length} of them in each language. The screenshots are in ${folder}.`);
   assert.equal(problems.length, 0, "every text is translated and fits");
 }
@@ -97,7 +97,7 @@ async function visit(
     for (const { name, path } of ofPerson) {
       const url = new URL(path, demo.url);
       if (isPseudo) url.searchParams.set("locale", "en-XA");
-      await open(page, url);
+      await openSettled(page, url.href);
       for (const width of [390, 1280]) {
         await page.setViewportSize({ width, height: 860 });
         await page.evaluate("new Promise((done) => requestAnimationFrame(() => setTimeout(done)))");
@@ -113,19 +113,6 @@ async function visit(
     await profile.close();
   }
   return [...problems];
-}
-
-/** Goes to a page as a link in the app would, which saves starting the app again. */
-async function open(page: Page, url: URL): Promise<void> {
-  if ((await page.locator(".frame").count()) === 0) return openSettled(page, url.href);
-  await settledAfter(page, async () => {
-    // "Page not found" replaces all of the previous page.
-    for (const address of ["/nowhere", url.href]) {
-      const heading = await page.locator("h1").first().elementHandle();
-      await page.evaluate(`history.pushState(null, "", ${JSON.stringify(address)})`);
-      if (url.pathname !== "/nowhere") await heading?.waitForElementState("hidden");
-    }
-  });
 }
 
 /** Photographs a few lines in each language, and counts the words that are read exactly, with and without the language. */
