@@ -118,6 +118,39 @@ eachCourse("websites", [searchSlice, websitesSlice], (built) => {
     await school.kernel.settle();
   });
 
+  onSqlite().test("a page that a site shows at every address replaces none of its pages", async () => {
+    const pages = {
+      "/coast/": articlePage("Coasts", "They erode.", ["cliffs"]),
+      "/coast/cliffs": articlePage("Cliffs", "Chalk makes them white."),
+      "/lagoon": articlePage("Lagoons", "They are shallow."),
+    };
+    await using site = await serveSite(pages);
+    const whole = await add(built(), `${site.origin}/coast/`);
+    const single = await add(built(), `${site.origin}/lagoon`, { followsLinks: false });
+    const titles = async () =>
+      [...(await whole.pages()), ...(await single.pages())].map(({ title }) => title);
+    const before = await titles();
+    assert.equal(before.length, 3);
+
+    for (const path of Object.keys(pages)) site.pages.delete(path);
+    for (const placeholder of [
+      articlePage("For sale", "Buy this domain."),
+      () => new Response("Back soon"),
+    ]) {
+      site.pages.set("*", placeholder);
+      for (const website of [whole, single]) {
+        await website.check();
+        assert.equal((await website.get()).lastRun?.problem, "server_error");
+      }
+      assert.deepEqual(await titles(), before);
+    }
+
+    site.pages.set("/coast/", articlePage("Shores", "They grow.", ["cliffs"]));
+    site.pages.set("/coast/cliffs", pages["/coast/cliffs"]);
+    await whole.check();
+    assert.deepEqual(await whole.visits(), ["changed /coast/"]);
+  });
+
   onSqlite().test("each bad address fails alone, with its reason", async () => {
     const links = [
       "secret",

@@ -11,6 +11,7 @@ import { requireStorage } from "#slices/courses/api.ts";
 import { type PageHead, pageHeads, rawCopies } from "../pages/pages.ts";
 import { type VisitReason, websiteBytesMax } from "../schema.ts";
 import { inLibrary, type PageContent, type WebsitesTables, type WebsiteVisitsTable } from "../tables.ts";
+import { isPlaceholder } from "./placeholder.ts";
 import type { OpenRun } from "./runs.ts";
 
 export type Finding =
@@ -86,6 +87,8 @@ async function findOnWebsite(tools: Tools, visiting: Visit, saved: PageHead | un
   const known = saved ? { url: saved.final_url, etag: saved.etag, lastModified: saved.last_modified } : null;
   const mayRedirectTo = (url: string) => isStart || website.kind === "feed" || isSameHost(run.start_url, url);
   const fetched = run.mode === "fetch" ? await crawler.download(visit.url, { known, mayRedirectTo }) : null;
+  if (fetched && saved && (await isPlaceholder(fetched, { crawler, read: tools.read, website, saved })))
+    return { is: "failed", reason: "server_error" };
   const raw: RawPage | undefined =
     fetched ??
     (saved && {
