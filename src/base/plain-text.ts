@@ -67,6 +67,12 @@ export function plainInlineText(markdown: string): string {
   return outsideLiterals(markdown, withoutInlineMarks);
 }
 
+/** A Markdown file without its `<!-- comments -->`, which its author's editor hides. Those in code stay. */
+export function withoutComments(markdown: string): string {
+  const parts = new RegExp(String.raw`${literal.source}|^(?: {4}|\t).*|<!--[\s\S]*?(?:-->|(?![\s\S]))`, "gm");
+  return markdown.replace(parts, (part) => (part.startsWith("<!--") && part.endsWith("-->") ? "" : part));
+}
+
 function outsideLiterals(markdown: string, change: (text: string) => string): string {
   const masked = markdown.replace(
     literal,

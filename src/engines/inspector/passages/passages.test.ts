@@ -119,3 +119,16 @@ test("a passage of speech is short, so that its citation opens the recording nea
     ["time=0", "time=25", "time=51"],
   );
 });
+
+test("comments in a Markdown file are left out, except in code", async () => {
+  const lesson =
+    "Write `<!-- one -->`.\n\n```html\n<!-- two -->\n```\n\n    <!-- three -->\n\nStart with <!-- four";
+  const passages = await ofFile(
+    "dunes.md",
+    `# Dunes\nThey move.<!-- secret -->\n\n<!--\nsecret\n\n## Secret part\n-->\n\n## HTML\n${lesson}`,
+  );
+  const text = passages.map(({ heading, body }) => `${heading}\n${body}`).join("\n");
+  assert.doesNotMatch(text, /secret/i);
+  assert.match(text, /They move.*one.*two.*three.*four/s);
+  assert.equal(passages.at(-1)?.place, "heading=2");
+});

@@ -1,4 +1,5 @@
 /** Text files: Markdown, subtitles, tables, source code and plain text. */
+import { withoutComments } from "#base/plain-text.ts";
 import { speechOf } from "#base/subtitles.ts";
 import { languageOf } from "#base/text-kinds.ts";
 import { UnreadableFile } from "../port.ts";
@@ -12,7 +13,7 @@ export async function blocksOfText(text: string, textType: string): Promise<Iter
       "file_broken",
       "This file isn't text. Save it as UTF-8 text and upload it again.",
     );
-  if (textType === "text/markdown") return blocksOfMarkdown(text);
+  if (textType === "text/markdown") return blocksOfMarkdown(withoutComments(text));
   if (textType === "text/csv") return (await tableOf(text)) ?? paragraphsOf(text);
   const language = languageOf(textType);
   if (language !== null) return codeOf(text, language);

@@ -2,6 +2,7 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
+import { withoutComments } from "../../../../src/base/plain-text.ts";
 import { decodeWithDetector } from "../../../../src/base/text-encoding.ts";
 import { textTypeOf } from "../../../../src/base/text-kinds.ts";
 import type { MaterialFile } from "../../contract.ts";
@@ -30,6 +31,8 @@ export interface FileInPageProps {
   readonly title: string;
   /** The description of an image, if there is one. */
   readonly about?: string;
+  /** For materials in Markdown. Graders see all that a student wrote. */
+  readonly hidesComments?: boolean;
   /** Returns a link that hasn't expired. */
   readonly getUrl: () => Promise<string>;
   /** Called when people have read to the end. */
@@ -43,13 +46,16 @@ export function FileInPage({
   kind,
   title,
   about = "",
+  hidesComments = false,
   getUrl,
   onEnd = () => {},
   children,
 }: FileInPageProps) {
   const text = useText();
   if (textTypeOf(file.mediaType, file.fileName) !== null)
-    return <TextInPage file={file} title={title} getUrl={getUrl} onEnd={onEnd} />;
+    return (
+      <TextInPage file={file} title={title} hidesComments={hidesComments} getUrl={getUrl} onEnd={onEnd} />
+    );
   if (kind === "image")
     return <ImageInPage file={file} title={title} about={about} getUrl={getUrl} onEnd={onEnd} />;
   return (
@@ -63,7 +69,13 @@ export function FileInPage({
 
 type PartProps = Required<Pick<FileInPageProps, "file" | "title" | "getUrl" | "onEnd">>;
 
-function TextInPage({ file, title, getUrl, onEnd }: PartProps) {
+function TextInPage({
+  file,
+  title,
+  hidesComments,
+  getUrl,
+  onEnd,
+}: PartProps & { readonly hidesComments: boolean }) {
   const text = useText();
   const isLong = file.bytes > textBytesMax;
   const content = useQuery({
@@ -84,7 +96,7 @@ function TextInPage({ file, title, getUrl, onEnd }: PartProps) {
             {isLong && <Notice>{text("reader.tooLong")}</Notice>}
             <Sheet kind="text">
               {type === "text/markdown" ? (
-                <Markdown source={source} hasAnchors />
+                <Markdown source={hidesComments ? withoutComments(source) : source} hasAnchors />
               ) : type === "text/vtt" ? (
                 <Transcript subtitles={source} />
               ) : (

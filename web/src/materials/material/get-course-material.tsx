@@ -216,6 +216,7 @@ function Reader({ material, contents, isRevisionGone }: ReaderProps) {
               kind={kind}
               title={title}
               about={material.description}
+              hidesComments
               getUrl={getUrl}
               onEnd={reading.finished}
             >
