@@ -13,12 +13,13 @@ export function openDestinations({
   mlflowUrl,
   outboundNetworks,
   outboundProxy: proxy,
+  privateNetworks,
   websiteNetworks,
 }: Config): Pick<Services, "kafka" | "mlflow" | "outbound" | "websiteOutbound"> {
   const address = kafkaUrl === null ? null : parseKafkaUrl(kafkaUrl);
   return {
-    outbound: createOutbound({ networks: outboundNetworks, proxy }),
-    websiteOutbound: createOutbound({ networks: websiteNetworks, proxy, allowsHttp: true }),
+    outbound: createOutbound({ networks: outboundNetworks, privateNetworks, proxy }),
+    websiteOutbound: createOutbound({ networks: websiteNetworks, privateNetworks, proxy, allowsHttp: true }),
     kafka: address === null ? null : createKafkaProducer(address),
     mlflow: mlflowUrl === null ? null : createMlflowClient(mlflowUrl),
   };

@@ -110,6 +110,14 @@ export const settings = {
     fallback: [],
     parse: networks,
   }),
+  privateNetworks: setting<readonly string[]>({
+    name: "private-networks",
+    summary:
+      "Networks that count as private although their addresses are public, such as a campus network. Lyceum only calls the addresses there that are in outbound-networks or website-networks.",
+    takes: "IP addresses or networks such as 198.51.100.0/24, separated by commas",
+    fallback: [],
+    parse: networks,
+  }),
   outboundProxy: setting<string | null>({
     name: "outbound-proxy",
     summary:

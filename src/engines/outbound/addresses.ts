@@ -8,22 +8,25 @@ export interface AddressRules {
   isAllowed(address: string): boolean;
 }
 
-/** `networks` are addresses or CIDR ranges. */
-export function addressRules(networks: readonly string[]): AddressRules {
-  const listed = networks.map((network) => {
+/** Both are addresses or CIDR ranges. `privateNetworks` count as private, although their addresses are public. */
+export function addressRules(networks: readonly string[], privateNetworks: readonly string[]): AddressRules {
+  const isListed = inNetworks(networks);
+  const isPrivate = inNetworks(privateNetworks);
+  // Only plain unicast passes, which also keeps out ranges that wrap an IPv4 address, such as NAT64 and 6to4.
+  return { isListed, isAllowed: (text) => (isPublic(text) && !isPrivate(text)) || isListed(text) };
+}
+
+function inNetworks(networks: readonly string[]): (text: string) => boolean {
+  const ranges = networks.map((network) => {
     if (network.includes("/")) return ipaddr.parseCIDR(network);
     const address = ipaddr.parse(network);
     return [address, address.kind() === "ipv4" ? 32 : 128] as const;
   });
-
-  function isListed(text: string): boolean {
+  return (text) => {
     // `process` turns ::ffff:10.0.0.1 into 10.0.0.1.
     const address = ipaddr.process(text);
-    return listed.some(([base, bits]) => base.kind() === address.kind() && address.match(base, bits));
-  }
-
-  // Only plain unicast passes, which also keeps out ranges that wrap an IPv4 address, such as NAT64 and 6to4.
-  return { isListed, isAllowed: (text) => isPublic(text) || isListed(text) };
+    return ranges.some(([base, bits]) => base.kind() === address.kind() && address.match(base, bits));
+  };
 }
 
 const globalIpv6 = ipaddr.parseCIDR("2000::/3");

@@ -17,6 +17,18 @@ test("private addresses are refused, however they are written", async () => {
     await assert.rejects(closed.request(`https://${host}/`), { kind: "private_address" }, host);
 });
 
+test("a public network that the operator calls private is refused, except for its listed addresses", async () => {
+  const campus = createOutbound({
+    networks: ["93.184.216.34"],
+    privateNetworks: ["93.184.0.0/16", "2606:2800::/32"],
+    addressesOf: async () => ["93.184.1.1"],
+  });
+  for (const host of ["93.184.1.1", "[::ffff:93.184.1.1]", "[2606:2800::1]", "intranet.example"])
+    await assert.rejects(campus.check(`https://${host}/`), { kind: "private_address" }, host);
+  await campus.check("https://93.184.216.34/");
+  await campus.check("https://8.8.8.8/");
+});
+
 test("other protocols, passwords in the address and the internet without TLS are refused", async () => {
   for (const url of ["file:///etc/passwd", "gopher://a.example", "https://a:b@a.example", "nonsense"])
     await assert.rejects(closed.request(url), { kind: "invalid_url" }, url);

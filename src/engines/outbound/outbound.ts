@@ -16,6 +16,8 @@ const statusesWithoutBody = [204, 205, 304];
 export interface OutboundOptions {
   /** The private networks that may be called, also without TLS. */
   readonly networks: readonly string[];
+  /** Networks that count as private, although their addresses are public. */
+  readonly privateNetworks?: readonly string[];
   /** Whether public addresses may be called without TLS. Only for requests that carry nothing secret. */
   readonly allowsHttp?: boolean;
   /** An HTTP proxy for all requests to the public internet: `http://user:password@host:3128`. */
@@ -41,7 +43,7 @@ interface Route {
 
 export function createOutbound(options: OutboundOptions): Outbound {
   const { networks, allowsHttp = false, proxy = null, addressesOf = systemAddresses } = options;
-  const rules = addressRules(networks);
+  const rules = addressRules(networks, options.privateNetworks ?? []);
 
   async function resolve(name: string) {
     const host = name.replace(/^\[|\]$/g, "");
