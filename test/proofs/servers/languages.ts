@@ -157,9 +157,11 @@ function recordAnswers(page: Page): ReadonlySet<string> {
 
 async function problemsOn(page: Page, answered: ReadonlySet<string>, isPseudo: boolean): Promise<string[]> {
   const content = [...answered].join("\n");
+  // A course is named by its code and its title.
+  const isContent = (part: string) => content.includes(part) || content.includes(part.replace(/^\S+ /, ""));
   const problems = (await textsOf(page)).flatMap(({ text, isCutOff }) => {
     // Long titles and names may end with an ellipsis.
-    const parts = text.split(/\s*[·›,:()]\s*/).filter((part) => !content.includes(part));
+    const parts = text.split(/\s*[·›,:()]\s*/).filter((part) => !isContent(part));
     if (parts.length === 0) return [];
     if (isCutOff) return [`cut off: ${text}`];
     const isPlain = isPseudo && !/[[\]~àéîöûçñšý]/.test(text) && parts.some(hasOwnWords);
@@ -182,8 +184,9 @@ const intlWords = new Set(
       [1, 2].map((amount) => amount.toLocaleString("en", { style: "unit", unit, unitDisplay: "long" })),
     ),
     ...Intl.supportedValuesOf("timeZone"),
-    "ago and Lyceum",
-  ].flatMap((text) => text.match(/[a-z]+/gi) ?? []),
+    // React Aria has its own translations of its labels.
+    "ago and Lyceum DropZone",
+  ].flatMap((text) => text.match(/[A-Z]?[a-z]+/g) ?? []),
 );
 
 function hasOwnWords(text: string): boolean {

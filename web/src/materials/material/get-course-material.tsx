@@ -9,6 +9,7 @@ import { Loaded } from "../../frame/loaded.tsx";
 import { useMe } from "../../frame/me.ts";
 import { lazyPart } from "../../lazy-part.ts";
 import { atNode } from "../../nodes.ts";
+import { ContentLanguage } from "../../shared/course/content-language.ts";
 import { isOpen } from "../../shared/course/course-context.ts";
 import { IfOpen, useIsOpen } from "../../shared/course/if-open.tsx";
 import { LockReasons } from "../../shared/course/lock-reasons.tsx";
@@ -180,50 +181,52 @@ function Reader({ material, contents, isRevisionGone }: ReaderProps) {
             />
           </Panel>
         )}
-        <div ref={reader} className="reader-viewer">
-          {isLocked ? (
-            <Locked material={material} />
-          ) : kind === "link" ? (
-            <LinkCard material={material} onOpen={reading.finished} />
-          ) : kind === "page" ? (
-            <PageInPage material={material} onEnd={reading.finished} />
-          ) : file === null ? null : isPdf ? (
-            <PdfReader
-              title={title}
-              bytes={file.bytes}
-              getUrl={getUrl}
-              start={start}
-              onPage={onPage}
-              onOpen={setPdf}
-            />
-          ) : kind === "audio" || kind === "video" ? (
-            <MediaPlayer
-              material={material}
-              isVideo={kind === "video"}
-              getUrl={getUrl}
-              startAt={left ?? 0}
-              place={place}
-              onPlace={reading.at}
-              onEnd={reading.finished}
-            />
-          ) : kind === "document" || kind === "slides" || kind === "sheet" ? (
-            <DocumentInPage material={material} onEnd={reading.finished}>
-              <p className="faint">{`${text(kindKey(kind))} · ${bytesText(file.bytes)}`}</p>
-            </DocumentInPage>
-          ) : (
-            <FileInPage
-              file={file}
-              kind={kind}
-              title={title}
-              about={material.description}
-              hidesComments
-              getUrl={getUrl}
-              onEnd={reading.finished}
-            >
-              <p className="faint">{`${text(kindKey(kind))} · ${bytesText(file.bytes)}`}</p>
-            </FileInPage>
-          )}
-        </div>
+        <ContentLanguage value={course.data?.language}>
+          <div ref={reader} className="reader-viewer">
+            {isLocked ? (
+              <Locked material={material} />
+            ) : kind === "link" ? (
+              <LinkCard material={material} onOpen={reading.finished} />
+            ) : kind === "page" ? (
+              <PageInPage material={material} onEnd={reading.finished} />
+            ) : file === null ? null : isPdf ? (
+              <PdfReader
+                title={title}
+                bytes={file.bytes}
+                getUrl={getUrl}
+                start={start}
+                onPage={onPage}
+                onOpen={setPdf}
+              />
+            ) : kind === "audio" || kind === "video" ? (
+              <MediaPlayer
+                material={material}
+                isVideo={kind === "video"}
+                getUrl={getUrl}
+                startAt={left ?? 0}
+                place={place}
+                onPlace={reading.at}
+                onEnd={reading.finished}
+              />
+            ) : kind === "document" || kind === "slides" || kind === "sheet" ? (
+              <DocumentInPage material={material} onEnd={reading.finished}>
+                <p className="faint">{`${text(kindKey(kind))} · ${bytesText(file.bytes)}`}</p>
+              </DocumentInPage>
+            ) : (
+              <FileInPage
+                file={file}
+                kind={kind}
+                title={title}
+                about={material.description}
+                hidesComments
+                getUrl={getUrl}
+                onEnd={reading.finished}
+              >
+                <p className="faint">{`${text(kindKey(kind))} · ${bytesText(file.bytes)}`}</p>
+              </FileInPage>
+            )}
+          </div>
+        </ContentLanguage>
       </div>
       <Neighbors materialId={materialId} contents={contents} />
     </article>
