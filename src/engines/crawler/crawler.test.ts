@@ -57,6 +57,10 @@ test("a page's own styles hide text, and give it meaning", async () => {
   assert.equal(await endOfArticle(body, styles), "10⁶ by ~~Monday~~");
 });
 
+test("the label of a collapsed part doesn't run into its text", async () => {
+  assert.equal(await endOfArticle("<details><summary>Hint</summary>Divide.</details>"), "Hint\n\nDivide.");
+});
+
 test("text stays if a style sheet that we don't have may show it", async () => {
   const link = '<link rel="stylesheet" href="dark.css">';
   assert.equal(await endOfArticle('<p style="color:#fff">White</p>', link), "White");

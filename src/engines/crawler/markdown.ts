@@ -47,7 +47,7 @@ rule(
   (element) => Boolean(element.getAttribute("data-math")),
   (_, math) => between(math.getAttribute("data-math") === "block" ? "$$" : "$", math.textContent ?? ""),
 );
-rule("layout", named(/^T[DHR]$/), (content) => `\n\n${content}\n\n`);
+rule("layout", named(/^(T[DHR]|DETAILS|SUMMARY)$/), (content) => `\n\n${content}\n\n`);
 rule(
   "table",
   // A table with these inside arranges the page, and its cells become paragraphs.
