@@ -15,7 +15,7 @@ const copiesPerCommand = 50;
 export async function studentCopier({ test, store, matrix }: MeasuredSchool) {
   const studentId = present(matrix.people.student, "the student").id;
   const plans = new Map(test.kernel.registry.slices.flatMap(({ person }) => Object.entries(person.tables)));
-  const owned = (await rowsOf(store, [...plans.keys()])).flatMap(([table, rows]) => {
+  const owned = (await rowsOf(test.kernel.store, [...plans.keys()])).flatMap(([table, rows]) => {
     const plan = plans.get(table);
     const columns = plan === "nobody" ? [] : (plan?.theirs ?? []);
     return rows
