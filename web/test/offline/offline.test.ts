@@ -28,10 +28,20 @@ test("a kept module opens without a network, and a question asked there arrives 
   await page.getByLabel(say("title"), { exact: true }).fill(title);
   await page.getByLabel(say("ask.body")).fill("It's a night train.");
   await page.getByRole("button", { name: say("ask.submit") }).click();
+  // The form goes on to the forum, which must not overtake the click below.
+  await page
+    .getByRole("list", { name: say("outbox.unsent") })
+    .getByText(title)
+    .waitFor();
   await page.getByRole("link", { name: say("outbox.waitingCount", { count: 1 }) }).click();
 
   await profile.setOffline(false);
-  await page.getByRole("list", { name: say("outbox.sent") }).getByText(title).waitFor();
-  const { items } = await demo.call<{ items: { title: string }[] }>("mira", "queries.getQueries", { courseId });
+  await page
+    .getByRole("list", { name: say("outbox.sent") })
+    .getByText(title)
+    .waitFor();
+  const { items } = await demo.call<{ items: { title: string }[] }>("mira", "queries.getQueries", {
+    courseId,
+  });
   assert.equal(items.filter((each) => each.title === title).length, 1);
 });

@@ -262,7 +262,7 @@ async function signOut(_demo: Demo, phone: Phone) {
     .click();
   await phone.page.waitForURL("/sign-in");
   // The device's token only says that this browser has signed in before, for the limits against guessing.
-  const impersonal = /^localStorage lyceum-(device|signed-out|language)$/;
+  const impersonal = /^localStorage lyceum-(device|signed-out|language|school-language)$/;
   assert.deepEqual(
     (await storedOnDevice(phone)).filter((key) => !impersonal.test(key)),
     [],

@@ -1,5 +1,5 @@
 /**
- * A student installs the app, keeps a module, loses the network, restarts her phone, and reads, practices, posts and
+ * A student installs the app, keeps a course's modules, loses the network, restarts her phone, and reads, practices, posts and
  * submits. The node that she used is killed in the meantime. Another one gets everything once, although it's also made
  * to lose its first answer to each command.
  */
@@ -21,7 +21,6 @@ import { appDownloadMsMax, Phone } from "./phone.ts";
 type Ask = <Output>(operation: string, input: JsonObject) => Promise<Output>;
 type List<Item> = { items: Item[] };
 
-const moduleTitle = "Light from the stars";
 const assignmentTitle = "How far is the thumb?";
 const questionTitle = "Does parallax work from a train?";
 const answerText = "About 58 cm, measured between two stations.";
@@ -59,11 +58,14 @@ export async function proveJourney(program: string, print: (line: string) => voi
   let answered = 0;
 
   await step("installs the app", () => install(phone));
-  await step("keeps a module", async () => {
+  await step("keeps the modules of a course", async () => {
     await phone.page.goto(course);
-    const module = phone.page.getByRole("region", { name: moduleTitle });
-    await module.getByRole("button", { name: say("keep.start") }).click();
-    await module.getByText(say("keep.kept")).waitFor({ timeout: appDownloadMsMax });
+    await phone.button("keep.start").first().waitFor();
+    // Between them, they have every kind of material.
+    for (const module of await phone.page.locator(".contents-module").all()) {
+      await module.getByRole("button", { name: say("keep.start") }).click();
+      await module.getByText(say("keep.kept")).waitFor({ timeout: appDownloadMsMax });
+    }
     await phone.look("02-kept");
   });
   await step("starts again without a network, while its node is killed", async () => {
@@ -75,7 +77,7 @@ export async function proveJourney(program: string, print: (line: string) => voi
     await phone.page.getByRole("main").getByText("Measuring the Sky").first().waitFor();
     await phone.look("03-home");
   });
-  await step("reads every material of the module", () => readModule(phone, course));
+  await step("reads every material of the modules", () => readMaterials(phone, course));
   await step("practices", async () => {
     await phone.page.goto(`${course}/practice`);
     await phone.page.getByRole("link", { name: say("practice.start"), exact: true }).click();
@@ -182,16 +184,15 @@ async function install(phone: Phone): Promise<void> {
   await devTools.send("PWA.getOsAppState", { manifestId });
 }
 
-async function readModule(phone: Phone, course: string): Promise<void> {
+async function readMaterials(phone: Phone, course: string): Promise<void> {
   const { page } = phone;
   await page.goto(course);
-  const links = page.getByRole("region", { name: moduleTitle }).locator("a[href*='/materials/']");
+  const links = page.locator(".contents-module a[href*='/materials/']");
   await links.first().waitFor();
   for (const link of await links.all()) {
     await link.click();
     // The text of a PDF, a document or a page, an image, a recording, or why it's locked.
-    const content =
-      ".textLayer span, .document-note, .markdown, .reader-image, .media-player, .empty";
+    const content = ".textLayer span, .document-note, .markdown, .reader-image, .media-player, .empty";
     await page.locator(".reader-viewer").locator(content).first().waitFor({ state: "attached" });
     await phone.until(
       "[...document.images].every((each) => each.naturalWidth > 0) && [...document.querySelectorAll('.media-player')].every((each) => each.readyState > 0)",

@@ -14,6 +14,7 @@ import { type Network, openNetwork } from "./network.ts";
 
 /** The first module comes with the whole app, which takes a while on a busy machine. */
 export const appDownloadMsMax = 240_000;
+const screen = { width: 390, height: 844 };
 
 export class Phone {
   readonly network: Network;
@@ -62,7 +63,7 @@ export class Phone {
   async signIn(who: PersonKey): Promise<void> {
     const { page } = this;
     await page.goto("/sign-in");
-    await page.getByRole("button", { name: people[who].name }).click();
+    await page.getByLabel(say("signIn.email")).fill(people[who].email);
     await page.getByLabel(say("signIn.password")).fill(demoPassword);
     await this.button("signIn.title").click();
     await page.waitForURL("/");
@@ -88,7 +89,8 @@ export class Phone {
     const folder = process.env.SCREENSHOTS;
     if (folder) await this.page.screenshot({ path: join(folder, `${name}.png`), animations: "disabled" });
     assert.deepEqual(await findings(this.page), [], name);
-    assert.equal(await this.page.evaluate("document.documentElement.scrollWidth > innerWidth"), false, name);
+    // Not `innerWidth`, which grows with the page on a phone.
+    assert.equal(await this.page.evaluate("document.documentElement.scrollWidth"), screen.width, name);
   }
 
   /** Runs one step, and says what was on the screen if it fails. */
@@ -97,9 +99,12 @@ export class Phone {
       await run();
     } catch (error) {
       const shown = await this.page.locator("body").innerText().catch(String);
-      throw new Error(`${name}: ${error}\n${this.page.url()} shows:\n${shown.slice(0, 1_500)}\n${this.errors}`, {
-        cause: error,
-      });
+      throw new Error(
+        `${name}: ${error}\n${this.page.url()} shows:\n${shown.slice(0, 1_500)}\n${this.errors}`,
+        {
+          cause: error,
+        },
+      );
     }
     print(name);
   }
@@ -116,7 +121,7 @@ export class Phone {
       executablePath: this.#program,
       // Installing an app also makes a shortcut for it in the home folder.
       env: { ...process.env, HOME: this.#folder, XDG_DATA_HOME: this.#folder },
-      viewport: { width: 390, height: 844 },
+      viewport: screen,
       isMobile: true,
       hasTouch: true,
       reducedMotion: "reduce",

@@ -12,8 +12,9 @@ interface NotArrivedProps {
   readonly timeZone: string;
 }
 
-export function NotArrived({ entry, terms: { dueAt }, timeZone }: NotArrivedProps) {
+export function NotArrived({ entry, terms, timeZone }: NotArrivedProps) {
   const text = useText();
+  const { dueAt } = terms;
   const notice = useRef<HTMLDivElement>(null);
   // It replaces a form that was much taller.
   useEffect(() => {
@@ -23,7 +24,7 @@ export function NotArrived({ entry, terms: { dueAt }, timeZone }: NotArrivedProp
     <div ref={notice}>
       <Notice tone={entry.problem === null ? "warm" : "danger"} title={text("submit.notArrived")}>
         <p>{text(entry.problem === null ? "submit.notArrivedHint" : "submit.notArrivedRefused")}</p>
-        {dueAt !== null && (
+        {dueAt !== null && terms.window !== "closed" && (
           <p>
             {text(dueAt < Date.now() ? "submit.notArrivedLate" : "submit.notArrivedDue", {
               when: dateTimeIn(dueAt, timeZone),

@@ -22,7 +22,11 @@ export function saveApp(): Promise<void> {
     const { needed, optional } = (await list.json()) as AppFiles;
     const html = new DOMParser().parseFromString(await shell.clone().text(), "text/html");
     // During an upgrade, the two can come from nodes of different releases.
-    if (!needed.includes(html.querySelector("script[src]")?.getAttribute("src") ?? "")) throw offline();
+    const scripts = Array.from(
+      html.querySelectorAll("script[src]"),
+      (each) => each.getAttribute("src") ?? "",
+    );
+    if (scripts.length === 0 || !scripts.every((path) => needed.includes(path))) throw offline();
     if (!isOwnerHere()) return;
 
     const cache = await caches.open(cacheNames.app);
