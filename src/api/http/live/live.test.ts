@@ -229,7 +229,8 @@ test("a node that is behind the client catches up, instead of reporting a gap", 
   const page = await connect({ listen: [{ topic: room }] });
   const { seq } = await page.gets({ type: "listening" });
   const after = seq.replace(/^\d+/, (position) => String(Number(position) + 1));
-  const read = kernel.store.read.bind(kernel.store);
+  // The kernel's store is a proxy, and the mock replaces the method behind it.
+  const read: Store["read"] = Object.getOwnPropertyDescriptor(kernel.store, "read")?.value;
   const readLate: Store["read"] = async (work, options) => {
     if (options?.strong) await say("1", "b");
     return read(work, options);
