@@ -8,8 +8,6 @@ export interface MarkGiven {
   readonly markerId: string;
 }
 
-const otherOf = { first: "second", second: "first" } as const;
-
 /** The place of the grade that `markerId` gives now. Refuses people who can't grade this, or can't yet. */
 export function placeFor(
   markerId: string,
@@ -64,7 +62,7 @@ export function requireBothMarks(
     if (mark === undefined || mark.attempt < attempt)
       throw new Refusal(
         "marks_missing",
-        `The ${place} grader hasn't graded ${mark === undefined ? "this submission" : "the latest attempt"} yet, so there is nothing to agree on with the ${otherOf[place]}.`,
+        `The ${place === "first" ? "first" : "second"} grader hasn't graded ${mark === undefined ? "this submission" : "the latest attempt"} yet, so there is nothing to agree on with the ${place === "first" ? "second" : "first"}.`,
         { kind: "failed_precondition" },
       );
   }

@@ -89,7 +89,7 @@ async function mergeTwoMarkers(
       await note(step, works, {
         ...replaced,
         ...{ from_hundredths: null, raw_hundredths: null, late_percent: 0 },
-        reason: `Two accounts of this person were merged. This is the ${mark.place} grader's grade for the older submission.`,
+        reason: `Two accounts of this person were merged. This is the ${mark.place === "first" ? "first" : "second"} grader's grade for the older submission.`,
       });
     }
     await tx

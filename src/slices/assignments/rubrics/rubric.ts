@@ -39,16 +39,14 @@ export function bestOf(criteria: readonly Criterion[]): number {
 
 /** Refuses duplicates in a rubric, and best levels that don't add up to the assignment's points. */
 export function requireSound(criteria: readonly Criterion[], hundredthsMax: number): void {
-  const byTitle = ({ title }: { readonly title: string }) => `named “${title}”`;
-  refuseTwice(criteria, "criteria", "criterion", byTitle);
+  refuseTwice(criteria, "criteria", ({ title }) => `There is already a criterion named “${title}”.`);
   criteria.forEach(({ levels }, at) => {
-    refuseTwice(levels, `criteria.${at}.levels`, "level of this criterion", byTitle);
-    refuseTwice(
-      levels,
-      `criteria.${at}.levels`,
-      "level of this criterion",
-      ({ hundredths }) => `with the same points (${fromHundredths(hundredths)})`,
-    );
+    const field = `criteria.${at}.levels`;
+    refuseTwice(levels, field, ({ title }) => `There is already a level of this criterion named “${title}”.`);
+    refuseTwice(levels, field, ({ hundredths }) => {
+      const points = fromHundredths(hundredths);
+      return `There is already a level of this criterion with the same points (${points}).`;
+    });
   });
   const best = bestOf(criteria);
   if (criteria.length > 0 && best !== hundredthsMax)
@@ -59,17 +57,12 @@ export function requireSound(criteria: readonly Criterion[], hundredthsMax: numb
     );
 }
 
-/** Refuses two items that `trait` describes with the same words. */
-function refuseTwice<Each>(
-  list: readonly Each[],
-  field: string,
-  what: string,
-  trait: (each: Each) => string,
-): void {
+/** Refuses two items that would get the same `refusal`. */
+function refuseTwice<Each>(list: readonly Each[], field: string, refusal: (each: Each) => string): void {
   const seen = new Set<string>();
   list.forEach((each, at) => {
-    const key = trait(each).normalize("NFC").toLowerCase();
-    if (seen.has(key)) throw invalidField(`${field}.${at}`, `There is already a ${what} ${trait(each)}.`);
+    const key = refusal(each).normalize("NFC").toLowerCase();
+    if (seen.has(key)) throw invalidField(`${field}.${at}`, refusal(each));
     seen.add(key);
   });
 }

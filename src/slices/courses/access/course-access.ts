@@ -64,18 +64,31 @@ export function takesPart(access: CourseAccess): boolean {
   return teaches(access) || studies(access);
 }
 
+/** Whole sentences, so that they can be translated. */
+const resultRefusals = {
+  grades: {
+    notOwn: "You can only see your own grades.",
+    noStudent: "You teach this course and have no grades in it. Choose a student.",
+  },
+  progress: {
+    notOwn: "You can only see your own progress.",
+    noStudent: "You teach this course and have no progress in it. Choose a student.",
+  },
+  skills: {
+    notOwn: "You can only see your own skills.",
+    noStudent: "You teach this course and have no skills in it. Choose a student.",
+  },
+} as const;
+
 /** Whether someone may see `what` one student has achieved: students their own, and instructors everyone's. */
 export function decideResults(
   access: CourseAccess,
-  what: string,
+  what: keyof typeof resultRefusals,
   { isOwn, studentId }: { readonly isOwn: boolean; readonly studentId: string | undefined },
 ): Decision {
   if (isOwn && studies(access)) return allow;
-  if (!teaches(access)) return denyForbidden(`You can only see your own ${what}.`);
-  return allowIf(
-    studentId !== undefined,
-    `You teach this course and have no ${what} in it. Choose a student.`,
-  );
+  if (!teaches(access)) return denyForbidden(resultRefusals[what].notOwn);
+  return allowIf(studentId !== undefined, resultRefusals[what].noStudent);
 }
 
 /** Outsiders hear that the `noun` doesn't exist, whatever a rule has decided. Even "forbidden" would tell too much. */

@@ -46,7 +46,10 @@ export const reviewDraft = operation({
     if (edited !== undefined && decision !== "accept")
       throw invalidField("item", "Only send a question when you accept it.");
     if (row.state !== "waiting" && decision !== "undo")
-      throw new Refusal("already_reviewed", `This question was already ${row.state}. Undo that first.`);
+      throw new Refusal(
+        "already_reviewed",
+        `This question was already ${row.state === "accepted" ? "accepted" : "rejected"}. Undo that first.`,
+      );
     const item: NewItem = edited ?? JSON.parse(row.item);
     let itemId = edited === undefined ? row.item_id : null;
     if (itemId === null && state === "accepted")

@@ -14,7 +14,7 @@ export const tracingModel: TrainableModel<Weights> = {
   title: translatable("Skill mastery"),
   description:
     "Forecasts whether a student's next answer will be right, for their skill map and the class dashboard.",
-  exampleNoun: "answers",
+  exampleNoun: translatable("answers"),
   format: 1,
   featureNames: features.map(({ name }) => name),
   parametersSchema: Weights,

@@ -92,8 +92,9 @@ function OwnResult({ game }: { readonly game: Game }) {
           <p>
             {text("games.ownResult", {
               points: own.points.toLocaleString(locale),
+              count: own.points,
               correct: own.correct,
-              count,
+              total: count,
             })}
           </p>
         </>

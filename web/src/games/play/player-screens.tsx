@@ -37,7 +37,7 @@ export function PlayerScreen(props: PlayerScreenProps) {
         <span className="board-name" dir="auto">
           {player.name}
         </span>
-        <b>{text("play.points", { points: pointsText(player.points) })}</b>
+        <b>{text("play.points", { points: pointsText(player.points), count: player.points })}</b>
       </footer>
     </>
   );
@@ -175,7 +175,10 @@ export function Standings({
         <p id="lead" className="own-place">
           <b>{text("play.place", { place: player.place, count: player.playerCount })}</b>
           {!isFinal &&
-            text(player.behind === 0 ? "play.leading" : "play.behind", { points: pointsText(player.behind) })}
+            text(player.behind === 0 ? "play.leading" : "play.behind", {
+              points: pointsText(player.behind),
+              count: player.behind,
+            })}
         </p>
       )}
       {isFinal && <Podium top={stage.top} />}
