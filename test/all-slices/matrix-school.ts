@@ -669,7 +669,6 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       exportTrainingSet: {},
       listCourseAnswers: { courseId },
     },
-    predictions: await predictionInputs(kernel, school.admin.id),
     lti: await ltiInputs(kernel, school, courseId),
     rosters: await rosterInputs(kernel, school, courseId),
     consent: await consentInputs(kernel, school, courseId),
@@ -690,6 +689,8 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     classes: await classInputs(kernel, school, courseId),
     practice: await practiceInputs(kernel, school, { courseId, materialId }),
     skills: await skillInputs(kernel, school, courseId),
+    // Last, because a student who turns off personalization stops the exports so far.
+    predictions: await predictionInputs(kernel, school.admin.id),
   } satisfies Record<string, Record<string, JsonObject>>;
 
   const inputs: Record<string, () => JsonObject> = {};
