@@ -434,7 +434,7 @@ function gradeClass(built: () => BuiltCourse): void {
     const { itemId } = await buildItem(built(), { type: "file_upload", text: seasons.title });
     const workId = await buildQuiz(built(), [{ itemId }]);
     const attemptId = await buildAttempt(built(), workId, { isOpen: true });
-    const page = Buffer.from("<style>i { color: white }</style><p>Heat. <i>The axis is tilted.</i>");
+    const page = Buffer.from("<link rel=stylesheet href=hide.css><p>Heat. <i>The axis is tilted.</i>");
     const uploadId = await school.upload(`person:${author.id}`, "work.html", page);
     const { fileId } = await school.must<{ fileId: string }>(author.token, "quizzes.addAnswerFile", {
       attemptId,
