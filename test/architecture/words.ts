@@ -38,14 +38,18 @@ export function serverTexts(): Text[] {
 /** The paragraphs of the documents, without code. */
 export function documentTexts(): Text[] {
   const files = [...filesOf("*.md"), ...filesOf("docs/{*,!(reports)/*}.md"), ...filesOf("src/**/README.md")];
-  return files
-    .filter(({ file }) => !["docs/style.md", "docs/glossary.md"].includes(file))
-    // These list the terms of other languages.
-    .filter(({ file }) => !/^docs\/translating\/[a-z]{2}\.md$/.test(file))
-    .flatMap(({ file, source }) => {
-      const prose = source.replaceAll(/```[\s\S]*?```|`[^`\n]*`/g, (code) => code.replaceAll(/[^\n]/g, " "));
-      return prose.split("\n").map((text, at) => ({ place: `${file}:${at + 1}`, text }));
-    });
+  return (
+    files
+      .filter(({ file }) => !["docs/style.md", "docs/glossary.md"].includes(file))
+      // These list the terms of other languages.
+      .filter(({ file }) => !/^docs\/translating\/[a-z]{2}\.md$/.test(file))
+      .flatMap(({ file, source }) => {
+        const prose = source.replaceAll(/```[\s\S]*?```|`[^`\n]*`/g, (code) =>
+          code.replaceAll(/[^\n]/g, " "),
+        );
+        return prose.split("\n").map((text, at) => ({ place: `${file}:${at + 1}`, text }));
+      })
+  );
 }
 
 /** The comments of the code, line by line. */

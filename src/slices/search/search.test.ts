@@ -239,9 +239,20 @@ eachCourse("search", slices, (built) => {
 
   onSqlite().test("a page has its printed number, an exponent stays one, and a guessed encoding is named", async () => {
     const { test: kernel, people, course } = built();
-    const page = [[60, 100, "Erythrocytes: 10"], [140, 96, "6", 7]] as const;
-    await addFile(built(), "blood.pdf", printedPdf([page], "/PageLabels << /Nums [0 << /S /D /St 942 >>] >>"));
-    const { materialId } = await addFile(built(), "lakes.txt", Buffer.from("Le lac Léman à Genève", "latin1"));
+    const page = [
+      [60, 100, "Erythrocytes: 10"],
+      [140, 96, "6", 7],
+    ] as const;
+    await addFile(
+      built(),
+      "blood.pdf",
+      printedPdf([page], "/PageLabels << /Nums [0 << /S /D /St 942 >>] >>"),
+    );
+    const { materialId } = await addFile(
+      built(),
+      "lakes.txt",
+      Buffer.from("Le lac Léman à Genève", "latin1"),
+    );
     await settle(built());
     const [place] = (await ask(built(), "student", "erythrocytes")).items[0]?.places ?? [];
     assert.deepEqual([place?.place, place?.page], ["page=1&label=942", 1]);
@@ -251,7 +262,10 @@ eachCourse("search", slices, (built) => {
       "search.getCourseIndex",
       { courseId: course.courseId, kind: "material" },
     );
-    assert.match(sources.find(({ sourceId }) => sourceId === materialId)?.problem ?? "", /read as windows-1252/);
+    assert.match(
+      sources.find(({ sourceId }) => sourceId === materialId)?.problem ?? "",
+      /read as windows-1252/,
+    );
     assert.equal((await found(built(), "student", "Léman")).length, 1);
   });
 

@@ -51,9 +51,15 @@ export const badFiles: readonly BadFile[] = [
     read,
     { gnomon: "heading=1", stolen: null },
   ),
-  file("CSV from Excel, not UTF-8", "a.csv", () => Buffer.from("Town;Lake\r\nGenève;Léman", "latin1"), /read as windows-1252/, {
-    Léman: "line=2",
-  }),
+  file(
+    "CSV from Excel, not UTF-8",
+    "a.csv",
+    () => Buffer.from("Town;Lake\r\nGenève;Léman", "latin1"),
+    /read as windows-1252/,
+    {
+      Léman: "line=2",
+    },
+  ),
   file(
     "Office container for passwords and old formats",
     "a.docx",

@@ -1,8 +1,8 @@
 /** A calendar item in a list. Instructors can edit and remove events. */
 
-import { language } from "../language.ts";
 import { isolated } from "../../../src/base/languages.ts";
 import { useCommand } from "../data.ts";
+import { language } from "../language.ts";
 import { zoneName } from "../shared/dates/local-time.ts";
 import { PlaceLink } from "../shared/links/place-link.tsx";
 import { Menu } from "../ui/menu.tsx";

@@ -227,14 +227,14 @@ function ConnectionBanner() {
   return (
     <div role="status">
       <OfflineBanner>
-<OtherNodes />
-</OfflineBanner>
-        {state !== "fine" && !isOffline && (
-          <p className="connection">
-            {text(`connection.${state}`)}
-            {(state === "moved" || state === "lost") && <OtherNodes />}
-          </p>
-        )}
+        <OtherNodes />
+      </OfflineBanner>
+      {state !== "fine" && !isOffline && (
+        <p className="connection">
+          {text(`connection.${state}`)}
+          {(state === "moved" || state === "lost") && <OtherNodes />}
+        </p>
+      )}
     </div>
   );
 }

@@ -4,10 +4,10 @@
  * whose grade it is.
  */
 
-import { keyInReadingOrder } from "../ui/reading-order.ts";
 import { type ClipboardEvent, type KeyboardEvent, useEffect, useRef } from "react";
 import { Button as AriaButton } from "react-aria-components/Button";
 import { percentText, pointsText } from "../shared/numbers.ts";
+import { keyInReadingOrder } from "../ui/reading-order.ts";
 import { type Text, useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
 import { beginsTyping, moveBy, readPasted, type Spot } from "./cell-text.ts";

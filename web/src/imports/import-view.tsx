@@ -1,11 +1,12 @@
 /** What every import shows: that it's being read, its preview, its progress, and its result. */
-import { listText } from "../ui/list-text.ts";
+
 import { Link } from "@tanstack/react-router";
 import { type ReactNode, useState } from "react";
 import type { ReadOutput } from "../contract.ts";
 import { JobProgress } from "../job.tsx";
 import { Button } from "../ui/button.tsx";
 import { gatherCsv, saveCsv } from "../ui/csv-pieces.ts";
+import { listText } from "../ui/list-text.ts";
 import { ErrorNotice, Notice } from "../ui/notice.tsx";
 import { Badge, type Tone } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";

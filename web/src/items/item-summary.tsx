@@ -1,11 +1,12 @@
 /** A question with its key and feedback, for people who teach. */
-import { percentText } from "../shared/numbers.ts";
+
 import type { ReactNode } from "react";
 import { useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
 import { Markdown } from "../shared/markdown/markdown.tsx";
 import { imageUrlOf } from "../shared/markdown/markdown-image.tsx";
 import { ShortText } from "../shared/markdown/short-text.tsx";
+import { percentText } from "../shared/numbers.ts";
 import { Icon } from "../ui/icon.tsx";
 import { Badge } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";

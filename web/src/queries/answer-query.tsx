@@ -1,6 +1,5 @@
 /** The form for an answer, a follow-up or a reply. The browser keeps the draft until it's sent. */
 
-import { listText } from "../ui/list-text.ts";
 import { useEffect, useRef, useState } from "react";
 import { AttachmentsField } from "../attachments/attachments-field.tsx";
 import { CallError } from "../client.ts";
@@ -11,6 +10,7 @@ import type { SurfaceHandle } from "../shared/editor/surface.ts";
 import { Button } from "../ui/button.tsx";
 import { Checkbox } from "../ui/forms/choices.tsx";
 import { Form } from "../ui/forms/form.tsx";
+import { listText } from "../ui/list-text.ts";
 import { Menu } from "../ui/menu.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { useText } from "../ui/text.ts";

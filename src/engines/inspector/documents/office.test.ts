@@ -214,6 +214,11 @@ test("code keeps its indentation in every format", async () => {
   assert.equal(await word(inWord.join("")), code);
   const onSlide = lines.map((line) => slideRun(line, "", '<a:latin typeface="Courier New"/>'));
   assert.equal(await shown(presentation(shape(onSlide)), "pptx"), code);
-  const open = lines.map((line) => `<text:p text:style-name="C">${line.replace("    ", '<text:s text:c="4"/>')}</text:p>`);
-  assert.equal(await shown(openDocument("text", open.join(""), style("C", 'style:font-name="Liberation Mono"')), "odt"), code);
+  const open = lines.map(
+    (line) => `<text:p text:style-name="C">${line.replace("    ", '<text:s text:c="4"/>')}</text:p>`,
+  );
+  assert.equal(
+    await shown(openDocument("text", open.join(""), style("C", 'style:font-name="Liberation Mono"')), "odt"),
+    code,
+  );
 });

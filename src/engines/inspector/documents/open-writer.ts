@@ -1,7 +1,16 @@
 /** Writes the content of an OpenDocument text, cell or frame as HTML. */
 import { inFont, isMonospaceFont } from "../passages/formatting.ts";
 import type { Viewer } from "../visible/sight.ts";
-import { codeLineCharactersMax, element, escaped, imageTypeOf, imageWriter, isShownImage, tableCell, withLooks } from "./html.ts";
+import {
+  codeLineCharactersMax,
+  element,
+  escaped,
+  imageTypeOf,
+  imageWriter,
+  isShownImage,
+  tableCell,
+  withLooks,
+} from "./html.ts";
 import { ListCounter, listItem, numberIn } from "./list-labels.ts";
 import { noteOf } from "./objects.ts";
 import { openObject } from "./open-objects.ts";
@@ -90,7 +99,10 @@ export class OpenWriter {
       case "p": {
         const level = this.#styles.headingLevel(attributeOf(node, "style-name"));
         const plain = this.#isCode(node, around) ? "pre" : "p";
-        return element(level === null || around.isInner ? plain : `h${level}`, await this.inline(node, around));
+        return element(
+          level === null || around.isInner ? plain : `h${level}`,
+          await this.inline(node, around),
+        );
       }
       case "list":
         return this.#list(node, this.#outerList(node), around);
@@ -125,7 +137,11 @@ export class OpenWriter {
       .map((each) => (typeof each === "string" ? styles : [attributeOf(each, "style-name"), ...styles]))
       .map((names) => this.#styles.property(names, "text", "font-name"));
     const lines = 1 + allIn(paragraph, "line-break").length;
-    return fonts.length > 0 && fonts.every(isMonospaceFont) && textIn(paragraph).length <= codeLineCharactersMax * lines;
+    return (
+      fonts.length > 0 &&
+      fonts.every(isMonospaceFont) &&
+      textIn(paragraph).length <= codeLineCharactersMax * lines
+    );
   }
 
   #isHidden(node: Xml): boolean {

@@ -39,7 +39,9 @@ export function spellOutFormatting(node: Xml, styles: WordStyles, around: readon
 /** Indentation means something in code, and only a monospace font tells that it is code. */
 function isCode(paragraph: Xml, styles: WordStyles, own: readonly Xml[]): boolean {
   const runs = childrenOf(paragraph, "r").filter((run) => textIn(run).trim() !== "");
-  const isListed = [paragraph, ...own].some((each) => descend(each, "pPr", "numPr") ?? descend(each, "pPr", "outlineLvl"));
+  const isListed = [paragraph, ...own].some(
+    (each) => descend(each, "pPr", "numPr") ?? descend(each, "pPr", "outlineLvl"),
+  );
   return (
     runs.length > 0 &&
     !isListed &&

@@ -6,7 +6,12 @@ import { redrawnWord } from "./word-drawings.ts";
 import { codeStyle } from "./word-formatting.ts";
 
 /** Mammoth uses the meaning of styles, not their look. These are the ones it doesn't know. */
-const styleMap = ["p[style-name='Title'] => h1:fresh", "p[style-name='Subtitle'] => p > em:fresh", "u => u", `p.${codeStyle} => pre:separator('\\n')`];
+const styleMap = [
+  "p[style-name='Title'] => h1:fresh",
+  "p[style-name='Subtitle'] => p > em:fresh",
+  "u => u",
+  `p.${codeStyle} => pre:separator('\\n')`,
+];
 
 export const readWord: ReadFormat = async (document) => {
   const write = imageWriter();

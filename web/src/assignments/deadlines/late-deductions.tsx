@@ -1,8 +1,9 @@
 /** After the dates or the late policy change, shows whose grades would change and recalculates them. */
-import { percentText } from "../../shared/numbers.ts";
+
 import { useState } from "react";
 import { useCommand, usePages } from "../../data.ts";
 import { pointsText } from "../../shared/grading/points-text.ts";
+import { percentText } from "../../shared/numbers.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";

@@ -1,6 +1,7 @@
 /** The files that an assignment accepts, in words and for the file dialog. */
-import { listText } from "../../ui/list-text.ts";
+
 import type { Assignment } from "../../contract.ts";
+import { listText } from "../../ui/list-text.ts";
 import { bytesText } from "../../ui/pieces.tsx";
 import type { text as textOf } from "../../ui/text.ts";
 

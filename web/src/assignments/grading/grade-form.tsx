@@ -2,7 +2,6 @@
  * The form for points, rubric levels and feedback. Nothing typed is lost, even if two people grade at the same time.
  */
 
-import { listText } from "../../ui/list-text.ts";
 import { type KeyboardEvent, useState } from "react";
 import { CallError } from "../../client.ts";
 import type { CommandInput, SubmissionToGrade, SubmittedWork } from "../../contract.ts";
@@ -27,6 +26,7 @@ import { Checkbox } from "../../ui/forms/choices.tsx";
 import { DraftLine, useKeptState } from "../../ui/forms/draft.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Icon } from "../../ui/icon.tsx";
+import { listText } from "../../ui/list-text.ts";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
 import { GradeConflict } from "./grade-conflict.tsx";

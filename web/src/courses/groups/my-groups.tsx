@@ -1,9 +1,10 @@
 /** A student's own groups. If sign-up is open, they can choose or leave one. */
-import { listText } from "../../ui/list-text.ts";
+
 import { useCommand, usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
 import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
+import { listText } from "../../ui/list-text.ts";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { Badge, dateTimeText, EmptyState } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";

@@ -1,5 +1,5 @@
 /** An import of people: first its preview, then its progress and result. */
-import { listText } from "../../ui/list-text.ts";
+
 import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
 import { command, read } from "../../client.ts";
@@ -17,6 +17,7 @@ import {
 import { hasLines, PersonLines } from "../../imports/person-lines.tsx";
 import { useJob } from "../../job.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
+import { listText } from "../../ui/list-text.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";

@@ -1,8 +1,9 @@
 /** What a merge will do. Admins type the name to confirm it. */
-import { listText } from "../../ui/list-text.ts";
+
 import { useState } from "react";
 import type { Person, ReadOutput } from "../../contract.ts";
 import { useCommand, useRead } from "../../data.ts";
+import { listText } from "../../ui/list-text.ts";
 import "../../courses/messages.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { Button } from "../../ui/button.tsx";

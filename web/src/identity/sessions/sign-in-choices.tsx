@@ -1,7 +1,8 @@
 /** The parts of the sign-in page that only some schools have. They load when needed, to keep the page small. */
-import { listText } from "../../ui/list-text.ts";
+
 import type { ReadOutput, School } from "../../contract.ts";
 import { Button } from "../../ui/button.tsx";
+import { listText } from "../../ui/list-text.ts";
 import { useText } from "../../ui/text.ts";
 import "../../shared/gate/gate-messages.ts";
 

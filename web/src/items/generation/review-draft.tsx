@@ -1,5 +1,5 @@
 /** One draft at a time, next to its source. Single keys decide, but only while the focus is here (WCAG 2.1.4). */
-import { keyInReadingOrder } from "../../ui/reading-order.ts";
+
 import { type KeyboardEvent, useEffect, useRef, useState } from "react";
 import type { CommandInput, ReadOutput } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
@@ -9,6 +9,7 @@ import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { Badge } from "../../ui/pieces.tsx";
+import { keyInReadingOrder } from "../../ui/reading-order.ts";
 import { useText } from "../../ui/text.ts";
 import { ItemEditor } from "../editor/item-editor.tsx";
 import { ItemSummary } from "../item-summary.tsx";

@@ -1,11 +1,12 @@
 /** Chooses the materials that questions or slides are made from. */
-import { listText } from "../../ui/list-text.ts";
+
 import { useState } from "react";
 import { usePages, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { useKeptField } from "../../ui/forms/kept-field.tsx";
+import { listText } from "../../ui/list-text.ts";
 import { useText } from "../../ui/text.ts";
 import { useWhole } from "./use-whole.ts";
 import "../messages.ts";

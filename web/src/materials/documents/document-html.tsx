@@ -2,8 +2,9 @@
  * Shows the text of an office document. Only the elements listed below are ever created, so safety doesn't depend on
  * the server's cleaning alone.
  */
-import { useContentLanguage } from "../../shared/course/content-language.ts";
+
 import { createElement, Fragment, type ReactNode } from "react";
+import { useContentLanguage } from "../../shared/course/content-language.ts";
 import { headingLevels } from "../../shared/markdown/heading-levels.ts";
 import "../../shared/markdown/markdown.css";
 
@@ -31,7 +32,11 @@ export function DocumentHtml({ html, isSlides }: { readonly html: string; readon
   const language = useContentLanguage();
   const { body } = new DOMParser().parseFromString(html, "text/html");
   const state = { isSlides, headings: 0, levelOf: headingLevels() };
-  return createElement("div", { className: "markdown prose document", ...language }, ...childrenOf(body, state));
+  return createElement(
+    "div",
+    { className: "markdown prose document", ...language },
+    ...childrenOf(body, state),
+  );
 }
 
 interface State {
@@ -74,7 +79,8 @@ function elementOf(node: Node, state: State): ReactNode {
       </div>
     );
   // The corner of a table names nothing.
-  if (name === "th" && node.textContent?.trim() === "") return createElement("td", attributesOf(node, name), ...inner);
+  if (name === "th" && node.textContent?.trim() === "")
+    return createElement("td", attributesOf(node, name), ...inner);
   const label = name === "li" ? node.getAttribute("data-label") : null;
   // The list's own numbers, such as "b)" or "2.1".
   const style = label === null ? undefined : { listStyleType: JSON.stringify(`${label} `) };

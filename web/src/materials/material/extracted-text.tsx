@@ -62,8 +62,9 @@ function Passages({ courseId, materialId }: Readonly<Record<"courseId" | "materi
           <EmptyState icon="file" title={text("extracted.none")} hint={text("extracted.noneHint")} />
         ) : (
           <ol className="extracted-passages" aria-label={text("extracted.title")}>
-            {items.map((passage, at) => (
-              <PassageItem key={at} passage={passage} materialId={materialId} />
+            {/* A passage has no id other than its position in the file. */}
+            {[...items.entries()].map(([position, passage]) => (
+              <PassageItem key={position} passage={passage} materialId={materialId} />
             ))}
           </ol>
         )

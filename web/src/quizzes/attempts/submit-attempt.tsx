@@ -1,9 +1,10 @@
 /** All questions of an open attempt at a glance, and the button that submits it. */
-import { listText } from "../../ui/list-text.ts";
+
 import { useState } from "react";
 import { useCommand } from "../../data.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
+import { listText } from "../../ui/list-text.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
 import type { Entry } from "./answer-queue.ts";
@@ -44,7 +45,10 @@ export function Overview({ sitting: { attemptId, queue }, entries, isUploading }
   }
   function warning(about: "Unanswered" | "Flagged" | "Unsaved", applies: (entry: Entry) => boolean) {
     const numbers = entries.filter(applies).map(({ answer }) => answer.position + 1);
-    const title = text(`take.submit${about}`, { count: numbers.length, numbers: listText(numbers.map(String)) });
+    const title = text(`take.submit${about}`, {
+      count: numbers.length,
+      numbers: listText(numbers.map(String)),
+    });
     return numbers.length > 0 && <Notice tone="warm" title={title} />;
   }
   return (

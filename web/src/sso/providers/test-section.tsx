@@ -1,9 +1,10 @@
 /** A test run: which claims arrive, and what a real sign-in would do with them. */
-import { listText } from "../../ui/list-text.ts";
+
 import type { ReadOutput } from "../../contract.ts";
 import { useCommand, useRead } from "../../data.ts";
 import { Button } from "../../ui/button.tsx";
 import { Form } from "../../ui/forms/form.tsx";
+import { listText } from "../../ui/list-text.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { Table } from "../../ui/table.tsx";
 import { useText } from "../../ui/text.ts";

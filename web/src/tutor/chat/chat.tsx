@@ -1,10 +1,11 @@
 /** A conversation with the tutor: its turns, and the field for the next question. */
-import { listText } from "../../ui/list-text.ts";
+
 import { useLayoutEffect, useRef } from "react";
 import { plainText } from "../../../../src/base/plain-text.ts";
 import { useRead } from "../../data.ts";
 import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
+import { listText } from "../../ui/list-text.ts";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { Skeleton } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";

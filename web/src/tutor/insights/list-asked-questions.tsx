@@ -1,5 +1,5 @@
 /** Questions that students asked the tutor. Instructors can answer each for the whole course. */
-import { listText } from "../../ui/list-text.ts";
+
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import type { ReadInput, ReadOutput } from "../../contract.ts";
@@ -9,6 +9,7 @@ import { IfOpen } from "../../shared/course/if-open.tsx";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
+import { listText } from "../../ui/list-text.ts";
 import { Badge, EmptyState } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { AnswerDialog } from "../course-answers/answer-dialog.tsx";
