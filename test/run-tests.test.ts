@@ -71,7 +71,7 @@ for (const { kind, mark, status } of [
   { kind: "a browser test passes, and is reported as flaky", mark: "// launchBrowser", status: 0 },
   { kind: "any other test fails", mark: "", status: 1 },
 ])
-  test(`after failing once, ${kind}`, async (t) => {
+  test(`after failing once, ${kind}`, async () => {
     const file = join(folder, `once-${status}.test.ts`);
     const seen = JSON.stringify(`${file}.seen`);
     await writeFile(
@@ -81,7 +81,6 @@ for (const { kind, mark, status } of [
     );
     const { NODE_TEST_CONTEXT: _ours, ...env } = process.env;
     const run = spawnSync(process.execPath, [runner, file], { env, encoding: "utf8" });
-    if (run.stdout.includes("browser tests were skipped")) return t.skip("there is no browser");
     assert.equal(run.status, status, run.stdout);
     assert.equal(run.stdout.includes("is flaky"), status === 0);
   });

@@ -1,4 +1,5 @@
 /** Who may see and decide what happens to a person's data: they themselves, a minor's guardians, and admins. */
+import { withFact, withSchoolRoles } from "#kernel/access/explain-policy.ts";
 import {
   allow,
   type Decision,
@@ -28,12 +29,14 @@ export async function decideActingFor(
   const ownId = actor.kind === "person" ? actor.personId : undefined;
   const personId = wantedId ?? ownId;
   if (personId === undefined) return denyForbidden("Say which person this is about.");
-  const as = (capacity: Capacity) => ({ ...allow, found: { personId, capacity } });
+  const explained = (decision: Decision<ActingFor>) =>
+    withSchoolRoles(withFact(decision, "person", personId, { own: personId === ownId }), actor);
+  const as = (capacity: Capacity) => explained({ ...allow, found: { personId, capacity } });
   if (personId === ownId) return as("self");
   if (actor.kind === "person" && actor.scope === "full")
     if (await isGuardianOf(database, actor.personId, personId)) return as("guardian");
   const person = isAdministration(actor) ? await personById(database, personId) : null;
-  return person?.mergedIntoId === null ? as("admin") : denyNotFound("person");
+  return person?.mergedIntoId === null ? as("admin") : explained(denyNotFound("person"));
 }
 
 export const actsForPerson = signedInPolicy<{ readonly personId?: string | undefined }, ActingFor>(

@@ -28,8 +28,9 @@ export const pageMutants: readonly Mutant[] = [
   {
     name: "new-key-for-each-retry",
     file: "web/src/client.ts",
-    right: "patiently(() => send(pathOf(name), init))",
-    wrong: 'patiently(() => send(pathOf(name), post(input, crypto.randomUUID(), "application/json")))',
+    right: "patiently(() => send(pathOf(name), init), signal)",
+    wrong:
+      'patiently(() => send(pathOf(name), post(input, crypto.randomUUID(), "application/json")), signal)',
     outcome: { caughtBy: "web/test/resilience.test.ts" },
   },
   {

@@ -76,7 +76,7 @@ export async function prove({ print }: ProofOptions): Promise<void> {
     await cluster.settled(1);
     await cluster.add("b");
     await cluster.settled(2);
-    const readBack = await useSchool(cluster);
+    const readBack = await fillSchool(cluster);
     await backup(config, at("before.backup"), quiet);
     await rotate(cluster, print);
     await readBack();
@@ -123,7 +123,7 @@ export async function prove({ print }: ProofOptions): Promise<void> {
 }
 
 /** Returns a function that checks that the private texts can still be read. */
-async function useSchool(cluster: TestCluster): Promise<() => Promise<void>> {
+async function fillSchool(cluster: TestCluster): Promise<() => Promise<void>> {
   const leader = leaderOf(cluster);
   const ask = async (token: string | null, operation: string, input: JsonObject) =>
     (await schoolClient([leaderOf(cluster).addresses.http.url], token)(operation, input)) as Record<
