@@ -41,7 +41,8 @@ for (const [name, secondRound] of Object.entries(secondRounds))
     await page.addInitScript(noteReads);
     const reads = async () =>
       (await page.evaluate<string[]>("reads")).map((address) => /([\w-]+)(\?|$)/.exec(address)?.[1] ?? "");
-    const scripts = () => page.locator("link[rel=modulepreload]").count();
+    // The first script may be preloaded later, by code that shares a part of it. That loads nothing.
+    const scripts = () => page.locator("link[rel=modulepreload]:not([href*='/head-start-'])").count();
     const startApp = await hold(page, /\/assets\/(index|base)-.*\.js/);
     const answer = await hold(page, /\/api\//);
     // Otherwise the page would do this, and load again what that changes.
