@@ -79,12 +79,14 @@ export async function prove({ print }: ProofOptions): Promise<void> {
     .first()
     .waitFor();
   await look(teacher, "draft");
-  await teacher.getByRole("textbox", { name: "Find" }).fill("old library");
-  await teacher.getByRole("textbox", { name: "Replace with" }).fill("Old Library");
+  // What the model hears differs between runs, so the word comes from the draft.
+  const word = present(draft.cues[0]?.text.match(/[a-z]{5,}/)?.[0], "a word in the first caption");
+  await teacher.getByRole("textbox", { name: "Find" }).fill(word);
+  await teacher.getByRole("textbox", { name: "Replace with" }).fill(word.toUpperCase());
   await teacher.getByRole("button", { name: "Replace all" }).click();
   await teacher.getByRole("button", { name: "Publish captions" }).click();
   await teacher.getByText("Captions published").waitFor();
-  assert((await drafted(demo, materialId)).cues.some((cue) => cue.text.includes("Old Library")));
+  assert((await drafted(demo, materialId)).cues.some((cue) => cue.text.includes(word.toUpperCase())));
   await indexed(demo);
 
   for (const { question, from, to } of questions) {
