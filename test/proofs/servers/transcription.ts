@@ -71,6 +71,8 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   assert(accuracy.wordErrors < 0.1);
   const early = await askTutor(demo, "mira", { courseId, question: questions[0].question });
   assert(!early.citations.some(({ sourceId }) => sourceId === materialId), "a draft isn't cited");
+  // It was only there for its terms.
+  await demo.call("ines", "materials.removeMaterial", { materialId: previewId });
 
   const teacher = await demo.openAs("ines", `/courses/${courseId}/materials/${materialId}`);
   await teacher.getByRole("link", { name: "Draft captions" }).click();
@@ -79,14 +81,16 @@ export async function prove({ print }: ProofOptions): Promise<void> {
     .first()
     .waitFor();
   await look(teacher, "draft");
-  // What the model hears differs between runs, so the word comes from the draft.
-  const word = present(draft.cues[0]?.text.match(/[a-z]{5,}/)?.[0], "a word in the first caption");
+  // The instructor corrects a term. What the model makes of it differs between runs.
+  const spoken = draft.cues.map((cue) => cue.text).join(" ");
+  const word = /trace(?!back)[ -]?\w+/i.exec(spoken)?.[0] ?? "traceback";
+  print(`the instructor replaces "${word}" with "Traceback"`);
   await teacher.getByRole("textbox", { name: "Find" }).fill(word);
-  await teacher.getByRole("textbox", { name: "Replace with" }).fill(word.toUpperCase());
+  await teacher.getByRole("textbox", { name: "Replace with" }).fill("Traceback");
   await teacher.getByRole("button", { name: "Replace all" }).click();
   await teacher.getByRole("button", { name: "Publish captions" }).click();
   await teacher.getByText("Captions published").waitFor();
-  assert((await drafted(demo, materialId)).cues.some((cue) => cue.text.includes(word.toUpperCase())));
+  assert((await drafted(demo, materialId)).cues.some((cue) => cue.text.includes("Traceback")));
   await indexed(demo);
 
   for (const { question, from, to } of questions) {
@@ -116,7 +120,6 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   print("a silent recording gets no captions, and the instructor is told why");
   assert.deepEqual(problems, []);
 
-  await demo.call("ines", "materials.removeMaterial", { materialId: previewId });
   await demo.call("ines", "materials.startTranscript", { materialId });
   const without = accuracyOf(await drafted(demo, materialId));
   print(`without the course's terms: ${without.summary}`);

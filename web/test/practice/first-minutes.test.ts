@@ -68,7 +68,8 @@ test("a new student sets goals, finds their level, practices with the tutor's he
   await page.getByRole("textbox").fill("Quiz me on light years and galaxies");
   await page.keyboard.press("Enter");
   await page.getByRole("link", { name: /^Practice “/ }).click();
-  await page.getByRole("radio").first().check();
+  // Which of the skill's questions comes first is left to chance.
+  await page.getByRole("radio").or(page.getByRole("checkbox")).first().check();
   await look("6-question");
   await button("Check").click();
   await page.locator(".practice-passage").waitFor();
