@@ -69,9 +69,12 @@ test("a new student sets goals, finds their level, practices with the tutor's he
   await page.keyboard.press("Enter");
   await page.getByRole("link", { name: /^Practice “/ }).click();
   // Which of the skill's questions comes first is left to chance.
-  await page.getByRole("radio").or(page.getByRole("checkbox")).first().check();
+  const choice = page.getByRole("radio").or(page.getByRole("checkbox")).first();
+  await button("I don't know").waitFor();
+  const hasChoices = await choice.isVisible();
+  if (hasChoices) await choice.check();
   await look("6-question");
-  await button("Check").click();
+  await button(hasChoices ? "Check" : "I don't know").click();
   await page.locator(".practice-passage").waitFor();
   await look("7-feedback");
   await button("Ask the tutor").click();
