@@ -23,8 +23,17 @@ export async function createNamespace(image: string) {
       (await kubectl("get", "serviceaccounts,configmaps")).split("\n").filter((line) => line.includes("/"))
         .length >= 2,
   );
-  // Before the rule, which it doesn't follow.
-  await kubectl("run", "client", `--image=${image}`, "--command", "--", "sleep", "infinity");
+  // Before the rule, which it doesn't follow. Without the policy, a local image tagged "latest" would be pulled.
+  await kubectl(
+    "run",
+    "client",
+    `--image=${image}`,
+    "--image-pull-policy=IfNotPresent",
+    "--command",
+    "--",
+    "sleep",
+    "infinity",
+  );
   await kubectl("label", "namespace", name, "pod-security.kubernetes.io/enforce=restricted");
 
   const colon = image.lastIndexOf(":");
