@@ -37,7 +37,9 @@ export async function prove({ print }: ProofOptions): Promise<void> {
     );
   async function untilReplaced(pod: string): Promise<void> {
     await kubectl("delete", "pod", pod);
-    await kubectl("wait", `pod/${pod}`, "--for=create", "--for=condition=Ready", "--timeout=5m");
+    // In one call, only the last condition counts, and that fails while the pod is missing.
+    for (const condition of ["create", "condition=Ready"])
+      await kubectl("wait", `pod/${pod}`, `--for=${condition}`, "--timeout=5m");
     await untilReady("statefulset/lyceum", 3);
   }
 
