@@ -110,7 +110,7 @@ test("sitemaps and feeds are recognized by their content", async () => {
   assert.deepEqual((await read(atom, "text/xml"))?.links, ["https://sky.example/post"]);
 });
 
-test("a site is what lies below its address", () => {
+test("a site includes every page under its address", () => {
   assert.equal(normalizedUrl("b?utm_source=x#top", "https://sky.example/a/"), "https://sky.example/a/b");
   assert.equal(normalizedUrl("javascript:alert(1)"), null);
   assert(isBelow("https://sky.example/book/index.html", "https://www.sky.example/book/1/2"));

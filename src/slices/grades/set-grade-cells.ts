@@ -125,7 +125,7 @@ async function changedMeanwhile(
     .executeTakeFirst();
   const people = await peopleByIds(tx, last === undefined ? [studentId] : [studentId, last.changed_by]);
   const column = book.columns.find((each) => each.columnId === columnId);
-  const who = people.get(last?.changed_by ?? "")?.name ?? translatable("Somebody");
+  const who = people.get(last?.changed_by ?? "")?.name ?? translatable("Someone");
   const student = people.get(studentId)?.name ?? translatable("this student");
   const mark = last?.hundredths_after == null ? "no grade" : `${last.hundredths_after / 100} points`;
   return new Refusal(

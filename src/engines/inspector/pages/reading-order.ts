@@ -1,6 +1,6 @@
 /**
  * Finds the order in which a person reads a page. It is cut along its longest gutter, again and again (a recursive XY
- * cut; Nagy and Seth, 1984). What lies on both sides of a gutter is either columns or the rows of a table.
+ * cut; Nagy and Seth, 1984). Text on both sides of a gutter belongs either to columns or to the rows of a table.
  */
 import type { Box } from "../visible/pdf-paths.ts";
 import { isMath, isWordless } from "./formulas.ts";

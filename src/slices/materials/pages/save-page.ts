@@ -41,7 +41,7 @@ export const savePage = operation({
     requirePage(row);
     if (input.baseRevision !== row.revision) {
       const by = row.revised_by ?? row.created_by;
-      const name = (await peopleByIds(tx, [by])).get(by)?.name ?? "Somebody";
+      const name = (await peopleByIds(tx, [by])).get(by)?.name ?? "Someone";
       throw new Refusal(
         "stale_revision",
         `${name} saved revision ${row.revision} of this page in the meantime. Compare it with yours, then save again.`,
