@@ -17,6 +17,7 @@ import type { BenchOptions } from "./run.ts";
 /** A process can have 20,000 open files on many machines. */
 const socketsPerProcessMax = 15_000;
 const stepCount = 8;
+const recoveryStepsMax = 12;
 /** A step holds if fewer requests than this are refused or fail, and 99% are answered in time. */
 const limits = { errorShare: 0.01, p99Ms: 1_000 };
 
@@ -74,7 +75,9 @@ export async function bench({ sample, players, print }: BenchOptions): Promise<v
     for (let at = 1; at <= stepCount && !isBroken(); at++)
       await measure(Math.round((usersMax * at) / stepCount), stepMs);
     const held = steps.filter(holds).at(-1)?.users ?? 0;
-    if (!steps.every(holds)) for (let at = 0; at < 3; at++) await measure(Math.ceil(held / 2), stepMs / 4);
+    const hasRecovered = () => steps.slice(-2).every(holds);
+    for (let at = 0; at < recoveryStepsMax && !hasRecovered(); at++)
+      await measure(Math.ceil(held / 2), stepMs / 4);
     plot(steps, print);
     print(`${held} users held on ${processes} processes, with the load generator on the same cores`);
   });
