@@ -12,6 +12,7 @@ import type { Cluster } from "./replica/cluster.ts";
 
 export const runCompiled = Symbol("runCompiled");
 export const eventLogCompleteTo = Symbol("eventLogCompleteTo");
+export const appliedMigrations = Symbol("appliedMigrations");
 
 /** A handle on some tables of the store. `tablesOf` gives it the types of the caller's tables. */
 export interface Database {
@@ -20,6 +21,8 @@ export interface Database {
   readonly [runCompiled]?: (sql: string, parameters: readonly unknown[]) => unknown[];
   /** Set if the event log is sharded. Later positions must not be read yet, because some may be missing. */
   readonly [eventLogCompleteTo]?: number;
+  /** Their names. Set by engines that run all of a node's migrations before it starts. */
+  readonly [appliedMigrations]?: ReadonlySet<string>;
 }
 
 /**

@@ -1,6 +1,6 @@
 /** During an upgrade, new code runs on the old schema until every voter has the new version. */
 import { PostgresAdapter } from "kysely";
-import { type Database, type Migration, tablesOf } from "#engines/store/port.ts";
+import { appliedMigrations, type Database, type Migration, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "./errors.ts";
 import { type Parameter, prepared } from "./prepared.ts";
 
@@ -16,7 +16,7 @@ export function isPostgres(database: Database): boolean {
 
 /** Whether a migration of this version has run. On PostgreSQL, a node runs them all before it starts. */
 export async function hasMigration(database: Database, name: string): Promise<boolean> {
-  if (isPostgres(database)) return true;
+  if (isPostgres(database)) return database[appliedMigrations]?.has(name) ?? true;
   return (await migrationByName(database, { name })).length > 0;
 }
 

@@ -16,6 +16,7 @@ import {
 } from "kysely";
 import pg from "pg";
 import { assert } from "#base/assert.ts";
+import { appliedMigrations } from "../port.ts";
 import { queryChannel } from "../query-tree.ts";
 
 /** Sends a query to the database. */
@@ -32,7 +33,7 @@ export interface ClientDatabase {
 }
 
 /** A Kysely without transactions: the store begins and ends them. */
-export function clientDatabase(run: RunQuery): ClientDatabase {
+export function clientDatabase(run: RunQuery, migrations?: ReadonlySet<string>): ClientDatabase {
   let ended = false;
   const connection: DatabaseConnection = {
     async executeQuery<Row>(query: CompiledQuery) {
@@ -58,7 +59,7 @@ export function clientDatabase(run: RunQuery): ClientDatabase {
     destroy: async () => {},
   };
   return {
-    kysely: new Kysely({ dialect: dialectOver(driver) }),
+    kysely: Object.assign(new Kysely({ dialect: dialectOver(driver) }), { [appliedMigrations]: migrations }),
     end() {
       ended = true;
     },

@@ -75,6 +75,7 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
   /** What commands changed that may or may not be committed. It's announced once the primary answers again. */
   let inDoubt = new ChangeSet();
   let idColumns: IdColumns | null = null;
+  let applied: ReadonlySet<string> | undefined;
   let primary: PrimaryState | null = null;
   let position = 0;
   let outage: string | null = null;
@@ -135,7 +136,12 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
     const attempt = async (client: pg.PoolClient) => {
       changed = new ChangeSet();
       idColumns ??= await readIdColumns(client);
-      return runCommand(client, work, { idColumns, changed, position: server.sql.position });
+      return runCommand(client, work, {
+        migrations: applied,
+        idColumns,
+        changed,
+        position: server.sql.position,
+      });
     };
     const outcome = await retries
       .run(() => withClient(writers, attempt))
@@ -162,7 +168,7 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
     work: (database: Database) => Promise<T>,
     { atLeast = 0, strong = false, mayUseReplica = false }: ReadOptions,
   ): Promise<Answer<T>> {
-    const snapshot = { eventLogEnd: server.sql.eventLogEnd, statementMsMax };
+    const snapshot = { migrations: applied, eventLogEnd: server.sql.eventLogEnd, statementMsMax };
     if (mayUseReplica && !strong && urls.length > 0) {
       const onReplica = (client: pg.PoolClient) =>
         runRead(client, work, { ...snapshot, position: replayPosition });
@@ -242,6 +248,7 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
       // Without a time limit, because a migration may take long.
       const pool = openPool({ url, max: 1, connectMsMax, onIdleError });
       await withClient(pool, (client) => migrate({ client, migrations, clock })).finally(() => pool.end());
+      applied = new Set(migrations.map(({ name }) => name));
       server = await identify();
       idColumns = null;
       await look();

@@ -25,6 +25,7 @@ const beginCommand = `begin isolation level serializable; set local enable_seqsc
   set local idle_in_transaction_session_timeout = ${idleMsMax}`;
 
 export interface CommandOptions {
+  readonly migrations: ReadonlySet<string> | undefined;
   readonly idColumns: IdColumns;
   /** Gets what the command changes, also if it fails in the end. */
   readonly changed: ChangeSet;
@@ -59,6 +60,7 @@ export async function runCommand<T>(
   };
   const database = clientDatabase(
     notingChanges(({ sql, parameters }) => query(sql, parameters), options.idColumns, options.changed),
+    options.migrations,
   );
   let hasEvents = false;
   let savepoints = 0;
@@ -109,6 +111,7 @@ async function commit(client: pg.PoolClient, position: string): Promise<number> 
 }
 
 export interface SnapshotOptions {
+  readonly migrations: ReadonlySet<string> | undefined;
   /** SQL for a position that is at or after everything in the snapshot. Null in the result if this is the wrong server. */
   readonly position: string;
   /** SQL for the last position of the event log that may be read, or null for no limit. */
@@ -130,7 +133,7 @@ export async function runRead<T>(
   );
   const row: { position: number | null; event_log_end: number | null } | undefined = results.at(-1)?.rows[0];
   const { position, event_log_end: eventLogEnd } = present(row, "a select without a table gives one row");
-  const { kysely, end } = clientDatabase(runOn(client));
+  const { kysely, end } = clientDatabase(runOn(client), options.migrations);
   const database =
     eventLogEnd === null ? kysely : Object.assign(kysely, { [eventLogCompleteTo]: eventLogEnd });
   let isLost = false;
