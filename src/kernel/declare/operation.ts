@@ -168,6 +168,8 @@ export interface ReadSpec<
   strong?(input: z.output<Input>): boolean;
   /** For an answer that can soon change without a commit: when to look again for open pages. Null if it can't. */
   recheckMs?(output: z.output<Output>, now: number): number | null;
+  /** For an answer that a job is about to replace: the call waits up to 10 seconds for one that isn't pending. */
+  isPending?(output: z.output<Output>): boolean;
   /** Output fields that follow the clock, such as `now`. For open pages, they don't count as a change. */
   readonly clockFields?: readonly string[];
   /**
@@ -247,6 +249,7 @@ export interface Operation {
   readonly strong: (input: never) => boolean;
   readonly clockFields: readonly string[];
   readonly recheckMs: (output: never, now: number) => number | null;
+  readonly isPending: (output: never) => boolean;
   readonly accepts: "blob" | null;
   readonly returns: Returns | null;
   /** What a command does before its transaction. */
@@ -345,6 +348,7 @@ export function operationFor<Tables>() {
       strong: (spec.kind === "read" ? spec.strong?.bind(spec) : undefined) ?? (() => false),
       clockFields: spec.kind === "read" ? (spec.clockFields ?? []) : [],
       recheckMs: (spec.kind === "read" ? spec.recheckMs?.bind(spec) : undefined) ?? (() => null),
+      isPending: (spec.kind === "read" ? spec.isPending?.bind(spec) : undefined) ?? (() => false),
       accepts: spec.kind === "command" ? (spec.accepts ?? null) : null,
       returns: spec.kind === "read" ? (spec.returns ?? null) : null,
       prepare: spec.kind === "command" ? (spec.prepare?.bind(spec) ?? null) : null,

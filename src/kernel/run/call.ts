@@ -30,6 +30,7 @@ import type { Kernel, KernelParts } from "../kernel.ts";
 import type { CallQueue } from "./call-queue.ts";
 import { refuseIfUpdating } from "./during-update.ts";
 import type { FairShare } from "./fair-share.ts";
+import { whilePending } from "./pending-read.ts";
 import { type Admitted, type Asker, admit, answerRead } from "./read.ts";
 import {
   demandSession,
@@ -110,7 +111,9 @@ export async function call(kernel: Kernel, parts: CallParts, request: CallReques
     operation.kind === "command"
       ? command(kernel, parts, { request, system: null, upload: null })
       : screen(parts, operation, request).then((screened) =>
-          asCaller(screened.caller, () => answer(parts, { operation, request, ...screened })),
+          whilePending(parts, operation, request, () =>
+            asCaller(screened.caller, () => answer(parts, { operation, request, ...screened })),
+          ),
         ),
   );
 }

@@ -221,7 +221,8 @@ export const MaterialDocument = z
     revision: z.int(),
     format: z.enum(documentFormats),
     state: z.enum(["waiting", "ready", "failed"]).meta({
-      description: "`waiting` shortly after the upload, `failed` if the document couldn't be read.",
+      description:
+        "`waiting` if its conversion needs more than the 10 seconds that this call waits: ask again. `failed` if the document couldn't be read.",
     }),
     problem: serverText.nullable().meta({ description: "Why the document couldn't be read." }),
     isCut: z

@@ -120,7 +120,7 @@ export interface MaterialDocumentsTable {
   format: DocumentFormat;
   /** Why the conversion failed, or empty. */
   problem: string;
-  /** The file with the HTML. Empty and 0 until it is ready. */
+  /** The file with the HTML. Empty and 0 until it is first ready. It stays while a newer reader is `waiting`. */
   html_sha256: string;
   html_bytes: number;
   /** Whether the HTML is incomplete. */

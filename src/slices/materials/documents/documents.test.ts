@@ -1,16 +1,22 @@
 /** Office documents on both engines, from the upload to reading and searching them. */
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { test } from "node:test";
+import { mock, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import type { JsonObject } from "#base/json.ts";
+import { seededRandom } from "#base/random.ts";
 import { wordDocument } from "#engines/inspector/sample-documents.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
+import { stepsOf } from "#kernel/declare/step.ts";
+import { storeBytes } from "#kernel/files/store-bytes.ts";
 import type { Persona } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { buildMaterial } from "../fixtures.ts";
 import { materialsSlice } from "../slice.ts";
 import type { MaterialsTables } from "../tables.ts";
+import { documentHolder } from "./documents.ts";
+import { keepDocuments } from "./keep-documents.ts";
 
 interface Document {
   readonly state: string;
@@ -20,6 +26,9 @@ interface Document {
 }
 
 const file = fileURLToPath(import.meta.resolve("../../../app/demo/content/sky/05-writing-your-report.docx"));
+const damaged = await wordDocument(null);
+/** Of a read whose answer is pending. */
+const firstPauseMs = 100;
 
 eachCourse("office documents", [materialsSlice], (built) => {
   const call = (who: Persona, operation: string, input: JsonObject) =>
@@ -29,14 +38,38 @@ eachCourse("office documents", [materialsSlice], (built) => {
     return "failure" in result ? result.failure.code : (result.output as unknown as Document);
   };
 
+  /** Asks like a program does right after the upload, and runs the jobs once the call has paused. */
+  async function askBeforeJobsRun(materialId: string): Promise<Document> {
+    const { test: school, people } = built();
+    const paused = Promise.withResolvers<void>();
+    const after = school.clock.after.bind(school.clock);
+    const spy = mock.method(school.clock, "after", (delayMs: number, action: () => void) => {
+      if (delayMs === firstPauseMs) paused.resolve();
+      return after(delayMs, action);
+    });
+    const answer = school.kernel.call({
+      operation: "materials.getMaterialDocument",
+      input: { materialId },
+      token: people.student.token,
+      idempotencyKey: null,
+      atLeast: null,
+      requestId: "early",
+      origin: { door: "http", address: null, agent: null },
+    });
+    await Promise.race([paused.promise, answer]);
+    spy.mock.restore();
+    await school.kernel.settle();
+    school.clock.advance(firstPauseMs);
+    return (await answer).output as unknown as Document;
+  }
+
   test("one is read in the background, for whoever may open it, and once for the same content", async () => {
     const bytes = await readFile(file);
     const material = await buildMaterial(built(), { published: true, fileName: "report.docx", bytes });
     const { materialId } = material;
     const waiting = (await document("student", { materialId })) as Document;
     assert.deepEqual([waiting.state, waiting.html], ["waiting", null]);
-    await built().test.kernel.settle();
-    const ready = (await document("student", { materialId })) as Document;
+    const ready = await askBeforeJobsRun(materialId);
     assert.deepEqual([ready.state, ready.format], ["ready", "docx"]);
     const chunks: Buffer[] = [];
     const { blobs } = built().test.kernel.services;
@@ -51,14 +84,51 @@ eachCourse("office documents", [materialsSlice], (built) => {
   });
 
   test("one that cannot be read says so; a file of another kind is none", async () => {
-    const bytes = await wordDocument(null);
-    const { materialId, revision } = await buildMaterial(built(), { fileName: "broken.docx", bytes });
+    const { materialId, revision } = await buildMaterial(built(), {
+      fileName: "broken.docx",
+      bytes: damaged,
+    });
     await built().test.kernel.settle();
     const failed = (await document("instructor", { materialId, revision })) as Document;
     assert.equal(failed.state, "failed");
     assert.match(failed.problem ?? "", /damaged/);
     const text = await buildMaterial(built());
     assert.equal(await document("instructor", { materialId: text.materialId }), "not_a_document");
+  });
+
+  onSqlite().test("after an upgrade, it can be read until it's replaced, and if the new reader fails", async () => {
+    const { kernel, clock } = built().test;
+    const upload = async (bytes: Uint8Array) => {
+      const { materialId } = await buildMaterial(built(), { published: true, fileName: "old.docx", bytes });
+      return { materialId };
+    };
+    const sound = await upload(await readFile(file));
+    const broken = await upload(damaged);
+    await kernel.settle();
+    const htmlOf = async (input: JsonObject) => ((await document("student", input)) as Document).html?.sha256;
+    const current = await htmlOf(sound);
+    const old = await storeBytes(kernel.services, "system:test", Buffer.from("<p>From an older reader</p>"));
+    const steps = stepsOf<MaterialsTables>({ store: kernel.store, clock, random: seededRandom(7) });
+    await steps.write(async ({ tx, blobs }) => {
+      const outdated = await tx
+        .updateTable("material_documents")
+        .set({
+          state: "ready",
+          problem: "",
+          html_sha256: old.sha256,
+          html_bytes: old.bytes,
+          reader_version: 1,
+        })
+        .where("html_sha256", "in", [current ?? "", ""])
+        .returning("sha256")
+        .execute();
+      for (const { sha256 } of outdated) await blobs.hold(old, documentHolder(sha256));
+    });
+
+    await keepDocuments.run({ ...steps, now: clock.now() } as never);
+    assert.deepEqual([await htmlOf(sound), await htmlOf(broken)], [old.sha256, old.sha256]);
+    await kernel.settle();
+    assert.deepEqual([await htmlOf(sound), await htmlOf(broken)], [current, old.sha256]);
   });
 
   test("what belongs to no file any more is forgotten, what nobody has read yet is", async () => {

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { jobAbout } from "#kernel/jobs/progress.ts";
+import { hasStopped, jobAbout } from "#kernel/jobs/progress.ts";
 import { rowAtRevision } from "../material/materials.ts";
 import { opensMaterial } from "../policy.ts";
 import { viewerOf } from "../reading/viewing.ts";
@@ -9,7 +9,7 @@ import { operation } from "../tables.ts";
 import { formatOf } from "./documents.ts";
 import { readDocumentType } from "./read-document-type.ts";
 
-/** Returns an office document as HTML. Right after the upload, it may not be ready. */
+/** Right after the upload, the call waits for the conversion. While a newer reader is at work, it returns the earlier HTML. */
 export const getMaterialDocument = operation({
   name: "materials.getMaterialDocument",
   summary: "Returns the contents of an office document as safe HTML, without scripts or external resources.",
@@ -19,6 +19,7 @@ export const getMaterialDocument = operation({
   output: MaterialDocument,
   policy: opensMaterial,
   refusals: { not_a_document: "failed_precondition" },
+  isPending: ({ state, job }) => state === "waiting" && !hasStopped(job),
   async handle({ input, found: { row: current, access }, actor, db }) {
     const viewer = viewerOf(actor, access);
     const row = await rowAtRevision(db, current, input.revision, viewer);
@@ -34,18 +35,19 @@ export const getMaterialDocument = operation({
       .where("sha256", "=", row.sha256)
       .executeTakeFirst();
     const { materialId } = input;
-    const job = found?.state === "waiting" ? await jobAbout(db, [readDocumentType], row.sha256) : null;
+    const state = found?.html_sha256 ? "ready" : found?.state;
+    const job = state === "waiting" ? await jobAbout(db, [readDocumentType], row.sha256) : null;
     const about = { materialId, revision: row.revision, format, job };
     // Documents older than the reader are requested by the schedule.
-    if (found === undefined)
+    if (found === undefined || state === undefined)
       return { ...about, state: "waiting" as const, problem: null, isCut: false, html: null };
     return {
       ...about,
-      state: found.state,
+      state,
       problem: found.problem === "" ? null : found.problem,
       isCut: found.is_cut === 1,
       html:
-        found.state === "ready"
+        state === "ready"
           ? {
               fileName: `${row.title}.html`,
               mediaType: "text/html",

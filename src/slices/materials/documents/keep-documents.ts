@@ -95,23 +95,13 @@ async function forget({ tx, blobs }: Step<MaterialsTables>, { sha256, html }: Ke
   if (html !== "") await blobs.release(html, documentHolder(sha256));
 }
 
-async function askAgain({ tx, now, blobs, enqueue }: Step<MaterialsTables>, sha256: string): Promise<void> {
-  const row = await tx
-    .selectFrom("material_documents")
-    .select("html_sha256 as html")
-    .where("sha256", "=", sha256)
-    .executeTakeFirst();
-  // An outdated document without a file was deleted a moment ago.
-  if (row === undefined) return;
-  const { html } = row;
-  if (html !== "") await blobs.release(html, documentHolder(sha256));
-  await tx
+/** The earlier HTML stays, so that students can read it until the job has replaced it. */
+async function askAgain({ tx, now, enqueue }: Step<MaterialsTables>, sha256: string): Promise<void> {
+  const { numUpdatedRows } = await tx
     .updateTable("material_documents")
-    .set({
-      ...{ state: "waiting", problem: "", html_sha256: "", html_bytes: 0, is_cut: 0 },
-      ...{ reader_version: readerVersion, asked_at: now },
-    })
+    .set({ state: "waiting", problem: "", reader_version: readerVersion, asked_at: now })
     .where("sha256", "=", sha256)
-    .execute();
-  await enqueue(readDocumentType, { sha256 });
+    .executeTakeFirstOrThrow();
+  // An outdated document without a file was deleted a moment ago.
+  if (numUpdatedRows > 0) await enqueue(readDocumentType, { sha256 });
 }

@@ -13,7 +13,7 @@ type Converted = Partial<
 
 /**
  * Converts an office document in the background, in the inspector's process, and stores the result as a file. If that
- * fails, it records the reason.
+ * fails, it keeps what an earlier reader made, or else records the reason.
  */
 export const readDocument = job<{ sha256: string }, Converted>({
   name: readDocumentType.name,
@@ -32,7 +32,7 @@ export const readDocument = job<{ sha256: string }, Converted>({
       document = await services.inspector.readDocument(path, row.format, signal);
     } catch (error) {
       if (!(error instanceof UnreadableFile) || signal.aborted) throw error;
-      return { state: "failed", problem: error.message };
+      return row.html_sha256 === "" ? { state: "failed", problem: error.message } : { state: "ready" };
     }
     const html = await storeBytes(services, "system:materials", Buffer.from(document.html));
     return {
@@ -44,14 +44,17 @@ export const readDocument = job<{ sha256: string }, Converted>({
   },
   async finish({ tx, blobs, input: { sha256 }, result }) {
     if (result.state === undefined) return;
-    const settled = await tx
-      .updateTable("material_documents")
-      .set(result)
+    const earlier = await tx
+      .selectFrom("material_documents")
+      .select("html_sha256 as html")
       .where("sha256", "=", sha256)
       .where("state", "=", "waiting")
-      .returning(["html_sha256 as html", "html_bytes as bytes"])
       .executeTakeFirst();
-    if (settled !== undefined && settled.html !== "")
-      await blobs.hold({ sha256: settled.html, bytes: settled.bytes }, documentHolder(sha256));
+    if (earlier === undefined) return;
+    await tx.updateTable("material_documents").set(result).where("sha256", "=", sha256).execute();
+    const { html_sha256: html = earlier.html, html_bytes: bytes = 0 } = result;
+    if (html === earlier.html) return;
+    await blobs.hold({ sha256: html, bytes }, documentHolder(sha256));
+    if (earlier.html !== "") await blobs.release(earlier.html, documentHolder(sha256));
   },
 });
