@@ -36,6 +36,7 @@ export class FetchFailure extends Error {
 export const responseBytesMax = 5 * 1024 ** 2;
 /** The rest of a longer article is left out. */
 export const articleLengthMax = 200_000;
+export const excerptLengthMax = 4_000;
 
 /** What a server sent. */
 export interface RawPage {
@@ -82,6 +83,8 @@ export interface ReadPage {
   readonly isNoindex: boolean;
   /** Null if there is hardly any text. */
   readonly article: Article | null;
+  /** The start of the article, or of what little text the page has. For comparing pages. */
+  readonly excerpt: string;
 }
 
 export interface Crawler extends AsyncDisposable {

@@ -9,7 +9,7 @@ import { normalizedUrl } from "./addresses.ts";
 import { readArticle } from "./article.ts";
 import { attributesOf, type PageElement, parseHtml } from "./dom.ts";
 import { shortLine } from "./metadata.ts";
-import type { RawPage, ReadPage } from "./port.ts";
+import { excerptLengthMax, type RawPage, type ReadPage } from "./port.ts";
 
 const linksMax = 5_000;
 /** The limit of the sitemap protocol. */
@@ -36,7 +36,7 @@ export async function readPage(page: RawPage): Promise<ReadPage | null> {
 }
 
 function listing(kind: "sitemap" | "feed", title: string, links: readonly string[]): ReadPage {
-  return { kind, title: safeTitle(title), links, isNoindex: false, article: null };
+  return { kind, title: safeTitle(title), links, isNoindex: false, article: null, excerpt: "" };
 }
 
 /** In Atom, the library takes an entry's first link, which is often its comments. */
@@ -69,6 +69,7 @@ async function readHtml(html: string, url: string): Promise<ReadPage> {
     links: forbids("nofollow") ? [] : links.filter((link) => !otherFiles.test(new URL(link).pathname)),
     isNoindex: forbids("noindex"),
     article,
+    excerpt: (article?.markdown ?? DomUtils.innerText(parsePage(html))).trim().slice(0, excerptLengthMax),
   };
 }
 

@@ -145,10 +145,40 @@ eachCourse("websites", [searchSlice, websitesSlice], (built) => {
       assert.deepEqual(await titles(), before);
     }
 
+    let requests = 0;
+    const notice = (title: (path: string) => string) => (request: Request) => {
+      const { pathname } = new URL(request.url);
+      const id = `${++requests}-${"qx".repeat(requests)}`;
+      const html = `<html lang="en"><title>${title(pathname)}</title><p>We can't show ${pathname} right now, because our
+        database is being moved to a new home. Please come back later. Request ${id}, at 12:00:${requests}.</p>`;
+      return new Response(html, { headers: { "content-type": "text/html" } });
+    };
+    site.pages.set(
+      "*",
+      notice((path) => `Error at ${path}`),
+    );
+    await whole.check();
+    assert.deepEqual(await whole.visits(), ["failed /coast/ server_error"]);
+    // An error inside the site's layout keeps the page's title.
+    site.pages.set(
+      "*",
+      notice(() => "Lagoons"),
+    );
+    await single.check();
+    assert.deepEqual(await single.visits(), ["failed /lagoon server_error"]);
+
     site.pages.set("/coast/", articlePage("Shores", "They grow.", ["cliffs"]));
     site.pages.set("/coast/cliffs", pages["/coast/cliffs"]);
     await whole.check();
     assert.deepEqual(await whole.visits(), ["changed /coast/"]);
+
+    // A new edition changes every page, and a long new note makes them alike.
+    const note = `Teachers may print and share these lessons with their classes, as long as they name the authors, link to
+      the original, and tell us about any mistakes that they or their pupils happen to find along the way.`;
+    site.pages.set("/coast/", articlePage("Beaches", `They grow. ${note}`, ["cliffs"]));
+    site.pages.set("/coast/cliffs", articlePage("Bluffs", `Chalk makes them white. ${note}`));
+    await whole.check();
+    assert.deepEqual(await whole.visits(), ["changed /coast/", "changed /coast/cliffs"]);
   });
 
   onSqlite().test("each bad address fails alone, with its reason", async () => {
