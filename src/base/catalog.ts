@@ -45,7 +45,7 @@ export function defectOf(english: Forms, key: string, translation: unknown): str
   const mayOmitCount = isPlural && !key.endsWith("_other");
   const lacking = known
     .filter((name) => ofForms.every((names) => names.includes(name)))
-    .find((name) => !used.includes(name) && !(mayOmitCount && name === "count"));
+    .find((name) => !used.includes(name) && !(mayOmitCount && isCount(name)));
   return lacking === undefined ? null : `lacks the placeholder {{${lacking}}}`;
 }
 
@@ -58,6 +58,11 @@ export function usableTranslations(english: Catalog, translated: Catalog): Catal
       return source !== undefined && text !== "" && defectOf(source, key, text) === null;
     }),
   );
+}
+
+/** With or without a format, as in `{{count, number}}`. */
+function isCount(name: string): boolean {
+  return /^count\s*(?:,|$)/.test(name);
 }
 
 function withoutPlaceholders(text: string): string {

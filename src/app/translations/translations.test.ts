@@ -47,6 +47,19 @@ test("the check finds missing, broken and unused texts, and missing plural forms
   );
 });
 
+test("only the form `other` needs the count, also if that has a format", () => {
+  const english = {
+    files_one: "{{count, number}} file in {{countries}}",
+    files_other: "{{count, number}} files in {{countries}}",
+  };
+  const statesOf = (files_one: string, files_other: string) =>
+    findingsOf("de", { english, translated: { files_one, files_other } }, {}).map(({ state }) => state);
+  const other = "{{count, number}} Dateien in {{countries}}";
+  assert.deepEqual(statesOf("Eine Datei in {{countries}}", other), []);
+  assert.deepEqual(statesOf("Eine Datei", other), ["broken"]);
+  assert.deepEqual(statesOf("Eine Datei in {{countries}}", "Dateien in {{countries}}"), ["broken"]);
+});
+
 test("a changed English text makes its translation outdated, not broken, until that changes too", () => {
   const translated = { hello: "Hallo {{name}}" };
   const marks = fingerprintsOf({ hello: "Hello {{name}}" }, translated);

@@ -52,18 +52,21 @@ export async function requireVersion(
     .where("id", "=", versionId)
     .executeTakeFirst();
   if (row === undefined) throw new Refusal("not_found", "There is no such version.");
-  if (row.status !== status)
-    throw new Refusal("version_changed", `Version ${row.number} is ${statusTexts[row.status]}.`);
+  if (row.status !== status) throw new Refusal("version_changed", statusSentence(row));
   return row;
 }
 
-const statusTexts: Readonly<Record<VersionStatus, string>> = {
-  shadow: "waiting for approval",
-  active: "already in use",
-  retired: "no longer in use",
-  rejected: "rejected",
-  superseded: "replaced by a newer one",
-};
+/** Whole sentences, so that they can be translated. */
+function statusSentence({ number, status }: PredictionVersionsTable): string {
+  const sentences: Readonly<Record<VersionStatus, string>> = {
+    shadow: `Version ${number} is waiting for approval.`,
+    active: `Version ${number} is already in use.`,
+    retired: `Version ${number} is no longer in use.`,
+    rejected: `Version ${number} was rejected.`,
+    superseded: `Version ${number} was replaced by a newer one.`,
+  };
+  return sentences[status];
+}
 
 export async function recordDecision({ tx, actor, now }: Deciding, versionId: string, status: VersionStatus) {
   await tx
