@@ -34,6 +34,7 @@ import type { Log } from "./declare/log.ts";
 import type { AttemptLimiter, FileInspector, Services, TokenSealer } from "./declare/services.ts";
 import type { Slice } from "./declare/slice.ts";
 import { storeWithTextKeys } from "./encryption/encrypted-texts.ts";
+import { createPeerKeys } from "./encryption/peer-keys.ts";
 import { hasOnlyCopies } from "./files/only-copies.ts";
 import { type CountDownload, createOpenDownloads } from "./files/open-downloads.ts";
 import { createLive, type Live } from "./live/live.ts";
@@ -193,10 +194,12 @@ export async function openKernel(given: KernelParts): Promise<Kernel> {
   const { cluster } = store;
   const group = parts.group ?? null;
   const lastUse = createLastUse({ cluster, peers: group?.peers ?? null });
+  const masterKeyIds = () => parts.textKeys.all().map(({ id }) => id);
   const services: Services = {
     blobs,
     tokens,
-    masterKeyIds: () => parts.textKeys.all().map(({ id }) => id),
+    masterKeyIds,
+    peerMasterKeys: createPeerKeys(cluster, group?.peers ?? null, masterKeyIds),
     limiter,
     inspector,
     mailer,

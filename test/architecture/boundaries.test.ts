@@ -24,8 +24,8 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
 /** Which slice may use which through its `api.ts`. There must be no cycles. */
 const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   identity: [],
-  system: [],
   cluster: [],
+  system: ["cluster"],
   courses: ["identity"],
   sso: ["identity", "courses"],
   observers: ["identity", "courses"],

@@ -6,8 +6,9 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { openNode } from "../compose.ts";
 import { askRunningNode } from "../control-socket.ts";
+import { addMasterKey } from "../encryption/commands.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
-import { openTestCluster, type TestCluster } from "../testing/test-cluster.ts";
+import { type ClusterMember, openTestCluster, type TestCluster } from "../testing/test-cluster.ts";
 import { joinCluster } from "./join.ts";
 
 let cluster: TestCluster;
@@ -72,6 +73,21 @@ test("the doctor writes through every node and reads at every node", limit, asyn
       message: `Changes made through ${name} can be read on every running node.`,
     })),
   );
+});
+
+test("a master key is only activated once every node has it", limit, async () => {
+  const [first, second, third] = cluster.members;
+  assert.ok(first !== undefined && second !== undefined && third !== undefined);
+  const keyFileOf = ({ config }: ClusterMember) => dataPathsOf(config).masterKey;
+  await addMasterKey(first.config, () => {});
+  const rotated = await readFile(keyFileOf(first));
+  const keyId = first.node.kernel.services.masterKeyIds().at(-1) ?? "";
+  await writeFile(keyFileOf(second), rotated);
+  const activate = () => cluster.admin()("system.activateMasterKey", { keyId });
+  // The second message comes if the third node is the leader.
+  await assert.rejects(activate(), /missing on c\.|isn't in the master key file/);
+  await writeFile(keyFileOf(third), rotated);
+  assert.deepEqual(await activate(), { keyId });
 });
 
 test("a token lets one machine in, and a join that died halfway goes on", limit, async () => {

@@ -230,6 +230,21 @@ test("nothing is encrypted while a node of an older version is running", async (
   await eventually(isEncrypting);
 });
 
+test("a master key is only activated once the heartbeat of every node names it", async () => {
+  const { store, services } = web.node.kernel;
+  const [keyId = ""] = services.masterKeyIds();
+  const { masterKeyIds, ...report } = present((await reports())[0], "a report");
+  assert.deepEqual(masterKeyIds, [keyId]);
+  const activate = (skipUnreachable: boolean) => call(web, "system.activateMasterKey", { skipUnreachable });
+
+  await store.write(({ database }) => saveHeartbeat(database, "forgotten", { ...report, masterKeyIds: [] }));
+  await assert.rejects(activate(true), /This key is missing on forgotten\./);
+  await store.write(({ database }) => saveHeartbeat(database, "forgotten", report));
+  await assert.rejects(activate(false), /Can't check the keys on forgotten/);
+  assert.deepEqual(await activate(true), { keyId });
+  await store.write(({ database }) => removeNodeRow(database, "forgotten"));
+});
+
 test("a worker whose port is taken works without it", async () => {
   const { logged } = await open("other-worker", "worker", { "http-port": `${web.config.httpPort}` });
   assert.match(logged.join("\n"), /no health checks or metrics/);

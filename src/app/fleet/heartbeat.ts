@@ -29,7 +29,10 @@ export interface HeartbeatOptions extends CheckedEngines {
   readonly log: Log;
   readonly diskSpace: DiskSpace;
   /** What only the rest of the node knows. */
-  readonly state: () => Pick<NodeReport, "isStopping" | "hasIndex" | "sockets" | "memoryBytes">;
+  readonly state: () => Pick<
+    NodeReport,
+    "isStopping" | "hasIndex" | "sockets" | "memoryBytes" | "masterKeyIds"
+  >;
 }
 
 export interface Heartbeat {

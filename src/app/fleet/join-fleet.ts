@@ -65,7 +65,8 @@ export async function joinFleet(options: FleetOptions): Promise<FleetMember> {
         modelHost: services.languageModels.host,
         state() {
           const { sockets, memoryBytes } = load();
-          return { sockets, memoryBytes, isStopping, hasIndex: services.textIndex.knownPosition >= 0 };
+          const hasIndex = services.textIndex.knownPosition >= 0;
+          return { sockets, memoryBytes, isStopping, hasIndex, masterKeyIds: [...services.masterKeyIds()] };
         },
       });
       stops.push(heartbeat.close, needs.background ? receiveSessionUses(options) : sendSessionUses(options));

@@ -14,6 +14,7 @@ import type { Cluster } from "#engines/store/replica/cluster.ts";
 import type { TextIndex } from "#engines/text-index/port.ts";
 import type { LastUse } from "../access/last-use.ts";
 import type { RestoredCopy } from "../access/restored-copy.ts";
+import type { NodeKeys } from "../encryption/peer-keys.ts";
 import type { TypedOperation } from "./operation.ts";
 import type { Slice } from "./slice.ts";
 
@@ -67,6 +68,8 @@ export interface Services {
   readonly tokens: TokenSealer;
   /** The ids of the master keys that this node has, oldest first. */
   readonly masterKeyIds: () => readonly string[];
+  /** Asks the other members of the cluster for theirs. Empty unless Lyceum replicates the store itself. */
+  readonly peerMasterKeys: () => Promise<readonly NodeKeys[]>;
   readonly limiter: AttemptLimiter;
   /** Language models and web search, without consent or limits. Features get them from the slice that adds those. */
   readonly languageModels: Models;

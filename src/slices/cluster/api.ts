@@ -1,4 +1,4 @@
-/** What the composition root may use from the cluster slice. Everything else in this folder is private. */
+/** What the composition root and other slices may use from the cluster slice. Everything else in this folder is private. */
 import { type JoinAnswer, type JoinRefusalCode, JoinRefused, type JoinRequest } from "#engines/peer/port.ts";
 import { type Store, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";

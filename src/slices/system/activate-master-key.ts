@@ -1,7 +1,9 @@
 import { z } from "zod";
-import { invalidField } from "#kernel/declare/errors.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { hasRole } from "#kernel/declare/policy.ts";
+import type { NodeKeys } from "#kernel/encryption/peer-keys.ts";
 import { activateKey } from "#kernel/encryption/tables.ts";
+import { knownNodes } from "#slices/cluster/api.ts";
 import { operation } from "./schema.ts";
 
 /**
@@ -20,16 +22,39 @@ export const activateMasterKey = operation({
       .meta({
         description: "From `lyceum master-key add` or `lyceum doctor`. Default: the last key in the file.",
       }),
+    skipUnreachable: z.boolean().default(false).meta({
+      description:
+        "Go on without checking the nodes that are down. They need the key before they can work again.",
+    }),
   }),
   output: z.object({ keyId: z.string() }),
   policy: hasRole("admin"),
+  refusals: { key_not_copied: "failed_precondition", keys_not_checked: "failed_precondition" },
   examples: [{ summary: "Use the key that was added last", input: {} }],
-  async prepare({ input, services }) {
+  async prepare({ input, services, read }) {
     const keyId = services.masterKeyIds().findLast((id) => id === (input.keyId ?? id));
     if (keyId === undefined)
       throw invalidField(
         "keyId",
         "This key isn't in the master key file. Copy the new file to every node first.",
+      );
+    // A cluster's nodes are asked. Those on PostgreSQL name their keys in each heartbeat.
+    const fleet = (await read(knownNodes)).map(({ name, isSilent, masterKeyIds = null }) => ({
+      name,
+      keyIds: isSilent ? null : masterKeyIds,
+    }));
+    const nodes = [...(await services.peerMasterKeys()), ...fleet];
+    const lacking = nodes.filter(({ keyIds }) => keyIds !== null && !keyIds.includes(keyId));
+    if (lacking.length > 0)
+      throw new Refusal(
+        "key_not_copied",
+        `This key is missing on ${nodeNames(lacking)}. Copy the new file there, wait a few seconds, and try again.`,
+      );
+    const unreachable = nodes.filter(({ keyIds }) => keyIds === null);
+    if (unreachable.length > 0 && !input.skipUnreachable)
+      throw new Refusal(
+        "keys_not_checked",
+        `Can't check the keys on ${nodeNames(unreachable)}. Start or update every node, or add --skip-unreachable.`,
       );
     return { keyId };
   },
@@ -38,3 +63,7 @@ export const activateMasterKey = operation({
     return facts;
   },
 });
+
+function nodeNames(nodes: readonly NodeKeys[]): string {
+  return nodes.map(({ name }) => name).join(", ");
+}
