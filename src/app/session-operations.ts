@@ -32,5 +32,6 @@ export const sessionOperations = {
     "sso.listSignInOptions",
     "sso.beginSignIn",
     "sso.finishSignIn",
+    "sso.sendLinkCode",
   ],
 } as const;

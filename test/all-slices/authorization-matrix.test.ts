@@ -201,6 +201,7 @@ test("nobody without a session does anything but what says so", async () => {
     "sso.beginSignIn",
     "sso.finishSignIn",
     "sso.listSignInOptions",
+    "sso.sendLinkCode",
   ]);
 });
 

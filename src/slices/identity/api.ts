@@ -8,7 +8,7 @@ import type { Services, TokenSealer } from "#kernel/declare/services.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { postMail } from "./mail/mails.ts";
 import { foldEmail } from "./people/names.ts";
-import { findPerson, peopleWhere, personIdOfEmail } from "./people/people.ts";
+import { findPerson, hasPassword, peopleWhere, personIdOfEmail } from "./people/people.ts";
 import type { Person } from "./schema.ts";
 import { findSchool, schoolId, sealSetUp } from "./school/school.ts";
 import { beginPreview, beginView } from "./sessions/views.ts";
@@ -31,7 +31,11 @@ export {
   prepareExternalSignIn,
   signInExternal,
 } from "./external/external-sign-in.ts";
-export { requiredProvider } from "./external/required-provider.ts";
+export {
+  providerRequiredOf,
+  requiredProvider,
+  requiredProviderRefusals,
+} from "./external/required-provider.ts";
 export { personColumns, roleColumn } from "./imports/column-names.ts";
 export { settle } from "./imports/decisions.ts";
 export { erasedLineReason } from "./imports/erase-line.ts";
@@ -42,6 +46,7 @@ export { unlessAllowed } from "./imports/still-allowed.ts";
 export { syncedPeople } from "./imports/synced-people.ts";
 export { mailsInvitation } from "./invitations/invitations-by-mail.ts";
 export { inviteAgain, inviteNewcomer } from "./invitations/newcomers.ts";
+export { linkCodeMail } from "./mail/mail-texts.ts";
 export { type FoundPerson, peopleByEmails, peoplePageOf } from "./people/found-people.ts";
 export { languageOf } from "./people/language.ts";
 export { foldEmail, inOrderOfName, nameKey } from "./people/names.ts";
@@ -50,6 +55,7 @@ export type { Person, TaughtCourse } from "./schema.ts";
 export { credentialFields, emailField, nameField, roleField, SignedIn, tokenField } from "./schema.ts";
 export { actorOfPerson, actorOfSession, createAuthenticator } from "./sessions/authenticator.ts";
 export { signInSecrets } from "./sessions/finish-sign-in.ts";
+export { tooManyAttempts } from "./sessions/guessing.ts";
 export { recentSignInRefusals, requireRecentSignIn } from "./sessions/recent-sign-in.ts";
 export { BegunView, viewRefusals } from "./sessions/views.ts";
 
@@ -59,6 +65,11 @@ const idsPerQuery = 500;
 /** The person with this id, active or not, or null. */
 export function personById(database: Database, id: string): Promise<Person | null> {
   return findPerson(tablesOf<IdentityTables>(database), id);
+}
+
+/** False for people who haven't accepted their invitation, or only sign in elsewhere. */
+export function personHasPassword(database: Database, id: string): Promise<boolean> {
+  return hasPassword(tablesOf<IdentityTables>(database), id);
 }
 
 /** The people among `ids`, by id. */

@@ -4,8 +4,10 @@ import test from "node:test";
 import { decodeJwt } from "jose";
 import type { JsonObject } from "#base/json.ts";
 import { minuteMs } from "#base/time-units.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import type { Result } from "#kernel/testing.ts";
+import type { SsoTables } from "../sso/tables.ts";
 import { launchMessage, platformAt } from "./fixtures.ts";
 import { claim, messageType, scope } from "./protocol/claims.ts";
 import { paths, withQuery } from "./protocol/paths.ts";
@@ -141,6 +143,38 @@ eachStage("Lyceum as a tool", (stage) => {
     const elsewhere = await (await withPlatform(stage())).enter({ email: "dean@lindenhof.example" });
     assert.notEqual(elsewhere.person.id, trusted.person.id);
     assert.match(elsewhere.person.email, /\.invalid$/);
+  });
+
+  onSqlite().test("if the school requires its provider, a launch only continues that person's session", async () => {
+    const { launch, enter, kernel, school } = await withPlatform(stage(), { trustsEmail: true });
+    const outcome = async (token: string | null, name: string, proof: JsonObject) =>
+      codeOf(await kernel.call(token, `lti.${name}`, proof));
+    const kim = { sub: "kim", email: "kim@campus.example" };
+    const { token } = await enter(kim);
+    const { providerId } = await kernel.must<{ providerId: string }>(school.admin.token, "sso.addProvider", {
+      preset: "oidc",
+    });
+    const rules = { domains: ["campus.example"], linksByEmail: true, isRequired: true };
+    await kernel.must(school.admin.token, "sso.updateProvider", { providerId, version: 1, rules });
+    await kernel.kernel.store.write(({ database }) =>
+      tablesOf<SsoTables>(database)
+        .updateTable("identity_providers")
+        .set({ is_enabled: 1 })
+        .where("id", "=", providerId)
+        .execute(),
+    );
+
+    const proof = await launch(kim);
+    assert.equal(await outcome(null, "completeLaunch", proof), "provider_required");
+    const guest = await enter({ sub: "guest", email: "guest@home.example" });
+    assert.equal(await outcome(guest.token, "continueLaunch", proof), "other_account");
+    assert.equal(await outcome(token, "continueLaunch", proof), "done");
+    assert.equal(await outcome(token, "getArrival", { launchId: proof.launchId }), "done");
+    assert.equal(await outcome(token, "continueLaunch", proof), "launch_expired");
+
+    const newcomer = await launch({ sub: "lee", email: "lee@campus.example" });
+    assert.equal(await outcome(null, "completeLaunch", newcomer), "link_required");
+    assert.equal(await outcome(token, "continueLaunch", newcomer), "other_account", "it never links");
   });
 
   test("students join the connected course and no other, unless an instructor has removed them", async () => {

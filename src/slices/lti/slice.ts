@@ -5,7 +5,7 @@ import { ltiContributions, ltiThings } from "./contributions.ts";
 import { ltiLife } from "./course-life.ts";
 import { acceptLaunch, launchEndpoint } from "./inbound/accept-launch.ts";
 import { getArrival } from "./inbound/arrival.ts";
-import { completeLaunch, linkPlatformAccount } from "./inbound/complete-launch.ts";
+import { completeLaunch, continueLaunch, linkPlatformAccount } from "./inbound/complete-launch.ts";
 import { connectCourse, disconnectCourse, listConnections } from "./inbound/connections.ts";
 import { findIssuer, loginEndpoint } from "./inbound/login.ts";
 import { onGrades } from "./inbound/passbacks.ts";
@@ -84,6 +84,7 @@ export const ltiSlice = {
     beginLaunch,
     beginDeepLinking,
     completeLaunch,
+    continueLaunch,
     linkPlatformAccount,
     getArrival,
     connectCourse,

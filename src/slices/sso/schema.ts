@@ -60,7 +60,8 @@ export const Rules = z
         "Trusts the provider for these domains: existing accounts are linked without their password.",
     }),
     isRequired: z.boolean().default(false).meta({
-      description: "People in these domains can't sign in with a password or passkey. Admins always can.",
+      description:
+        "People in these domains can't sign in with a password, a passkey or an LTI launch. Admins always can.",
     }),
     roleClaim: setting(200, "The claim or attribute with groups or roles."),
     roleRules: z

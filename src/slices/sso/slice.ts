@@ -6,6 +6,7 @@ import { beginLink, beginSignIn, beginTest } from "./attempts/begin-attempt.ts";
 import { finishSignIn } from "./attempts/finish-sign-in.ts";
 import { getTestResult } from "./attempts/get-test-result.ts";
 import { linkAccount } from "./attempts/link-account.ts";
+import { mailLinkCode, sendLinkCode } from "./attempts/send-link-code.ts";
 import { ssoEndpoints } from "./endpoints.ts";
 import { sso } from "./migrations/0001-sso.ts";
 import { ssoPerson } from "./person-life.ts";
@@ -32,6 +33,7 @@ export const ssoSlice = {
     listSignInOptions,
     beginSignIn,
     finishSignIn,
+    sendLinkCode,
     beginLink,
     linkAccount,
     acceptResponse,
@@ -40,6 +42,7 @@ export const ssoSlice = {
   endpoints: ssoEndpoints,
   migrations: [sso],
   tables: ssoTables,
+  jobs: [mailLinkCode],
   schedules: [forgetAttempts],
   person: ssoPerson,
   contributes: [requiredByDomain],

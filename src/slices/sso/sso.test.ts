@@ -124,6 +124,45 @@ eachEngine("single sign-on", (engine) => {
     assert.equal((await school.enter("ada")).emailToProve, student.email);
   });
 
+  test("someone without a password proves their account with a code, which only fits their own attempt", async (t) => {
+    const school = await openWith(t, engine, {});
+    const { invited, call, must, providerId, as, mailer, kernel, clock } = school;
+    async function arrive(name: string, more?: JsonObject) {
+      const begun = await school.begin(providerId);
+      return school.tokensOf(begun, as(name, more)(begun.url));
+    }
+    const finish = async (tokens: JsonObject, emailCode: string) =>
+      codeOf(await call(null, "sso.finishSignIn", { ...tokens, emailCode }));
+    const { email } = invited;
+
+    assert.equal((await school.enter("ada")).proof, "sign_in");
+    assert.equal(codeOf(await call(null, "sso.sendLinkCode", await arrive("ada"))), "code_not_offered");
+    mailer.kind = "outbox";
+    assert.equal((await school.enter("new", { email })).proof, "ask_admin");
+    mailer.kind = "smtp";
+    assert.partialDeepStrictEqual(await school.enter("new", { email }), { token: "", proof: "email_code" });
+
+    const guesser = await arrive("impostor", { email });
+    for (let guess = 0; guess < 10; guess++) assert.equal(await finish(guesser, "1234"), "wrong_code");
+    assert.equal(await finish(await arrive("impostor", { email }), "1234"), "rate_limited");
+    clock.advance(hourMs + 1);
+
+    const [own, impostor] = [await arrive("new", { email }), await arrive("impostor", { email })];
+    await must(null, "sso.sendLinkCode", own);
+    await kernel.settle();
+    const mail = mailer.sent.find(({ subject }) => subject.startsWith("Your code"));
+    assert.equal(mail?.to, email);
+    const [code = ""] = /^\d{8}$/m.exec(mail.text) ?? [];
+    assert.equal(await finish(impostor, code), "wrong_code");
+    assert.deepEqual([await finish(own, ` ${code}`), await finish(own, code)], ["done", "attempt_ended"]);
+    assert.equal((await school.enter("new", { email })).person?.id, invited.id);
+    assert.equal(
+      await finish(impostor, code),
+      "code_not_offered",
+      "the address may have gone to someone new",
+    );
+  });
+
   onSqlite().test("trust links accounts, but not an admin's or one whose address was reused", async (t) => {
     const { enter, student, invited, admin, call } = await openWith(t, engine, {
       domains,

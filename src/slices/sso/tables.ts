@@ -1,4 +1,5 @@
 /** The tables of single sign-on: the providers, and the attempts that are under way. */
+import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import type { TableFacts } from "#kernel/declare/slice.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
@@ -58,5 +59,7 @@ export const ssoTables: Readonly<Record<keyof SsoTables, TableFacts>> = {
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<SsoTables>();
+/** Declares a job with these tables. */
+export const job = jobFor<SsoTables>();
 /** Declares a schedule with these tables. */
 export const schedule = scheduleFor<SsoTables>();

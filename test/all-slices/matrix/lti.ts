@@ -69,6 +69,7 @@ export async function ltiInputs(
     beginLaunch: { linkId },
     beginDeepLinking: { courseId, toolId },
     completeLaunch: proof,
+    continueLaunch: proof,
     linkPlatformAccount: proof,
     getArrival: { launchId },
     connectCourse: { launchId, courseId },

@@ -10,6 +10,7 @@ import { type Finished, finishSignIn, type SignInStep } from "../sessions/finish
 import { beginAttempt, placeOf } from "../sessions/guessing.ts";
 import type { IdentityTables } from "../tables.ts";
 import { type ExternalIdentity, personOfExternal } from "./external-identities.ts";
+import { refuseIfProviderRequired } from "./required-provider.ts";
 
 export const externalRefusals = { not_linked: "forbidden", account_inactive: "forbidden" } as const;
 
@@ -52,6 +53,8 @@ export async function signInExternal(
     throw new Refusal("account_inactive", "Your account is deactivated. Contact your school.", {
       kind: "forbidden",
     });
+  // An account on a platform can outlive the one at the school's provider.
+  if (identity.protocol === "lti") await refuseIfProviderRequired(context, person);
   await tx
     .updateTable("external_identities")
     .set({ used_at: context.now })

@@ -10,17 +10,32 @@ export const requiredProvider =
 
 export const requiredProviderRefusals = { provider_required: "forbidden" } as const;
 
-/** Refuses a password, passkey or invitation from such a person. Never from admins, who must get in when it's down. */
-export async function refuseIfProviderRequired(
-  { tx, slices }: { readonly tx: Database; readonly slices: Contributors },
+interface Lookup {
+  readonly tx: Database;
+  readonly slices: Contributors;
+}
+
+/** The name of the provider that this person must use, or null. Admins never have to: they must get in when it's down. */
+export async function providerRequiredOf(
+  { tx, slices }: Lookup,
   person: Pick<Person, "email" | "roles">,
-): Promise<void> {
-  if (person.roles.includes("admin")) return;
+): Promise<string | null> {
+  if (person.roles.includes("admin")) return null;
   for (const providerFor of await requiredProvider.ready(tx, slices)) {
     const name = await providerFor(tx, person.email);
-    if (name !== null)
-      throw new Refusal("provider_required", `Your school requires you to sign in with ${name}.`, {
-        kind: "forbidden",
-      });
+    if (name !== null) return name;
   }
+  return null;
+}
+
+/** Refuses a password, passkey, invitation or LTI launch from such a person. */
+export async function refuseIfProviderRequired(
+  lookup: Lookup,
+  person: Pick<Person, "email" | "roles">,
+): Promise<void> {
+  const name = await providerRequiredOf(lookup, person);
+  if (name !== null)
+    throw new Refusal("provider_required", `Your school requires you to sign in with ${name}.`, {
+      kind: "forbidden",
+    });
 }

@@ -70,6 +70,14 @@ export function accountLinkedMail(reader: Reader, provider: string): Text {
   ]);
 }
 
+export function linkCodeMail(reader: Reader, provider: string, code: string): Text {
+  return letter(reader, translatable(`Your code for ${reader.schoolName}`), [
+    `To sign in with ${provider} for the first time, enter this code on the page that asked for it:`,
+    code,
+    "It only works for a few minutes. Don't give it to anyone. If you didn't ask for it, ignore this email.",
+  ]);
+}
+
 export function newDeviceMail(reader: DatedReader, { device, place, at }: NewDevice): Text {
   const time = dateText(at, reader, { timeStyle: "short" });
   return letter(reader, translatable("New sign-in to your account"), [

@@ -3,6 +3,7 @@ import { timingSafeEqual } from "node:crypto";
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
 import type { SessionScope } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { PrepareContext } from "#kernel/declare/operation.ts";
@@ -20,7 +21,9 @@ import {
   personByEmail,
   personOfExternal,
   prepareExternalSignIn,
+  providerRequiredOf,
   recentSignInRefusals,
+  requiredProviderRefusals,
   requireRecentSignIn,
   SignedIn,
   signedInThemselves,
@@ -73,18 +76,28 @@ async function requireSameBrowser({
 }
 
 /** An email address never gives access to an account that exists, because people can choose theirs on many platforms. */
-async function addAccount(step: Step<LtiTables>, incoming: Incoming): Promise<Person> {
+async function addAccount(
+  step: Step<LtiTables> & { readonly slices: Contributors },
+  incoming: Incoming,
+): Promise<Person> {
   const { launch, platform, message, identity, role } = incoming;
   if (launch.email !== null && (await personByEmail(step.tx, launch.email)) !== null)
     throw new Refusal(
       "link_required",
       `You already have an account here. Sign in once to link it to ${platform.name}.`,
     );
+  // The domain .invalid is reserved for addresses that don't exist (RFC 2606).
+  const email = (platform.trusts_email === 1 ? launch.email : null) ?? `${launch.id}@lti.invalid`;
+  const provider = await providerRequiredOf(step, { email, roles: [] });
+  if (provider !== null)
+    throw new Refusal(
+      "link_required",
+      `Sign in with ${provider} first, then link your account to ${platform.name}.`,
+    );
   const fullName = message.name || [message.given_name, message.family_name].filter(Boolean).join(" ");
   const added = await addExternalPerson(step, {
     name: nameField.safeParse(fullName).data ?? `${platform.name} user`,
-    // The domain .invalid is reserved for addresses that don't exist (RFC 2606).
-    email: (platform.trusts_email === 1 ? launch.email : null) ?? `${launch.id}@lti.invalid`,
+    email,
     roles: [role === "instructor" ? "instructor" : "student"],
   });
   const person = present(added, "no one has this address");
@@ -120,7 +133,12 @@ export const completeLaunch = operation({
   input: z.strictObject({ ...proofFields, deviceToken: credentialFields.deviceToken }),
   output: SignedIn,
   policy: anyone,
-  refusals: { ...refusals, ...externalRefusals, link_required: "failed_precondition" },
+  refusals: {
+    ...refusals,
+    ...externalRefusals,
+    ...requiredProviderRefusals,
+    link_required: "failed_precondition",
+  },
   async prepare(context) {
     await requireSameBrowser(context);
     return prepareExternalSignIn(context, context.input.deviceToken);
@@ -134,6 +152,29 @@ export const completeLaunch = operation({
     return signInExternal(context, { identity, scope: scopeFor(person, incoming), facts }, coursesTaughtBy);
   },
   secrets: signInSecrets,
+});
+
+/** For people whom a launch can't sign in, because their school requires its provider. It opens no session. */
+export const continueLaunch = operation({
+  name: "lti.continueLaunch",
+  summary: "Opens a launch from another LMS in the session that you already have.",
+  kind: "command",
+  input: z.strictObject(proofFields),
+  output: z.object({}),
+  policy: signedInThemselves,
+  refusals: { ...refusals, other_account: "forbidden" },
+  prepare: requireSameBrowser,
+  async handle(context) {
+    const { input, actor, tx, now } = context;
+    const incoming = await requireWaiting(tx, input.launchId, now);
+    const { personId } = personOf(actor);
+    if ((await personOfExternal(tx, incoming.identity))?.id !== personId)
+      throw new Refusal("other_account", "This launch is for another account. Sign in to that one.", {
+        kind: "forbidden",
+      });
+    await open(context, incoming, personId);
+    return {};
+  },
 });
 
 /** Needs proof of both accounts: the launch for that on the platform, and a recent sign-in for the one here. */

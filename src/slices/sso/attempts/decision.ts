@@ -22,18 +22,21 @@ export interface Candidates {
   readonly sameEmail: { readonly person: Person; readonly isLinkedToOther: boolean } | null;
 }
 
-/** `link`: the admin trusts the provider. `prove`: people must also sign in to the existing account. */
+/**
+ * `link`: the admin trusts the provider. `prove`: people must also prove that the existing account is theirs. If that
+ * `isDoubtful`, their email address is never enough.
+ */
 export type Decision =
-  | { readonly outcome: "sign_in" | "link" | "prove"; readonly person: Person }
+  | { readonly outcome: "sign_in" | "link" | "prove"; readonly person: Person; readonly isDoubtful: boolean }
   | { readonly outcome: "create"; readonly email: string }
   | { readonly outcome: "refuse"; readonly reason: RefusalReason };
 
 export function decide(rules: Rules, profile: Profile, { linked, sameEmail }: Candidates): Decision {
   const refuse = (reason: RefusalReason) => ({ outcome: "refuse", reason }) as const;
   const hasRole = rolesOf(rules, profile.claims).length > 0;
-  const admit = (outcome: "sign_in" | "link" | "prove", person: Person): Decision => {
+  const admit = (outcome: "sign_in" | "link" | "prove", person: Person, isDoubtful = false): Decision => {
     if (!person.active) return refuse("account_inactive");
-    return rules.syncsRoles && !hasRole ? refuse("no_role") : { outcome, person };
+    return rules.syncsRoles && !hasRole ? refuse("no_role") : { outcome, person, isDoubtful };
   };
   if (linked !== null) return admit("sign_in", linked);
 
@@ -48,7 +51,7 @@ export function decide(rules: Rules, profile: Profile, { linked, sameEmail }: Ca
     const { person, isLinkedToOther } = sameEmail;
     // The address may have gone to someone new, or be that of a merged account. For an admin, trust is never enough.
     const isDoubtful = isLinkedToOther || person.email !== email || person.roles.includes("admin");
-    return admit(rules.linksByEmail && !isDoubtful ? "link" : "prove", person);
+    return admit(rules.linksByEmail && !isDoubtful ? "link" : "prove", person, isDoubtful);
   }
   if (!rules.createsAccounts) return refuse("no_account");
   return hasRole ? { outcome: "create", email } : refuse("no_role");

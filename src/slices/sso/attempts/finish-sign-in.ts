@@ -28,16 +28,32 @@ import {
   vouchedFor,
 } from "./attempts.ts";
 import { emailOf, type RefusalReason, refusalReasons, rolesOf } from "./decision.ts";
+import {
+  accountForCode,
+  countCodeUse,
+  linkCode,
+  linkCodeRefusals,
+  proofFor,
+  requireCode,
+} from "./link-code.ts";
 
 /** Opens a session for whom the provider has vouched, after creating or linking their account if the rules say so. */
 export const finishSignIn = operation({
   name: "sso.finishSignIn",
   summary: "Finishes signing in with an identity provider.",
   kind: "command",
-  input: z.strictObject({ ...attemptTokenFields, deviceToken: credentialFields.deviceToken }),
+  input: z.strictObject({
+    ...attemptTokenFields,
+    deviceToken: credentialFields.deviceToken,
+    emailCode: z.string().max(40).optional().meta({ description: "The code that sendLinkCode has sent." }),
+  }),
   output: SignedIn.extend({
     emailToProve: z.string().nullable().meta({
-      description: "Set if an account with this address exists. Sign in to it, then call linkAccount.",
+      description: "Set if an account with this address exists. `proof` says how to link it.",
+    }),
+    proof: z.enum(["sign_in", "email_code", "ask_admin"]).nullable().meta({
+      description:
+        "`sign_in`: sign in to it, then call linkAccount. `email_code`: call sendLinkCode, then this again with the code. `ask_admin`: it needs an invitation first.",
     }),
   }).meta({ id: "FinishedSignIn" }),
   policy: anyone,
@@ -45,12 +61,20 @@ export const finishSignIn = operation({
     ...attemptRefusals,
     ...externalRefusals,
     ...linkRefusals,
+    ...linkCodeRefusals,
+    wrong_code: "forbidden",
     ...Object.fromEntries(refusalReasons.map((reason) => [reason, "forbidden"] as const)),
   },
   async prepare(context) {
-    const { input, services, now } = context;
+    const { input, read, services, now } = context;
     const attemptId = await attemptIdOf(services.tokens, input, now);
-    return { attemptId, ...(await prepareExternalSignIn(context, input.deviceToken)) };
+    const sendsMail = services.mailer.kind === "smtp";
+    const facts = { attemptId, sendsMail, ...(await prepareExternalSignIn(context, input.deviceToken)) };
+    if (input.emailCode === undefined) return { ...facts, provedId: null };
+    const { person } = await read((db) => accountForCode(db, attemptId, { now, sendsMail }));
+    countCodeUse(services, "guess", person.id, now);
+    requireCode(input.emailCode, linkCode(services.tokens, attemptId, person));
+    return { ...facts, provedId: person.id };
   },
   async handle(context) {
     const { tx, now, facts } = context;
@@ -60,8 +84,11 @@ export const finishSignIn = operation({
     const { profile, identity } = vouchedFor(open);
     const decision = await decisionFor(tx, open);
     if (decision.outcome === "refuse") throw refused(decision.reason, label);
-    if (decision.outcome === "prove")
-      return { session: null, person: null, secondStep: null, emailToProve: emailOf(profile) };
+    if (decision.outcome === "prove") {
+      const proof = await proofFor(tx, decision, facts.sendsMail);
+      if (proof !== "email_code" || facts.provedId !== decision.person.id)
+        return { session: null, person: null, secondStep: null, emailToProve: emailOf(profile), proof };
+    }
 
     await spendAttempt(tx, facts.attemptId);
     const roles = rolesOf(rules, profile.claims);
@@ -75,7 +102,7 @@ export const finishSignIn = operation({
       if (rules.syncsRoles) await followExternalRoles(context, decision.person, roles);
     }
     const finished = await signInExternal(context, { identity, scope: "full", facts }, coursesTaughtBy);
-    return { ...finished, emailToProve: null };
+    return { ...finished, emailToProve: null, proof: null };
   },
   secrets: signInSecrets,
 });

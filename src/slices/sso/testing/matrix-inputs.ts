@@ -32,6 +32,7 @@ export async function ssoInputs(kernel: TestKernel, { admin, student }: BuiltSch
     listSignInOptions: {},
     beginSignIn: { providerId },
     finishSignIn: tokens,
+    sendLinkCode: tokens,
     beginLink: { providerId },
     linkAccount: tokens,
     acceptResponse: { providerId, state: "0", response: "" },

@@ -35,6 +35,7 @@ export interface Finished {
   readonly person: Person | null;
   readonly challengeToken: string | null;
   readonly emailToProve: string | null;
+  readonly proof: string | null;
 }
 
 export type SsoSchool = Awaited<ReturnType<typeof openSsoSchool>>;

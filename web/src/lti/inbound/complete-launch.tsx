@@ -14,7 +14,7 @@ import "../messages.ts";
 
 type Stage =
   | { readonly name: "opening" }
-  | { readonly name: "failed" | "signIn"; readonly message: string }
+  | { readonly name: "failed" | "signIn" | "provider"; readonly message: string }
   | { readonly name: "link"; readonly personName: string }
   | ({ readonly name: "secondStep" } & Pick<SecondStepProps, "step" | "challengeToken">);
 
@@ -48,8 +48,20 @@ async function nextStage({ proof, arrive }: ReturnType<typeof storedLaunch>): Pr
     arrive(signedIn.deviceToken);
     return { name: "opening" };
   } catch (error) {
-    const mustLink = error instanceof CallError && error.code === "link_required";
-    return { name: mustLink ? "signIn" : "failed", message: reasonOf(error) };
+    const code = error instanceof CallError ? error.code : null;
+    if (code !== "provider_required")
+      return { name: code === "link_required" ? "signIn" : "failed", message: reasonOf(error) };
+    try {
+      await command("lti.continueLaunch", proof);
+      arrive();
+      return { name: "opening" };
+    } catch (failure) {
+      const needsSession = failure instanceof CallError && [401, 403].includes(failure.status);
+      return {
+        name: needsSession ? "provider" : "failed",
+        message: reasonOf(needsSession ? error : failure),
+      };
+    }
   }
 }
 
@@ -66,6 +78,20 @@ export function LaunchPage() {
       <Gate>
         <PageTitle title={text("lti.launch.failed")} />
         <Notice tone="warm">{stage.name === "failed" ? stage.message : startAgain}</Notice>
+      </Gate>
+    );
+  if (stage.name === "provider")
+    return (
+      <Gate>
+        <PageTitle title={text("lti.launch.signInFirst")} />
+        <p>{stage.message}</p>
+        <a
+          className="button"
+          data-look="primary"
+          href={`/sign-in?next=${encodeURIComponent(`/launch${location.hash}`)}`}
+        >
+          {text("signIn.title")}
+        </a>
       </Gate>
     );
   if (stage.name === "secondStep")

@@ -9,6 +9,7 @@ import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { PageTitle } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { forgetAttempt, keptAttempt } from "./kept-attempt.ts";
+import { LinkByCode } from "./send-link-code.tsx";
 import "../messages.ts";
 
 export function FinishSignInPage() {
@@ -35,10 +36,11 @@ export function FinishSignInPage() {
     leave();
   }
 
-  async function signIn() {
+  async function signIn(emailCode?: string) {
     const deviceToken = localStorage.getItem(deviceKey);
     const finished = await command("sso.finishSignIn", {
       ...tokens,
+      ...(emailCode === undefined ? {} : { emailCode }),
       ...(deviceToken === null ? {} : { deviceToken }),
     });
     if (finished.session === null) setAnswer(finished);
@@ -53,6 +55,28 @@ export function FinishSignInPage() {
     (attempt.isLink ? link() : signIn()).catch(setError);
   });
 
+  if (answer?.emailToProve && answer.proof === "email_code")
+    return (
+      <LinkByCode
+        tokens={tokens}
+        email={answer.emailToProve}
+        providerName={attempt?.providerName ?? ""}
+        againPath={again}
+        onCode={signIn}
+      />
+    );
+  if (answer?.emailToProve && answer.proof === "ask_admin")
+    return (
+      <Gate>
+        <PageTitle title={text("sso.code.title")} />
+        <p>
+          {text("sso.needsInvitation", { email: answer.emailToProve, name: attempt?.providerName ?? "" })}
+        </p>
+        <p>
+          <a href={again}>{text("sso.again")}</a>
+        </p>
+      </Gate>
+    );
   if (error === null && answer?.emailToProve)
     return (
       <SignIn
