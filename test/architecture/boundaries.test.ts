@@ -56,7 +56,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   rosters: ["identity", "courses"],
   webhooks: ["identity", "courses", "consent"],
   scorm: ["courses", "materials", "items"],
-  transfers: ["identity", "courses", "materials", "items"],
+  transfers: ["identity", "courses", "materials", "grades", "items"],
   websites: ["courses"],
   access: ["identity", "courses"],
 };

@@ -104,6 +104,7 @@ export {
   emptyPortableItem,
   type ImportStep,
   type Inspection,
+  type Inspection,
   type PortableItem,
   type PortableKind,
   type PortableKindName,

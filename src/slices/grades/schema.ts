@@ -7,6 +7,7 @@ export const categoriesMax = 20;
 export const manualColumnsMax = 100;
 export const charactersMax = 20;
 export const dropLowestMax = 50;
+export const titleLengthMax = 120;
 export const pointsMax = 10_000;
 export const reasonLengthMax = 500;
 /** Cells per call. */
@@ -15,7 +16,7 @@ export const cellsPerCallMax = 100;
 export const categoryIdField = idField("the category");
 export const columnIdField = idField("the column, for an assignment or one that was added to the gradebook");
 export const studentIdField = idField("the student");
-export const titleField = lineField(120, "The name.");
+export const titleField = lineField(titleLengthMax, "The name.");
 
 const twoDecimals = (value: number) => Math.abs(value * 100 - Math.round(value * 100)) < 1e-6;
 export const pointsField = z.number().min(0).max(pointsMax).refine(twoDecimals, "Use at most two decimals.");

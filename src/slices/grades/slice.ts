@@ -24,6 +24,7 @@ import { listGradebookRows } from "./list-gradebook-rows.ts";
 import { grades } from "./migrations/0001-grades.ts";
 import { gradeImports } from "./migrations/0002-grade-imports.ts";
 import { gradesPerson } from "./personal-data/person-life.ts";
+import { portableCategories } from "./portable.ts";
 import { removeGradeColumn } from "./remove-grade-column.ts";
 import { setGradeCells } from "./set-grade-cells.ts";
 import { gradesTables } from "./tables.ts";
@@ -64,6 +65,7 @@ export const gradesSlice = {
   contributes: [
     gradesWebhooks,
     gradeParts,
+    portableCategories,
     gradebookFacts({ excused: excusedIn, hiddenColumns, totals: totalsOfStudents }),
     actsOn({
       kind: "course",

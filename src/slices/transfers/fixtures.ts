@@ -141,3 +141,51 @@ export const moodleFiles: Files = {
     ${bankEntry(2, "numerical", "Tides a day?", `<answers>${answer(3, "2", 1)}</answers><numerical_records><numerical_record>${fields({ answer: 3, tolerance: 0.5 })}</numerical_record></numerical_records>`)}
     </question_bank_entries></question_category></question_categories>`,
 };
+
+const rating = (description: string, points: number) => `<rating>${fields({ description, points })}</rating>`;
+const group = (title: string, position: number, weight: number, rules = "") =>
+  `<assignmentGroup identifier="${g(title)}">${fields({ title, position, group_weight: weight })}<rules>${rules}</rules></assignmentGroup>`;
+
+/** The same course with weights, and a rubric of 10 points for an assignment of 20. */
+export const gradedCanvasFiles: Files = {
+  ...canvasFiles,
+  "course_settings/course_settings.xml": `<course>${fields({ group_weighting_scheme: "percent" })}</course>`,
+  "course_settings/assignment_groups.xml": `<assignmentGroups>${group("Quizzes", 2, 30)}${group("Unused", 3, 0)}
+    ${group("Logs", 1, 70, `<rule>${fields({ drop_type: "drop_lowest", drop_count: 1 })}</rule>`)}</assignmentGroups>`,
+  "course_settings/rubrics.xml": `<rubrics><rubric identifier="r"><criteria>
+    <criterion>${fields({ description: "Times", long_description: "High<br/>and low" })}<ratings>${rating("All", 6)}${rating("None", 0)}</ratings></criterion>
+    <criterion>${fields({ description: "Style" })}<ratings>${rating("Clear", 4)}${rating("Unclear", 1)}</ratings></criterion>
+    </criteria></rubric></rubrics>`,
+  "essay/assignment_settings.xml": `<assignment>${fields({
+    title: "Tide log",
+    points_possible: 20,
+    submission_types: "online_text_entry",
+    assignment_group_identifierref: g("Logs"),
+    rubric_identifierref: "r",
+  })}</assignment>`,
+  "quiz/assessment_meta.xml": `<quiz><assignment>${fields({ assignment_group_identifierref: g("Quizzes"), omit_from_final_grade: "true" })}</assignment></quiz>`,
+};
+
+type Fields = Record<string, string | number>;
+
+/** The Moodle course with a gradebook. Its first category is the course, and each has the fields of its own total. */
+export function moodleGradebook(
+  categories: readonly (Fields & { readonly path: string })[],
+  grades: { readonly assign: Fields; readonly quiz: Fields },
+): Files {
+  const records = categories.map((category) => {
+    const [id = "", parent = "$@NULL@$"] = category.path.split("/").filter(Boolean).reverse();
+    return [
+      `<grade_category id="${id}">${fields({ parent, ...category })}</grade_category>`,
+      `<grade_item>${fields({ itemtype: "category", iteminstance: id, grademax: 100, ...category })}</grade_item>`,
+    ].join("");
+  });
+  const gradesFile = (grade: Fields) =>
+    `<activity_gradebook><grade_items><grade_item>${fields({ gradetype: 1, ...grade })}</grade_item></grade_items></activity_gradebook>`;
+  return {
+    ...moodleFiles,
+    "gradebook.xml": `<gradebook>${records.join("")}</gradebook>`,
+    "assign/grades.xml": gradesFile({ grademax: 20, ...grades.assign }),
+    "quiz/grades.xml": gradesFile({ grademax: 3, ...grades.quiz }),
+  };
+}

@@ -1,7 +1,9 @@
-/** Assignments in imports and exports: their instructions and settings, never anyone's work. */
+/** Assignments in imports and exports: their instructions and settings, never anyone's work. Rubrics are only imported. */
+import type { Kysely } from "kysely";
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import {
+  changedBy,
   courseImageExporter,
   emptyPortableItem,
   importCourseImages,
@@ -9,6 +11,12 @@ import {
   portableKindFor,
 } from "#slices/courses/api.ts";
 import { assignmentDeleted } from "../events.ts";
+import { CriterionInput, criteriaMax } from "../grading/grading-schema.ts";
+import { toHundredths } from "../grading/points.ts";
+import { fitRubric } from "../rubrics/fit-rubric.ts";
+import { requireSound } from "../rubrics/rubric.ts";
+import { putRubric } from "../rubrics/rubric-change.ts";
+import { criteriaOf } from "../rubrics/rubrics.ts";
 import { assignmentSubject } from "../subjects.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import { insertAssignment } from "./create-assignment.ts";
@@ -21,6 +29,26 @@ const NewSettings = z.object(newSettingsFields);
 const settingsIn = ({ title, settings }: PortableItem) =>
   NewSettings.parse({ pointsMax: 0, ...settings, title, groupSetId: null });
 
+const NewCriteria = z.array(CriterionInput).max(criteriaMax).default([]);
+
+/** Refuses what `putRubric` would, before anything is written. */
+function criteriaIn(item: PortableItem, newId: () => string) {
+  const criteria = criteriaOf(NewCriteria.parse(item.settings.rubric), [], newId);
+  requireSound(criteria, toHundredths(settingsIn(item).pointsMax));
+  return criteria;
+}
+
+/** An imported rubric is the first version, and was made together with its assignment. */
+async function hasLaterRubric(db: Kysely<AssignmentsTables>, assignmentId: string): Promise<boolean> {
+  const rubrics = await db
+    .selectFrom("rubrics")
+    .innerJoin("assignments", "assignments.id", "rubrics.assignment_id")
+    .select(["rubrics.version", "rubrics.made_at", "assignments.created_at"])
+    .where("assignments.id", "=", assignmentId)
+    .execute();
+  return rubrics.some(({ version, made_at, created_at }) => version > 1 || made_at !== created_at);
+}
+
 /** The tables that keep an assignment from being removed, each with the reason. */
 const reasonsToKeep = [
   ["submissions", "Students have submitted work for it."],
@@ -28,28 +56,42 @@ const reasonsToKeep = [
   ["submission_draft_files", "Students have started to work on it."],
   ["assignment_extensions", "Someone has an extension for it."],
   ["assignment_attachments", "Files were added to it since."],
-  ["rubrics", "A rubric was added to it since."],
 ] as const;
 
 export const portableAssignments = portableKindFor<AssignmentsTables>()({
   kind: "assignment",
   textLengthMax: instructionsLengthMax,
   path: assignmentSubject.path,
-  check: (item) => void columnsOf(settingsIn(item)),
+  async adapt(_course, { settings }) {
+    if (settings.rubric === undefined) return { settings: {} };
+    const { criteria, notes } = fitRubric(settings.rubric, Number(settings.pointsMax));
+    return { settings: { rubric: JSON.parse(JSON.stringify(criteria)) }, notes };
+  },
+  check(item) {
+    columnsOf(settingsIn(item));
+    let ids = 0;
+    criteriaIn(item, () => String(ids++));
+  },
   async add(step, item) {
+    const { tx, now, newId, actor } = step;
+    const criteria = criteriaIn(item, newId);
     const settings = { ...settingsIn(item), instructions: await importCourseImages(step, item) };
-    await insertAssignment(
+    const assignment = await insertAssignment(
       step,
       { ...settings, courseId: step.courseId, published: item.isPublished },
       item.id,
     );
+    if (criteria.length > 0)
+      await putRubric(tx, { assignment, criteria, seen: 0, takesPoints: false, by: changedBy(actor), now });
   },
   async remove({ tx, emit, courseId }, assignmentId) {
     for (const [table, reason] of reasonsToKeep) {
       const rows = tx.selectFrom(table).select("assignment_id").where("assignment_id", "=", assignmentId);
       if (await rows.limit(1).executeTakeFirst()) throw new Refusal("failed_precondition", reason);
     }
-    for (const table of ["assignment_markers", "assignment_grading"] as const)
+    if (await hasLaterRubric(tx, assignmentId))
+      throw new Refusal("failed_precondition", "Its rubric was added or changed since.");
+    for (const table of ["rubrics", "assignment_markers", "assignment_grading"] as const)
       await tx.deleteFrom(table).where("assignment_id", "=", assignmentId).execute();
     await tx.deleteFrom("assignments").where("id", "=", assignmentId).execute();
     emit(assignmentDeleted, { assignmentId, courseId });

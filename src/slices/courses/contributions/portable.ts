@@ -4,7 +4,7 @@
  */
 import type { Kysely } from "kysely";
 import type { JsonObject } from "#base/json.ts";
-import { type Contribution, contributionPoint } from "#kernel/contributions/point.ts";
+import { type Contribution, type Contributors, contributionPoint } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
@@ -22,6 +22,7 @@ export const portableKinds = [
   "discussion",
   "tool_link",
   "scorm_package",
+  "grade_category",
 ] as const;
 export type PortableKindName = (typeof portableKinds)[number];
 
@@ -52,7 +53,7 @@ export interface ImportStep<Tables> extends Step<Tables> {
   readonly slices: readonly Slice[];
 }
 
-/** What a look into an item's file has found. */
+/** What a slice has found out about an item, for the preview. */
 export interface Inspection {
   /** They replace the item's own. */
   readonly settings: JsonObject;
@@ -68,6 +69,11 @@ export interface PortableKind<Tables = never> {
   path(address: { readonly courseId: string; readonly id: string }): string;
   /** Looks into the item's file for the preview. Throws a `Refusal` or `UnreadableFile` if it can't be used. */
   inspect?(file: FileReference, services: Services, signal: AbortSignal): Promise<Inspection>;
+  /** Changes settings that are looser in other systems, or clash with what the course has, for the preview. */
+  adapt?(
+    course: { readonly db: Kysely<Tables>; readonly slices: Contributors; readonly courseId: string },
+    item: PortableItem,
+  ): Promise<Inspection>;
   /** Why the school can't have a link to this `url`, for the preview. Null if it can. */
   problem?(db: Kysely<Tables>, item: PortableItem): Promise<string | null>;
   /** Throws a `Refusal` or a Zod error if `add` would refuse these settings. The preview then leaves out those at fault. */
@@ -78,8 +84,11 @@ export interface PortableKind<Tables = never> {
   remove(step: ImportStep<Tables>, id: string): Promise<void>;
   /** The ids of those that the course has now. */
   existing(db: Kysely<Tables>, courseId: string): Promise<readonly { readonly id: string }[]>;
-  /** All to export, in their order, without anything by students. `order` is a material's place in its module. */
-  list(
+  /**
+   * All to export, in their order, without anything by students. `order` is a material's place in its module. A kind
+   * without this is only imported.
+   */
+  list?(
     db: Kysely<Tables>,
     courseId: string,
   ): Promise<readonly (PortableItem & { readonly order?: number })[]>;

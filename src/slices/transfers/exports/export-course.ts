@@ -31,7 +31,7 @@ export const exportCourse = operation({
       await gather(await activityPositions.ready(db, slices), (list) => list(db, courseId)),
     );
     const items = await gather(await portableContent.ready(db, slices), async ({ kind, list }) =>
-      (await list(db as never, courseId)).map((item): ExportedItem => {
+      ((await list?.(db as never, courseId)) ?? []).map((item): ExportedItem => {
         const position = positions.get(item.id);
         return {
           ...item,

@@ -20,6 +20,8 @@ const used = [
   "assignments",
   "moderation",
   "queries",
+  "observers",
+  "grades",
   "items",
   "quizzes",
   "transfers",

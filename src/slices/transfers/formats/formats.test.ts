@@ -62,13 +62,6 @@ const pageWith = async (html: string) =>
 test("videos become links, tables that arrange a page are unwrapped, and tables of data stay", async () => {
   const video = await pageWith('<iframe title="Waves" src="//www.youtube.com/embed/ab-1?rel=0"></iframe>');
   assert.equal(video?.text, "[Waves](https://www.youtube.com/watch?v=ab-1)");
-  const inTool = await pageWith(
-    '<p>Watch:</p><iframe src="$CANVAS_COURSE_REFERENCE$/external_tools/retrieve?url=https%3A%2F%2Fvideo.example%2Flti"></iframe>',
-  );
-  assert.deepEqual(
-    [inTool?.text, inTool?.notes],
-    ["Watch:", ["Content from an external tool is left out: video.example"]],
-  );
   const layout = await pageWith(
     "<table><tr><td><h2>One</h2><p>Text</p></td><td>Side</td></tr><tr><td>a</td><td>b</td></tr></table>",
   );
@@ -77,6 +70,42 @@ test("videos become links, tables that arrange a page are unwrapped, and tables 
     "<table><tr><th>Day</th><th>Tide</th></tr><tr><td>Mon</td><td>6:10</td></tr></table>",
   );
   assert.equal(data?.text, "| Day | Tide |\n| --- | --- |\n| Mon | 6:10 |");
+});
+
+test("a video in a tool or in the package keeps a link, and one without an address keeps its title", async () => {
+  const launch = "%24CANVAS_COURSE_REFERENCE%24/external_tools/retrieve?display=borderless&amp;";
+  const inTool = (url: string) => `${launch}url=${encodeURIComponent(url)}`;
+  const page = await pageWith(
+    [
+      `<iframe title="One" src="${inTool("https://v.example/Panopto/LTI/LTI.aspx?custom_context_delivery=a-1")}"></iframe>`,
+      `<a href="${inTool("https://v.example/two")}">Two</a>`,
+      `<iframe title="Three" src="${launch}resource_link_lookup_uuid=1"></iframe>`,
+      `<iframe title="Four" src="${inTool("javascript:alert(1)")}"></iframe>`,
+      '<video><source src="$IMS-CC-FILEBASE$/sheet.txt?canvas_=1"></video>',
+    ]
+      .map((html) => `<p>${html}</p>`)
+      .join(""),
+  );
+  assert.deepEqual(page?.text.replace(/invalid\/\w{32}/, "invalid/KEY").split("\n\n"), [
+    "[One](https://v.example/Panopto/Pages/Viewer.aspx?id=a-1)",
+    "[Two](https://v.example/two)",
+    "Three",
+    "Four",
+    `[sheet.txt](${linkTo("KEY")})`,
+  ]);
+  assert.deepEqual(page?.notes.slice(0, 2), [
+    "Content from an external tool becomes a link. Check that students can open it: One",
+    "Embedded content has no address that works here. Only its title is kept: Three",
+  ]);
+});
+
+test("a video in a quiz question becomes a link too", async () => {
+  const path = "quiz/assessment_qti.xml";
+  const video = '&lt;iframe title="Waves" src="https://v.example/1"&gt;&lt;/iframe&gt;';
+  const quiz = String(canvasFiles[path]).replace("<mattext>", `<mattext texttype="text/html">${video}`);
+  const { items } = await readInProcess(await zipOf({ ...canvasFiles, [path]: quiz }));
+  const question = items.find(({ notes }) => notes.includes("Embedded content becomes a link: Waves"));
+  assert.match(JSON.stringify(question?.settings), /\[Waves\]\(https:\/\/v.example\/1\) Why two tides/);
 });
 
 test("a New Quiz is published if its assignment is, and is for everyone", async () => {

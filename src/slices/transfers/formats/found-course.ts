@@ -156,8 +156,9 @@ export class FoundCourse {
     return key;
   }
 
-  /** All items in the order in which to add them: questions, modules, and then the rest. */
+  /** All items in the order in which to add them: questions, modules, grade categories, and then the rest. */
   finish(): FoundItem[] {
+    this.#checkEmptyCategories();
     for (const item of this.#items.values()) {
       this.#listImages(item);
       if (item.kind === "discussion" && !item.isRefused) this.#moveToForum(item);
@@ -166,8 +167,22 @@ export class FoundCourse {
       moduleKey === undefined && !isRefused && ["page", "link", "tool_link", "scorm_package"].includes(kind);
     this.#addModule("Other materials", [...this.#items.values()].filter(needsPlace));
     this.#addModule("Files", this.#wantedFiles());
-    const rank = ({ kind }: FoundItem) => ["module", "question"].indexOf(kind);
+    const rank = ({ kind }: FoundItem) => ["grade_category", "module", "question"].indexOf(kind);
     return [...this.#items.values()].sort((one, other) => rank(other) - rank(one));
+  }
+
+  /** Many courses have empty grade categories. Only those with a weight matter. */
+  #checkEmptyCategories(): void {
+    const items = [...this.#items.values()];
+    const used = new Set(items.map(({ column, isRefused }) => (isRefused ? null : column?.categoryKey)));
+    for (const { key, kind, settings, notes } of items) {
+      if (kind !== "grade_category" || used.has(key)) continue;
+      if (settings.weight)
+        notes.push(
+          "No graded work is imported into it. Until you add some, the other categories share its weight.",
+        );
+      else this.discard(key);
+    }
   }
 
   /** Modules can't have discussions, so a hidden module no longer hides one. */

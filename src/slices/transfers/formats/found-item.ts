@@ -23,6 +23,8 @@ export interface FoundItem {
   file: { readonly sha256: string | null; readonly fileName: string } | null;
   /** As in a `PortableItem`, but a quiz names its questions by their keys. */
   settings: JsonObject;
+  /** Its column in the gradebook, if the package says anything about that. */
+  column?: { readonly categoryKey: string | null; readonly counts: boolean };
   /** What is different from the original. If it's refused, the reason. */
   notes: string[];
   isRefused: boolean;

@@ -1,10 +1,20 @@
 /**
  * Turns the HTML of a page into Markdown. The converter for questions does most of it. First, we repair the links, and
- * simplify what pages have and questions don't: videos, and tables that only arrange things.
+ * simplify what pages have and questions don't: tables that only arrange things.
  */
+import { unescape as percentDecoded } from "node:querystring";
 import { DomUtils, parseDocument } from "htmlparser2";
 import type { Xml as Element } from "#engines/inspector/documents/xml.ts";
-import { excerpt, fromHtml, Reading } from "#slices/items/formats/api.ts";
+import {
+  excerpt,
+  fromHtml,
+  isPlayer,
+  isToolLaunch,
+  looksLikeHtml,
+  Reading,
+  sourceOf,
+  webAddressOf,
+} from "#slices/items/formats/api.ts";
 import type { PackedFile } from "./archive.ts";
 import type { FoundCourse } from "./found-course.ts";
 import { type FoundItem, linkTo } from "./found-item.ts";
@@ -17,7 +27,6 @@ export interface Addresses {
   item(address: string): string | undefined;
 }
 
-const players = /^(iframe|video|audio|embed|object)$/;
 const blocks = /^(table|h[1-6]|iframe|video|pre|blockquote)$/;
 /** A cell with more text than this is a column of the page, and no longer data. */
 const cellLengthMax = 600;
@@ -34,12 +43,21 @@ export function addHtml(course: FoundCourse, item: FoundItem, html: string, addr
       DomUtils.removeElement(element);
     else if (name === "table" && isLayout(element)) unwrapTable(element);
     else if (/^(main|nav|aside|details|summary)$/.test(name)) element.name = "div";
-    else if (players.test(name)) linkToPlayer(element, reading);
-    if (element.name === "a" && element.attribs.href !== undefined) repairLink(element, addresses);
+    else if (isPlayer(element)) repairPlayer(element, addresses);
+    else if (name === "a" && attribs.href !== undefined) repairLink(element, addresses);
   }
   const markdown = fromHtml(DomUtils.getOuterHTML(document, { encodeEntities: "utf8" }), reading);
   item.text = [item.text, markdown].filter(Boolean).join("\n\n");
   item.notes.push(...reading.notes);
+}
+
+/** For fields that are plain text here, and sometimes HTML in the original. */
+export function plainText(text = ""): string {
+  if (!looksLikeHtml(text)) return text;
+  const lines = text.replaceAll(/\s+/g, " ").replaceAll(/<br ?\/?>|<\/(?:p|div|li)>/gi, "\n");
+  return DomUtils.textContent(parseDocument(lines))
+    .replaceAll(/ ?\n ?/g, "\n")
+    .trim();
 }
 
 /** The title of an HTML page, and its `meta` elements by name. */
@@ -57,6 +75,7 @@ function repairLink({ attribs }: Element, addresses: Addresses): void {
   const address = attribs.href?.trim() ?? "";
   // Headings get anchors of their own, and the page lists them.
   if (address.startsWith("#")) delete attribs.href;
+  else if (isToolLaunch(address)) attribs.href = webAddressOf(address) ?? address;
   else if (address.startsWith("//")) attribs.href = `https:${address}`;
   else if (/^(https?|mailto):/i.test(address)) attribs.href = address.replaceAll(/\s/g, "%20");
   else {
@@ -65,29 +84,24 @@ function repairLink({ attribs }: Element, addresses: Addresses): void {
   }
 }
 
-/** Pages run nothing from other sites, so a video becomes a link to it. */
-function linkToPlayer(element: Element, reading: Reading): void {
-  const { attribs } = element;
-  const inner = DomUtils.findOne(({ name }) => name === "source" || name === "embed", element.children);
-  const address = attribs.src ?? attribs.data ?? inner?.attribs.src;
-  if (!address) return;
-  // Canvas launches a tool, such as Panopto, in this frame. Its address does nothing without that launch.
-  if (address.includes("/external_tools/retrieve")) {
-    const tool = URL.parse(new URLSearchParams(address.split("?")[1]).get("url") ?? "");
-    reading.note(`Content from an external tool is left out: ${tool?.host ?? excerpt(address, 100)}`);
-    DomUtils.removeElement(element);
-    return;
-  }
-  const label =
-    attribs.title?.trim() || `Open the ${element.name === "audio" ? "recording" : "embedded content"}`;
-  reading.note(`Embedded content becomes a link: ${excerpt(attribs.title?.trim() || address, 100)}`);
-  element.name = "a";
-  element.attribs = {
-    href: address.replace(/youtube(-nocookie)?\.com\/embed\/([\w-]+).*/, "youtube.com/watch?v=$2"),
-  };
-  element.children = [];
-  for (const text of parseDocument(label.replaceAll("<", "&lt;")).children)
-    DomUtils.appendChild(element, text);
+/** The converter links to what a player shows, so a file in the package needs its new address first. */
+function repairPlayer(player: Element, addresses: Addresses): void {
+  const source = sourceOf(player)?.attribs;
+  const address = source?.src || source?.data;
+  if (!address || player.attribs.type?.startsWith("image/")) return;
+  if (isToolLaunch(address) || webAddressOf(address) !== null) return;
+  const key = addresses.item(address);
+  if (!key) return;
+  player.attribs.src = linkTo(key);
+  player.attribs.title ||= excerpt(
+    percentDecoded(
+      address
+        .replace(/[?#].*/s, "")
+        .split("/")
+        .at(-1) ?? "",
+    ),
+    200,
+  );
 }
 
 /** The rows and cells of a table, without those of tables inside it. */

@@ -8,6 +8,7 @@ import type { Slice } from "#kernel/declare/slice.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { Applier } from "#kernel/imports/spec.ts";
 import { courseContents, type ImportStep, type PortableItem, portableContent } from "#slices/courses/api.ts";
+import { addImportedColumn } from "#slices/grades/api.ts";
 import { actorOfPerson, unlessAllowed } from "#slices/identity/api.ts";
 import { placeImported } from "#slices/materials/api.ts";
 import { teachesImport } from "../policy.ts";
@@ -87,6 +88,7 @@ async function addLine(
     .values({ id: `${courseId}:${key}`, course_id: courseId, item_id: item.id, fingerprint })
     .onConflict((conflict) => conflict.column("id").doUpdateSet({ item_id: item.id, fingerprint }))
     .execute();
+  if (plan.column !== undefined) await addImportedColumn(step, item.id, plan.column);
   const isActivity = courseContents.of(slices).some(({ about }) => about.kind === line.kind);
   const notPlaced = isActivity && plan.isPlaced ? await refusalOf(() => placeImported(step, item)) : null;
   if (notPlaced === null) return { status: "added" };

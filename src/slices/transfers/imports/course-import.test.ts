@@ -9,7 +9,18 @@ import { canvasFiles, zipOf } from "../fixtures.ts";
 import type { CourseImport, CourseImportLine } from "../schema.ts";
 import { importsInto } from "../testing/imports.ts";
 
-const used = ["materials", "assignments", "moderation", "queries", "items", "quizzes", "scorm", "transfers"];
+const used = [
+  "materials",
+  "assignments",
+  "moderation",
+  "queries",
+  "observers",
+  "grades",
+  "items",
+  "quizzes",
+  "scorm",
+  "transfers",
+];
 
 eachCourse(
   "importing a course",

@@ -4,7 +4,12 @@ import { UnreadableFile } from "#engines/inspector/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import type { NewLine } from "#kernel/imports/spec.ts";
-import { type PortableItem, type PortableKind, portableContent } from "#slices/courses/api.ts";
+import {
+  type Inspection,
+  type PortableItem,
+  type PortableKind,
+  portableContent,
+} from "#slices/courses/api.ts";
 import { ContentKind } from "../schema.ts";
 import type { CourseImportLinesTable } from "../tables.ts";
 import { fitted, type Targets, withLinks } from "./fit-item.ts";
@@ -17,6 +22,8 @@ export interface PlannedItem {
   readonly fingerprint: string;
   /** Whether the outline has it. */
   readonly isPlaced: boolean;
+  /** Its column in the gradebook, unless that has the usual settings. */
+  readonly column?: { readonly categoryId: string | null; readonly counts: boolean };
 }
 
 /** Lines are saved in transactions of about this many characters. */
@@ -45,8 +52,11 @@ export async function previewCourse(context: Context): Promise<readonly string[]
     }),
   );
 
+  const categoriesOfEarlier = new Set(items.map(({ earlier, column }) => earlier && column?.categoryKey));
+
   function lineOf(found: ReceivedItem): NewLine<CourseImportLinesTable> {
-    const { key, fingerprint, earlier } = found;
+    const { key, fingerprint, earlier, column } = found;
+    const category = targets.get(column?.categoryKey ?? "");
     const kind = kinds.get(found.kind);
     const notes = [...found.notes];
     let plan: PlannedItem | null = null;
@@ -57,18 +67,25 @@ export async function previewCourse(context: Context): Promise<readonly string[]
         row.course_id,
         notes,
       );
-      plan = { item: fitted(linked, kind, notes), key, fingerprint, isPlaced: found.moduleKey !== undefined };
+      plan = {
+        item: fitted(linked, kind, notes),
+        key,
+        fingerprint,
+        isPlaced: found.moduleKey !== undefined,
+        ...(column && { column: { categoryId: category?.id ?? null, counts: column.counts } }),
+      };
+      if (categoriesOfEarlier.has(key)) notes.push("Work that the course already has isn't moved into it.");
     }
     if ((earlier?.fingerprint ?? fingerprint) !== fingerprint)
       notes.unshift("It has changed since it was imported. The course keeps the version that it has.");
-    const category =
+    const questionCategory =
       found.kind === "question" && Array.isArray(found.settings.category) ? found.settings.category : [];
     return {
       outcome: found.isRefused ? "refused" : notes.length > 0 ? "degraded" : "exact",
       status: earlier === undefined ? "new" : "present",
       kind: found.kind,
       title: found.title,
-      place: targets.get(found.moduleKey ?? "")?.title ?? category.join(" / "),
+      place: targets.get(found.moduleKey ?? "")?.title ?? questionCategory.join(" / "),
       notes: JSON.stringify(notes),
       item_id: targets.get(key)?.id ?? "",
       plan: plan && JSON.stringify(plan),
@@ -126,6 +143,10 @@ async function inspect(
   received: ReceivedPackage,
 ) {
   const refuse = (reason: string) => void Object.assign(item, { isRefused: true, notes: [reason] });
+  function take({ settings, notes = [] }: Inspection): void {
+    Object.assign(item.settings, settings);
+    item.notes.push(...notes);
+  }
   if (kind === undefined) return refuse("This school can't import this kind of content.");
   try {
     // Other settings can be left out, but a link is nothing without its address.
@@ -135,12 +156,16 @@ async function inspect(
       const problem = await context.read(async (db) => (await kind.problem?.(db as never, link)) ?? null);
       if (problem !== null) return refuse(problem);
     }
+    const { adapt } = kind;
+    if (adapt !== undefined) {
+      const course = { slices: context.slices, courseId: context.row.course_id };
+      const found = portableItemOf(item, new Map(), received, "");
+      take(await context.read((db) => adapt({ ...course, db: db as never }, found)));
+    }
     if (kind.inspect === undefined) return;
     const file = fileOf(item, received, context.row.sha256);
     if (file === null) return refuse("Its file is missing from the package.");
-    const { settings, notes = [] } = await kind.inspect(file, context.services, context.signal);
-    Object.assign(item.settings, settings);
-    item.notes.push(...notes);
+    take(await kind.inspect(file, context.services, context.signal));
     // A job that does nothing with the store for a long time counts as stuck.
     await context.read(async () => {});
   } catch (error) {

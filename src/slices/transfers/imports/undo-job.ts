@@ -4,6 +4,7 @@ import { lanes } from "#kernel/declare/job.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { type ImportStep, portableContent } from "#slices/courses/api.ts";
+import { removeWithColumn } from "#slices/grades/api.ts";
 import { unlessAllowed } from "#slices/identity/api.ts";
 import { idsInModule } from "#slices/materials/api.ts";
 import { teachesImport } from "../policy.ts";
@@ -84,7 +85,10 @@ async function whyKept(
 ): Promise<string | null> {
   if (line.kind === "module" && (await hasContents(step, line))) return "It has other things in it.";
   const kind = portableContent.of(step.slices).find((each) => each.kind === line.kind);
-  return refusalOf(async () => kind?.remove(step as never, line.item_id));
+  const work = { courseId: step.courseId, workId: line.item_id };
+  return refusalOf(() =>
+    removeWithColumn(step.tx, work, async () => kind?.remove(step as never, line.item_id)),
+  );
 }
 
 /** The materials slice learns a moment later that an activity is gone, so we leave out those that we have removed. */

@@ -9,6 +9,7 @@ import { excerpt, Unconvertible } from "../format.ts";
 import type { Reading } from "../reading.ts";
 import { mathmlToLatex, turndown } from "./libraries.ts";
 import { escapeMarkdown, texOf, texPattern } from "./markdown.ts";
+import { isPlayer, isToolLaunch, sourceOf, webAddressOf } from "./players.ts";
 import { depthMax, escaped, tag } from "./tags.ts";
 import { htmlWriter } from "./to-html.ts";
 
@@ -181,9 +182,33 @@ function simplifiedElement(element: Element, reading: Reading): string {
     reading.note(`The element <${name}> is removed. Its text is kept.`);
     return inner();
   }
-  const source = attribs.src ?? attribs.data ?? attribs.href ?? named(children, /^source$/)[0]?.attribs.src;
+  const played = sourceOf(element)?.attribs;
+  const source = played?.src || played?.data || attribs.href;
+  if (source && isPlayer(element)) {
+    const link = linkToPlayer(element, source, reading);
+    if (link !== null) return link;
+  }
   reading.note(`Embedded content is left out: <${name}>${source ? ` ${excerpt(source, 100)}` : ""}`);
   return "";
+}
+
+/** Null if no address is left that people could open. */
+function linkToPlayer({ name, attribs }: Element, source: string, reading: Reading): string | null {
+  const href = webAddressOf(source);
+  const title = excerpt(attribs.title ?? "", 200);
+  const shown = excerpt(title || (href ?? source), 100);
+  if (href === null) {
+    if (title === "") return null;
+    reading.note(`Embedded content has no address that works here. Only its title is kept: ${shown}`);
+    return tag("p", {}, escaped(title));
+  }
+  reading.note(
+    isToolLaunch(source)
+      ? `Content from an external tool becomes a link. Check that students can open it: ${shown}`
+      : `Embedded content becomes a link: ${shown}`,
+  );
+  const label = title || (name === "audio" ? "Open the recording" : "Open the embedded content");
+  return ` ${tag("a", { href }, escaped(label))} `;
 }
 
 function textOf(node: Node): string {

@@ -124,5 +124,19 @@ export function openCartridge(course: FoundCourse, files: ReadonlyMap<string, Pa
     }
   }
 
-  return { course, files, manifest, resources, keyOf, addressesIn, fileItem, optionalXml };
+  const unusedRubrics = new Set(optionalXml("course_settings/rubrics.xml")?.children("rubric"));
+  const rubrics = new Map([...unusedRubrics].map((each) => [each.attribute("identifier"), each]));
+
+  return {
+    course,
+    files,
+    manifest,
+    resources,
+    rubrics,
+    unusedRubrics,
+    keyOf,
+    addressesIn,
+    fileItem,
+    optionalXml,
+  };
 }

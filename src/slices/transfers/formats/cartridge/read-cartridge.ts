@@ -6,6 +6,7 @@ import { type FoundCourse, newItem, setLink } from "../found-course.ts";
 import type { FoundItem } from "../found-item.ts";
 import { type Cartridge, openCartridge, type Resource } from "./cartridge.ts";
 import { ownItemsOf } from "./own-items.ts";
+import { readAssignmentGroups } from "./read-grading.ts";
 import { readBanks } from "./read-quiz.ts";
 import { readerOf } from "./read-resource.ts";
 
@@ -14,6 +15,7 @@ export function readCartridge(course: FoundCourse, files: ReadonlyMap<string, Pa
   const own = ownItemsOf(cartridge);
   const banks = own === null ? readBanks(cartridge) : new Map();
   const isLocked = readLocks(cartridge);
+  readAssignmentGroups(cartridge);
 
   function addResource(resource: Resource, title: string): FoundItem {
     const { kind, read } = readerOf(cartridge, resource, banks) ?? unknownType(resource);
@@ -39,6 +41,7 @@ export function readCartridge(course: FoundCourse, files: ReadonlyMap<string, Pa
       course.offerFile(file, own === null && !dependencies.has(resource.path));
     } else course.ignored.add(`${resource.path} (missing or empty)`);
   }
+  if (cartridge.unusedRubrics.size > 0) course.ignored.add("rubrics that no assignment uses");
   for (const [name, part] of Object.entries(canvasParts))
     if (cartridge.optionalXml(`course_settings/${name}.xml`)?.children().length) course.ignored.add(part);
   return [...files.keys()].some((path) => path.startsWith("course_settings/"))
@@ -59,8 +62,6 @@ function readLocks({ optionalXml }: Cartridge): (resource: Resource) => boolean 
 }
 
 const canvasParts = {
-  assignment_groups: "assignment groups and their weights",
-  rubrics: "rubrics",
   learning_outcomes: "outcomes",
   events: "calendar events",
   grading_standards: "grading schemes",

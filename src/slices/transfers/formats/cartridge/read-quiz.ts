@@ -6,6 +6,7 @@ import { addHtml } from "../page-text.ts";
 import { type FoundSlot, setSlots } from "../quiz-slots.ts";
 import { canvasTime } from "./canvas-values.ts";
 import type { Cartridge, Resource } from "./cartridge.ts";
+import { readColumn } from "./read-grading.ts";
 
 interface Pool {
   readonly category: readonly string[];
@@ -85,6 +86,8 @@ export function readQuiz(quiz: FoundItem, resource: Resource, cartridge: Cartrid
   const description = canvas?.value("description") ?? assessment.child("rubric")?.all("mattext")[0]?.text();
   addHtml(course, quiz, description ?? "", addressesIn(settingsPath ?? path));
   if (canvas !== undefined) readCanvasSettings(quiz, canvas);
+  if (canvas !== undefined && quiz.settings.isGraded)
+    readColumn(quiz, canvas.child("assignment") ?? canvas, cartridge);
   setSlots(quiz, slots, { shuffle: canvas?.value("shuffle_questions") === "true" });
 }
 

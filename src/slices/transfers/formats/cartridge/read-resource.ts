@@ -8,6 +8,7 @@ import { addHtml, headOf } from "../page-text.ts";
 import { roundPoints } from "../quiz-slots.ts";
 import { canvasTime, isUnpublished } from "./canvas-values.ts";
 import type { Cartridge, Resource } from "./cartridge.ts";
+import { readColumn, readRubric } from "./read-grading.ts";
 import { type Banks, readQuiz } from "./read-quiz.ts";
 
 interface Reader {
@@ -114,7 +115,7 @@ function readAssignment(item: FoundItem, { path }: Resource, cartridge: Cartridg
     filesMax: acceptsText && !formats.includes("file") ? 0 : filesPerAttempt,
   };
   const canvas = root.child("extensions")?.child("assignment");
-  if (canvas !== undefined) readCanvasSettings(item, canvas);
+  if (canvas !== undefined) readCanvasSettings(item, canvas, cartridge);
 }
 
 function readCanvasAssignment(item: FoundItem, { paths }: Resource, cartridge: Cartridge): void {
@@ -125,13 +126,13 @@ function readCanvasAssignment(item: FoundItem, { paths }: Resource, cartridge: C
   item.title = settings.value("title") ?? item.title;
   const page = paths.find((each) => each.endsWith(".html"));
   if (page !== undefined) addHtml(course, item, documentText(files.get(page)), addressesIn(page));
-  readCanvasSettings(item, settings);
+  readCanvasSettings(item, settings, cartridge);
 }
 
 /** Canvas has no limit. */
 const filesPerAttempt = 20;
 
-function readCanvasSettings(item: FoundItem, canvas: Xml): void {
+function readCanvasSettings(item: FoundItem, canvas: Xml, cartridge: Cartridge): void {
   const types = canvas.value("submission_types") ?? "";
   const acceptsText = /online_text_entry|online_url/.test(types);
   const attempts = Number(canvas.value("allowed_attempts"));
@@ -156,9 +157,10 @@ function readCanvasSettings(item: FoundItem, canvas: Xml): void {
     isForSome && "It was only for some students, so it's a draft.",
     types.includes("external_tool") && "Students worked on it in an external tool. Here, they upload files.",
     /^(none|on_paper|not_graded|)$/.test(types) && "It took no submissions. Here, students can upload files.",
-    canvas.value("rubric_identifierref") !== undefined && "Its rubric isn't imported.",
     canvas.value("has_group_category") === "true" && "It was group work. Choose a group set for it.",
     canvas.value("peer_reviews") === "true" && "Peer reviews aren't imported.",
   ];
   item.notes.push(...notes.filter((note) => note !== false));
+  readColumn(item, canvas, cartridge);
+  readRubric(item, canvas, cartridge);
 }

@@ -34,6 +34,17 @@ export function openBackup(course: FoundCourse, files: ReadonlyMap<string, Packe
       .replaceAll(/(?![\t\n\r])\p{Cc}/gu, " ");
   const xmlAt = (path: string) => parseXml(textAt(path));
 
+  /** Undefined if it's missing or damaged, for files that the course can do without. */
+  function optionalXml(path: string): Xml | undefined {
+    if (!files.has(path)) return undefined;
+    try {
+      return xmlAt(path);
+    } catch {
+      course.ignored.add(`${path} (can't be read)`);
+      return undefined;
+    }
+  }
+
   /** The elements of a long list, one at a time, because all of them together can be too large to parse. */
   function* recordsAt(path: string, name: string): Generator<Xml> {
     if (!files.has(path)) return;
@@ -82,6 +93,7 @@ export function openBackup(course: FoundCourse, files: ReadonlyMap<string, Packe
     files,
     information,
     xmlAt,
+    optionalXml,
     recordsAt,
     keyOf,
     storedFileAt,

@@ -7,7 +7,9 @@ import { type FoundCourse, newItem } from "../found-course.ts";
 import type { FoundItem } from "../found-item.ts";
 import { type Backup, htmlIn, openBackup } from "./backup.ts";
 import { activityReaders } from "./read-activity.ts";
+import { type GradedActivity, readGradebook } from "./read-gradebook.ts";
 import { type QuestionBank, readQuestions } from "./read-questions.ts";
+import { readRubric } from "./read-rubric.ts";
 
 /** A longer summary, or one with images, becomes the module's first page. */
 const summaryLengthMax = 400;
@@ -29,9 +31,21 @@ export function readBackup(course: FoundCourse, files: ReadonlyMap<string, Packe
   const settings = backup.information?.all("setting") ?? [];
   if (settings.some((each) => each.value("name") === "users" && each.value("value") === "1"))
     course.ignored.add("people, and their work, posts and grades");
-  if (files.has("gradebook.xml")) course.ignored.add("gradebook categories and weights");
+  readGradebook(backup, gradedActivities(backup, contents?.child("activities")?.children() ?? []));
   if ([...files.keys()].some((path) => path.startsWith("course/blocks/"))) course.ignored.add("blocks");
   return "moodle";
+}
+
+/** Those that get a column in our gradebook. */
+function gradedActivities(backup: Backup, activities: readonly Xml[]): GradedActivity[] {
+  return activities.flatMap((listed) => {
+    const item = backup.course.get(backup.keyOf("activity", listed.value("moduleid") ?? ""));
+    if (item === undefined || item.isRefused || !["assignment", "quiz", "scorm_package"].includes(item.kind))
+      return [];
+    const [grade] = backup.optionalXml(`${listed.value("directory")}/grades.xml`)?.all("grade_item") ?? [];
+    // The types 1 and 2 are points and scales. The others have no grade.
+    return grade !== undefined && /^[12]$/.test(grade.value("gradetype") ?? "") ? { item, grade } : [];
+  });
 }
 
 function readSection(backup: Backup, bank: QuestionBank, listed: Xml, activities: readonly Xml[]): void {
@@ -73,6 +87,8 @@ function readActivity(backup: Backup, bank: QuestionBank, listed: Xml, moduleKey
     if (type !== "page" || /"printintro";(i:1|s:1:"1")/.test(activity.value("displayoptions") ?? ""))
       backup.addText(found, htmlIn(activity, "intro"), { context, area: "intro" });
     reader.read(found, { activity, context, backup, bank });
+    const grading = found.kind === "assignment" ? backup.optionalXml(`${directory}/grading.xml`) : undefined;
+    if (grading !== undefined) readRubric(found, grading);
   });
   // Labels are often only a line or a space between other things.
   if (type === "label" && !/[\p{L}\p{N}]/u.test(item.text) && !item.isRefused) backup.course.discard(key);

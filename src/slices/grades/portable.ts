@@ -1,0 +1,155 @@
+/** Categories from another system's gradebook, and the places of imported activities in them. */
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { changedBy, type ImportStep, nextVersion, portableKindFor } from "#slices/courses/api.ts";
+import { schemeUpdated } from "./events.ts";
+import { type Book, loadBook, usualScheme } from "./gradebook.ts";
+import { categoriesMax, dropLowestMax, percentField, type TotalMethod, titleLengthMax } from "./schema.ts";
+import type { GradesTables } from "./tables.ts";
+
+/** A weight above 0 means that the original's total was weighted. */
+const Settings = z.object({
+  weight: percentField.default(0),
+  dropLowest: z.int().min(0).max(dropLowestMax).default(0),
+});
+
+const categoriesIn = (db: Kysely<GradesTables>, courseId: string) =>
+  db.selectFrom("grade_categories").selectAll().where("course_id", "=", courseId).execute();
+
+/** No two categories of a course have the same name. */
+function unusedTitle(wanted: string, categories: readonly { readonly title: string }[]): string {
+  const taken = new Set(categories.map(({ title }) => title.toLowerCase()));
+  const start = wanted
+    .slice(0, titleLengthMax - 5)
+    .toWellFormed()
+    .trim();
+  let title = start;
+  for (let number = 2; taken.has(title.toLowerCase()); number++) title = `${start} (${number})`;
+  return title;
+}
+
+/** Work without a category has no weight, so turning weights on would take what the course has out of the total. */
+const canStartWeights = ({ columns, scheme }: Book) =>
+  columns.length === 0 && scheme.categories.every(({ weight }) => weight === 0);
+
+/** Also raises the version, so that a form that was opened earlier can't remove a category that it doesn't know. */
+async function touchScheme(step: ImportStep<GradesTables>, method: TotalMethod | null): Promise<void> {
+  const { tx, now, actor, courseId, emit } = step;
+  const row = await tx
+    .selectFrom("grading_schemes")
+    .selectAll()
+    .where("course_id", "=", courseId)
+    .executeTakeFirst();
+  const changes = {
+    method: method ?? (row ?? usualScheme).method,
+    ...nextVersion(row ?? { version: 1 }, changedBy(actor), now),
+  };
+  await tx
+    .insertInto("grading_schemes")
+    .values({ ...usualScheme, course_id: courseId, ...changes })
+    .onConflict((conflict) => conflict.column("course_id").doUpdateSet(changes))
+    .execute();
+  emit(schemeUpdated, { courseId });
+}
+
+export const portableCategories = portableKindFor<GradesTables>()({
+  kind: "grade_category",
+  textLengthMax: 0,
+  path: ({ courseId }) => `/courses/${courseId}/grades/scheme`,
+  check: ({ settings }) => void Settings.parse(settings),
+  async adapt({ db, slices, courseId }, { title, settings }) {
+    const book = await loadBook(db, courseId, slices);
+    const unused = unusedTitle(title, book.scheme.categories);
+    const notes = unused === title ? [] : [`Here, it's named "${unused}".`];
+    const isWeighted = Number(settings.weight) > 0;
+    if (book.scheme.method === "weighted")
+      notes.push("This course already has weights. Check that they still add up as you want.");
+    else if (isWeighted && !canStartWeights(book))
+      notes.push(
+        "This course already uses its gradebook, so this weight only counts once you turn on weights there.",
+      );
+    return { settings: {}, notes };
+  },
+  async add(step, { id, title, settings }) {
+    const { tx, courseId, slices } = step;
+    const { weight, dropLowest } = Settings.parse(settings);
+    const categories = await categoriesIn(tx, courseId);
+    if (categories.length >= categoriesMax)
+      throw new Refusal("failed_precondition", `A gradebook can have at most ${categoriesMax} categories.`);
+    const startsWeights = weight > 0 && canStartWeights(await loadBook(tx, courseId, slices));
+    await tx
+      .insertInto("grade_categories")
+      .values({
+        id,
+        course_id: courseId,
+        title: unusedTitle(title, categories),
+        weight: Math.round(weight * 100),
+        drop_lowest: dropLowest,
+        position: Math.max(-1, ...categories.map(({ position }) => position)) + 1,
+      })
+      .execute();
+    await touchScheme(step, startsWeights ? "weighted" : null);
+  },
+  async remove(step, id) {
+    const { tx, courseId } = step;
+    const column = await tx
+      .selectFrom("grade_columns")
+      .select("id")
+      .where("course_id", "=", courseId)
+      .where("category_id", "=", id)
+      .limit(1)
+      .executeTakeFirst();
+    if (column !== undefined) throw new Refusal("failed_precondition", "It has other things in it.");
+    await tx.deleteFrom("grade_categories").where("id", "=", id).execute();
+    const hasWeights = (await categoriesIn(tx, courseId)).some(({ weight }) => weight > 0);
+    await touchScheme(step, hasWeights ? null : "points");
+  },
+  existing: categoriesIn,
+});
+
+/** Gives the column of an imported activity its settings. A category that the course doesn't have counts as none. */
+export async function addImportedColumn(
+  step: { readonly tx: Database; readonly now: number; readonly courseId: string },
+  workId: string,
+  { categoryId, counts }: { readonly categoryId: string | null; readonly counts: boolean },
+): Promise<void> {
+  const { now, courseId } = step;
+  const tx = tablesOf<GradesTables>(step.tx);
+  const category = (await categoriesIn(tx, courseId)).find(({ id }) => id === categoryId);
+  await tx
+    .insertInto("grade_columns")
+    .values({
+      id: workId,
+      course_id: courseId,
+      assignment_id: workId,
+      category_id: category?.id ?? null,
+      title: "",
+      hundredths_max: 0,
+      posted: 1,
+      counts: counts ? 1 : 0,
+      created_at: now,
+    })
+    .execute();
+}
+
+/** Removes an activity with `removeWork`, and then its column. Refuses if grades were entered in the gradebook. */
+export async function removeWithColumn(
+  database: Database,
+  { courseId, workId }: { readonly courseId: string; readonly workId: string },
+  removeWork: () => Promise<void>,
+): Promise<void> {
+  const tx = tablesOf<GradesTables>(database);
+  const graded = await tx
+    .selectFrom("grade_cells")
+    .select("student_id")
+    .where("course_id", "=", courseId)
+    .where("column_id", "=", workId)
+    .where("hundredths", "is not", null)
+    .limit(1)
+    .executeTakeFirst();
+  if (graded !== undefined) throw new Refusal("failed_precondition", "It has grades in the gradebook.");
+  await removeWork();
+  await tx.deleteFrom("grade_columns").where("course_id", "=", courseId).where("id", "=", workId).execute();
+}
