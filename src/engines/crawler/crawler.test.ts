@@ -61,6 +61,42 @@ test("the label of a collapsed part doesn't run into its text", async () => {
   assert.equal(await endOfArticle("<details><summary>Hint</summary>Divide.</details>"), "Hint\n\nDivide.");
 });
 
+test("collapsed solutions are left out, and the answers of an FAQ stay", async () => {
+  const details = (label: string, text: string, state = "") =>
+    `<details ${state}><summary>${label}</summary><p>${text}</p></details>`;
+  const panel = (id: string, label: string, text: string) =>
+    `<h3 aria-controls="${id}">${label}</h3><div id="${id}" class="collapse"><p>${text}</p></div>`;
+  const body = [
+    details("Show solution 3.1", "It is 42."),
+    details("Lösung", "Es ist 42."),
+    details("Solution", "Shown.", "open"),
+    details("What is a buffer solution?", "A mixture."),
+    panel("a", "Is it far?", "Very."),
+    panel("b", "Answer", "It is 42."),
+  ].join("");
+  assert.deepEqual((await endOfArticle(body, "<style>.collapse { display: none }</style>"))?.split("\n\n"), [
+    ...["Show solution 3.1", "Lösung", "Solution", "Shown.", "What is a buffer solution?", "A mixture."],
+    ...["### Is it far?", "Very.", "### Answer"],
+  ]);
+});
+
+test("styles count as on a wide screen, and the most specific one wins", async () => {
+  const css = `.wide, .gone { display: none } @media (min-width: 48em) { .wide { display: block } }
+    @media print { p { display: none } } @media (max-width: 600px) { p { display: none } }
+    p.step.done { display: block } .step { display: none } .key { display: none !important }
+    @layer utilities { .md\\:off { display: none } } .grid { font-size: 0 } .grid p { font-size: 1rem }
+    .fade { opacity: 0; animation: appear 1s forwards }`;
+  const body = `<p class="wide">Wide</p><p class="gone">Gone</p><p class="step done">Done</p><p class="md:off">Off</p>
+    <p class="key" style="display: block">Key</p><div class="grid"><p>Cell</p></div><p class="fade">Late</p>`;
+  assert.equal(await endOfArticle(body, `<style>${css}</style>`), "Wide\n\nDone\n\nCell\n\nLate");
+});
+
+test("long solutions stay hidden on a page with a script", async () => {
+  const exercise = `<p>Try it.</p><div class="key"><p>${"It is 42. ".repeat(60)}</p></div>`;
+  const head = "<style>.key { display: none }</style><script>toggle()</script>";
+  assert.equal(await endOfArticle(exercise.repeat(2), head), "Try it.\n\nTry it.");
+});
+
 test("text stays if a style sheet that we don't have may show it", async () => {
   const link = '<link rel="stylesheet" href="dark.css">';
   assert.equal(await endOfArticle('<p style="color:#fff">White</p>', link), "White");

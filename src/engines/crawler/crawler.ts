@@ -1,8 +1,14 @@
 /** A crawler for one job. It says who it is, and never tries another way in when a site says no. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { createThread } from "#base/workers/thread.ts";
-import { type Outbound, OutboundFailure, type OutboundFailureKind } from "../outbound/port.ts";
+import {
+  type Outbound,
+  OutboundFailure,
+  type OutboundFailureKind,
+  type OutboundLimits,
+} from "../outbound/port.ts";
 import { normalizedUrl } from "./addresses.ts";
+import { sheetFetcher } from "./fetch-sheets.ts";
 import { type Crawler, FetchFailure, type FetchProblem, responseBytesMax } from "./port.ts";
 import type { ReaderFunctions } from "./reader-thread.ts";
 
@@ -15,6 +21,15 @@ const delayMsMax = 120_000;
 const redirectsMax = 5;
 const requestMsMax = 30_000;
 const readMsMax = 20_000;
+
+type DownloadOptions = Parameters<Crawler["download"]>[1];
+type Wanted = typeof wantedPage;
+
+const wantedPage = {
+  accept: "text/html, application/xhtml+xml, application/xml;q=0.9, */*;q=0.1",
+  bytesMax: responseBytesMax,
+};
+const wantedSheet: Wanted = { accept: "text/css, */*;q=0.1", bytesMax: 1024 ** 2 };
 
 const problemByFailure: Readonly<Record<OutboundFailureKind, FetchProblem>> = {
   invalid_url: "unreachable",
@@ -52,13 +67,13 @@ export function createCrawler({ outbound, contactUrl, takeTurn, signal }: Crawle
     }
   }
 
-  async function get(url: string, delayMs: number, init: RequestInit): Promise<Response> {
+  async function get(url: string, delayMs: number, init: RequestInit & OutboundLimits): Promise<Response> {
     const { host } = new URL(url);
     for (let waitMs = takeTurn(host, delayMs); waitMs !== null; waitMs = takeTurn(host, delayMs))
       await sleep(waitMs, undefined, { signal });
     const headers = { "user-agent": `${robotName}/1.0 (+${contactUrl})`, ...init.headers };
     const limits = { timeoutMs: requestMsMax, bytesMax: responseBytesMax, signal };
-    return outbound.request(url, { ...init, ...limits, headers }).catch((error: unknown) => {
+    return outbound.request(url, { ...limits, ...init, headers }).catch((error: unknown) => {
       throw error instanceof OutboundFailure ? new FetchFailure(problemByFailure[error.kind]) : error;
     });
   }
@@ -80,42 +95,56 @@ export function createCrawler({ outbound, contactUrl, takeTurn, signal }: Crawle
     return delayMs;
   }
 
-  return {
-    async download(first, { known, mayRedirectTo }) {
-      let url = first;
-      for (let redirects = 0; redirects <= redirectsMax; redirects++) {
-        const saved = known?.url === url ? known : null;
-        const headers = {
-          accept: "text/html, application/xhtml+xml, application/xml;q=0.9, */*;q=0.1",
-          ...(saved?.etag ? { "if-none-match": saved.etag } : {}),
-          ...(saved?.lastModified ? { "if-modified-since": saved.lastModified } : {}),
+  async function download(first: string, { known, mayRedirectTo }: DownloadOptions, wanted: Wanted) {
+    let url = first;
+    for (let redirects = 0; redirects <= redirectsMax; redirects++) {
+      const saved = known?.url === url ? known : null;
+      const headers = {
+        accept: wanted.accept,
+        ...(saved?.etag ? { "if-none-match": saved.etag } : {}),
+        ...(saved?.lastModified ? { "if-modified-since": saved.lastModified } : {}),
+      };
+      const response = await get(url, await allowedDelayMs(url), {
+        headers,
+        redirect: "manual",
+        bytesMax: wanted.bytesMax,
+      });
+      const header = (name: string) => response.headers.get(name) ?? "";
+      if (response.status === 304 && saved !== null) return null;
+      if (response.status === 200)
+        return {
+          url,
+          contentType: header("content-type").slice(0, 200),
+          bytes: new Uint8Array(await response.arrayBuffer()),
+          etag: header("etag").slice(0, 500),
+          lastModified: header("last-modified").slice(0, 100),
+          isNoindex: /\b(noindex|none)\b/i.test(header("x-robots-tag").replaceAll(/[\w-]:\s*none/gi, "")),
         };
-        const response = await get(url, await allowedDelayMs(url), { headers, redirect: "manual" });
-        const header = (name: string) => response.headers.get(name) ?? "";
-        if (response.status === 304 && saved !== null) return null;
-        if (response.status === 200)
-          return {
-            url,
-            contentType: header("content-type").slice(0, 200),
-            bytes: new Uint8Array(await response.arrayBuffer()),
-            etag: header("etag").slice(0, 500),
-            lastModified: header("last-modified").slice(0, 100),
-            isNoindex: /\b(noindex|none)\b/i.test(header("x-robots-tag").replaceAll(/[\w-]:\s*none/gi, "")),
-          };
-        const isRedirect = response.status >= 300 && response.status < 400 && header("location") !== "";
-        const next = isRedirect ? normalizedUrl(header("location"), url) : null;
-        if (next === null) throw failureOf(response.status);
-        const isPermanent = response.status === 301 || response.status === 308;
-        if (!mayRedirectTo(next))
-          throw new FetchFailure(isPermanent ? "other_site" : "detour", new URL(next).host);
-        url = next;
-      }
-      throw new FetchFailure("redirect_loop");
-    },
+      const isRedirect = response.status >= 300 && response.status < 400 && header("location") !== "";
+      const next = isRedirect ? normalizedUrl(header("location"), url) : null;
+      if (next === null) throw failureOf(response.status);
+      const isPermanent = response.status === 301 || response.status === 308;
+      if (!mayRedirectTo(next))
+        throw new FetchFailure(isPermanent ? "other_site" : "detour", new URL(next).host);
+      url = next;
+    }
+    throw new FetchFailure("redirect_loop");
+  }
+
+  const fetchSheets = sheetFetcher((url) =>
+    download(url, { known: null, mayRedirectTo: () => true }, wantedSheet),
+  );
+
+  return {
+    download: (url, options) => download(url, options, wantedPage),
     async read({ url, contentType, bytes }) {
-      const read = await inTime(thread.call("read", { url, contentType, bytes }));
+      const page = { url, contentType, bytes };
+      const { sheets, outage } = await fetchSheets(url, (known) =>
+        inTime(thread.call("missingSheets", page, known)),
+      );
+      const read = await inTime(thread.call("read", page, sheets));
       if (read === null) throw new FetchFailure("not_a_page");
-      return read;
+      return { ...read, outage };
     },
     [Symbol.asyncDispose]: thread.end,
   };

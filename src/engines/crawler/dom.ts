@@ -21,8 +21,8 @@ export function parseHtml(html: string): PageElement {
   return (window as { document: PageElement }).document;
 }
 
-/** HTML allows leaving out these tags, but the library needs them. */
-function withHeadAndBody(html: string): string {
+/** HTML allows leaving out these tags, but the library needs them, and so do style sheets. */
+export function withHeadAndBody(html: string): string {
   if ([/<html[\s>]/i, /<head[\s>]/i, /<body[\s>]/i].every((tag) => tag.test(html))) return html;
   const [root = "<html>"] = /<html(?:\s[^<>]*)?>/i.exec(html) ?? [];
   const [title = ""] = /<title>[^<]*<\/title>/i.exec(html) ?? [];

@@ -47,6 +47,9 @@ export interface RawPage {
   readonly bytes: Uint8Array;
 }
 
+/** By the address that a page names. `url` is after redirects. A sheet that doesn't exist is empty. */
+export type StyleSheets = ReadonlyMap<string, { readonly url: string; readonly text: string }>;
+
 /** For conditional requests (RFC 9110 §13). Empty if the server sent none. */
 export interface Validators {
   readonly etag: string;
@@ -99,6 +102,10 @@ export interface Crawler extends AsyncDisposable {
       readonly mayRedirectTo: (url: string) => boolean;
     },
   ): Promise<(RawPage & Validators & { readonly isNoindex: boolean }) | null>;
-  /** Throws `FetchFailure` if it's no web page, sitemap or feed, or takes too much time or memory. */
-  read(page: RawPage): Promise<ReadPage>;
+  /**
+   * Fetches the page's style sheets like pages, each once. `outage` is set if the page's own site has one but couldn't send
+   * it, so the article may have hidden text. Throws `FetchFailure` if it's no web page, sitemap or feed, takes too much
+   * time or memory, or if its site asks us to come back later.
+   */
+  read(page: RawPage): Promise<ReadPage & { readonly outage: FetchFailure | null }>;
 }

@@ -3,13 +3,16 @@ import { gunzipSync } from "node:zlib";
 import { DomUtils, parseDocument, parseFeed } from "htmlparser2";
 import { decodeText } from "#base/text-kinds.ts";
 import { withoutInjections } from "../chat/untrusted.ts";
+import type { Page } from "../inspector/documents/css-cascade.ts";
 import { parsePage, shownPage } from "../inspector/documents/web-page.ts";
 import { studentSight } from "../inspector/visible/sight.ts";
 import { normalizedUrl } from "./addresses.ts";
 import { readArticle } from "./article.ts";
-import { attributesOf, type PageElement, parseHtml } from "./dom.ts";
+import { openCollapsedParts } from "./collapsed.ts";
+import { attributesOf, type PageElement, parseHtml, withHeadAndBody } from "./dom.ts";
 import { shortLine } from "./metadata.ts";
-import { excerptLengthMax, type RawPage, type ReadPage } from "./port.ts";
+import { excerptLengthMax, type RawPage, type ReadPage, type StyleSheets } from "./port.ts";
+import { linkedSheets } from "./style-sheets.ts";
 
 const linksMax = 5_000;
 /** The limit of the sitemap protocol. */
@@ -21,7 +24,7 @@ const otherFiles =
   /\.(pdf|epub|zip|tgz|gz|tar|exe|dmg|iso|png|jpe?g|gif|webp|svg|ico|mp[34]|m4a|webm|mov|wav|css|js|json|csv|ipynb|docx?|pptx?|xlsx?|od[tps])$/i;
 
 /** Null if it's none of the three. */
-export async function readPage(page: RawPage): Promise<ReadPage | null> {
+export async function readPage(page: RawPage, sheets: StyleSheets = new Map()): Promise<ReadPage | null> {
   const text = decoded(page);
   const [, root = ""] = /<([a-z][\w:]*)/i.exec(text.slice(0, 4_000).replaceAll(/<!--.*?-->/gs, "")) ?? [];
   if (root === "urlset" || root === "sitemapindex") {
@@ -32,7 +35,12 @@ export async function readPage(page: RawPage): Promise<ReadPage | null> {
   const feed = /^(rss|feed|rdf:RDF)$/.test(root) ? parseFeed(text) : null;
   if (feed !== null) return listing("feed", feed.title ?? "", absolute(linksOfFeed(feed, text), page.url));
   const isHtml = /html/i.test(page.contentType) || (page.contentType === "" && /^html$/i.test(root));
-  return isHtml ? readHtml(text, page.url) : null;
+  return isHtml ? readHtml(text, page.url, sheets) : null;
+}
+
+/** The addresses of the style sheets that `readPage` needs, other than `known`. Those may import more. */
+export function missingSheets(page: RawPage, known: StyleSheets): string[] {
+  return linkedSheets(parsePage(decoded(page)), page.url, known).missing;
 }
 
 function listing(kind: "sitemap" | "feed", title: string, links: readonly string[]): ReadPage {
@@ -50,7 +58,7 @@ function linksOfFeed(feed: NonNullable<ReturnType<typeof parseFeed>>, text: stri
   );
 }
 
-async function readHtml(html: string, url: string): Promise<ReadPage> {
+async function readHtml(html: string, url: string, sheets: StyleSheets): Promise<ReadPage> {
   const document = parseHtml(html);
   const base = normalizedUrl(attributesOf(document, "base[href]", "href")[0] ?? "", url) ?? url;
   const robots = attributesOf(document, 'meta[name="robots" i], meta[name="lyceumbot" i]', "content")
@@ -60,8 +68,13 @@ async function readHtml(html: string, url: string): Promise<ReadPage> {
   const links = absolute(attributesOf(document, 'a[href]:not([rel~="nofollow"])', "href"), base);
   const asksForPassword = document.querySelector('input[type="password" i]') !== null;
   const title = safeTitle(document.querySelector("title")?.textContent ?? "");
+  const page = parsePage(withHeadAndBody(html));
+  openCollapsedParts(page);
+  const unstyled = DomUtils.getOuterHTML(page, { encodeEntities: "utf8" });
+  const shown = asShown(page, url, sheets);
+  const shownText = DomUtils.innerText(page.children).trim();
   // Some pages hide everything until a script or a style sheet has loaded.
-  const article = (await readArticle(asShown(html, document), base)) ?? (await readArticle(document, base));
+  const article = (await readArticle(shown, base)) ?? (await readArticle(parseHtml(unstyled), base));
   const isLogin = asksForPassword && (article?.markdown.length ?? 0) < loginPageLengthMax;
   return {
     kind: isLogin ? "login" : "page",
@@ -69,19 +82,18 @@ async function readHtml(html: string, url: string): Promise<ReadPage> {
     links: forbids("nofollow") ? [] : links.filter((link) => !otherFiles.test(new URL(link).pathname)),
     isNoindex: forbids("noindex"),
     article,
-    excerpt: (article?.markdown ?? DomUtils.innerText(parsePage(html))).trim().slice(0, excerptLengthMax),
+    excerpt: (article?.markdown ?? shownText).slice(0, excerptLengthMax),
   };
 }
 
 const safeTitle = (title: string) => withoutInjections(shortLine(title));
 
-/** The page with its own styles applied, as for an uploaded one. */
-function asShown(html: string, document: PageElement): PageElement {
-  // We don't fetch style sheets, and one of them may put a dark background behind white text.
-  const knowsColors =
-    document.querySelector('link[rel~="stylesheet" i]') === null && !html.includes("@import");
-  const blendsIn = (ink: string, background: string) => knowsColors && studentSight.blendsIn(ink, background);
-  return parseHtml(shownPage(parsePage(html), { ...studentSight, blendsIn, hidden: [] }));
+/** The page with its styles applied, as for an uploaded one. It changes `page`. */
+function asShown(page: Page, url: string, sheets: StyleSheets): PageElement {
+  const { texts, isComplete } = linkedSheets(page, url, sheets);
+  // A style sheet that we don't have may put a dark background behind white text.
+  const blendsIn = (ink: string, background: string) => isComplete && studentSight.blendsIn(ink, background);
+  return parseHtml(shownPage(page, { ...studentSight, blendsIn, hidden: [] }, texts));
 }
 
 function absolute(links: readonly string[], base: string): string[] {

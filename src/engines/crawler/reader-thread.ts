@@ -1,7 +1,7 @@
 /** The thread that parses everything a website sends. */
 import { createRequire } from "node:module";
 import { serveThread } from "#base/workers/thread.ts";
-import type { RawPage } from "./port.ts";
+import type { RawPage, StyleSheets } from "./port.ts";
 
 interface Robots {
   isAllowed(url: string, robotName: string): boolean | undefined;
@@ -21,10 +21,14 @@ function robotRules(robotsTxt: string, url: string, robotName: string) {
 }
 
 /** The parsers take most of a second to load, and a site that is down never needs them. */
-async function read(page: RawPage) {
-  return (await import("./read-page.ts")).readPage(page);
+async function read(page: RawPage, sheets: StyleSheets) {
+  return (await import("./read-page.ts")).readPage(page, sheets);
 }
 
-const functions = { robotRules, read };
+async function missingSheets(page: RawPage, known: StyleSheets) {
+  return (await import("./read-page.ts")).missingSheets(page, known);
+}
+
+const functions = { robotRules, read, missingSheets };
 export type ReaderFunctions = typeof functions;
 serveThread(functions);

@@ -181,6 +181,36 @@ eachCourse("websites", [searchSlice, websitesSlice], (built) => {
     assert.deepEqual(await whole.visits(), ["changed /coast/", "changed /coast/cliffs"]);
   });
 
+  onSqlite().test("text that a linked style sheet hides isn't found, even while that sheet is down", async () => {
+    const css = (text: string) => () => new Response(text, { headers: { "content-type": "text/css" } });
+    const links = `<link rel="stylesheet" href="/css/site.css"><link rel="stylesheet" href="/private.css">
+      <link rel="stylesheet" href="/print.css" media="print"><link rel="stylesheet" href="http://169.254.169.254/a.css">`;
+    const page = (title: string, next: string) =>
+      articlePage(title, `Find the ${title}. <span class="key">It's halocline.</span>`, [next]).replace(
+        "<head>",
+        `<head>${links}`,
+      );
+    await using site = await serveSite({
+      "/robots.txt": "User-agent: *\nDisallow: /private\nCrawl-delay: 0\n",
+      "/": page("layer", "depth"),
+      "/depth": page("depth", "/"),
+      "/css/site.css": css('@import url("keys.css"); @import "site.css";'),
+      "/css/keys.css": css(".key { display: none }"),
+    });
+    const website = await add(built(), `${site.origin}/`);
+    assert.deepEqual(site.requests.slice(1), [
+      "/ 200",
+      "/css/site.css 200",
+      "/css/keys.css 200",
+      "/depth 200",
+    ]);
+    assert.deepEqual(await website.visits(), ["new /", "new /depth"]);
+    site.pages.set("/css/keys.css", status(503));
+    await website.check();
+    assert.deepEqual(await website.visits(), ["failed / server_error"]);
+    assert.deepEqual(await found(built(), "student", "halocline"), []);
+  });
+
   onSqlite().test("each bad address fails alone, with its reason", async () => {
     const links = [
       "secret",

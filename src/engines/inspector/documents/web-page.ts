@@ -1,18 +1,10 @@
 /** Web pages and chapters of books as a browser shows them: without what they hide, and with what their styles mean. */
-import { selectAll } from "css-select";
 import { DomUtils, parseDocument } from "htmlparser2";
-import { type Declaration, parse } from "postcss";
 import { hexColor, type Viewer, white } from "../visible/sight.ts";
+import { cascade, type Page, type Style } from "./css-cascade.ts";
 import { numberIn } from "./list-labels.ts";
 import { childrenOf, type Xml } from "./xml.ts";
 
-type Page = ReturnType<typeof parseDocument>;
-type Style = Readonly<Record<string, string>>;
-
-const relevant =
-  /^(?:display|visibility|opacity|color|font-size|left|top|text-indent|background.*|vertical-align|text-decoration.*|list-style.*)$/;
-/** Each rule looks at the whole page. */
-const rulesMax = 2_000;
 const listFormats: Style = {
   "lower-alpha": "a",
   "lower-latin": "a",
@@ -29,22 +21,28 @@ export function parsePage(html: string): Page {
 
 /** The HTML that is left of a page, not yet cleaned. `sheets` are the style sheets that it links to. */
 export function shownPage(page: Page, viewer: Viewer, sheets: readonly string[] = []): string {
-  const styles = stylesIn(page, sheets);
+  const styles = cascade(page, sheets);
+  showScriptedParts(page, styles);
   function visit(parent: Page | Xml, background: string | null): void {
     parent.children = parent.children.flatMap((node): Page["children"] => {
       if (node.type === "comment") viewer.hidden.push(node.data);
       if (!("attribs" in node)) return [node];
       const style = styles.get(node) ?? {};
-      const fill =
-        style["background-image"] ?? style["background-color"] ?? style.background ?? node.attribs.bgcolor;
-      const behind = fill === undefined || /^(none|transparent)$/.test(fill) ? background : colorOf(fill);
+      const fill = [
+        style["background-image"],
+        style["background-color"],
+        style.background,
+        node.attribs.bgcolor,
+      ].find((each) => each !== undefined && !/^(none|transparent)$/.test(each));
+      const behind = fill === undefined ? background : colorOf(fill);
       const ink = colorOf(style.color ?? node.attribs.color ?? "");
-      // Something inside may have its own color.
-      const isRecolored = () =>
-        DomUtils.existsOne((each) => styles.get(each)?.color !== undefined, node.children);
+      // Something inside may have its own color or size.
+      const isSetInside = (property: string) =>
+        DomUtils.existsOne((each) => styles.get(each)?.[property] !== undefined, node.children);
       if (
-        isHidden(node, style, viewer) ||
-        (ink && behind && viewer.blendsIn(ink, behind) && !isRecolored())
+        isHidden(node, style) ||
+        (isTiny(style, viewer) && !isSetInside("font-size")) ||
+        (ink && behind && viewer.blendsIn(ink, behind) && !isSetInside("color"))
       ) {
         viewer.hidden.push(DomUtils.textContent(node));
         return [];
@@ -57,61 +55,42 @@ export function shownPage(page: Page, viewer: Viewer, sheets: readonly string[] 
   return DomUtils.getOuterHTML(page, { encodeEntities: "utf8" });
 }
 
-/** Later rules win, whatever their selectors. */
-function stylesIn(page: Page, linked: readonly string[]): Map<Xml, Style> {
-  const styles = new Map<Xml, Style>();
-  const add = (element: Xml, declarations: readonly Declaration[]) => {
-    const entries = declarations.map(({ prop, value }) => [prop.toLowerCase(), value.toLowerCase().trim()]);
-    styles.set(element, { ...styles.get(element), ...Object.fromEntries(entries) });
-  };
-  const sheets = [...linked, ...DomUtils.getElementsByTagName("style", page).map(DomUtils.textContent)];
-  const rules = sheets.flatMap(nodesOf).filter((node) => node.type === "rule");
-  for (const rule of rules.slice(0, rulesMax)) {
-    const declarations = rule.nodes
-      .filter((node) => node.type === "decl")
-      .filter(({ prop }) => relevant.test(prop));
-    for (const selector of declarations.length > 0 ? rule.selectors : [])
-      for (const element of matchesOf(selector, page)) add(element, declarations);
-  }
-  // Slide shows and tabs hide nearly everything, until a script shows it.
-  const lengthOf = (elements: readonly Xml[]) => DomUtils.innerText([...elements]).length;
-  const hidden = [...styles].filter(([, style]) => style.display === "none").map(([element]) => element);
-  const hasScripts = DomUtils.getElementsByTagName("script", page).length > 0;
-  if (hasScripts && lengthOf(hidden) > DomUtils.innerText(page).length / 2) styles.clear();
-  for (const element of DomUtils.findAll(({ attribs }) => "style" in attribs, page))
-    add(
-      element,
-      nodesOf(element.attribs.style ?? "").filter((node) => node.type === "decl"),
+/** Slide shows, tabs and apps hide most of a page until a script shows it. Those parts count as shown. */
+function showScriptedParts(page: Page, styles: Map<Xml, Style>): void {
+  if (DomUtils.getElementsByTagName("script", page).length === 0) return;
+  const isUndisplayed = (element: Xml) =>
+    styles.get(element)?.display === "none" && !/display/i.test(element.attribs.style ?? "");
+  const classesOf = ({ attribs }: Xml) => new Set(attribs.class?.match(/\S+/g));
+  // Slides follow each other, while solutions alternate with their exercises.
+  const isInSeries = (element: Xml) =>
+    [DomUtils.prevElementSibling(element), DomUtils.nextElementSibling(element)].some(
+      (next) =>
+        next?.name === element.name &&
+        (isUndisplayed(next) || !classesOf(next).isDisjointFrom(classesOf(element))),
     );
-  return styles;
+  const total = DomUtils.innerText(page.children).length;
+  const shareOf = (elements: Xml[]) =>
+    DomUtils.innerText(DomUtils.removeSubsets([...elements])).length / total;
+  const hidden = [...styles.keys()].filter(isUndisplayed);
+  const parts = shareOf(hidden) > 0.9 ? hidden : hidden.filter(isInSeries);
+  if (shareOf(parts) > 0.5) for (const element of parts) styles.delete(element);
 }
 
-/** Browsers skip what they don't understand too. */
-function nodesOf(css: string) {
-  try {
-    return parse(css, { map: false }).nodes;
-  } catch {
-    return [];
-  }
-}
-
-function matchesOf(selector: string, page: Page): Xml[] {
-  try {
-    return selectAll<Page["children"][number], Xml>(selector, page);
-  } catch {
-    return [];
-  }
-}
-
-function isHidden({ attribs }: Xml, style: Style, viewer: Viewer): boolean {
+function isTiny(style: Style, viewer: Viewer): boolean {
   const [, size, unit] = /^([\d.]+)(\D*)$/.exec(style["font-size"] ?? "") ?? [];
+  return Number(size) < (unit === "px" || unit === "pt" ? viewer.fontSizeMin : 0.1);
+}
+
+function isHidden({ attribs }: Xml, style: Style): boolean {
+  const fadesIn = (style.animation ?? style["animation-name"] ?? "none") !== "none";
+  // That's how a gradient is drawn inside the characters.
+  const isFilled = style["background-clip"] === "text";
   return (
     "hidden" in attribs ||
     style.display === "none" ||
     style.visibility === "hidden" ||
-    style.color === "transparent" ||
-    Number(style.opacity) < 0.1 ||
-    Number(size) < (unit === "px" || unit === "pt" ? viewer.fontSizeMin : 0.1) ||
+    (style.color === "transparent" && !isFilled) ||
+    (Number(style.opacity) < 0.1 && !fadesIn) ||
     [style.left, style.top, style["text-indent"]].some((offset) => /^-\d{3}/.test(offset ?? ""))
   );
 }

@@ -15,7 +15,7 @@ export const checkWebsite = operation({
     fromRawCopies: z
       .boolean()
       .default(false)
-      .meta({ description: "Read the saved copies again, without asking the website." }),
+      .meta({ description: "Read the saved copies again. Only their style sheets are fetched." }),
   }),
   output: Website,
   policy: changesWebsite,

@@ -99,6 +99,8 @@ async function findOnWebsite(tools: Tools, visiting: Visit, saved: PageHead | un
   if (raw === undefined || raw.bytes.length === 0) return { is: "gone", reason: "no_text" };
   const page = await crawler.read(raw);
   if (page.kind === "login") return { is: "failed", reason: "login" };
+  // Without its style sheet, the page would gain the text that it hides.
+  if (saved?.edition && page.outage !== null) throw page.outage;
   // Some sign-in pages draw their form with a script.
   if (saved?.edition && page.article === null && raw.url !== saved.final_url)
     return { is: "failed", reason: "no_text" };

@@ -71,7 +71,9 @@ function Websites({ courseId, mayAdd, usesLibrary, children }: WebsitesProps) {
             <EmptyState
               icon="link"
               title={text("websites.none")}
-              {...(mayAdd && { hint: text("websites.noneHint") })}
+              {...(mayAdd && {
+                hint: text(courseId === null ? "websites.noneInLibraryHint" : "websites.noneHint"),
+              })}
             >
               {actions}
             </EmptyState>
