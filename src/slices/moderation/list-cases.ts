@@ -1,9 +1,8 @@
 import { z } from "zod";
-import { changedBy } from "#kernel/declare/actor.ts";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
 import { describeCases } from "./cases.ts";
-import { concernsSeenBy } from "./policy.ts";
+import { loadCaseAccess } from "./policy.ts";
 import { Case, Concern, casesPerPageMax } from "./schema.ts";
 import { operation } from "./tables.ts";
 
@@ -21,8 +20,7 @@ export const listCases = operation({
   output: pageOf(Case),
   policy: teachesCourse,
   async handle({ input, found, actor, db, slices }) {
-    if (!(await concernsSeenBy(db, actor, found)).includes(input.concern))
-      return { items: [], nextCursor: null };
+    const { filter } = await loadCaseAccess(db, actor, found);
     const page = await pageById(
       db
         .selectFrom("moderation_cases")
@@ -30,7 +28,7 @@ export const listCases = operation({
         .where("course_id", "=", input.courseId)
         .where("concern", "=", input.concern)
         .where("state", input.decided ? "!=" : "=", "open")
-        .where("author_id", "!=", changedBy(actor)),
+        .where(filter),
       { cursor: input.cursor, limit: Math.min(input.limit, casesPerPageMax) },
       input.decided ? "newest first" : "oldest first",
     );

@@ -157,6 +157,35 @@ eachCourse("moderation", slices, (built) => {
     assert.equal((await call("admin", "courses.getCourse", course())).mayTeach, true);
   });
 
+  test("a worry about the support contact reaches another instructor, or admins if there is none", async () => {
+    async function whoHears(contact: Persona) {
+      const personId = built().people[contact].id;
+      await call("instructor", "moderation.setSupportContact", { ...course(), personId });
+      const { content } = await post(contact, "I can't go on like this.");
+      await call("classmate", "moderation.reportContent", { ...content, reason: "distress" });
+      await settle();
+      const heard = [];
+      for (const who of ["instructor", "assistant", "admin"] as const)
+        for (const { caseId } of await casesOf(who, content.contentId, "distress")) {
+          await call(who, "moderation.getCase", { caseId });
+          const { open } = await call(who, "moderation.summarizeQueue", course());
+          const count = open.find(({ concern }) => concern === "distress")?.count;
+          heard.push({ who, count, notices: await notices(who, caseId) });
+          await call(who, "moderation.decideCase", { caseId, version: 1, state: "confirmed" });
+        }
+      return heard;
+    }
+    assert.deepEqual(await whoHears("instructor"), [{ who: "admin", count: 1, notices: 1 }]);
+    assert.deepEqual(await whoHears("assistant"), [{ who: "instructor", count: 1, notices: 1 }]);
+    // The contact's stand-in doesn't see the cases about students.
+    const decided = { ...course(), concern: "distress", decided: true } as const;
+    const { items } = await call("instructor", "moderation.listCases", decided);
+    assert.deepEqual(
+      items.map(({ author }) => author.personId),
+      [built().people.assistant.id],
+    );
+  });
+
   onSqlite().test("an instructor who is reported doesn't see the case, and reports have a limit", async () => {
     const { content } = await post("instructor", "Read the syllabus.");
     const report = () => call("student", "moderation.reportContent", { ...content, reason: "other" });

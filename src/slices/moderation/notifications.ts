@@ -12,8 +12,8 @@ import {
 } from "#slices/courses/api.ts";
 import { activeAdminIds } from "#slices/identity/api.ts";
 import { reviewRequested, supportRequested } from "./events.ts";
-import { concernsSeenBy, isCaseSeen } from "./policy.ts";
-import { supportContactOf } from "./support-contact.ts";
+import { loadCaseAccess } from "./policy.ts";
+import { standInsFor, supportContactOf } from "./support-contact.ts";
 import type { ModerationTables } from "./tables.ts";
 
 const casesWithIds = (database: Database, ids: readonly string[]) =>
@@ -30,13 +30,13 @@ const caseSubject: Subject = {
     const byCourse = Map.groupBy(await casesWithIds(database, ids), (row) => row.course_id);
     const seen = new Map<string, { title: string }>();
     for (const [courseId, access] of await loadAccessByCourse(database, actor, byCourse.keys())) {
-      const concerns = await concernsSeenBy(database, actor, { courseId, access });
+      const { sees } = await loadCaseAccess(database, actor, { courseId, access });
       for (const row of byCourse.get(courseId) ?? [])
-        if (isCaseSeen(row, actor, concerns))
+        if (sees(row))
           seen.set(row.id, {
             title:
               row.concern === "distress"
-                ? translatable("A student may need support")
+                ? translatable("Someone may need support")
                 : translatable("A post needs review"),
           });
     }
@@ -71,6 +71,14 @@ async function reviewersOf(database: Database, courseId: string, caseId: string)
   return [...new Set([...(await courseStaff(database, courseId)), ...admins])];
 }
 
+/** The support contact, or their stand-ins if the case is about the contact. */
+async function supportersOf(database: Database, courseId: string, caseId: string): Promise<string[]> {
+  const [row] = await casesWithIds(database, [caseId]);
+  const contactId = await supportContactOf(database, courseId);
+  if (row === undefined || contactId === null) return [];
+  return row.author_id === contactId ? standInsFor(database, courseId, contactId) : [contactId];
+}
+
 export const moderationNotifications = [
   notification({
     kind: "review_requested",
@@ -91,19 +99,15 @@ export const moderationNotifications = [
     about: caseSubject,
     // Its time would point to the post.
     isPrivate: true,
+    reachesNonMembers: true,
     when: on([supportRequested], ({ courseId, caseId: id }, position) => ({
       courseId,
       id,
-      to: {
-        async people(database) {
-          const contactId = await supportContactOf(database, courseId);
-          return contactId === null ? [] : [contactId];
-        },
-      },
+      to: { people: (database) => supportersOf(database, courseId, id) },
       oncePer: position,
     })),
     mail: "at_once",
     line: (title) => title,
-    because: "you're the support contact of the course",
+    because: "you're the support contact of the course, or stand in for them",
   }),
 ];

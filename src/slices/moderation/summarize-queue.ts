@@ -1,8 +1,7 @@
 import { z } from "zod";
-import { changedBy } from "#kernel/declare/actor.ts";
 import { courseIdField, courseStaff, teachesCourse } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
-import { concernsSeenBy } from "./policy.ts";
+import { loadCaseAccess } from "./policy.ts";
 import { Overview } from "./schema.ts";
 import { supportContactOf } from "./support-contact.ts";
 import { operation } from "./tables.ts";
@@ -16,14 +15,13 @@ export const summarizeQueue = operation({
   output: Overview,
   policy: teachesCourse,
   async handle({ input: { courseId }, found, actor, db }) {
-    const concerns = await concernsSeenBy(db, actor, found);
+    const { filter, isSupportContact } = await loadCaseAccess(db, actor, found);
     const open = await db
       .selectFrom("moderation_cases")
       .select((each) => ["concern", each.fn.countAll<number>().as("count")])
       .where("course_id", "=", courseId)
-      .where("concern", "in", concerns)
       .where("state", "=", "open")
-      .where("author_id", "!=", changedBy(actor))
+      .where(filter)
       .groupBy("concern")
       .orderBy("concern")
       .execute();
@@ -33,7 +31,7 @@ export const summarizeQueue = operation({
     const contactId = await supportContactOf(db, courseId);
     return {
       supportContact: staff.find(({ personId }) => personId === contactId) ?? null,
-      isSupportContact: concerns.includes("distress"),
+      isSupportContact,
       staff: staff.sort((one, other) => one.name.localeCompare(other.name)),
       open: open.map(({ concern, count }) => ({ concern, count: Number(count) })),
     };

@@ -1,6 +1,7 @@
-/** The one person in a course who is told when a student may be in distress. */
+/** Who in a course is told when someone may be in distress. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { courseStaff, membersOfCourse } from "#slices/courses/api.ts";
+import { activeAdminIds } from "#slices/identity/api.ts";
 import type { ModerationTables } from "./tables.ts";
 
 /** The chosen person while they teach the course, and otherwise its first instructor. Null if no one teaches it. */
@@ -14,4 +15,20 @@ export async function supportContactOf(database: Database, courseId: string): Pr
   if (chosen !== undefined && staff.includes(chosen.person_id)) return chosen.person_id;
   const first = await membersOfCourse(database, { courseId, roles: ["instructor"], after: "", limit: 1 });
   return first.personIds[0] ?? staff.toSorted()[0] ?? null;
+}
+
+/**
+ * Who is told instead when the worry is about the contact: another instructor, or else the school's admins. Teaching
+ * assistants come last, because they are often the contact's students.
+ */
+export async function standInsFor(database: Database, courseId: string, contactId: string): Promise<string[]> {
+  const others = (ids: readonly string[]) => ids.filter((id) => id !== contactId);
+  const first = await membersOfCourse(database, { courseId, roles: ["instructor"], after: "", limit: 2 });
+  const [instructorId] = others(first.personIds);
+  if (instructorId !== undefined) return [instructorId];
+  const adminIds = others(await activeAdminIds(database));
+  if (adminIds.length > 0) return adminIds;
+  return others(await courseStaff(database, courseId))
+    .toSorted()
+    .slice(0, 1);
 }

@@ -32,9 +32,11 @@ function Queue({ course, overview }: QueueProps) {
   const [shown, setShown] = useState<"open" | "decided">("open");
   const decided = shown === "decided";
   const cases = usePages("moderation.listCases", { courseId: course.courseId, concern, decided });
+  // Others only have cases of distress when they stand in for the contact.
   const concerns = (["abuse", "distress", "frustration"] as const).filter(
-    (each) => each !== "distress" || overview.isSupportContact,
+    (each) => each !== "distress" || overview.isSupportContact || openCount(each) > 0 || each === concern,
   );
+  const isStandIn = concern === "distress" && !overview.isSupportContact;
   return (
     <section className="stack moderation" aria-label={text("moderation.title")}>
       <div className="row row-apart">
@@ -57,7 +59,7 @@ function Queue({ course, overview }: QueueProps) {
           onChange={setShown}
         />
       </div>
-      {!decided && <p className="soft">{text(`moderation.intro.${concern}`)}</p>}
+      {!decided && <p className="soft">{text(isStandIn ? "moderation.intro.standIn" : `moderation.intro.${concern}`)}</p>}
       <Paged of={cases}>
         {(items: readonly Case[]) =>
           items.length === 0 ? (
@@ -84,12 +86,17 @@ export function CasePage() {
   const course = useCourse();
   const { caseId = "" } = useParams({ strict: false });
   const item = useRead("moderation.getCase", { caseId });
+  const overview = useRead("moderation.summarizeQueue", { courseId: course.courseId }).data;
   return (
     <section className="stack moderation" aria-label={text("moderation.title")}>
       <Loaded of={item}>
         {(loaded) => (
           <>
-            {loaded.concern === "distress" && <p className="soft">{text("moderation.intro.distress")}</p>}
+            {loaded.concern === "distress" && overview !== undefined && (
+              <p className="soft">
+                {text(overview.isSupportContact ? "moderation.intro.distress" : "moderation.intro.standIn")}
+              </p>
+            )}
             <CaseCard item={loaded} course={course} />
           </>
         )}
