@@ -155,6 +155,15 @@ eachCourse("rules of quizzes", others, (built) => {
     await call("courses.updateSection", { sectionId, version: 2, published: true });
     await call("courses.removeModule", { moduleId });
     await assertHidden();
+
+    // Taking it out of the module would show it, so that has to be asked for.
+    for (const to of [{ placed: false }, {}, { moduleId: null }])
+      await assert.rejects(call("materials.placeAssignment", { courseId, assignmentId: quizId, ...to }), {
+        code: "would_show_to_students",
+      });
+    await assertHidden();
+    await call("materials.placeAssignment", { courseId, assignmentId, showToStudents: true });
+    assert.equal(await outcome("assignments.getAssignment", { assignmentId }), "ok");
   });
 
   test("an exam is closed book from the first attempt until none is left", async () => {

@@ -33,9 +33,10 @@ export async function publishItems(
   for (const { id, kind } of items) await publishers[kind]?.(id, published);
 }
 
+/** It can show an item to students. The editor says so, and offers to undo it. */
 export function moveItem(courseId: string, { id, material }: ContentsItem, to: Position): Promise<unknown> {
   return material === null
-    ? command("materials.placeAssignment", { courseId, assignmentId: id, ...to })
+    ? command("materials.placeAssignment", { courseId, assignmentId: id, ...to, showToStudents: true })
     : command("materials.moveMaterial", { materialId: id, ...to });
 }
 
