@@ -105,7 +105,22 @@ eachCourse("practice with the question bank", used, (built) => {
       await refused("not_found", "practice.getRound", { roundId }, other);
   });
 
+  test("a question that was answered stays in its round, so that no one can tell that it's in an exam now", async () => {
+    const { items } = await call("practice.listSubjects", { list: "bank" }, "instructor");
+    const { roundId } = await call("practice.startRound", {});
+    await call("practice.answerQuestion", { roundId, position: 0, response: { text: "8" } });
+    const before = await call("practice.getRound", { roundId });
+    const practiced = items.filter(({ availability }) => availability === "allowed");
+    const exam = practiced.map(({ subjectId }) => ({ itemId: subjectId }));
+    await buildQuiz(built(), exam, { published: false });
+    assert.deepEqual(await call("practice.getRound", { roundId }), before);
+    await call("practice.findPassage", { roundId, position: 0 });
+    await call("practice.answerQuestion", { roundId, position: 1, response: { text: "7" } });
+    await refused("nothing_to_practice", "practice.startRound", {});
+  });
+
   test("a closed-book exam pauses practice for the student who is taking it", async () => {
+    await setRule([await newItem()], "allowed");
     const { roundId } = await call("practice.startRound", {});
     const quizId = await buildQuiz(built(), [{ itemId: await newItem() }], { timeLimitMinutes: 10 });
     await buildAttempt(built(), quizId, { isOpen: true });

@@ -50,6 +50,8 @@ export async function loadCatalog(practicing: Practicing) {
     reading,
     /** All flashcards, or those among `ids`, in reading order. */
     cards: (ids?: readonly string[]) => extracts("card", ids),
+    /** Those of `ids` that were made from materials, even if the bank has them too. */
+    generated: (ids: readonly string[]) => extracts("question", ids),
     /** All questions, or those among `ids`: the bank's, then those made from materials. */
     async questions(ids?: readonly string[]): Promise<Question[]> {
       const generated = await extracts("question", ids);

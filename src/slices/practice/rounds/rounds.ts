@@ -44,8 +44,9 @@ export async function requirePractice(
 }
 
 /**
- * A round of the student, with the questions that they may still see. A question that has been put into an exam since, or
- * whose material has been hidden, is left out even if they have answered it.
+ * A round of the student, with the questions that they may still see. One that has left practice is withdrawn, unless
+ * they have answered it: they know its key, and a gap in the round would tell them what is in the exam. Questions from
+ * a material that has been hidden are always left out.
  */
 export async function loadRound(practicing: Practicing, roundId: string) {
   const { db, courseId, studentId } = practicing;
@@ -59,8 +60,14 @@ export async function loadRound(practicing: Practicing, roundId: string) {
   if (round === undefined) throw new Refusal("not_found", "You have no practice round with this id.");
   const all = await rowsOfRound(db, round);
   const catalog = await loadCatalog(practicing);
-  const allowed = await catalog.questions(all.map(({ question_id }) => question_id));
-  const questions = new Map(allowed.map((question) => [question.id, question]));
+  const answered = all.filter(({ answered_at }) => answered_at !== null);
+  const idsOf = (rows: readonly PracticeAnswersTable[]) => rows.map(({ question_id }) => question_id);
+  const questions = new Map((await catalog.questions(idsOf(all))).map((question) => [question.id, question]));
+  const gone = answered.filter(({ question_id }) => !questions.has(question_id));
+  for (const { question_id: id, item_version: version } of gone)
+    if (version !== null) questions.set(id, { id, version, extract: null });
+  for (const extract of gone.length === 0 ? [] : await catalog.generated(idsOf(gone)))
+    questions.set(extract.id, { id: extract.id, version: null, extract });
   return { round, catalog, questions, rows: all.filter(({ question_id }) => questions.has(question_id)) };
 }
 
