@@ -12,6 +12,7 @@ import type { Example } from "#slices/predictions/api.ts";
 import type { Decision } from "#slices/progress/dashboard/schema.ts";
 import { helpModel } from "#slices/progress/help/trainable.ts";
 import type { OutcomeMeasure } from "#slices/progress/interventions/schema.ts";
+import type { StudentProgress } from "#slices/progress/schema.ts";
 
 const others = slices.filter(({ name }) => name !== "identity" && name !== "courses");
 
@@ -109,6 +110,26 @@ eachCourse("interventions", others, (built) => {
       "not_found",
     );
     assert.deepEqual(await decisions(), [["unopened_module", "Week 1", people.classmate.name]]);
+  });
+
+  test("a student who turns personalization off gets no forecast, in the list or in an outcome", async () => {
+    const { course, people } = built();
+    async function forecasts() {
+      const { items } = await must<{ items: StudentProgress[] }>("instructor", "progress.listStudentProgress", {
+        courseId: course.courseId,
+      });
+      const { measures } = await must<{ measures: OutcomeMeasure[] }>(
+        "instructor",
+        "progress.getInterventionOutcome",
+        { interventionId },
+      );
+      const row = items.find(({ student }) => student.personId === people.classmate.id);
+      return [row?.band !== "unknown", measures.some(({ measure }) => measure === "needs_help")];
+    }
+    await must("classmate", "skills.setPersonalization", { isOn: false });
+    assert.deepEqual(await forecasts(), [false, false]);
+    await must("classmate", "skills.setPersonalization", { isOn: true });
+    assert.deepEqual(await forecasts(), [true, true]);
   });
 
   test("the outcome counts what happened within 14 days, and is final then", async () => {

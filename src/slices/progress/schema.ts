@@ -212,7 +212,7 @@ export const reasonsMax = 3;
 export const HelpBand = z.enum(["high", "medium", "low", "unknown"]).meta({
   id: "HelpBand",
   description:
-    "How likely a student is to need help. `unknown` while nothing was due or graded. Only for people who teach the course.",
+    "How likely a student is to need help. `unknown` without a forecast: nothing was due or graded, or they turned personalization off. Only for people who teach the course.",
 });
 export type HelpBand = z.output<typeof HelpBand>;
 

@@ -35,7 +35,7 @@ export interface Assessment {
   readonly reasons: readonly HelpReason[];
 }
 
-/** What the model says. Without `known`, nothing was due or graded yet. */
+/** What the model says. Without `known`, nothing was due or graded yet, or the student wants no forecast. */
 export function forecast({ weights }: HelpParameters, known: StudentFeatures | undefined): Assessment {
   if (known === undefined) return { band: "unknown", score: 0, reasons: [] };
   const added = (names: readonly FeatureName[]) =>

@@ -4,6 +4,7 @@ import { gather } from "#kernel/contributions/point.ts";
 import { lastActive } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import { activeVersion } from "#slices/predictions/api.ts";
+import { loadPersonalized } from "#slices/skills/api.ts";
 import { withPercent } from "../counting.ts";
 import { HelpBand, type StudentProgress } from "../schema.ts";
 import { excusedIn, readingOfClass, type Sources, workOfClass } from "../sources.ts";
@@ -41,6 +42,7 @@ export async function loadClassProgress(
   );
   const { parameters } = await activeVersion(sources.db, helpModel);
   const features = featuresAsOf(record, now);
+  const isPersonalized = await loadPersonalized(sources.db);
   const ofClass = {
     now,
     hasContents: facts.some(({ count }) => count.materials + count.assignments > 0),
@@ -50,7 +52,9 @@ export async function loadClassProgress(
   const students = facts.map((student): AssessedStudent => {
     const { personId, count, late, missing, lastActiveAt, standing } = student;
     const warnings = warningsOf(student, ofClass);
-    const { band, score, reasons } = withWarnings(forecast(parameters, features.get(personId)), warnings);
+    // Without personalization there is no forecast. The fixed rules only repeat what instructors see anyway.
+    const known = isPersonalized(personId) ? features.get(personId) : undefined;
+    const { band, score, reasons } = withWarnings(forecast(parameters, known), warnings);
     const name = nameOf(personId);
     return {
       progress: {

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { activeVersion } from "#slices/predictions/api.ts";
-import { type MasteryLevel, masteryOfStudents } from "#slices/skills/api.ts";
+import { loadPersonalized, type MasteryLevel, masteryOfStudents } from "#slices/skills/api.ts";
 import { loadActivity } from "../dashboard/activity.ts";
 import { moduleOpenings } from "../dashboard/subjects.ts";
 import { forecast } from "../help/assessment.ts";
@@ -52,20 +52,25 @@ export const getInterventionOutcome = operation({
     const isForClass = row.action === "practice";
     const contacted = isForClass ? enrolled.slice(0, tracedStudents.max) : await contactedIn(db, row.id);
     const general = isForClass ? {} : await generalMeasures(sources, { row, record, period });
-    const others = enrolled.filter((id) => general.needs_help?.(id, "before") && !contacted.includes(id));
+    // `needs_help` is a forecast, which no one gets who has turned personalization off.
+    const isPersonalized = await loadPersonalized(db);
+    const others = enrolled.filter(
+      (id) => isPersonalized(id) && general.needs_help?.(id, "before") && !contacted.includes(id),
+    );
     const studentIds = [...contacted, ...others];
     const measures = { ...(await topicMeasures(sources, { row, record, period }, studentIds)), ...general };
     return {
       isFinal: now >= row.created_at + followUpMs,
       measures: OutcomeMeasure.shape.measure.options.flatMap((measure) => {
         const holds = measures[measure];
-        if (holds === undefined) return [];
+        const counted = measure === "needs_help" ? contacted.filter(isPersonalized) : contacted;
+        if (holds === undefined || (measure === "needs_help" && counted.length === 0)) return [];
         const change = (ids: readonly string[]): Change => ({
           before: ids.filter((id) => holds(id, "before")).length,
           after: ids.filter((id) => holds(id, "after")).length,
           of: ids.length,
         });
-        return [{ measure, students: change(contacted), others: others.length > 0 ? change(others) : null }];
+        return [{ measure, students: change(counted), others: others.length > 0 ? change(others) : null }];
       }),
     };
   },

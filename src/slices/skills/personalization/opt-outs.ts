@@ -1,6 +1,7 @@
 /**
  * Who has personalization off. For them, nothing is chosen or ordered by what they did, and what they do trains
- * no model and shapes no one else's recommendations. Their results still exist, for them and their instructors.
+ * no model and shapes no one else's recommendations. No model forecasts whether they need help. Their results still
+ * exist, for them and their instructors.
  */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { hasConsent, loadConsent, type Purpose } from "#slices/consent/api.ts";
