@@ -45,7 +45,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   decks: ["identity", "courses", "materials", "search", "models", "items"],
   quizzes: ["identity", "courses", "materials", "assignments", "items"],
   games: ["identity", "courses", "items", "quizzes"],
-  classes: ["identity", "courses", "materials", "calendar", "chat"],
+  classes: ["identity", "courses", "materials", "calendar", "chat", "moderation"],
   predictions: ["identity", "consent"],
   skills: ["identity", "courses", "materials", "search", "items", "predictions", "consent"],
   practice: ["courses", "materials", "search", "items", "skills"],

@@ -36,7 +36,7 @@ const edition = (row: ClassRow) => editionOf(row.title, row.description);
 const joinableIds = (courses: readonly AttendedCourse[]) =>
   courses.filter(({ access }) => takesPart(access)).map(({ courseId }) => courseId);
 
-const about: Subject = {
+export const classSubject: Subject = {
   kind,
   path: ({ courseId, id }) => `/courses/${courseId}/classes/${id}`,
   seenBy: async (viewing, ids) =>
@@ -51,7 +51,7 @@ export const classThing: ThingKind = {
 
 /** One query, on an index that finds only live classes. */
 const classesLiveNow = liveNow({
-  about,
+  about: classSubject,
   async inCourses(database, courses) {
     const courseIds = joinableIds(courses);
     if (courseIds.length === 0) return [];
@@ -65,7 +65,7 @@ const classesLiveNow = liveNow({
 });
 
 const datedClasses = calendarDates({
-  about,
+  about: classSubject,
   async between({ database, courses, from, to, limit }) {
     const courseIds = joinableIds(courses);
     if (courseIds.length === 0) return [];
@@ -92,7 +92,7 @@ const datedClasses = calendarDates({
 /** What was said in a class is found through its notes. */
 const indexedClasses = searchable({
   kind,
-  path: about.path,
+  path: classSubject.path,
   changed: on([classCreated, classUpdated, classDeleted], ({ classId }) => classId),
   idsAfter: idsOf<ClassesTables>()("classes"),
   async changes(database, ids) {
@@ -129,7 +129,7 @@ export const classesContributions = [
   courseParts(async (database, courseId) => ({ classes: await hasClasses(database, courseId) })),
   notification({
     kind: "class_started",
-    about,
+    about: classSubject,
     when: on([classStarted], ({ courseId, classId: id }) => ({ courseId, id, to: { roles: ["student"] } })),
     mail: "at_once",
     line: (title) => `A live class has started: ${title}`,

@@ -8,3 +8,4 @@ export const classDeleted = eventType<ClassFacts>("class.deleted");
 /** Also when a class that has ended is started again. */
 export const classStarted = eventType<ClassFacts>("class.started");
 export const classEnded = eventType<ClassFacts>("class.ended");
+export const questionAsked = eventType<ClassFacts & { questionId: string }>("class.question_asked");

@@ -16,11 +16,13 @@ import { uploadClassFile } from "./class/upload-class-file.ts";
 import { classesContributions, classThing } from "./contributions.ts";
 import { classesLife } from "./course-life.ts";
 import { getBoard } from "./live/get-board.ts";
+import { moderatedQuestions } from "./live/moderated.ts";
 import { classRoom } from "./live/room.ts";
 import { joinMedia } from "./media/join-media.ts";
 import { muteStudents } from "./media/mute-students.ts";
 import { syncAllMedia, syncMediaJob } from "./media/sync-media.ts";
 import { classes } from "./migrations/0001-classes.ts";
+import { hiddenQuestions } from "./migrations/0002-hidden-questions.ts";
 import { classesPerson } from "./person-life.ts";
 import { classesTables } from "./tables.ts";
 
@@ -47,12 +49,12 @@ export const classesSlice = {
     addToMaterials,
   ],
   rooms: [classRoom],
-  migrations: [classes],
+  migrations: [classes, hiddenQuestions],
   tables: classesTables,
   course: classesLife,
   person: classesPerson,
   things: [classThing],
   schedules: [endForgottenClasses, syncAllMedia],
   jobs: [dropActivityJob, syncMediaJob],
-  contributes: classesContributions,
+  contributes: [...classesContributions, moderatedQuestions],
 } as const satisfies Slice;

@@ -72,6 +72,8 @@ export interface QuestionRow {
   person_id: string;
   text: string;
   state: "open" | "answered" | "dismissed";
+  /** When a moderator hid it. The room never changes this. Missing during an upgrade. */
+  hidden_at?: number | null | undefined;
 }
 
 /** A poll. Only the latest one can be open. */

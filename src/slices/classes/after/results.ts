@@ -6,7 +6,7 @@ import type { ClassesTables } from "../tables.ts";
 export interface Results {
   /** The closed ones, in order. */
   readonly polls: PollResult[];
-  /** Most votes first. Without those that were dismissed or withdrawn. */
+  /** Most votes first. Without those that were dismissed, withdrawn or hidden. */
   readonly questions: ClassQuestion[];
 }
 
@@ -46,6 +46,7 @@ export async function loadResults(db: Kysely<ClassesTables>, classId: string): P
       })),
     })),
     questions: questions
+      .filter(({ hidden_at }) => hidden_at == null)
       .map(({ id, text, state }) => ({
         questionId: id,
         text,

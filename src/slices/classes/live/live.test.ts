@@ -10,6 +10,8 @@ import { chatSlice } from "../../chat/slice.ts";
 import type { Persona } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { materialsSlice } from "../../materials/slice.ts";
+import type { Case } from "../../moderation/schema.ts";
+import { moderationSlice } from "../../moderation/slice.ts";
 import { buildClass } from "../fixtures.ts";
 import type { LiveClass } from "../schema.ts";
 import { classesSlice } from "../slice.ts";
@@ -19,7 +21,7 @@ type Member = TestMember<ClassView, PersonalView>;
 
 const line = (id: string, path = "M0,0L10,10") => ({ id, color: "#000000", size: 2, path, matrix: [] });
 
-eachCourse("live classes", [materialsSlice, chatSlice, classesSlice], (built) => {
+eachCourse("live classes", [materialsSlice, moderationSlice, chatSlice, classesSlice], (built) => {
   const kernel = () => built().test.kernel;
   const call = <Output>(name: string, input: JsonObject, as: Persona = "instructor") =>
     built().test.must<Output>(built().people[as].token, name, input);
@@ -88,6 +90,29 @@ eachCourse("live classes", [materialsSlice, chatSlice, classesSlice], (built) =>
     await send(host, "closePoll", { pollId });
     assert.deepEqual(classmate.view.poll?.votes, [0, 1]);
     assert.equal(await send(classmate, "vote", { pollId, option: 0 }), "poll_closed");
+  });
+
+  test("a question can be reported, and is gone from the class and its results while it's hidden", async () => {
+    await using live = await startClass();
+    const { classId, student, classmate } = live;
+    const { courseId } = built().course;
+    await send(student, "ask", { text: "Who wants to buy essays?" });
+    const contentId = classmate.view.questions[0]?.questionId ?? "";
+    const report = { courseId, kind: "class_question", contentId, reason: "spam" };
+    assert.equal(await refusalOf("moderation.reportContent", report, "student"), "own_content");
+    await call("moderation.reportContent", report, "classmate");
+    const { items } = await call<{ items: Case[] }>("moderation.listCases", { courseId });
+    assert.partialDeepStrictEqual(items, [{ text: "Who wants to buy essays?", author: { personId: student.id } }]);
+
+    async function shownAfter(state: string, version: number) {
+      await call("moderation.decideCase", { caseId: items[0]?.caseId ?? "", version, state });
+      await kernel().rooms.settle();
+      const { questions } = await call<{ questions: unknown[] }>("classes.getClassResults", { classId });
+      return [classmate.view.questions.length, questions.length];
+    }
+    assert.deepEqual(await shownAfter("hidden", 1), [0, 0]);
+    assert.equal(await refusalOf("moderation.reportContent", report, "classmate"), "not_found");
+    assert.deepEqual(await shownAfter("open", 2), [1, 1]);
   });
 
   onSqlite().test("students can't do what hosts do, and can't flood the class", async () => {

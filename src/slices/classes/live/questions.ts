@@ -27,6 +27,7 @@ export function ask(state: ClassState, { row: asker }: Attendee, text: string, r
   openQuestions.set(row.id, { row, votes: 0 });
   state.questionCount += 1;
   room.save({ kind: "question", row });
+  room.save({ kind: "asked", questionId: row.id });
 }
 
 export function upvote(

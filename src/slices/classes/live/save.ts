@@ -3,6 +3,7 @@ import type { Kysely } from "kysely";
 import type { Step } from "#kernel/declare/step.ts";
 import { setBanned } from "#slices/chat/api.ts";
 import { classesByIds } from "../class/classes.ts";
+import { questionAsked } from "../events.ts";
 import { syncMediaJob } from "../media/sync-media.ts";
 import type { ClassesTables } from "../tables.ts";
 import type { Change } from "./state.ts";
@@ -24,6 +25,7 @@ export async function saveChanges(
   }
   await saveAttendance(tx, changes);
   await saveQuestionsAndPolls(tx, changes);
+  await announceQuestions(step, classId, changes);
   await saveShapes(tx, classId, changes);
   for (const { personId, isBanned } of latest(changes, "ban", ({ personId }) => personId)) {
     const [row] = await classesByIds(tx, [classId]);
@@ -93,6 +95,17 @@ async function saveQuestionsAndPolls(tx: Db, changes: readonly Change[]): Promis
           .doUpdateSet(({ ref }) => ({ choice: ref("excluded.choice") })),
       )
       .execute();
+}
+
+async function announceQuestions(
+  { tx, emit }: Step<ClassesTables>,
+  classId: string,
+  changes: readonly Change[],
+): Promise<void> {
+  const asked = changes.filter((change) => change.kind === "asked");
+  const [row] = asked.length === 0 ? [] : await classesByIds(tx, [classId]);
+  if (row === undefined) return;
+  for (const { questionId } of asked) emit(questionAsked, { classId, courseId: row.course_id, questionId });
 }
 
 async function saveShapes(tx: Db, classId: string, changes: readonly Change[]): Promise<void> {

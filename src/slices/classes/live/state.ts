@@ -60,6 +60,8 @@ export type Change =
   | { readonly kind: "stage"; readonly row: StageRow }
   | { readonly kind: "attendance"; readonly row: AttendanceRow }
   | { readonly kind: "question"; readonly row: QuestionRow }
+  /** The question is new. */
+  | { readonly kind: "asked"; readonly questionId: string }
   | { readonly kind: "poll"; readonly row: PollRow }
   | { readonly kind: "vote"; readonly row: VoteRow }
   /** Without a row, it's erased. */

@@ -11,6 +11,7 @@ import { Badge } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { BoardPicture, pageOfShape } from "../board/board-picture.tsx";
 import type { LiveClass, Shape } from "../classes.ts";
+import { useQuestionReport } from "../live/report-question.tsx";
 import { AddToMaterials } from "./add-to-materials.tsx";
 import { Attendance } from "./list-attendance.tsx";
 import { PollBars } from "./poll-bars.tsx";
@@ -92,8 +93,10 @@ export function AfterClass({ liveClass }: { readonly liveClass: LiveClass }) {
 function Results({ classId }: { readonly classId: string }) {
   const text = useText();
   const { polls = [], questions = [] } = useRead("classes.getClassResults", { classId }).data ?? {};
+  const report = useQuestionReport();
   return (
     <>
+      {report.dialog}
       {polls.length > 0 && (
         <section className="section" aria-labelledby="polls">
           <h2 id="polls">{text("classes.polls")}</h2>
@@ -118,6 +121,7 @@ function Results({ classId }: { readonly classId: string }) {
                 <Badge tone={isAnswered ? "good" : "warm"}>
                   {text(isAnswered ? "classes.question.answered" : "classes.question.open")}
                 </Badge>
+                {report.menuFor(questionId, question)}
               </li>
             ))}
           </ul>

@@ -4,11 +4,13 @@ import { Button, IconButton } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { useText } from "../../ui/text.ts";
 import { useClass } from "./class-context.ts";
+import { useQuestionReport } from "./report-question.tsx";
 
 export function Questions() {
   const text = useText();
   const { view, me, send } = useClass();
   const { host } = me;
+  const report = useQuestionReport();
   return (
     <>
       {view.questions.length === 0 ? (
@@ -47,12 +49,14 @@ export function Questions() {
                     onPress={() => close("dismissed")}
                   />
                 )}
+                {!me.asked.includes(questionId) && report.menuFor(questionId, question)}
               </li>
             );
           })}
         </ul>
       )}
       {host === undefined && <Ask />}
+      {report.dialog}
     </>
   );
 }
