@@ -6,9 +6,10 @@ import type { BuiltPerson } from "../identity/fixtures.ts";
 /** Fills every table of chat. Returns an input for each operation, and rows for the direct conversation. */
 export async function chatInputs(
   kernel: TestKernel,
-  { admin, instructor, student }: Readonly<Record<"admin" | "instructor" | "student", BuiltPerson>>,
+  people: Readonly<Record<"admin" | "instructor" | "student" | "classmate", BuiltPerson>>,
   courseId: string,
 ) {
+  const { admin, instructor, student, classmate } = people;
   const make = (by: BuiltPerson, name: string, input: JsonObject) =>
     kernel.must<Record<string, string>>(by.token, name, input);
   const { roomId = "" } = await make(student, "chat.openRoom", { courseId });
@@ -30,6 +31,10 @@ export async function chatInputs(
   await make(admin, "chat.updateChatSettings", updateChatSettings);
   const direct = await make(student, "chat.openRoom", { courseId, personId: instructor.id });
   await make(student, "chat.postMessage", { ...direct, text: "Do you have a minute?" });
+  const blocked = await make(classmate, "chat.openRoom", { courseId, personId: instructor.id });
+  await make(classmate, "chat.blockPerson", { ...blocked, isBlocked: true });
+  const muteStudent = { courseId, personId: classmate.id };
+  await make(instructor, "chat.muteStudent", muteStudent);
   const inputs: Record<string, JsonObject> = {
     listRooms: { courseId },
     getRoom: { roomId },
@@ -50,6 +55,9 @@ export async function chatInputs(
     getChatFile: { attachmentId },
     getChatSettings: {},
     updateChatSettings,
+    muteStudent,
+    listMutedStudents: { courseId },
+    blockPerson: { ...direct, isBlocked: true },
   };
   const furtherRows = ["listMessages", "deleteRoom"].map((name) => ({
     operation: `chat.${name}`,

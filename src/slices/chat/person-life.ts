@@ -11,6 +11,7 @@ import { isPerson } from "#kernel/declare/policy.ts";
 import { dropMessages } from "./messages/drop-messages.ts";
 import { chatFiles } from "./messages/files.ts";
 import { readMessages } from "./messages/message-store.ts";
+import { mutesAndBlocks } from "./migrations/0002-mutes-and-blocks.ts";
 import { findRoom } from "./rooms/rooms.ts";
 import type { ChatTables } from "./tables.ts";
 
@@ -115,6 +116,22 @@ export const chatPerson = personLifeFor<ChatTables>()({
       theirs: ["person_id"],
       shown: "Chat rooms read or muted",
       leaveOut: ["room_id"],
+    },
+    chat_muted_students: {
+      key: ["course_id", "person_id"],
+      theirs: ["person_id"],
+      authored: ["muted_by"],
+      shown: "Muted in the chat of a course",
+      addedBy: mutesAndBlocks.name,
+    },
+    // A block only belongs to the person who set it, so that the other one's export doesn't reveal it.
+    chat_blocks: {
+      key: ["id"],
+      theirs: ["person_id"],
+      authored: ["blocked_id"],
+      shown: "Blocked people",
+      isPrivate: true,
+      addedBy: mutesAndBlocks.name,
     },
     // An admin could merge an account into their own. So its direct conversations stay with the other person only.
     chat_direct_members: {

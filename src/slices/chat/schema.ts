@@ -13,6 +13,8 @@ export const messagesPerPageMax = 100;
 export const courseRoomsMax = 20;
 /** Group rooms, and direct conversations, in one list. */
 export const listedRoomsMax = 200;
+/** Muted students per course. */
+export const mutedStudentsMax = 200;
 
 export const roomIdField = idField("the chat room");
 export const messageIdField = idField("the message");

@@ -18,16 +18,20 @@ import { messageRetention } from "./messages/retention.ts";
 import { setReaction } from "./messages/set-reaction.ts";
 import { roomTopic } from "./messages/topic.ts";
 import { chat } from "./migrations/0001-chat.ts";
+import { mutesAndBlocks } from "./migrations/0002-mutes-and-blocks.ts";
 import { chatPerson } from "./person-life.ts";
+import { blockPerson } from "./rooms/block-person.ts";
 import { getChatSettings, updateChatSettings } from "./rooms/chat-settings.ts";
 import { countUnreadMessages } from "./rooms/count-unread-messages.ts";
 import { createRoom } from "./rooms/create-room.ts";
 import { deleteRoom, dropRoomJob } from "./rooms/delete-room.ts";
 import { findChatPeople } from "./rooms/find-chat-people.ts";
 import { getRoom } from "./rooms/get-room.ts";
+import { listMutedStudents } from "./rooms/list-muted-students.ts";
 import { listRooms } from "./rooms/list-rooms.ts";
 import { markRoomRead } from "./rooms/mark-room-read.ts";
 import { muteRoom } from "./rooms/mute-room.ts";
+import { muteStudent } from "./rooms/mute-student.ts";
 import { openRoom } from "./rooms/open-room.ts";
 import { presenceRoom } from "./rooms/presence.ts";
 import { updateRoom } from "./rooms/update-room.ts";
@@ -57,12 +61,15 @@ export const chatSlice = {
     getChatFile,
     getChatSettings,
     updateChatSettings,
+    muteStudent,
+    listMutedStudents,
+    blockPerson,
   ],
   topics: [roomTopic],
   rooms: [presenceRoom],
   jobs: [answerInRoom, dropRoomJob],
   schedules: [dropUnsentFiles],
-  migrations: [chat],
+  migrations: [chat, mutesAndBlocks],
   tables: chatTables,
   things: [roomThing],
   course: chatLife,

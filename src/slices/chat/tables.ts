@@ -84,6 +84,21 @@ export interface ChatSettingsTable {
   direct_messages: DirectMessages;
 }
 
+/** A student who can only read the chat of a course, and write to its staff directly. */
+export interface ChatMutedStudentsTable {
+  course_id: string;
+  person_id: string;
+  muted_by: string;
+  muted_at: number;
+}
+
+/** `person_id` wants no direct messages from `blocked_id`, in any course. Merging accounts can leave a pair twice. */
+export interface ChatBlocksTable {
+  id: string;
+  person_id: string;
+  blocked_id: string;
+}
+
 export interface ChatTables {
   chat_rooms: ChatRoomsTable;
   chat_counters: ChatCountersTable;
@@ -93,6 +108,8 @@ export interface ChatTables {
   chat_direct_members: ChatDirectMembersTable;
   chat_files: ChatFilesTable;
   chat_settings: ChatSettingsTable;
+  chat_muted_students: ChatMutedStudentsTable;
+  chat_blocks: ChatBlocksTable;
 }
 
 /** All tables, with the columns that contain personal data. */
@@ -105,6 +122,8 @@ export const chatTables: Readonly<Record<keyof ChatTables, TableFacts>> = {
   chat_direct_members: { personal: ["person_id"] },
   chat_files: { personal: ["added_by", "file_name"] },
   chat_settings: { personal: [] },
+  chat_muted_students: { personal: ["person_id", "muted_by"] },
+  chat_blocks: { personal: ["person_id", "blocked_id"] },
 };
 
 /** Declares an operation with these tables. */

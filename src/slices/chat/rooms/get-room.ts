@@ -8,8 +8,9 @@ import { archivedSince, teaches } from "#slices/courses/api.ts";
 import { isInRoom } from "../policy.ts";
 import { ChatRoom, roomIdField } from "../schema.ts";
 import { type ChatRoomsTable, operation } from "../tables.ts";
+import { partnersIn } from "./members.ts";
 import { personIdOf, shownRooms } from "./rooms.ts";
-import { whyReadOnly } from "./writing.ts";
+import { hasBlocked, whyReadOnly } from "./writing.ts";
 
 /** Returns a room without its messages. People can listen to its topic as long as they can call this. */
 export const getRoom = operation({
@@ -21,14 +22,18 @@ export const getRoom = operation({
     room: ChatRoom,
     whyReadOnly: serverText.nullable().meta({ description: "Null if you can write in it." }),
     mayModerate: z.boolean().meta({ description: "Whether you can hide other people's messages." }),
+    isBlocked: z.boolean().meta({ description: "Whether you've blocked the other person in a direct conversation." }),
   }),
   policy: isInRoom,
   async handle({ db, actor, found: { row, courseId, access } }) {
     const [room] = await shownRooms(db, { actor, courseId }, [row]);
+    const ownId = personIdOf(actor);
+    const otherId = (await partnersIn(db, row.kind === "direct" ? [row.id] : [], ownId)).get(row.id);
     return {
       room: present(room, "the room is shown"),
       whyReadOnly: await obstacleTo(db, actor, row),
       mayModerate: teaches(access) && row.kind !== "direct",
+      isBlocked: otherId !== undefined && (await hasBlocked(db, ownId, otherId)),
     };
   },
 });

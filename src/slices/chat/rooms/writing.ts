@@ -1,7 +1,8 @@
 /** Whether people can write in a room now. Being in it is up to the policy. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { type CourseRole, rolesIn, staffRoles } from "#slices/courses/api.ts";
+import { type CourseRole, roleOf, rolesIn, staffRoles } from "#slices/courses/api.ts";
+import { hasMutesAndBlocks } from "../migrations/0002-mutes-and-blocks.ts";
 import type { DirectMessages } from "../schema.ts";
 import type { ChatRoomsTable, ChatTables } from "../tables.ts";
 import { partnersIn } from "./members.ts";
@@ -23,7 +24,7 @@ export function rolesInReach(rule: DirectMessages, role: CourseRole | undefined)
   return rule === "with_staff" && role === "student" ? staffRoles : [...staffRoles, "student"];
 }
 
-/** Whether two people of a course can write to each other directly. */
+/** Whether someone can reach another person of the course directly. If they are blocked, they aren't told so. */
 export async function canWriteDirectly(
   database: Database,
   courseId: string,
@@ -31,7 +32,32 @@ export async function canWriteDirectly(
 ): Promise<boolean> {
   const roles = await rolesIn(database, courseId, [one, other]);
   const reach = rolesInReach(await directMessagesRule(database), roles.get(one));
-  return one !== other && reach.some((role) => role === roles.get(other));
+  const isInReach = one !== other && reach.some((role) => role === roles.get(other));
+  return isInReach && !(await hasBlocked(database, other, one));
+}
+
+/** Whether the first person has blocked the second. */
+export async function hasBlocked(database: Database, personId: string, otherId: string): Promise<boolean> {
+  if (!(await hasMutesAndBlocks(database))) return false;
+  const row = await tablesOf<ChatTables>(database)
+    .selectFrom("chat_blocks")
+    .select("id")
+    .where("person_id", "=", personId)
+    .where("blocked_id", "=", otherId)
+    .executeTakeFirst();
+  return row !== undefined;
+}
+
+/** A mute has no effect on someone who teaches the course by now. */
+async function isMutedStudent(database: Database, courseId: string, personId: string): Promise<boolean> {
+  if (!(await hasMutesAndBlocks(database))) return false;
+  const row = await tablesOf<ChatTables>(database)
+    .selectFrom("chat_muted_students")
+    .select("person_id")
+    .where("course_id", "=", courseId)
+    .where("person_id", "=", personId)
+    .executeTakeFirst();
+  return row !== undefined && (await roleOf(database, courseId, personId)) === "student";
 }
 
 /** Why the person can only read the room, as a sentence, or null. */
@@ -41,11 +67,19 @@ export async function whyReadOnly(
   personId: string,
 ): Promise<string | null> {
   if (room.closed_at !== null) return "This chat is closed. You can still read it.";
-  if (room.kind !== "direct") return null;
-  const partner = (await partnersIn(database, [room.id], personId)).get(room.id);
-  if (partner !== undefined && (await canWriteDirectly(database, room.course_id, [personId, partner])))
-    return null;
-  return "You can no longer write to this person here.";
+  const { course_id: courseId } = room;
+  if (room.kind === "direct") {
+    const partner = (await partnersIn(database, [room.id], personId)).get(room.id);
+    if (partner !== undefined && (await hasBlocked(database, personId, partner)))
+      return "You've blocked this person. Unblock them to write again.";
+    if (partner === undefined || !(await canWriteDirectly(database, courseId, [personId, partner])))
+      return "You can no longer write to this person here.";
+    // A muted student must still be able to ask staff why.
+    if ((await roleOf(database, courseId, partner)) !== "student") return null;
+  }
+  if (await isMutedStudent(database, courseId, personId))
+    return "An instructor has muted you in this course's chat. You can still read it.";
+  return null;
 }
 
 export async function requireWritable(

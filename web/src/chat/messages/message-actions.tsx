@@ -7,6 +7,7 @@ import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Menu, type MenuAction } from "../../ui/menu.tsx";
 import { useText } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
+import { setStudentMuted } from "../rooms/mute-student.tsx";
 import type { MessageProps } from "./message.tsx";
 import { ReactionMenu } from "./reactions.tsx";
 
@@ -15,7 +16,7 @@ const kind = "chat_message";
 export function MessageActions({ name, ...props }: MessageProps & { readonly name: string }) {
   const text = useText();
   const { message, details, onIntent } = props;
-  const { messageId } = message;
+  const { messageId, author } = message;
   const { roomId, courseId } = details.room;
   const [dialog, setDialog] = useState<"delete" | "report" | null>(null);
   const isOwn = message.author?.personId === useMe().person.id;
@@ -50,6 +51,12 @@ export function MessageActions({ name, ...props }: MessageProps & { readonly nam
       id: "hide",
       label: text(isShown ? "messages.hide" : "messages.unhide"),
       run: () => setHidden(isShown),
+    });
+  if (!isOwn && details.mayModerate && author !== null && !message.isFromStaff)
+    actions.push({
+      id: "mute",
+      label: text("muting.mute", { name }),
+      run: () => setStudentMuted(courseId, author, true),
     });
   if (!isOwn && !details.mayModerate && isShown)
     actions.push({ id: "report", label: text("messages.report"), run: () => setDialog("report") });

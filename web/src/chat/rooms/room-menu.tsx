@@ -1,4 +1,4 @@
-/** Muting a room, and what instructors can do with it. */
+/** Muting a room, blocking someone, and what instructors can do with it. */
 import { useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
 import { command } from "../../client.ts";
@@ -11,20 +11,26 @@ import { Menu, type MenuAction } from "../../ui/menu.tsx";
 import { useText } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
 import type { RoomDetails } from "../chat-room.tsx";
+import { MutedStudentsDialog } from "./mute-student.tsx";
 
-export function RoomMenu({ room }: Pick<RoomDetails, "room">) {
+export function RoomMenu({ room, isBlocked }: Pick<RoomDetails, "room" | "isBlocked">) {
   const text = useText();
   const course = useCourse();
   const navigate = useNavigate();
   const mute = useCommand("chat.muteRoom");
   const update = useCommand("chat.updateRoom");
-  const [dialog, setDialog] = useState<"rename" | "delete" | null>(null);
+  const block = useCommand("chat.blockPerson");
+  const [dialog, setDialog] = useState<"rename" | "delete" | "muted" | null>(null);
   const { roomId, courseId, name, isMuted, isClosed } = room;
   if (!isOpen(course)) return null;
 
   const failed = (error: unknown) => toast(reasonOf(error));
   const toggleMuted = () =>
     mute.run({ roomId, isMuted: !isMuted }).then(() => isMuted || toast(text("rooms.mutedToast")), failed);
+  const toggleBlocked = () =>
+    block
+      .run({ roomId, isBlocked: !isBlocked })
+      .then(() => toast(text(isBlocked ? "rooms.unblockedToast" : "rooms.blockedToast", { name })), failed);
   async function remove(key: string) {
     await command("chat.deleteRoom", { roomId }, key);
     await refresh();
@@ -33,6 +39,14 @@ export function RoomMenu({ room }: Pick<RoomDetails, "room">) {
   const actions: MenuAction[] = [
     { id: "mute", label: text(isMuted ? "rooms.unmute" : "rooms.mute"), run: () => void toggleMuted() },
   ];
+  if (room.kind === "direct")
+    actions.push({
+      id: "block",
+      label: text(isBlocked ? "rooms.unblock" : "rooms.block", { name }),
+      run: () => void toggleBlocked(),
+    });
+  else if (course.mayTeach)
+    actions.push({ id: "muted", label: text("muting.list"), run: () => setDialog("muted") });
   if (course.mayTeach && room.kind === "course")
     actions.push(
       { id: "rename", label: text("rooms.rename"), run: () => setDialog("rename") },
@@ -46,6 +60,7 @@ export function RoomMenu({ room }: Pick<RoomDetails, "room">) {
   return (
     <>
       <Menu label={text("rooms.actions", { name })} actions={actions} />
+      {dialog === "muted" && <MutedStudentsDialog courseId={courseId} onClose={() => setDialog(null)} />}
       {dialog === "rename" && (
         <FormDialog
           title={text("rooms.rename")}

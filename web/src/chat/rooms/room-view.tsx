@@ -75,7 +75,7 @@ function OpenRoom({
           <h2>{room.name}</h2>
           <p className="faint">{about.filter(Boolean).join(" · ")}</p>
         </div>
-        <RoomMenu room={room} />
+        <RoomMenu room={room} isBlocked={details.isBlocked} />
       </header>
       <Conversation
         details={details}
