@@ -115,9 +115,13 @@ eachCourse("interventions", others, (built) => {
   test("a student who turns personalization off gets no forecast, in the list or in an outcome", async () => {
     const { course, people } = built();
     async function forecasts() {
-      const { items } = await must<{ items: StudentProgress[] }>("instructor", "progress.listStudentProgress", {
-        courseId: course.courseId,
-      });
+      const { items } = await must<{ items: StudentProgress[] }>(
+        "instructor",
+        "progress.listStudentProgress",
+        {
+          courseId: course.courseId,
+        },
+      );
       const { measures } = await must<{ measures: OutcomeMeasure[] }>(
         "instructor",
         "progress.getInterventionOutcome",

@@ -6,10 +6,10 @@ import type { BuiltPerson } from "../identity/fixtures.ts";
 /** Fills every table of chat. Returns an input for each operation, and rows for the direct conversation. */
 export async function chatInputs(
   kernel: TestKernel,
-  people: Readonly<Record<"admin" | "instructor" | "student" | "classmate", BuiltPerson>>,
+  people: Readonly<Record<"admin" | "instructor" | "student" | "otherStudent", BuiltPerson>>,
   courseId: string,
 ) {
-  const { admin, instructor, student, classmate } = people;
+  const { admin, instructor, student, otherStudent: classmate } = people;
   const make = (by: BuiltPerson, name: string, input: JsonObject) =>
     kernel.must<Record<string, string>>(by.token, name, input);
   const { roomId = "" } = await make(student, "chat.openRoom", { courseId });

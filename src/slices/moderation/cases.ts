@@ -135,6 +135,7 @@ export async function describeCases(
       openedAt: row.opened_at,
       decidedBy: row.decided_by === null ? null : person(row.decided_by),
       version: row.version,
+      isDeleted: content === undefined,
     };
   });
 }

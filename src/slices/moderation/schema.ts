@@ -58,6 +58,7 @@ export const Case = z
     openedAt: z.int().meta({ description: "Milliseconds UTC." }),
     decidedBy: PersonName.nullable(),
     version: z.int(),
+    isDeleted: z.boolean().meta({ description: "Whether the content has been deleted since." }),
   })
   .meta({ id: "ModerationCase" });
 export type Case = z.output<typeof Case>;

@@ -21,7 +21,11 @@ export async function supportContactOf(database: Database, courseId: string): Pr
  * Who is told instead when the worry is about the contact: another instructor, or else the school's admins. Teaching
  * assistants come last, because they are often the contact's students.
  */
-export async function standInsFor(database: Database, courseId: string, contactId: string): Promise<string[]> {
+export async function standInsFor(
+  database: Database,
+  courseId: string,
+  contactId: string,
+): Promise<string[]> {
   const others = (ids: readonly string[]) => ids.filter((id) => id !== contactId);
   const first = await membersOfCourse(database, { courseId, roles: ["instructor"], after: "", limit: 2 });
   const [instructorId] = others(first.personIds);

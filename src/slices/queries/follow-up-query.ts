@@ -2,7 +2,7 @@ import { z } from "zod";
 import { queryFollowedUp } from "./events.ts";
 import { followsUp } from "./policy.ts";
 import { countPost, insertReply } from "./posting.ts";
-import { askerFacts, lifeOf, moveQuery } from "./queries.ts";
+import { askerFacts, lifeOf, moveQuery, separatedFrom } from "./queries.ts";
 import { followUp } from "./query.ts";
 import { answerIdField, attachmentIdsField, bodyField, QueryThread, queryIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -37,16 +37,7 @@ export const followUpQuery = operation({
       reply_to: input.replyTo,
     } as const;
     const answerId = await insertReply(context, row, reply, input.attachmentIds);
-    const parted =
-      row.merged_into === null
-        ? {}
-        : {
-            merged_into: null,
-            state_before_merge: null,
-            waiting_before_merge: null,
-            shared_from: row.merged_into,
-            shared_until: now,
-          };
+    const parted = row.merged_into === null ? {} : separatedFrom(row.merged_into, now);
     if (row.merged_into !== null)
       await tx.updateTable("queries").set(parted).where("id", "=", row.id).execute();
     const moved = await moveQuery(

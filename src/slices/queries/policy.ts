@@ -46,7 +46,7 @@ export function decideAnswer(access: CourseAccess, facts: QueryFacts): Decision 
     : allow;
 }
 
-/** Whether someone may edit a thread as its author. */
+/** Whether someone may edit or delete a thread as its author. */
 export function decideOwn(access: CourseAccess, facts: QueryFacts): Decision {
   const seen = decideSee(access, facts);
   if (!seen.allowed) return seen;
@@ -192,5 +192,5 @@ export const teachesAnswer = ofAnswer("teaches the answer's course", decideTeach
 
 /** Its author, as long as they may see it. */
 export const wroteAnswer = ofAnswer("wrote the answer", (_access, { isAuthor }) =>
-  isAuthor ? allow : denyForbidden("Only the person who wrote an answer can edit it."),
+  isAuthor ? allow : denyForbidden("Only the person who wrote an answer can edit or delete it."),
 );

@@ -4,6 +4,7 @@ import { present } from "#base/assert.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { loadAccessByCourse, teaches } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
+import { isDeleted } from "./deleting/deleted-threads.ts";
 import { loadVotes } from "./forum/marks.ts";
 import { decideSee } from "./policy.ts";
 import { orderOf, type QueryLife } from "./query.ts";
@@ -35,6 +36,7 @@ export async function viewerIn(db: Db, actor: Actor, courseIds: Iterable<string>
 
 /** Whether the viewer may know who asked. Classmates don't if it is anonymous. */
 function isAskerKnown(row: QueriesTable, viewer: Viewer): boolean {
+  if (isDeleted(row)) return false;
   return row.anonymous === 0 || row.asker_id === viewer.personId || viewer.teaches(row.course_id);
 }
 
@@ -89,6 +91,7 @@ export async function queriesOf(db: Db, rows: readonly QueriesTable[], viewer: V
       hasPoll: row.poll != null,
       isHidden: row.visibility_before_hiding != null,
       ...votesFor(row.id),
+      isDeleted: isDeleted(row),
     };
   });
 }
@@ -160,6 +163,17 @@ export function askerFacts(row: Pick<QueriesTable, "id" | "asker_id" | "anonymou
 
 export function lifeOf(row: Pick<QueriesTable, "state" | "waiting_since">): QueryLife {
   return { state: row.state, waitingSince: row.waiting_since };
+}
+
+/** The columns of a merged question that is independent again. It keeps its state, and the answers so far. */
+export function separatedFrom(queryId: string, now: number) {
+  return {
+    merged_into: null,
+    state_before_merge: null,
+    waiting_before_merge: null,
+    shared_from: queryId,
+    shared_until: now,
+  };
 }
 
 /** Changes the state of a question and those merged into it. Returns the new row. */

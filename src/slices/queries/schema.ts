@@ -19,6 +19,8 @@ export const categoriesMax = 20;
 export const categoryNameLengthMax = 40;
 export const pollOptionsMax = 10;
 const pollOptionLengthMax = 120;
+/** An author's own replies that are deleted with their thread. */
+export const deletedRepliesMax = 50;
 /** Edits per text. */
 export const editsMax = 20;
 /** Questions merged into one. All of them change with it. */
@@ -168,6 +170,7 @@ export const Query = z
     hasPoll: z.boolean(),
     isHidden: z.boolean().meta({ description: "Whether a moderator hid it from the class." }),
     ...voteFields,
+    isDeleted: z.boolean().meta({ description: "Whether only other people's replies are left of it." }),
   })
   .meta({ id: "Query" });
 export type Query = z.output<typeof Query>;

@@ -14,6 +14,8 @@ import { getAttachment } from "./attachments/get-attachment.ts";
 import { closeQuery } from "./close-query.ts";
 import { queriesLife } from "./course-life.ts";
 import { createQuery } from "./create-query.ts";
+import { deleteAnswer } from "./deleting/delete-answer.ts";
+import { deleteQuery } from "./deleting/delete-query.ts";
 import { editQuery } from "./edit-query.ts";
 import { followUpQuery } from "./follow-up-query.ts";
 import { discussionsChoice } from "./forum/course-parts.ts";
@@ -77,6 +79,8 @@ export const queriesSlice = {
     followQuery,
     organizeQuery,
     getForumHealth,
+    deleteQuery,
+    deleteAnswer,
   ],
   migrations: [queries, forTheClass, forum],
   schedules: [dropUnsent],

@@ -27,6 +27,7 @@ export function CaseCard({ item, course }: { readonly item: Case; readonly cours
           </p>
         </div>
         {item.isEdited && <Badge tone="warm">{text("moderation.edited")}</Badge>}
+        {item.isDeleted && <Badge tone="warm">{text("moderation.deleted")}</Badge>}
         {state !== "open" && (
           <Badge tone={state === "hidden" ? "danger" : undefined}>
             {text(`moderation.state.${state}`, { name: item.decidedBy?.name ?? "" })}
@@ -67,7 +68,7 @@ function Reasons({ item: { concern, flaggedText, reports, text: whole } }: { rea
 }
 
 /** Every decision can be undone, so none asks for confirmation. */
-function Decisions({ item: { caseId, concern, state, version } }: { readonly item: Case }) {
+function Decisions({ item: { caseId, concern, state, version, isDeleted } }: { readonly item: Case }) {
   const text = useText();
   const { run, isPending } = useCommand("moderation.decideCase");
   function decide(next: Case["state"], seen = version) {
@@ -88,7 +89,7 @@ function Decisions({ item: { caseId, concern, state, version } }: { readonly ite
   if (state !== "open") return choice("open", text("moderation.undo"));
   return (
     <div className="row">
-      {concern === "abuse" && choice("hidden", text("moderation.hide"))}
+      {concern === "abuse" && !isDeleted && choice("hidden", text("moderation.hide"))}
       {choice("confirmed", text(`moderation.confirm.${concern}`))}
       {choice("dismissed", text(`moderation.dismiss.${concern}`))}
     </div>

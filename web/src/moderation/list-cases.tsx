@@ -59,7 +59,9 @@ function Queue({ course, overview }: QueueProps) {
           onChange={setShown}
         />
       </div>
-      {!decided && <p className="soft">{text(isStandIn ? "moderation.intro.standIn" : `moderation.intro.${concern}`)}</p>}
+      {!decided && (
+        <p className="soft">{text(isStandIn ? "moderation.intro.standIn" : `moderation.intro.${concern}`)}</p>
+      )}
       <Paged of={cases}>
         {(items: readonly Case[]) =>
           items.length === 0 ? (

@@ -54,6 +54,7 @@ function Thread({ course, thread }: { readonly course: Course; readonly thread: 
   const category = useCategoryName(courseId, query.categoryId);
   const [replyTo, setReplyTo] = useState<Answer | null>(null);
   const isDiscussion = kind === "discussion";
+  const title = query.isDeleted ? text("forum.deletedThread") : query.title;
   const manner = isDiscussion ? "reply" : course.mayTeach ? "answer" : isOwn ? "followUp" : "classmate";
   const mayWrite = isOpen(course) && (manner === "followUp" || (query.state !== "closed" && !isMerged));
   const post = (answer: Answer) => (
@@ -75,8 +76,8 @@ function Thread({ course, thread }: { readonly course: Course; readonly thread: 
   return (
     <div className="thread">
       <PageHead
-        title={query.title}
-        documentTitle={`${query.title} · ${course.code}`}
+        title={title}
+        documentTitle={`${title} · ${course.code}`}
         path={<CourseCrumbs course={course} />}
         // Screen readers announce changes of the status.
         lead={
@@ -90,7 +91,9 @@ function Thread({ course, thread }: { readonly course: Course; readonly thread: 
             {query.sameCount > 0 && <Badge>{text("queries.sames", { count: query.sameCount })}</Badge>}
           </p>
         }
-        actions={isOpen(course) && <QueryActions thread={thread} mayTeach={course.mayTeach} />}
+        actions={
+          isOpen(course) && !query.isDeleted && <QueryActions thread={thread} mayTeach={course.mayTeach} />
+        }
       />
       <div className="stack">
         <SubjectLink query={query} />
@@ -113,7 +116,7 @@ function Thread({ course, thread }: { readonly course: Course; readonly thread: 
           <Pager thread={thread} label={text("forum.pagesBelow")} />
           <UnsentEntries path={forumPath(courseId, queryId)} />
         </section>
-        {query.state === "closed" && (
+        {query.state === "closed" && !query.isDeleted && (
           <p className="soft">{text(isDiscussion ? "forum.closedHint" : "query.closedHint")}</p>
         )}
         {mayWrite && (

@@ -10,6 +10,7 @@ import { Icon } from "../ui/icon.tsx";
 import { Avatar, Badge, DateTime } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import { QueryFiles } from "./attachments.tsx";
+import { OwnPostMenu } from "./delete-post.tsx";
 import { EditText } from "./edit-text.tsx";
 import { Poll } from "./forum/vote-in-poll.tsx";
 import { Revisions } from "./list-revisions.tsx";
@@ -32,6 +33,7 @@ export function FirstPost({ course, thread }: ThreadProps) {
   const { queryId, version, isOwn } = query;
   const isDiscussion = query.kind === "discussion";
   const mayEdit = isOwn && !query.isHidden && (isDiscussion || (query.answerCount === 0 && !query.isMerged));
+  if (query.isDeleted) return <p className="post faint">{text("forum.deletedThreadText")}</p>;
   if (isEditing)
     return (
       <EditText
@@ -48,7 +50,13 @@ export function FirstPost({ course, thread }: ThreadProps) {
       post={{ ...query, author: query.asker }}
       look="question"
       notes={query.isByStaff ? [text("query.by.staff")] : []}
-      menu={<ModerationMenu course={course} kind="query" id={queryId} post={query} />}
+      menu={
+        isOwn && isOpen(course) && !query.isHidden ? (
+          <OwnPostMenu query={query} answerId={null} />
+        ) : (
+          <ModerationMenu course={course} kind="query" id={queryId} post={query} />
+        )
+      }
     >
       <Markdown source={query.body} />
       {poll !== null && (
@@ -104,7 +112,13 @@ export function ReplyPost({ course, thread, answer, onReply }: ReplyPostProps) {
         ...(isInQuestion || authorRole === "staff" ? [text(`query.by.${authorRole}`)] : []),
         ...(isShared ? [text("query.shared")] : []),
       ]}
-      menu={!isShared && <ModerationMenu course={course} kind="answer" id={answerId} post={answer} />}
+      menu={
+        isOwn && isActive ? (
+          <OwnPostMenu query={thread.query} answerId={answerId} />
+        ) : (
+          !isShared && <ModerationMenu course={course} kind="answer" id={answerId} post={answer} />
+        )
+      }
     >
       {endorsedBy !== null && (
         <p className="post-endorsed">

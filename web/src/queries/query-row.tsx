@@ -20,12 +20,13 @@ export function QueryRow({ query, code }: QueryRowProps) {
   const isDiscussion = query.kind === "discussion";
   const category = useCategoryName(courseId, query.categoryId);
   const by = { name: query.asker?.name ?? text("query.anonymous"), when: relativeText(query.createdAt) };
+  const byline = isDiscussion
+    ? text(isOwn ? "forum.youPosted" : "forum.postedBy", by)
+    : text(isOwn ? "queries.youAsked" : "queries.by", by);
   const facts = [
     code,
     category,
-    isDiscussion
-      ? text(isOwn ? "forum.youPosted" : "forum.postedBy", by)
-      : text(isOwn ? "queries.youAsked" : "queries.by", by),
+    query.isDeleted ? null : byline,
     page === null ? null : text("queries.onPage", { page }),
     query.isHidden ? text("forum.hidden") : query.visibility === "staff" ? text("forum.private") : null,
     query.sameCount === 0 ? null : text("queries.sames", { count: query.sameCount }),
@@ -43,7 +44,7 @@ export function QueryRow({ query, code }: QueryRowProps) {
           params={{ courseId, queryId }}
           className="item-title query-link"
         >
-          {query.title}
+          {query.isDeleted ? text("forum.deletedThread") : query.title}
         </Link>
         <p className="faint query-facts">
           {facts.map((fact) => (

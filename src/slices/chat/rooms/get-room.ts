@@ -22,7 +22,9 @@ export const getRoom = operation({
     room: ChatRoom,
     whyReadOnly: serverText.nullable().meta({ description: "Null if you can write in it." }),
     mayModerate: z.boolean().meta({ description: "Whether you can hide other people's messages." }),
-    isBlocked: z.boolean().meta({ description: "Whether you've blocked the other person in a direct conversation." }),
+    isBlocked: z
+      .boolean()
+      .meta({ description: "Whether you've blocked the other person in a direct conversation." }),
   }),
   policy: isInRoom,
   async handle({ db, actor, found: { row, courseId, access } }) {

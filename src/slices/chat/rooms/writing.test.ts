@@ -27,7 +27,10 @@ eachCourse("muting and blocking", [chatSlice], (built) => {
     await call("assistant", "chat.muteStudent", mute);
     await call("instructor", "chat.muteStudent", mute);
     assert.deepEqual(await attempts(), ["room_closed", "room_closed", "done"]);
-    assert.equal(await outcome("student", "chat.editMessage", { roomId, messageId, text: "More" }), "room_closed");
+    assert.equal(
+      await outcome("student", "chat.editMessage", { roomId, messageId, text: "More" }),
+      "room_closed",
+    );
     assert.equal(await write("classmate", roomId), "done");
     assert.equal((await messages("student", roomId)).length, 2);
     assert.partialDeepStrictEqual(await call("instructor", "chat.listMutedStudents", { courseId }), {
@@ -56,7 +59,10 @@ eachCourse("muting and blocking", [chatSlice], (built) => {
       whyReadOnly: "You can no longer write to this person here.",
     });
     assert(!(await exported("student", "student")).includes(idOf("classmate")));
-    assert.equal(await outcome("student", "chat.blockPerson", { roomId: shared, isBlocked: true }), "invalid_input");
+    assert.equal(
+      await outcome("student", "chat.blockPerson", { roomId: shared, isBlocked: true }),
+      "invalid_input",
+    );
     await call("classmate", "chat.blockPerson", { roomId, isBlocked: false });
     assert.deepEqual(await attempts(), ["done", "done"]);
   });

@@ -102,7 +102,9 @@ eachCourse("live classes", [materialsSlice, moderationSlice, chatSlice, classesS
     assert.equal(await refusalOf("moderation.reportContent", report, "student"), "own_content");
     await call("moderation.reportContent", report, "classmate");
     const { items } = await call<{ items: Case[] }>("moderation.listCases", { courseId });
-    assert.partialDeepStrictEqual(items, [{ text: "Who wants to buy essays?", author: { personId: student.id } }]);
+    assert.partialDeepStrictEqual(items, [
+      { text: "Who wants to buy essays?", author: { personId: student.id } },
+    ]);
 
     async function shownAfter(state: string, version: number) {
       await call("moderation.decideCase", { caseId: items[0]?.caseId ?? "", version, state });

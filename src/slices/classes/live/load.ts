@@ -42,7 +42,9 @@ export async function loadClass(db: Db, id: string, now: number): Promise<ClassS
     attendees: new Map(attendance.map((row) => [row.person_id, newAttendee(row, nameOf(row.person_id))])),
     present: new Set(),
     openQuestions: new Map(
-      questions.filter(({ state, hidden_at }) => state === "open" && hidden_at == null).map((row) => [row.id, { row, votes: 0 }]),
+      questions
+        .filter(({ state, hidden_at }) => state === "open" && hidden_at == null)
+        .map((row) => [row.id, { row, votes: 0 }]),
     ),
     questionCount: questions.length,
     poll: latestPoll === undefined ? null : newPoll(latestPoll),

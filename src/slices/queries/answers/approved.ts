@@ -1,6 +1,7 @@
 /** Answered questions for the training set. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { ApprovedAnswer } from "#slices/courses/api.ts";
+import { isNotDeleted } from "../deleting/deleted-threads.ts";
 import { hasForum } from "../migrations/0003-forum.ts";
 import type { QueriesTables } from "../tables.ts";
 
@@ -23,6 +24,7 @@ export async function approvedQueryAnswers(database: Database, courseId: string)
     .where("course_id", "=", courseId)
     .where("visibility", "=", "class")
     .where("assignment_id", "is", null)
+    .where(isNotDeleted)
     .where("merged_into", "is", null)
     .orderBy("queries.id", "desc")
     .orderBy("answers.created_at")

@@ -9,6 +9,7 @@ import {
   searchable,
 } from "#kernel/declare/indexed-source.ts";
 import { audienceOfCourse, loadAccessByCourse, takesPart } from "#slices/courses/api.ts";
+import { isNotDeleted } from "../deleting/deleted-threads.ts";
 import { queryAnswered, queryChanged } from "../events.ts";
 import { querySubject } from "../subjects.ts";
 import type { QueriesTables } from "../tables.ts";
@@ -74,6 +75,7 @@ async function endorsedIn(database: Database, queryIds: readonly string[]) {
     .where("endorsed_by", "is not", null)
     .where("visibility", "=", "class")
     .where("assignment_id", "is", null)
+    .where(isNotDeleted)
     .orderBy("answers.id")
     .execute();
   return new Map(

@@ -1,7 +1,9 @@
 /** What is copied with a course: the forum's settings, and the discussions that instructors started, without replies. */
+
 import { coursePartFor } from "#kernel/declare/course-life.ts";
 import { copyChoice } from "#slices/courses/api.ts";
 import { queryFiles } from "../attachments/attachments.ts";
+import { isNotDeleted } from "../deleting/deleted-threads.ts";
 import { forum, hasForum } from "../migrations/0003-forum.ts";
 import { type Db, newThreadRow } from "../queries.ts";
 import { discuss } from "../query.ts";
@@ -18,6 +20,7 @@ const staffDiscussions = (db: Db, courseId: string) =>
     .selectFrom("queries")
     .where("course_id", "=", courseId)
     .where("by_staff", "=", 1)
+    .where(isNotDeleted)
     .where("visibility", "=", "class");
 
 const settings = part({

@@ -34,6 +34,8 @@ export async function forumInputs(
       followQuery: { queryId },
       organizeQuery: { queryId, pinned: true },
       getForumHealth: { courseId },
+      deleteQuery: { queryId },
+      deleteAnswer: { answerId },
     },
     moderation: {
       reportContent: { ...content, reason: "spam" },

@@ -2,6 +2,7 @@
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import { moderatedContent } from "#slices/moderation/api.ts";
+import { isNotDeleted } from "../deleting/deleted-threads.ts";
 import { discussionStarted, queryChanged, queryCreated, queryReplied } from "../events.ts";
 import { queriesSeenBy } from "../seen-queries.ts";
 import { querySubject } from "../subjects.ts";
@@ -22,6 +23,7 @@ const threads = moderatedContent({
       .selectAll()
       .where("id", "in", ids)
       .where("course_id", "=", courseId)
+      .where(isNotDeleted)
       .execute();
     return new Map(
       rows.map((row) => [

@@ -1,4 +1,5 @@
 /** Discussions in imports and exports: only what instructors have written to start them, and no replies. */
+
 import { changedBy } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import {
@@ -8,6 +9,7 @@ import {
   portableKindFor,
 } from "#slices/courses/api.ts";
 import { queryFiles } from "../attachments/attachments.ts";
+import { isNotDeleted } from "../deleting/deleted-threads.ts";
 import { discussionStarted, queryChanged } from "../events.ts";
 import { type Db, newThreadRow } from "../queries.ts";
 import { discuss } from "../query.ts";
@@ -16,7 +18,12 @@ import { querySubject } from "../subjects.ts";
 import type { QueriesTables } from "../tables.ts";
 
 const byStaff = (db: Db, courseId: string) =>
-  db.selectFrom("queries").where("course_id", "=", courseId).where("by_staff", "=", 1).orderBy("id");
+  db
+    .selectFrom("queries")
+    .where("course_id", "=", courseId)
+    .where("by_staff", "=", 1)
+    .where(isNotDeleted)
+    .orderBy("id");
 
 export const portableDiscussions = portableKindFor<QueriesTables>()({
   kind: "discussion",

@@ -4,6 +4,7 @@
  */
 import { type EraseStep, erasedPersonId, rowErasureFor } from "#kernel/declare/person-life.ts";
 import { queryFiles } from "../attachments/attachments.ts";
+import { emptiedColumns } from "../deleting/deleted-threads.ts";
 import { queryChanged } from "../events.ts";
 import { dropMarks } from "../forum/marks.ts";
 import type { AnswersTable, QueriesTables } from "../tables.ts";
@@ -42,17 +43,9 @@ export const eraseQuery = rowErasure(async (step, [id = ""], personId) => {
     .execute();
   for (const answer of own) if (await dropAnswer(step, { ...answer, query_id: id }, personId)) return true;
   if (own.length > 0) return true;
-  const emptied = {
-    asker_id: erasedPersonId,
-    title: erasedTitle,
-    body: "",
-    anonymous: 1,
-    edited_at: null,
-    ...(query.poll != null && { poll: null }),
-  } as const;
   count({ rows: 1 });
   if (await isNeededByOthers(tx, id)) {
-    await tx.updateTable("queries").set(emptied).where("id", "=", id).execute();
+    await tx.updateTable("queries").set(emptiedColumns(query, erasedTitle)).where("id", "=", id).execute();
   } else {
     for (const table of ["query_sames", "query_answering"] as const)
       await tx.deleteFrom(table).where("query_id", "=", id).execute();

@@ -1,0 +1,84 @@
+import { z } from "zod";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { requireNotHidden } from "../edits.ts";
+import { queryChanged } from "../events.ts";
+import { asksOn } from "../policy.ts";
+import { type Db, lifeOf, separatedFrom } from "../queries.ts";
+import { close, orderOf } from "../query.ts";
+import { deletedRepliesMax, queryIdField } from "../schema.ts";
+import { operation, type QueriesTable } from "../tables.ts";
+import { emptiedColumns } from "./deleted-threads.ts";
+import { dropExtras, dropReply, requireUngraded } from "./drop-posts.ts";
+
+/** What others wrote is theirs. If there is any, it stays in a closed thread without a title, text or author. */
+export const deleteQuery = operation({
+  name: "queries.deleteQuery",
+  summary:
+    "Permanently deletes your own question or discussion, with your replies in it. Other people's stay.",
+  kind: "command",
+  input: z.strictObject({ queryId: queryIdField }),
+  output: z.object({}),
+  policy: asksOn,
+  refusals: {
+    query_hidden: "failed_precondition",
+    graded_discussion: "failed_precondition",
+    too_many_answers: "failed_precondition",
+  },
+  async handle(context) {
+    const { tx, now, emit } = context;
+    const { row, courseId } = context.found;
+    requireNotHidden(row.visibility_before_hiding != null);
+    await requireUngraded(context, row);
+    const ownIds = await ownReplyIds(tx, row);
+    for (const answerId of ownIds) await dropReply(context, row, answerId);
+    await dropExtras(context, row, null);
+    for (const table of ["query_sames", "query_answering"] as const)
+      await tx.deleteFrom(table).where("query_id", "=", row.id).execute();
+
+    const remaining = row.answer_count - ownIds.length;
+    // Questions that were merged into it and still need an answer must not disappear with it.
+    if (row.state === "open" || remaining === 0)
+      await tx
+        .updateTable("queries")
+        .set(separatedFrom(row.id, now))
+        .where("merged_into", "=", row.id)
+        .execute();
+    if (remaining === 0) await tx.deleteFrom("queries").where("id", "=", row.id).execute();
+    else {
+      const life = close(lifeOf(row));
+      await tx
+        .updateTable("queries")
+        .set({
+          ...emptiedColumns(row, "Deleted thread"),
+          ...(row.merged_into !== null && separatedFrom(row.merged_into, now)),
+          ...(row.pinned_at != null && { pinned_at: null }),
+          ...orderOf(life, row.updated_at),
+          state: life.state,
+          waiting_since: life.waitingSince,
+          answer_count: remaining,
+          same_count: 0,
+        })
+        .where("id", "=", row.id)
+        .execute();
+    }
+    emit(queryChanged, { queryId: row.id, courseId });
+    return {};
+  },
+});
+
+/** Refuses if there are more than one command should delete. */
+async function ownReplyIds(db: Db, row: QueriesTable): Promise<string[]> {
+  const replies = await db
+    .selectFrom("answers")
+    .select("id")
+    .where("query_id", "=", row.id)
+    .where("author_id", "=", row.asker_id)
+    .limit(deletedRepliesMax + 1)
+    .execute();
+  if (replies.length > deletedRepliesMax)
+    throw new Refusal(
+      "too_many_answers",
+      `You have more than ${deletedRepliesMax} replies in this thread. Delete some of them first.`,
+    );
+  return replies.map(({ id }) => id);
+}
