@@ -5,6 +5,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import type { Page } from "playwright-core";
+import { isAppPage } from "../src/service-worker/app-pages.ts";
 import { pagesOf } from "./all-pages.ts";
 import { findings } from "./axe.ts";
 import { type Demo, openDemo } from "./demo.ts";
@@ -19,14 +20,16 @@ const looks = [
 const concurrency = 3;
 
 let demo: Demo;
+let allPages: Awaited<ReturnType<typeof pagesOf>>;
 
 before(async () => {
   demo = await openDemo();
+  allPages = await pagesOf(demo);
 });
 after(() => demo?.close());
 
 test("every page can be read by everyone: wide and light, narrow and dark", { concurrency }, async (t) => {
-  const pages = Map.groupBy(await pagesOf(demo), ({ who }) => who);
+  const pages = Map.groupBy(allPages, ({ who }) => who);
   await Promise.all(
     [...pages].map(async ([who, theirs]) => {
       const page = await demo.tabOf(who);
@@ -37,6 +40,17 @@ test("every page can be read by everyone: wide and light, narrow and dark", { co
           await t.test(`${name}, ${look.width} wide, ${look.scheme}`, () => lookAt(page, path));
       }
     }),
+  );
+});
+
+test("the service worker opens every page of people who are signed in", async () => {
+  const paths = allPages
+    .filter(({ who }) => who !== null)
+    .map(({ path }) => new URL(path, demo.url).pathname);
+  assert.deepEqual(
+    paths.filter((path) => !isAppPage(path) && path !== "/nowhere"),
+    [],
+    "Add them to web/src/service-worker/app-pages.ts, or the browser shows its own error page offline.",
   );
 });
 

@@ -1,13 +1,12 @@
 /** Opens the app without a network, from what `offline/saved/saved-app.ts` has saved. */
+import { isAppPage } from "./app-pages.ts";
 import { cacheNames, shellPath } from "./storage.ts";
 
 /** On a bad connection, requests hang instead of failing. */
 const pageMsMax = 5_000;
-/** Other addresses belong to the server: a slow single sign-on must not end in the saved app. */
-const offlinePages = /^\/($|(account|calendar|courses|notices|offline|queries|share)(\/|$))/;
 
 export function isOfflinePage(request: Request, { pathname }: URL): boolean {
-  return request.destination === "document" && offlinePages.test(pathname);
+  return request.destination === "document" && isAppPage(pathname);
 }
 
 /** Asks the server first, so that people get a new release as soon as it's installed. */

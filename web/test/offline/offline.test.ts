@@ -23,6 +23,11 @@ test("a kept module opens without a network, and a question asked there arrives 
   await module.getByText(say("keep.kept")).waitFor();
 
   await profile.setOffline(true);
+  await page.goto("/privacy");
+  await page.getByText(say("offline.banner")).waitFor();
+  await page.goto(`/courses/${courseId}`);
+  const otherModules = page.locator(".contents-module").filter({ hasNotText: say("keep.kept") });
+  await otherModules.getByText(say("offline.unsaved")).first().waitFor();
   await page.goto(`/courses/${courseId}/queries/new`);
   await page.getByText(say("offline.banner")).waitFor();
   await page.getByLabel(say("title"), { exact: true }).fill(title);

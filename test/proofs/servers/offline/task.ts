@@ -60,6 +60,7 @@ export class Task {
     await phone.sees("offline.banner");
     await phone.page.getByLabel(say("submit.answer")).fill(text);
     await phone.sees("submit.offline");
+    await phone.page.getByText(say("submit.answerHint")).waitFor({ state: "detached" });
   }
 
   async submitOffline(text: string): Promise<void> {

@@ -154,6 +154,10 @@ interface AnswerProps {
 function Answer({ written, isReadOnly }: AnswerProps) {
   const text = useText();
   const { state, savedAt, theirs } = written;
+  const savedText =
+    savedAt === null || written.text === ""
+      ? text("submit.answerHint")
+      : text("submit.savedAt", { time: timeText(savedAt) });
   return (
     <div className="stack-tight">
       {theirs !== null && (
@@ -170,7 +174,6 @@ function Answer({ written, isReadOnly }: AnswerProps) {
       )}
       <RichTextField
         label={text("submit.answer")}
-        hint={text("submit.answerHint")}
         value={written.text}
         onChange={written.write}
         rows={10}
@@ -178,9 +181,7 @@ function Answer({ written, isReadOnly }: AnswerProps) {
         isReadOnly={isReadOnly}
       />
       <p className="faint" role="status">
-        {state === "saved"
-          ? savedAt !== null && written.text !== "" && text("submit.savedAt", { time: timeText(savedAt) })
-          : text(state === "waiting" ? "submit.saving" : `submit.${state}`)}
+        {state === "saved" ? savedText : text(state === "waiting" ? "submit.saving" : `submit.${state}`)}
       </p>
       {state === "refused" && <ErrorNotice error={written.error} />}
     </div>

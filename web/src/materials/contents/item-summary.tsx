@@ -3,6 +3,7 @@
 import { plainText } from "../../../../src/base/plain-text.ts";
 import type { Material } from "../../contract.ts";
 import { iconOf } from "../../features.ts";
+import { UnsavedBadge } from "../../offline/unsaved-badge.tsx";
 import { LockReasons } from "../../shared/course/lock-reasons.tsx";
 import { iconOfKind, kindKey, kindOfMaterial, titleOfFile } from "../../shared/files/file-kind.ts";
 import { placeLabel } from "../../shared/links/place-label.ts";
@@ -53,6 +54,7 @@ export function ItemSummary(props: ItemSummaryProps) {
           {isPublished && props.isInRemovedModule && (
             <Badge tone="warm">{text("materials.moduleRemoved")}</Badge>
           )}
+          {!isLocked && <UnsavedBadge id={props.id} kind={kind} material={material} />}
         </p>
         {material !== null && material.description !== "" && (
           <p className="soft contents-about">

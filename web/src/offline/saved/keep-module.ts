@@ -3,7 +3,7 @@ import { command } from "../../client.ts";
 import type { Material } from "../../contract.ts";
 import { loadFrame, loadPage } from "../../head-start/run.ts";
 import { contentsPageSize } from "../../shared/course/contents-page-size.ts";
-import { kindOfMaterial } from "../../shared/files/file-kind.ts";
+import { isReadAsDocument, kindOfMaterial } from "../../shared/files/file-kind.ts";
 import { places } from "../../shared/links/place-link.tsx";
 import {
   type KeptModule,
@@ -117,8 +117,7 @@ async function saveMaterial(download: ModuleDownload, { materialId }: Pick<Mater
   if (kind === "page")
     await download.images((await read("materials.getPage", { materialId, revision })).text);
   if (file !== null) await read("materials.getCourseMaterial", { materialId, revision });
-  if (kind === "document" || kind === "slides" || kind === "sheet")
-    await read("materials.getMaterialDocument", { materialId, revision });
+  if (isReadAsDocument(kind)) await read("materials.getMaterialDocument", { materialId, revision });
   for (const { captionId } of captions) await read("materials.getCaptions", { materialId, captionId });
   return true;
 }

@@ -64,7 +64,7 @@ export async function listSavedFiles(): Promise<{ readonly sha256: string; reado
   return found;
 }
 
-async function hasFile(sha256: string): Promise<boolean> {
+export async function hasFile(sha256: string): Promise<boolean> {
   const options = { cacheName: cacheNames.files, ignoreVary: true };
   return (await caches.match(savedFilesPath + sha256, options)) !== undefined;
 }

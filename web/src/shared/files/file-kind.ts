@@ -49,6 +49,11 @@ export function kindOfMaterial({ kind, file }: Pick<Material, "kind" | "file">):
   return file === null ? "file" : kindOf(file);
 }
 
+/** Whether the reader shows what the server has made of the file, instead of the file itself. */
+export function isReadAsDocument(kind: FileKind): boolean {
+  return kind === "document" || kind === "slides" || kind === "sheet";
+}
+
 export function iconOfKind(kind: FileKind): IconName {
   if (kind === "link" || kind === "image" || kind === "slides") return kind;
   if (kind === "audio" || kind === "video") return "play";

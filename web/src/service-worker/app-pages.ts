@@ -1,0 +1,14 @@
+/**
+ * The addresses at which the saved app opens without a network: all pages next to the menu, and the sign-in page. Other
+ * addresses belong to the server, because a slow single sign-on must not end in the saved app.
+ */
+const firstSegments: ReadonlySet<string> = new Set([
+  ...["", "access", "account", "audit", "calendar", "catalog", "chat-settings", "cluster", "courses"],
+  ...["games", "goals", "integrations", "jobs", "join", "launches", "library", "models", "notices"],
+  ...["offline", "people", "predictions", "privacy", "queries", "school", "school-privacy", "search"],
+  ...["share", "sign-in", "storage", "students", "terms", "trash", "tutor-rules"],
+]);
+
+export function isAppPage(pathname: string): boolean {
+  return firstSegments.has(pathname.split("/")[1] ?? "");
+}
