@@ -29,6 +29,7 @@ export const sharedWithWeb = [
   "src/base/plain-text.ts",
   "src/base/push-message.ts",
   "src/base/short-text.ts",
+  "src/base/sign-out-cookie.ts",
   "src/base/stream-events.ts",
   "src/base/subtitles.ts",
   "src/base/text-encoding.ts",

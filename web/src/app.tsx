@@ -12,13 +12,17 @@ import { recallNodes } from "./frame/other-nodes.ts";
 import { router } from "./frame/routes.tsx";
 import { handOver, loadFrame } from "./head-start/run.ts";
 import { openPagesWhereTheyAre } from "./late-pages.ts";
+import { lazyPart } from "./lazy-part.ts";
 import app from "./messages/en/app.json";
 import { pause } from "./patience.ts";
+import { isSignOutPending } from "./sign-out.ts";
 import { applyScheme } from "./ui/scheme.ts";
 import { addMessages, locale, markPage, translationsLoaded } from "./ui/text.ts";
 
 /** Drawing a page once is faster than drawing it for each answer. After this time, people see placeholders. */
 const blankMsMax = 200;
+
+const SignedOut = lazyPart(async () => (await import("./offline/signed-out.tsx")).SignedOut);
 
 applyScheme();
 markPage();
@@ -29,6 +33,8 @@ openPagesWhereTheyAre();
 const root = document.getElementById("root");
 if (root === null) throw new Error("index.html has no element with the id root");
 const isInFrame = router.matchRoutes(router.latestLocation).some(({ routeId }) => routeId === frame.id);
+// The sign-in page has its own entry, so only the service worker opens the app there.
+const isSignedOut = location.pathname === "/sign-in" || (isInFrame && isSignOutPending());
 const loaded = Promise.allSettled([
   handOver(cacheReader),
   ...(isInFrame ? loadFrame(cacheReader) : []),
@@ -39,7 +45,7 @@ createRoot(root).render(
   <StrictMode>
     <I18nProvider locale={locale}>
       <QueryClientProvider client={queryClient}>
-        <RouterProvider router={router} />
+        {isSignedOut ? <SignedOut /> : <RouterProvider router={router} />}
       </QueryClientProvider>
     </I18nProvider>
   </StrictMode>,

@@ -35,8 +35,13 @@ export function onSignedOutElsewhere(leave: () => void): () => void {
   const hear = ({ key, newValue }: StorageEvent) => {
     if (key === signedOutKey && newValue !== null) leave();
   };
-  addEventListener("storage", hear);
-  return () => removeEventListener("storage", hear);
+  // The Back button can bring a page back from memory, with all that it showed.
+  const lastSignOut = () => attempt(() => localStorage.getItem(signedOutKey));
+  const known = lastSignOut();
+  const listening = new AbortController();
+  addEventListener("storage", hear, { signal: listening.signal });
+  addEventListener("pageshow", () => lastSignOut() !== known && leave(), { signal: listening.signal });
+  return () => listening.abort();
 }
 
 /** The number of forms with unsent text. */

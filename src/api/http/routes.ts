@@ -165,7 +165,8 @@ async function callFrom(
   asked: { readonly input: JsonValue; readonly idempotencyKey: string | null },
 ): Promise<CallAnswer> {
   const { cookies, positions } = parts;
-  const credentials = cookies.credentialsOf(request);
+  const endsSession = parts.sessions.ends.includes(operation.name);
+  const credentials = endsSession ? cookies.credentialsToEnd(request) : cookies.credentialsOf(request);
   if (operation.kind === "command") cookies.refuseForgery(request, credentials);
   const browserToken = credentials.fromCookie ? credentials.token : null;
   const wanted = positions.wantedBy(request, browserToken);

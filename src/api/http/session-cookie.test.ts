@@ -97,6 +97,20 @@ describe("a browser's session", () => {
     assert.equal(again.status, 200, "an old cookie does not stand in the way of signing in");
   });
 
+  test("can only be ended once a page has signed out, and the next sign-in starts afresh", async () => {
+    const cookie = `${(await signIn("ada")).cookie}; lyceum-signed-out=1`;
+    const send = (name: string, method: string, more = {}) =>
+      sendRaw(`${door.url}/api/v1/notes/${name}`, { method, headers: { ...page, cookie }, ...more });
+    assert.equal((await send("list-notes", "GET")).status, 401);
+    assert.equal((await makeNote({ ...page, cookie }, "by the next person")).status, 401);
+    assert.equal((await send("sign-out", "POST")).status, 200);
+
+    const failed = await send("sign-in", "POST", { body: '{"name":"stranger"}' });
+    assert.deepEqual(failed.setCookie, [], "a wrong password doesn't bring the old session back");
+    const next = await send("sign-in", "POST", { body: '{"name":"eve"}' });
+    assert.ok(next.setCookie.includes("lyceum-signed-out=; Path=/; Max-Age=0"));
+  });
+
   test("outlives a sign-in as somebody else that failed", async () => {
     const { cookie } = await signIn("ada");
     const failed = await sendRaw(`${door.url}/api/v1/notes/sign-in`, {

@@ -5,6 +5,7 @@
  * this school.
  */
 import type { FastifyReply, FastifyRequest } from "fastify";
+import { signOutCookieName } from "#base/sign-out-cookie.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { HttpRefusal } from "./problem.ts";
 
@@ -30,7 +31,10 @@ export interface Credentials {
 type RequestHead = Pick<FastifyRequest, "headers" | "protocol" | "host">;
 
 export interface SessionCookies {
+  /** None if a page has signed out, even though the browser still sends the session's cookie. */
   readonly credentialsOf: (request: RequestHead) => Credentials;
+  /** Also those of a session that a page has signed out of. Only for ending it. */
+  readonly credentialsToEnd: (request: RequestHead) => Credentials;
   /** Refuses commands that another site may have caused. */
   readonly refuseForgery: (request: FastifyRequest, credentials: Credentials) => void;
   /** The same for WebSockets. Pages can't add headers to those, but browsers always name the page's origin. */
@@ -54,6 +58,9 @@ export function sessionCookies(options: {
   // Browsers only accept a `__Host-` cookie from this host over HTTPS, so no one else can set it.
   const name = options.tls ? "__Host-lyceum-session" : "lyceum-session";
   const attributes = `Path=/; HttpOnly; SameSite=Lax${options.tls ? "; Secure" : ""}`;
+  // Behind a proxy, a page can be on HTTPS although this server doesn't know.
+  const secureSignOutName = signOutCookieName(true);
+  const signOutNames = options.tls ? [secureSignOutName] : [secureSignOutName, signOutCookieName(false)];
   const wantsCookie = (request: FastifyRequest) => request.headers["lyceum-session"] === "cookie";
 
   function isForeign(request: RequestHead): boolean {
@@ -66,13 +73,23 @@ export function sessionCookies(options: {
     return elsewhere && (origin === undefined || !options.isSister(origin));
   }
 
+  function sentCredentials(request: RequestHead): Credentials {
+    const { authorization, cookie } = request.headers;
+    if (authorization !== undefined) return { token: bearerToken(authorization), fromCookie: false };
+    const token = cookie === undefined ? null : cookieValue(cookie, name);
+    return token === null || token === "" ? noCredentials : { token, fromCookie: true };
+  }
+
+  function signOutCookieIn({ headers: { cookie = "" } }: RequestHead): string | undefined {
+    return signOutNames.find((each) => cookieValue(cookie, each) !== null);
+  }
+
   return {
     wantsCookie,
+    credentialsToEnd: sentCredentials,
     credentialsOf(request) {
-      const { authorization, cookie } = request.headers;
-      if (authorization !== undefined) return { token: bearerToken(authorization), fromCookie: false };
-      const token = cookie === undefined ? null : cookieValue(cookie, name);
-      return token === null || token === "" ? noCredentials : { token, fromCookie: true };
+      const sent = sentCredentials(request);
+      return sent.fromCookie && signOutCookieIn(request) !== undefined ? noCredentials : sent;
     },
     refuseForgery(request, { fromCookie }) {
       if (!fromCookie && !wantsCookie(request)) return;
@@ -93,6 +110,10 @@ export function sessionCookies(options: {
     },
     set(reply, token) {
       reply.header("set-cookie", `${name}=${token}; ${attributes}; Max-Age=${cookieSecondsMax}`);
+      // The new session replaces the one that was signed out of.
+      const signedOut = signOutCookieIn(reply.request);
+      const secure = signedOut === secureSignOutName ? "; Secure" : "";
+      if (signedOut !== undefined) reply.header("set-cookie", `${signedOut}=; Path=/; Max-Age=0${secure}`);
     },
     clear(reply) {
       reply.header("set-cookie", `${name}=; ${attributes}; Max-Age=0`);

@@ -1,9 +1,9 @@
 /** What people see while a restored school is still closed, and how admins open it. */
 import { useState } from "react";
-import { command } from "../client.ts";
 import { useCommand, useRead } from "../data.ts";
 import { releaseDevice } from "../offline/device.ts";
 import { Gate } from "../shared/gate/gate.tsx";
+import { beginSignOut, finishSignOut } from "../sign-out.ts";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/dialog.tsx";
 import { Checkbox } from "../ui/forms/choices.tsx";
@@ -19,9 +19,10 @@ export function ClosedSchool() {
 
   async function signOut() {
     try {
-      await command("identity.logout", {});
+      beginSignOut();
       // This page can't warn about unsent work, so that stays, hidden until they sign in again.
       await releaseDevice().catch(() => {});
+      await finishSignOut();
       location.assign("/sign-in");
     } catch (failure) {
       setError(failure);

@@ -1,13 +1,12 @@
 /** The person's own account. */
 
 import { useState } from "react";
-import { command } from "../client.ts";
 import { PrivacySection } from "../consent/privacy-links.tsx";
 import { countDrafts } from "../drafts.ts";
 import { useMe } from "../frame/me.ts";
 import { ObserversSection } from "../observers/get-observers.tsx";
 import { DeviceSection } from "../offline/account-section.tsx";
-import { forgetAtSignOut } from "../offline/forget.ts";
+import { signOut } from "../offline/forget.ts";
 import { groupEntries, isUnsent, useOutbox } from "../offline/outbox/outbox.ts";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/dialog.tsx";
@@ -107,13 +106,6 @@ function SignOut() {
   const [error, setError] = useState<unknown>(null);
   const [isAsking, setAsking] = useState(false);
   const unsent = groupEntries(useOutbox().filter(isUnsent)).length;
-
-  async function signOut() {
-    await command("identity.logout", {});
-    await forgetAtSignOut();
-    // Reload, so that nothing of this person stays in memory.
-    location.assign("/sign-in");
-  }
 
   function press() {
     if (unsent + countDrafts() > 0) return setAsking(true);

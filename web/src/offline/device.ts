@@ -67,10 +67,10 @@ export async function claimDevice(personId: string): Promise<void> {
   announce();
 }
 
-/** Removes all caches, and stops every tab from saving more. */
+/** Removes all caches except the app's own files, and stops every tab from saving more. */
 export async function releaseDevice(): Promise<void> {
   for (const key of [ownerKey, updatedKey]) localStorage.removeItem(key);
-  for (const name of Object.values(cacheNames)) await caches.delete(name);
+  for (const name of Object.values(cacheNames)) if (name !== cacheNames.app) await caches.delete(name);
 }
 
 /** Calls `listener` when the owner or the connection changes. Returns a function that stops. */

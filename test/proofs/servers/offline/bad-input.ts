@@ -39,7 +39,7 @@ export async function proveBadInput(program: string, build: string, print: (line
   await step("another account neither sees nor sends the first one's work", switchAccount);
   await step("a wiped store claims nothing that it doesn't have", wipeStore);
   await step("access is lost offline: the course leaves the phone, and unsent work stays", loseAccess);
-  await step("signing out removes everything", signOut);
+  await step("signing out offline removes everything, and no one can use the session", signOut);
   assert.deepEqual(phone.errors, []);
 }
 
@@ -250,21 +250,40 @@ async function loseAccess(demo: Demo, phone: Phone) {
   await phone.look("24-access-lost");
 }
 
-async function signOut(_demo: Demo, phone: Phone) {
-  await phone.page.goto("/account");
+async function signOut(demo: Demo, phone: Phone) {
+  const { page, network } = phone;
+  const whoAmI = "/api/v1/identity/who-am-i";
+  const session = (await page.context().cookies()).find(({ name }) => name === "lyceum-session");
+  const headers = { cookie: `lyceum-session=${present(session, "she is signed in").value}` };
+  await phone.goOffline();
+  await page.goto("/account");
   await phone.sees("outbox.refusedCount", { count: 1 });
   await phone.button("account.signOut").click();
   await phone.sees("account.signOutUnsent", { count: 1 });
   await phone.look("25-sign-out");
-  await phone.page
+  await page
     .getByRole("alertdialog")
     .getByRole("button", { name: say("account.signOut") })
     .click();
-  await phone.page.waitForURL("/sign-in");
+  await phone.sees("signedOut.wiped");
+  await phone.look("26-signed-out");
   // The device's token only says that this browser has signed in before, for the limits against guessing.
   const impersonal = /^localStorage lyceum-(device|signed-out|language|school-language)$/;
+  const left = async () => (await storedOnDevice(phone)).filter((key) => !impersonal.test(key));
   assert.deepEqual(
-    (await storedOnDevice(phone)).filter((key) => !impersonal.test(key)),
+    (await left()).filter((key) => !key.startsWith("lyceum-app ")),
     [],
   );
+
+  await phone.restart();
+  await phone.page.goto("/account");
+  await phone.sees("signedOut.title");
+  // The next person goes straight to the API, before any page can tell the school.
+  await phone.page.goto("about:blank");
+  await phone.goOnline(demo.url);
+  assert.equal((await phone.page.goto(whoAmI))?.status(), 401);
+  assert.equal((await fetch(network.url + whoAmI, { headers })).status, 200);
+  await phone.page.goto("/sign-in");
+  await soon(async () => assert.equal((await fetch(network.url + whoAmI, { headers })).status, 401));
+  await soon(async () => assert.deepEqual(await left(), []));
 }
