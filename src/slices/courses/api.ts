@@ -104,7 +104,6 @@ export {
   emptyPortableItem,
   type ImportStep,
   type Inspection,
-  type Inspection,
   type PortableItem,
   type PortableKind,
   type PortableKindName,
