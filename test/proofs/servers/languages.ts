@@ -1,19 +1,22 @@
 /**
  * Lyceum in each language. It keeps screenshots of the ten main pages in `tmp/languages`, and visits every page in a
  * pseudo-locale to find texts that are cut off or can't be translated. Needs a font with Arabic letters, such as DejaVu Sans.
- * Set `LYCEUM_PROOF_ONLY` to some of `es,de,fr,ar,scans,pseudo,pseudo-main` for a part of it.
+ * Set `LYCEUM_PROOF_ONLY` to some of `es,de,fr,ar,scans,pseudo,pseudo-main` for a part of it, or to the names of pages.
  */
 
 import assert from "node:assert/strict";
-import { existsSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import type { Page } from "playwright-core";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Page, Response } from "playwright-core";
 import type { PersonKey } from "#app/demo/school.ts";
 import { directionOf, type Language, languages } from "#base/languages.ts";
 import { createFileInspector } from "#engines/inspector/inspector.ts";
 import { textOfFile } from "#engines/inspector/passages/read-file.ts";
+import { readCatalog, serverCatalogs, translationPath } from "#engines/translations/catalog-files.ts";
 import { translator } from "#engines/translations/translations.ts";
+import { languageName } from "../../../web/src/ui/language-names.ts";
 import { pagesOf } from "../../../web/test/all-pages.ts";
 import { type Demo, openDemo } from "../../../web/test/demo.ts";
 import { openSettled } from "../../../web/test/settled.ts";
@@ -24,6 +27,7 @@ export const hasSample = false;
 
 const folder = join(import.meta.dirname, "../../../tmp/languages");
 const systemFonts = "/etc/fonts/fonts.conf";
+const bodyMsMax = 5_000;
 const mainPages = [
   ...["sign-in", "home-student", "course-home-student", "material-document", "assignment-to-do"],
   ...["quiz-preview", "grade", "grades-instructor", "queries-student", "calendar-student"],
@@ -64,7 +68,9 @@ export async function prove({ print }: ProofOptions): Promise<void> {
 
   const problems = isWanted("scans") ? await readScans(demo, print) : [];
   // The server's texts are in German, whose words are the longest.
-  const pseudoPages = isWanted("pseudo") ? all : isWanted("pseudo-main") ? main : [];
+  const pseudoPages = all.filter(
+    (each) => isWanted("pseudo") || isWanted(each.name) || (isWanted("pseudo-main") && main.includes(each)),
+  );
   problems.push(...(await visit(demo, pseudoPages, { language: "de", isPseudo: true }, print)));
   for (const language of languages.slice(1).filter(isWanted))
     problems.push(...(await visit(demo, main, { language, isPseudo: false }, print)));
@@ -97,7 +103,8 @@ async function visit(
     for (const { name, path } of ofPerson) {
       const url = new URL(path, demo.url);
       if (isPseudo) url.searchParams.set("locale", "en-XA");
-      await openSettled(page, url.href);
+      // One page that doesn't open must not hide the problems of all later ones.
+      await openSettled(page, url.href).catch((error: unknown) => report(name, `doesn't open: ${error}`));
       for (const width of [390, 1280]) {
         await page.setViewportSize({ width, height: 860 });
         await page.evaluate("new Promise((done) => requestAnimationFrame(() => setTimeout(done)))");
@@ -108,9 +115,10 @@ async function visit(
       }
     }
     // A sentence that the server could have translated is in a field that isn't a `serverText`.
-    for (const text of answered)
+    for (const text of await answered())
       if (text.endsWith(".") && translator(language)(text) !== text) report(language, `in English: ${text}`);
     await profile.close();
+    print(`${isPseudo ? "pseudo" : language}: ${ofPerson.length} pages as ${who ?? "a visitor"}`);
   }
   return [...problems];
 }
@@ -142,34 +150,56 @@ async function readScans(demo: Demo, print: ProofOptions["print"]): Promise<stri
   return problems;
 }
 
-/** Every string that the server sends to the page. */
-function recordAnswers(page: Page): ReadonlySet<string> {
+/** Returns a function that lists every string that the server has sent to the page. */
+function recordAnswers(page: Page): () => Promise<ReadonlySet<string>> {
   const strings = new Set<string>();
-  page.on("response", async (response) => {
-    if (!response.url().includes("/api/") || !response.headers()["content-type"]?.includes("json")) return;
-    // The page may be gone before its answer is read.
-    JSON.parse(await response.text().catch(() => "null"), (_key, value: unknown) => {
+  const reading: Promise<void>[] = [];
+  async function record(response: Response): Promise<void> {
+    const type = response.headers()["content-type"] ?? "";
+    // Files such as captions.
+    if (type === "application/octet-stream") strings.add(await response.text());
+    if (!response.url().includes("/api/") || !type.includes("json")) return;
+    JSON.parse(await response.text(), (_key, value: unknown) => {
       if (typeof value === "string") strings.add(value);
     });
-  });
-  return strings;
+  }
+  // The page may be gone before its answer is read.
+  page.on("response", (response) => reading.push(record(response).catch(() => {})));
+  return async () => {
+    // An answer to a page that is gone may never end.
+    await Promise.race([Promise.all(reading.splice(0)), sleep(bodyMsMax, null, { ref: false })]);
+    return strings;
+  };
 }
 
-async function problemsOn(page: Page, answered: ReadonlySet<string>, isPseudo: boolean): Promise<string[]> {
-  const content = [...answered].join("\n");
+async function problemsOn(
+  page: Page,
+  answered: () => Promise<ReadonlySet<string>>,
+  isPseudo: boolean,
+): Promise<string[]> {
+  // The page first, because more answers can arrive in the meantime.
+  const shown = await textsOf(page);
+  const content = [...(await answered())].join("\n");
   // A course is named by its code and its title.
   const isContent = (part: string) => content.includes(part) || content.includes(part.replace(/^\S+ /, ""));
-  const problems = (await textsOf(page)).flatMap(({ text, isCutOff }) => {
+  const problems = shown.flatMap(({ text, isCutOff }) => {
     // Long titles and names may end with an ellipsis.
     const parts = text.split(/\s*[·›,:()]\s*/).filter((part) => !isContent(part));
     if (parts.length === 0) return [];
     if (isCutOff) return [`cut off: ${text}`];
     const isPlain = isPseudo && !/[[\]~àéîöûçñšý]/.test(text) && parts.some(hasOwnWords);
-    return isPlain ? [`not from a catalog: ${text}`] : [];
+    return isPlain && !germanServerTexts.has(text) ? [`not from a catalog: ${text}`] : [];
   });
   const scrolls = await page.evaluate<boolean>("document.documentElement.scrollWidth > innerWidth");
   return scrolls ? [...problems, `scrolls sideways: ${new URL(page.url()).pathname}`] : problems;
 }
+
+/** The browser doesn't keep streamed answers for us to read, so their texts are recognized by their wording. */
+const germanServerTexts = new Set(
+  readdirSync(serverCatalogs).flatMap((name) =>
+    Object.values(readCatalog(translationPath(join(serverCatalogs, name), "de"))),
+  ),
+);
 
 /** The words of dates and units, which `Intl` writes in English in the pseudo-locale. */
 const intlWords = new Set(
@@ -184,6 +214,8 @@ const intlWords = new Set(
       [1, 2].map((amount) => amount.toLocaleString("en", { style: "unit", unit, unitDisplay: "long" })),
     ),
     ...Intl.supportedValuesOf("timeZone"),
+    // Each language is named in its own words.
+    ...languages.map(languageName),
     // React Aria has its own translations of its labels.
     "ago and Lyceum DropZone",
   ].flatMap((text) => text.match(/[A-Z]?[a-z]+/g) ?? []),
