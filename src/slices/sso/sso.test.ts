@@ -143,7 +143,7 @@ eachEngine("single sign-on", (engine) => {
     assert.partialDeepStrictEqual(await school.enter("new", { email }), { token: "", proof: "email_code" });
 
     const guesser = await arrive("impostor", { email });
-    for (let guess = 0; guess < 10; guess++) assert.equal(await finish(guesser, "1234"), "wrong_code");
+    for (let guess = 0; guess < 10; guess++) assert.equal(await finish(guesser, "1234"), "invalid_input");
     assert.equal(await finish(await arrive("impostor", { email }), "1234"), "rate_limited");
     clock.advance(hourMs + 1);
 
@@ -153,7 +153,7 @@ eachEngine("single sign-on", (engine) => {
     const mail = mailer.sent.find(({ subject }) => subject.startsWith("Your code"));
     assert.equal(mail?.to, email);
     const [code = ""] = /^\d{8}$/m.exec(mail.text) ?? [];
-    assert.equal(await finish(impostor, code), "wrong_code");
+    assert.equal(await finish(impostor, code), "invalid_input");
     assert.deepEqual([await finish(own, ` ${code}`), await finish(own, code)], ["done", "attempt_ended"]);
     assert.equal((await school.enter("new", { email })).person?.id, invited.id);
     assert.equal(

@@ -62,7 +62,6 @@ export const finishSignIn = operation({
     ...externalRefusals,
     ...linkRefusals,
     ...linkCodeRefusals,
-    wrong_code: "forbidden",
     ...Object.fromEntries(refusalReasons.map((reason) => [reason, "forbidden"] as const)),
   },
   async prepare(context) {

@@ -1,11 +1,11 @@
 /**
  * People without a password, such as those from a roster, prove their account with a code that is sent to its address.
- * It isn't a link, because the owner could open one without thinking, and so let in whoever began the attempt.
+ * It isn't a link, because the owner could open one without thinking, and so let in a stranger who began the attempt.
  */
 import { timingSafeEqual } from "node:crypto";
 import type { Kysely } from "kysely";
 import { hourMs } from "#base/time-units.ts";
-import { Refusal } from "#kernel/declare/errors.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import type { Services, TokenSealer } from "#kernel/declare/services.ts";
 import { type Person, personHasPassword, tooManyAttempts } from "#slices/identity/api.ts";
 import type { SsoTables } from "../tables.ts";
@@ -75,7 +75,5 @@ export function countCodeUse(
 export function requireCode(typed: string, code: string): void {
   const [given, expected] = [Buffer.from(typed.replaceAll(/\s/g, "")), Buffer.from(code)];
   if (given.length !== expected.length || !timingSafeEqual(given, expected))
-    throw new Refusal("wrong_code", "This isn't the code that we sent. Check the latest email.", {
-      kind: "forbidden",
-    });
+    throw invalidField("emailCode", "This isn't the code that we sent. Check the latest email.");
 }

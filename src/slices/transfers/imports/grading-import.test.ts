@@ -1,4 +1,4 @@
-/** Imports the weights and rubrics of a Canvas export, and takes them back. */
+/** Imports the weights and rubrics of a Canvas export, and undoes that. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { slices } from "#app/slices.ts";
@@ -101,7 +101,7 @@ eachCourse(
       assert.partialDeepStrictEqual(await lineOf(again, "Logs"), { status: "present", outcome: "exact" });
     });
 
-    test("undoing it takes back the rubric, the categories and the weights", async () => {
+    test("undoing it removes the rubric, the categories and the weights", async () => {
       assert.equal((await importsInto(built()).undo(first)).kept, 0);
       const { scheme, columns } = await gradebook();
       assert.deepEqual([scheme.method, scheme.categories, columns], ["points", [], []]);
