@@ -49,7 +49,7 @@ export function Questions() {
                     onPress={() => close("dismissed")}
                   />
                 )}
-                {!me.asked.includes(questionId) && report.menuFor(questionId, question)}
+                {!host && !me.asked.includes(questionId) && report.menuFor(questionId, question)}
               </li>
             );
           })}
