@@ -124,7 +124,7 @@ export const chatPerson = personLifeFor<ChatTables>()({
       shown: "Muted in the chat of a course",
       addedBy: mutesAndBlocks.name,
     },
-    // A block only belongs to the person who set it, so that the other one's export doesn't reveal it.
+    // A block only belongs to the person who set it, so that no other export reveals it.
     chat_blocks: {
       key: ["id"],
       theirs: ["person_id"],

@@ -108,6 +108,6 @@ export const moderationNotifications = [
     })),
     mail: "at_once",
     line: (title) => title,
-    because: "you're the support contact of the course, or stand in for them",
+    because: "you're the support contact of the course, or their substitute",
   }),
 ];

@@ -62,7 +62,7 @@ const caseRows = courseRow<ModerationTables>()({
 
 /** People who teach the course. For distress, only its support contact or their stand-in. */
 export const moderatesCase = caseRows.policy(
-  "teaches the case's course and isn't the author; for distress, is its support contact or stands in for them",
+  "teaches the case's course and isn't the author; for distress, is its support contact or their substitute",
   async (found, { database, actor }) =>
     (await loadCaseAccess(database, actor, found)).sees(found.row) ? allow : denyNotFound("case"),
 );

@@ -32,7 +32,7 @@ function Queue({ course, overview }: QueueProps) {
   const [shown, setShown] = useState<"open" | "decided">("open");
   const decided = shown === "decided";
   const cases = usePages("moderation.listCases", { courseId: course.courseId, concern, decided });
-  // Others only have cases of distress when they stand in for the contact.
+  // Others only have cases of distress when those are about the contact.
   const concerns = (["abuse", "distress", "frustration"] as const).filter(
     (each) => each !== "distress" || overview.isSupportContact || openCount(each) > 0 || each === concern,
   );

@@ -1,4 +1,4 @@
-/** Muting a student in the chat of a course, and the list of those who are. */
+/** Muting a student in the chat of a course, and the list of muted students. */
 import { command } from "../../client.ts";
 import { refresh, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
