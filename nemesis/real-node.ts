@@ -6,7 +6,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import fs from "node:fs";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
-import { withoutModel } from "#app/testing/environment.ts";
+import { bareEnvironment } from "#app/testing/environment.ts";
 import { present } from "#base/assert.ts";
 import type { JsonValue } from "#base/json.ts";
 
@@ -225,8 +225,7 @@ export class RealNode {
 /** Our environment, without settings that someone has for their own school. */
 export function environment(): NodeJS.ProcessEnv {
   const others = Object.entries(process.env).filter(([name]) => !name.startsWith("LYCEUM_"));
-  // The nodes share this machine.
-  return { ...Object.fromEntries(others), ...withoutModel, LYCEUM_PROCESSES: "1" };
+  return { ...Object.fromEntries(others), ...bareEnvironment };
 }
 
 function parsed(line: string): LogLine | null {
