@@ -23,7 +23,8 @@ import type { ProofOptions } from "./run.ts";
 const day = 24 * 3_600_000;
 /** Later than all retention times except the audit trail's. */
 const laterMs = 40 * day;
-const patienceMs = 60_000;
+/** Long enough for a schedule that has just missed its turn, and waits a minute for the next. */
+const patienceMs = 150_000;
 
 export async function prove({ count, seed, print }: ProofOptions): Promise<void> {
   const rounds = Math.max(1, Math.round(count / 100));

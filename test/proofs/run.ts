@@ -5,7 +5,7 @@
  *   npm run prove                      everything in full (500 kills each; about an hour)
  *   npm run prove -- --sample          a few of each, for CI
  *   npm run prove -- store-crash       only the proofs whose names begin like this
- *   npm run prove -- --except cluster  all others
+ *   npm run prove -- --except cluster  all others; can be repeated
  *   npm run prove -- --count 50 --seed 7
  */
 import { globSync } from "node:fs";
@@ -33,7 +33,7 @@ const { values, positionals } = parseArgs({
     sample: { type: "boolean" },
     count: { type: "string" },
     seed: { type: "string" },
-    except: { type: "string" },
+    except: { type: "string", multiple: true, default: [] },
   },
 });
 const count = Number(values.count ?? (values.sample ? 8 : 500));
@@ -43,7 +43,7 @@ const proofs = globSync(["*.ts", "servers/*.ts"], { cwd: import.meta.dirname })
   .sort()
   .map((file) => ({ file, name: basename(file, ".ts") }))
   .filter(({ name }) => positionals.length === 0 || positionals.some((prefix) => name.startsWith(prefix)))
-  .filter(({ name }) => values.except === undefined || !name.startsWith(values.except));
+  .filter(({ name }) => !values.except.some((prefix) => name.startsWith(prefix)));
 
 let failed = 0;
 let held = 0;
