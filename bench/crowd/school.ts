@@ -9,6 +9,7 @@ import { schoolClient } from "#app/cluster/school-client.ts";
 import { openNode } from "#app/compose.ts";
 import type { Config } from "#app/settings/config.ts";
 import { present } from "#base/assert.ts";
+import { batchesOf } from "#base/batches.ts";
 import { systemClock as clock } from "#base/clock.ts";
 import type { JsonObject } from "#base/json.ts";
 import { systemRandom as random } from "#base/random.ts";
@@ -136,10 +137,10 @@ export async function openSessions(
 ): Promise<Map<string, string>> {
   const steps = stepsOf<IdentityTables>({ store, clock, random });
   const tokens = new Map<string, string>();
-  for (let from = 0; from < personIds.length; from += sessionsPerStep) {
+  for (const batch of batchesOf(personIds, sessionsPerStep)) {
     const sessions = await steps.write(async (step) => {
       const opened = [];
-      for (const personId of personIds.slice(from, from + sessionsPerStep))
+      for (const personId of batch)
         opened.push({
           personId,
           session: await openSession({ ...step, origin, identified() {} }, personId, "full"),

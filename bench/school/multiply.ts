@@ -5,6 +5,7 @@
  */
 import { sql } from "kysely";
 import { present } from "#base/assert.ts";
+import { batchesOf } from "#base/batches.ts";
 import { seededRandom } from "#base/random.ts";
 import { type Store, tablesOf } from "#engines/store/port.ts";
 import type { Kernel } from "#kernel/kernel.ts";
@@ -196,10 +197,10 @@ export class Loading {
     const batch = [...this.#waiting];
     await this.#store.write(async ({ database }) => {
       for (const [table, rows] of batch)
-        for (let from = 0; from < rows.length; from += rowsPerStatement)
+        for (const some of batchesOf(rows, rowsPerStatement))
           await tablesOf<Record<string, Record<string, Value>>>(database)
             .insertInto(table)
-            .values(rows.slice(from, from + rowsPerStatement))
+            .values(some)
             .execute();
     });
     this.written += this.#rows;

@@ -1,6 +1,7 @@
 /** Sorts short texts by what they mean. It learns from a file of examples, with whichever embedding model is in use. */
 import { fileURLToPath } from "node:url";
 import { present } from "#base/assert.ts";
+import { batchesOf } from "#base/batches.ts";
 import type { Embedder } from "../embedder/port.ts";
 import { readExamples, savedVectors } from "./examples.ts";
 import { learnFeatures } from "./features.ts";
@@ -130,8 +131,8 @@ export async function embedMissing(
 ): Promise<Float32Array[] | null> {
   const missing = texts.filter((_text, at) => saved[at] === undefined);
   const made: Float32Array[] = [];
-  for (let at = 0; at < missing.length; at += batchSize) {
-    const vectors = await embedder.embed(missing.slice(at, at + batchSize), "index").catch(() => null);
+  for (const batch of batchesOf(missing, batchSize)) {
+    const vectors = await embedder.embed(batch, "index").catch(() => null);
     if (vectors === null) return null;
     made.push(...vectors);
   }

@@ -3,6 +3,8 @@
  * they are in, and what people can do with them. So the audit trail can name them, and people can ask "who can see
  * this?" without knowing an operation.
  */
+
+import { batchesOf } from "#base/batches.ts";
 import type { JsonObject } from "#base/json.ts";
 import type { Database } from "#engines/store/port.ts";
 import { type Contributors, contributionPoint } from "../contributions/point.ts";
@@ -60,9 +62,8 @@ export async function nameThings(
   let unknown = [...new Set(ids)];
   const found = new Map<string, NamedThing>();
   for (const { kind, named } of kinds) {
-    for (let start = 0; start < unknown.length; start += idsAtOnce)
-      for (const [id, name] of await named(database, unknown.slice(start, start + idsAtOnce)))
-        found.set(id, { kind, ...name });
+    for (const batch of batchesOf(unknown, idsAtOnce))
+      for (const [id, name] of await named(database, batch)) found.set(id, { kind, ...name });
     unknown = unknown.filter((id) => !found.has(id));
   }
   return found;

@@ -6,6 +6,7 @@
  * Recent blobs are never deleted, because someone may be about to use them.
  */
 import { assert } from "#base/assert.ts";
+import { batchesOf } from "#base/batches.ts";
 import { dayMs } from "#base/time-units.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
 import type { ReplicatedBlobs } from "#engines/blobs/replicated/port.ts";
@@ -140,12 +141,12 @@ async function knownOf(store: Store, names: readonly string[]): Promise<Set<stri
 /** Which of these blobs a row holds. The others count against the limit of the person who uploaded them. */
 export async function usedBlobsOf(store: Store, names: readonly string[]): Promise<Set<string>> {
   const used = new Set<string>();
-  for (let start = 0; start < names.length; start += collectChunkMax) {
+  for (const batch of batchesOf(names, collectChunkMax)) {
     const { value } = await store.read((database) =>
       tablesOf<BlobTables>(database)
         .selectFrom("blobs")
         .select("sha256")
-        .where("sha256", "in", names.slice(start, start + collectChunkMax))
+        .where("sha256", "in", batch)
         .where("released_at", "is", null)
         .execute(),
     );

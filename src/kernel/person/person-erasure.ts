@@ -3,6 +3,7 @@
  * without an id, then their name in what stays. Starts with the last slice, because it refers to those before it.
  */
 
+import { batchesOf } from "#base/batches.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { largeRowsAtOnce } from "../declare/drop-rows.ts";
 import {
@@ -64,15 +65,13 @@ export async function wordsOf({
       if ((plan.named ?? []).length === 0) continue;
       const theirs = { table, key: plan.key, columns: plan.theirs ?? [], personIds };
       for await (const keys of rowsNaming(steps.read as Read, theirs))
-        for (let from = 0; from < keys.length; from += rowsPerStep) {
+        for (const batch of batchesOf(keys, rowsPerStep)) {
           signal.throwIfAborted();
           const rows = await (steps.read as Read)((database) =>
             tablesOf<Record<string, AnyRow>>(database)
               .selectFrom(table)
               .select([...(plan.named ?? [])])
-              .where((each) =>
-                each.or(keys.slice(from, from + rowsPerStep).map((key) => isRow(plan.key, key))),
-              )
+              .where((each) => each.or(batch.map((key) => isRow(plan.key, key))))
               .execute(),
           );
           for (const word of wordsIn(plan, rows)) words.add(word);
@@ -212,9 +211,8 @@ async function inSteps(
 ): Promise<number> {
   let rows = 0;
   for await (const keys of rowsNaming(steps.read as Read, { ...where, personIds }))
-    for (let from = 0; from < keys.length; from += rowsPerStep) {
+    for (const piece of batchesOf(keys, rowsPerStep)) {
       signal.throwIfAborted();
-      const piece = keys.slice(from, from + rowsPerStep);
       rows += await steps.write(({ tx }) => change(tx as Database, piece));
     }
   return rows;

@@ -4,6 +4,7 @@
  */
 
 import { type Kysely, sql } from "kysely";
+import { batchesOf } from "#base/batches.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { AccountMerge, PersonTableSpec } from "../declare/person-life.ts";
 import type { Slice } from "../declare/slice.ts";
@@ -53,9 +54,8 @@ async function mergeSlice(parts: MergeParts, slice: Slice): Promise<MergedShare>
     const target = { table, plan, columns, merge, distributedBy: slice.tables[table]?.distributedBy };
     const found = rowsNaming(steps.read as Read, { table, key: plan.key, columns, personIds: [merge.from] });
     for await (const keys of found)
-      for (let start = 0; start < keys.length; start += rowsPerStep) {
+      for (const piece of batchesOf(keys, rowsPerStep)) {
         signal.throwIfAborted();
-        const piece = keys.slice(start, start + rowsPerStep);
         const counted = await steps.write(({ tx }) =>
           mergeRows(tablesOf<Record<string, AnyRow>>(tx as Database), target, piece),
         );

@@ -2,6 +2,8 @@
  * What the kernel itself has about a person: answers to commands, their origins, queued jobs and events. Their ids stay
  * only in the audit trail.
  */
+
+import { batchesOf } from "#base/batches.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { AuditEntriesTable } from "../audit/audit.ts";
 import type { IdempotencyRecordsTable, Outcome } from "../audit/idempotency-records.ts";
@@ -138,9 +140,9 @@ async function forEach(
       return select.execute();
     });
     const found = rows.filter(wanted);
-    for (let start = 0; start < found.length; start += perStep)
+    for (const batch of batchesOf(found, perStep))
       await write(async (database) => {
-        for (const row of found.slice(start, start + perStep)) await change(database, row, keyOf(key, row));
+        for (const row of batch) await change(database, row, keyOf(key, row));
       });
     changed += found.length;
     const last = rows.at(-1);

@@ -2,6 +2,8 @@
  * Rows that only their owner may read, such as conversations with the tutor. They are erased when an admin could gain
  * control of them: in a merge, or with a link that opens the account. Lyceum can't tell who is holding that link.
  */
+
+import { batchesOf } from "#base/batches.ts";
 import type { Database } from "#engines/store/port.ts";
 import type { PersonTableSpec } from "../declare/person-life.ts";
 import type { Slice } from "../declare/slice.ts";
@@ -28,8 +30,8 @@ export async function* findPrivateRows(
 ): AsyncGenerator<PrivateRows> {
   for (const [table, { key, theirs = [] }] of privateTables(slices))
     for await (const found of rowsNaming(read, { table, key, columns: theirs, personIds: [personId] }))
-      for (let start = 0; start < found.length; start += privateRowsPerStep) {
-        const keys = found.slice(start, start + privateRowsPerStep).map((each) => each.map(String));
+      for (const batch of batchesOf(found, privateRowsPerStep)) {
+        const keys = batch.map((each) => each.map(String));
         yield { personId, table, keys };
       }
 }

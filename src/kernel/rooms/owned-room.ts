@@ -3,6 +3,8 @@
  * then tell the gateways. If anything goes wrong, it's dropped. The gateways then open it again, and repeat the messages
  * that weren't acknowledged.
  */
+
+import { batchesOf } from "#base/batches.ts";
 import type { Clock } from "#base/clock.ts";
 import type { Random } from "#base/random.ts";
 import { type Store, tablesOf, type WriteTransaction } from "#engines/store/port.ts";
@@ -234,8 +236,7 @@ export class OwnedRoom {
     const { database } = transaction;
     if (!(await isLeaseValid(database, lease))) throw new LeaseLost();
     await takeStep<never, void>(transaction, this.#parts, async (step) => {
-      for (let start = 0; start < changes.length; start += saveChangesMax)
-        await this.#room.save(step, this.#id, changes.slice(start, start + saveChangesMax));
+      for (const batch of batchesOf(changes, saveChangesMax)) await this.#room.save(step, this.#id, batch);
       const receipt = { room_id: this.roomId, fence: lease.fence, seq: this.#seq, saved_at: step.now };
       if (hashes.length > 0) await addReceipt(database, { ...receipt, hashes: hashes.join(" ") });
     });

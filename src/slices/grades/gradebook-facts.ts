@@ -1,5 +1,6 @@
 /** Who is excused, which columns are hidden, and totals, for progress reports. */
 import type { Kysely } from "kysely";
+import { batchesOf } from "#base/batches.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import {
   type GradeStanding,
@@ -54,8 +55,7 @@ export async function totalsOfStudents(
   const book = await loadBook(db, courseId, slices);
   const limits = book.scheme.letters.map(({ from }) => from).filter((from) => from > 0);
   const passMark = limits.length === 0 ? null : Math.min(...limits);
-  for (let start = 0; start < studentIds.length; start += linesAtOnce) {
-    const some = studentIds.slice(start, start + linesAtOnce);
+  for (const some of batchesOf(studentIds, linesAtOnce)) {
     const marks = await gradesIn(db, book, { studentIds: some, now });
     const lines = await loadLines(db, book, { studentIds: some, reader: "staff", now }, marks);
     const enteredAt = await lastEntered(db, courseId, some);

@@ -1,4 +1,6 @@
 /** What other slices and the composition root may use from identity. */
+
+import { batchesOf } from "#base/batches.ts";
 import type { Language } from "#base/languages.ts";
 import { MailRefused } from "#engines/mail/port.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
@@ -80,9 +82,8 @@ export async function peopleByIds(
   const db = tablesOf<IdentityTables>(database);
   const unique = [...new Set(ids)];
   const found = new Map<string, Person>();
-  for (let start = 0; start < unique.length; start += idsPerQuery)
-    for (const person of await peopleWhere(db, unique.slice(start, start + idsPerQuery)))
-      found.set(person.id, person);
+  for (const batch of batchesOf(unique, idsPerQuery))
+    for (const person of await peopleWhere(db, batch)) found.set(person.id, person);
   return found;
 }
 
@@ -215,11 +216,11 @@ export async function timeZonesOf(
 ): Promise<ReadonlyMap<string, string>> {
   const school = await schoolSettings(database);
   const own = new Map<string, string>();
-  for (let start = 0; start < personIds.length; start += idsPerQuery) {
+  for (const batch of batchesOf(personIds, idsPerQuery)) {
     const rows = await tablesOf<IdentityTables>(database)
       .selectFrom("person_time_zones")
       .selectAll()
-      .where("person_id", "in", personIds.slice(start, start + idsPerQuery))
+      .where("person_id", "in", batch)
       .execute();
     for (const row of rows) own.set(row.person_id, row.time_zone);
   }

@@ -1,5 +1,6 @@
 /** Turns events from the event log into notifications, once per person, even if it is repeated. */
 import { z } from "zod";
+import { batchesOf } from "#base/batches.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import type { JobRun } from "#kernel/declare/job.ts";
@@ -142,8 +143,8 @@ export const tellOfEvents: ClusterSubscriber = {
       const meant = "personId" in to ? [to.personId] : await to.people(step.database);
       if (meant.length <= peoplePerStep) await tell(step, news, await whoToTell(step, news, meant));
       else
-        for (let from = 0; from < meant.length; from += peoplePerStep)
-          await step.enqueue(notifyPeople, { ...news, personIds: meant.slice(from, from + peoplePerStep) });
+        for (const personIds of batchesOf(meant, peoplePerStep))
+          await step.enqueue(notifyPeople, { ...news, personIds });
     }
   },
 };

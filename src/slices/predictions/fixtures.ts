@@ -1,5 +1,6 @@
 /** For tests and proofs: a slice with a small model, whose examples the test supplies. */
 import { z } from "zod";
+import { batchesOf } from "#base/batches.ts";
 import { seededRandom } from "#base/random.ts";
 import { holdsNobody } from "#kernel/declare/person-life.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
@@ -36,7 +37,7 @@ export function buildPassingModel() {
     examplesMin: 300,
     holdOut: "students",
     async *examples() {
-      for (let start = 0; start < examples.length; start += 1_000) yield examples.slice(start, start + 1_000);
+      yield* batchesOf(examples, 1_000);
     },
     train: async (training) => ({
       weights: await fitLogisticRegression(training, { prior: [0.3, 1], penalty: 1 }),

@@ -4,6 +4,7 @@
  */
 import { setImmediate } from "node:timers/promises";
 import { z } from "zod";
+import { batchesOf } from "#base/batches.ts";
 import { dayMs } from "#base/time-units.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { type JobRun, lanes } from "#kernel/declare/job.ts";
@@ -65,8 +66,7 @@ async function countInCourse(
   const counter = new CoUseCounter();
   const students = [...(await read((db) => studentIdsOf(db, courseId)))].filter(isPersonalized).sort();
   if (students.length < peopleMin) return counter.result();
-  for (let from = 0; from < students.length; from += peopleAtOnce.inCourse) {
-    const some = students.slice(from, from + peopleAtOnce.inCourse);
+  for (const some of batchesOf(students, peopleAtOnce.inCourse)) {
     const uses = await read(async (db) =>
       gather(await studyItems.ready(db, services.slices), (source) => source.uses(db, courseId, some)),
     );

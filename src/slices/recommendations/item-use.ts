@@ -1,5 +1,6 @@
 /** Stores and reads what students use together. */
 import type { Kysely } from "kysely";
+import { batchesOf } from "#base/batches.ts";
 import type { Steps } from "#kernel/declare/step.ts";
 import type { ItemUse } from "./ranking/co-use.ts";
 import { behaviorSignals, popularSignal, type Seed, type Signal, seedsMax } from "./ranking/signals.ts";
@@ -47,8 +48,7 @@ export async function storeItemUse(
     const row = wanted.get(id);
     return row === undefined || before.get(id) !== `${row.people} ${row.neighbors}`;
   });
-  for (let from = 0; from < changed.length; from += rowsAtOnce) {
-    const ids = changed.slice(from, from + rowsAtOnce);
+  for (const ids of batchesOf(changed, rowsAtOnce)) {
     const rows = ids.flatMap((id) => wanted.get(id) ?? []);
     await write(async ({ tx }) => {
       await tx.deleteFrom("item_use").where("course_id", "=", courseId).where("item_id", "in", ids).execute();

@@ -1,4 +1,6 @@
 /** What a person may find. It's decided before anything is scored, and again before anything is shown. */
+
+import { batchesOf } from "#base/batches.ts";
 import type { Database } from "#engines/store/port.ts";
 import type { AllowedSource, Source } from "#engines/text-index/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
@@ -38,8 +40,8 @@ export async function readableOf(
   for (const { kind, readable: decide } of await searchable.ready(database, slices)) {
     const ids = [...new Set(sources.filter((each) => each.kind === kind).map(({ sourceId }) => sourceId))];
     const found: [string, ReadableSource][] = [];
-    for (let from = 0; from < ids.length; from += idsAtOnce)
-      found.push(...(await decide({ database, actor, now }, ids.slice(from, from + idsAtOnce))));
+    for (const batch of batchesOf(ids, idsAtOnce))
+      found.push(...(await decide({ database, actor, now }, batch)));
     readable.set(kind, new Map(found));
   }
   const all = [...readable.values()].flatMap((ofKind) => [...ofKind.values()]);

@@ -4,6 +4,7 @@
  */
 import { useQueryClient } from "@tanstack/react-query";
 import { useRef, useState } from "react";
+import { batchesOf } from "../../../src/base/batches.ts";
 import { CallError } from "../client.ts";
 import type { ReadOutput } from "../contract.ts";
 import { useCommand } from "../data.ts";
@@ -70,8 +71,7 @@ export function useCellSaver(courseId: string): CellSaver {
     const say = (said: string) =>
       toast(`${said}${left === "" ? "" : `. ${left}`}`, () => void save(undone), { stays: left !== "" });
     try {
-      for (let start = 0; start < cellChanges.length; start += cellsPerCallMax) {
-        const some = cellChanges.slice(start, start + cellsPerCallMax);
+      for (const some of batchesOf(cellChanges, cellsPerCallMax)) {
         const { cells } = await run({
           courseId,
           reason: "",

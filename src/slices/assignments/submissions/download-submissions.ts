@@ -1,5 +1,6 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { batchesOf } from "#base/batches.ts";
 import { csvText } from "#kernel/csv/csv-text.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { Archive, type ArchiveEntry, archiveEntriesMax, textEntry } from "#kernel/files/archive.ts";
@@ -137,7 +138,7 @@ async function latestAttempts(
   submissionIds: readonly string[],
 ): Promise<ReadonlyMap<string, SubmissionAttemptsTable>> {
   const attempts = new Map<string, SubmissionAttemptsTable>();
-  for (let at = 0; at < submissionIds.length; at += perQuery) {
+  for (const batch of batchesOf(submissionIds, perQuery)) {
     const rows = await db
       .selectFrom("submissions")
       .innerJoin("submission_attempts", (join) =>
@@ -146,7 +147,7 @@ async function latestAttempts(
           .onRef("submission_attempts.attempt", "=", "submissions.attempt"),
       )
       .selectAll("submission_attempts")
-      .where("submissions.id", "in", submissionIds.slice(at, at + perQuery))
+      .where("submissions.id", "in", batch)
       .execute();
     for (const row of rows) attempts.set(row.submission_id, row);
   }

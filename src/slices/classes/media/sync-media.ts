@@ -4,6 +4,7 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
+import { batchesOf } from "#base/batches.ts";
 import { type MediaParticipant, type MediaServer, MediaServerFailure } from "#engines/media-server/port.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Steps } from "#kernel/declare/step.ts";
@@ -43,8 +44,7 @@ export const syncAllMedia = scheduleFor<ClassesTables>()({
     if (server === null || restoredCopy.closedSince() !== null) return false;
     const rooms = await server.rooms();
     const failures = [];
-    for (let start = 0; start < rooms.length; start += roomsAtOnce) {
-      const some = rooms.slice(start, start + roomsAtOnce);
+    for (const some of batchesOf(rooms, roomsAtOnce)) {
       const results = await Promise.allSettled(
         some.map((room) => syncRoom({ server, read, write, now }, room)),
       );

@@ -4,6 +4,7 @@
  */
 import { createHash } from "node:crypto";
 import { z } from "zod";
+import { batchesOf } from "#base/batches.ts";
 import type { Database } from "#engines/store/port.ts";
 import { systemOnly } from "#kernel/declare/policy.ts";
 import type { Services } from "#kernel/declare/services.ts";
@@ -101,8 +102,8 @@ export async function logDisclosureOutside(
   disclosure: Omit<Disclosure, "key">,
 ): Promise<void> {
   const all = [...new Set(disclosure.personIds)];
-  for (let start = 0; start < all.length; start += disclosedAtOnceMax) {
-    const some = { ...disclosure, personIds: all.slice(start, start + disclosedAtOnceMax) };
+  for (const batch of batchesOf(all, disclosedAtOnceMax)) {
+    const some = { ...disclosure, personIds: batch };
     if ((await read((database) => findUnlogged(database, some, now))) !== null)
       await command(logDisclosures, some);
   }

@@ -2,6 +2,7 @@
 
 import { z } from "zod";
 import { present } from "#base/assert.ts";
+import { batchesOf } from "#base/batches.ts";
 import { type CopyStep, copiedRowsPerStepMax } from "#kernel/declare/course-life.ts";
 import { migratedSlices } from "#kernel/declare/has-migration.ts";
 import { type JobRun, jobFor, lanes } from "#kernel/declare/job.ts";
@@ -129,9 +130,9 @@ async function openCopy(step: Step<CoursesTables>, copy: CourseCopiesTable, summ
     await enrol(step, { courseId, personId, role: "instructor", origin: "creator", by: personId });
 }
 
-function* chunksOf({ part, rows }: PlannedPart): Generator<readonly unknown[]> {
+function chunksOf({ part, rows }: PlannedPart): Generator<readonly unknown[]> {
   const size = Math.max(1, Math.floor(copiedRowsPerStepMax / part.rowsEach));
-  for (let start = 0; start < rows.length; start += size) yield rows.slice(start, start + size);
+  return batchesOf(rows, size);
 }
 
 function copyStep(

@@ -1,5 +1,6 @@
 /** Breaks text into lines (Unicode's UAX #14), and makes it fit: first smaller, then on more pages. */
 import { LineBreaker } from "linebreak";
+import { batchesOf } from "#base/batches.ts";
 import { plainShortText } from "#base/short-text.ts";
 import { readMarks } from "../content/marks.ts";
 import { widthOf } from "./fonts.ts";
@@ -153,8 +154,8 @@ export function flow(paragraphs: readonly Paragraph[], height: number): Paragrap
   const groups: Paragraph[][] = [];
   for (const whole of paragraphs) {
     const linesMax = Math.floor(height / (whole.size * lineHeight));
-    for (let from = 0; from < whole.lines.length; from += linesMax) {
-      const part = { ...whole, lines: whole.lines.slice(from, from + linesMax) };
+    for (const lines of batchesOf(whole.lines, linesMax)) {
+      const part = { ...whole, lines };
       const last = groups.at(-1);
       if (last !== undefined && part.depth > 1 && heightOf([...last, part]) <= height) last.push(part);
       else groups.push([part]);

@@ -1,6 +1,7 @@
 /** Sorts and searches people for lists of other slices, which only know ids. */
 
 import { sql } from "kysely";
+import { batchesOf } from "#base/batches.ts";
 import { foldText } from "#base/folding.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Person } from "../schema.ts";
@@ -33,11 +34,8 @@ export async function peoplePageOf(
 ): Promise<FoundPerson[]> {
   const db = tablesOf<IdentityTables>(database);
   const found: PeopleTable[] = [];
-  for (let start = 0; start < ids.length; start += idsPerQuery) {
-    let select = db
-      .selectFrom("people")
-      .selectAll()
-      .where("id", "in", ids.slice(start, start + idsPerQuery));
+  for (const batch of batchesOf(ids, idsPerQuery)) {
+    let select = db.selectFrom("people").selectAll().where("id", "in", batch);
     if (active !== undefined) select = select.where("active", "=", active ? 1 : 0);
     if (search !== undefined) {
       const pattern = `%${foldText(search).replaceAll(/[\\%_]/g, "\\$&")}%`;
@@ -70,12 +68,8 @@ export async function peopleByEmails(
   const db = tablesOf<IdentityTables>(database);
   const folded = [...new Set(emails.map(foldEmail))];
   const found = new Map<string, Person>();
-  for (let start = 0; start < folded.length; start += idsPerQuery) {
-    const rows = await db
-      .selectFrom("people")
-      .select("id")
-      .where("email", "in", folded.slice(start, start + idsPerQuery))
-      .execute();
+  for (const batch of batchesOf(folded, idsPerQuery)) {
+    const rows = await db.selectFrom("people").select("id").where("email", "in", batch).execute();
     const people = await peopleWhere(
       db,
       rows.map(({ id }) => id),

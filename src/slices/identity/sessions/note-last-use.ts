@@ -1,6 +1,7 @@
 /** Saves when sessions and access tokens were last used, as noted by the nodes. */
 
 import type { Kysely } from "kysely";
+import { batchesOf } from "#base/batches.ts";
 import { minuteMs } from "#base/time-units.ts";
 import { type IdentityTables, schedule } from "../tables.ts";
 
@@ -14,8 +15,7 @@ export const noteLastUse = schedule({
   async run({ write, services }) {
     const { used, more } = await services.lastUse.collect();
     const uses = [...used];
-    for (let start = 0; start < uses.length; start += sessionsPerStepMax)
-      await write(({ tx }) => noteUses(tx, uses.slice(start, start + sessionsPerStepMax)));
+    for (const batch of batchesOf(uses, sessionsPerStepMax)) await write(({ tx }) => noteUses(tx, batch));
     return more;
   },
 });

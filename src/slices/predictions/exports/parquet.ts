@@ -1,6 +1,7 @@
 /** Writes the rows of an export as an Apache Parquet file. */
 import { setImmediate } from "node:timers/promises";
 import type { ColumnSource } from "hyparquet-writer";
+import { batchesOf } from "#base/batches.ts";
 import type { ExportedRow } from "./pseudonymize.ts";
 
 /** Other work can run after each row group. */
@@ -19,9 +20,9 @@ export async function parquetFile(
     schema: schemaFromColumnData({ columnData: columns([], featureNames) }),
     kvMetadata: Object.entries(metadata).map(([key, value]) => ({ key, value })),
   });
-  for (let start = 0; start < rows.length; start += rowGroupSize) {
+  for (const batch of batchesOf(rows, rowGroupSize)) {
     await file.write({
-      columnData: columns(rows.slice(start, start + rowGroupSize), featureNames),
+      columnData: columns(batch, featureNames),
       rowGroupSize,
     });
     await setImmediate();

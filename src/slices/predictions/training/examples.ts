@@ -1,6 +1,7 @@
 /** Reads the examples of a model. Training, testing and exports all get them here, so opting out holds for each. */
 import { createHash } from "node:crypto";
 import { setImmediate } from "node:timers/promises";
+import { batchesOf } from "#base/batches.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { examplesMax } from "../schema.ts";
 import {
@@ -62,8 +63,7 @@ export async function optedOutAmong(
   personIds: readonly string[],
 ): Promise<Set<string>> {
   const optedOut = new Set<string>();
-  for (let start = 0; start < personIds.length; start += peoplePerQuery) {
-    const some = personIds.slice(start, start + peoplePerQuery);
+  for (const some of batchesOf(personIds, peoplePerQuery)) {
     const found = await read(async (database) =>
       gather(await trainingOptOuts.ready(database, slices), (ask) => ask(database, some)),
     );

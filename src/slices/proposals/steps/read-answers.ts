@@ -1,5 +1,6 @@
 /** Makes a copy of each new answer, without names. Models only ever get these copies. */
 
+import { batchesOf } from "#base/batches.ts";
 import type { VisibleText } from "#engines/inspector/port.ts";
 import { readSubmittedFile } from "#engines/inspector/submitted-file.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
@@ -57,8 +58,7 @@ export async function readAnswers(run: Run): Promise<Work> {
 
   const { entries, grading, basis, trials } = await load();
   const copies: Copy[] = [];
-  for (let from = 0; from < entries.length; from += textsPerRead) {
-    const some = entries.slice(from, from + textsPerRead);
+  for (const some of batchesOf(entries, textsPerRead)) {
     const texts = await read((db) => textsOf(db, some));
     for (const [id, entry] of byCopy(some)) copies.push({ id, entry, text: texts.get(entry.id) ?? "" });
   }

@@ -14,6 +14,7 @@ import {
   rgb,
   StandardFonts,
 } from "@cantoo/pdf-lib";
+import { batchesOf } from "../../../../src/base/batches.ts";
 import { type NumberedAnnotation, type Point, pairs } from "./annotation.ts";
 import { numberPosition, shapePath } from "./shape-path.ts";
 
@@ -117,9 +118,9 @@ async function addSummary(pdf: PDFDocument, summary: string): Promise<void> {
   const fits = (line: string) => measure.measureText(line).width <= width - 2 * margin;
   const lines = summary.split("\n").flatMap((paragraph) => wrap(paragraph, fits));
   const linesPerPage = Math.floor((height - 2 * margin) / lineHeight);
-  for (let first = 0; first < lines.length; first += linesPerPage) {
+  for (const batch of batchesOf(lines, linesPerPage)) {
     const context = newPage();
-    for (const [at, line] of lines.slice(first, first + linesPerPage).entries())
+    for (const [at, line] of batch.entries())
       context.fillText(line, margin, margin + at * lineHeight, width - 2 * margin);
     await addCanvasPage(pdf, context.canvas);
   }

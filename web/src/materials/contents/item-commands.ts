@@ -1,4 +1,6 @@
 /** The commands that move, publish and remove items. They hide the difference between materials and activities. */
+
+import { batchesOf } from "../../../../src/base/batches.ts";
 import { command, read } from "../../client.ts";
 import type { ContentsItem, Position } from "./contents-order.ts";
 
@@ -26,8 +28,7 @@ export async function publishItems(
   published: boolean,
 ): Promise<void> {
   const ids = items.filter(({ material }) => material !== null).map(({ id }) => id);
-  for (let from = 0; from < ids.length; from += publishedAtOnceMax) {
-    const materialIds = ids.slice(from, from + publishedAtOnceMax);
+  for (const materialIds of batchesOf(ids, publishedAtOnceMax)) {
     await command("materials.publishMaterials", { courseId, materialIds, published });
   }
   for (const { id, kind } of items) await publishers[kind]?.(id, published);

@@ -1,4 +1,6 @@
 /** What the pages of a task share: its types, its addresses, and the order of its answers. */
+
+import { batchesOf } from "../../../../src/base/batches.ts";
 import type { CommandOutput, ReadOutput } from "../../contract.ts";
 import { locale } from "../../ui/text.ts";
 
@@ -37,8 +39,7 @@ export async function inBatches<Item>(
   send: (some: Item[]) => Promise<CommandOutput<"proposals.acceptProposals">>,
 ): Promise<number> {
   let done = 0;
-  for (let from = 0; from < items.length; from += answersPerCall)
-    done += (await send(items.slice(from, from + answersPerCall))).done;
+  for (const batch of batchesOf(items, answersPerCall)) done += (await send(batch)).done;
   return done;
 }
 
