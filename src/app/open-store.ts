@@ -1,6 +1,7 @@
 /** Opens the store from the settings, as a member of a cluster if the folder belongs to one. */
 import type { Clock } from "#base/clock.ts";
 import type { Random } from "#base/random.ts";
+import { dayMs } from "#base/time-units.ts";
 import type { SharedBus } from "#engines/bus/port.ts";
 import type { Store } from "#engines/store/port.ts";
 import type { GroupTiming } from "#engines/store/replica/group.ts";
@@ -57,7 +58,7 @@ export async function openStore({
 
 /** How long the log archive is kept. Null for forever. */
 export function logArchiveKeepMs({ logArchiveDays }: Config): number | null {
-  return logArchiveDays === null ? null : logArchiveDays * 24 * 3_600_000;
+  return logArchiveDays === null ? null : logArchiveDays * dayMs;
 }
 
 function memberOptions(config: Config, { stored, about, transport }: Membership): MemberOptions {

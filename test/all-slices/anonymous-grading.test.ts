@@ -12,6 +12,7 @@ import { after, before, test } from "node:test";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
+import { minuteMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
@@ -20,8 +21,6 @@ import type { AssignmentsTables } from "#slices/assignments/tables.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import type { BuiltPerson } from "#slices/identity/fixtures.ts";
 import { buildMatrixSchool, type MatrixSchool } from "./matrix-school.ts";
-
-const minute = 60_000;
 
 /** These end what we look at, or show the names because someone asks for that. */
 const endings = new Set([
@@ -68,10 +67,10 @@ async function openWorld(swapped: boolean): Promise<World> {
   const submit = async (author: BuiltPerson, assignmentId: string, text: string) => {
     const bytes = new TextEncoder().encode(text);
     const uploadId = await kernel.upload(`person:${author.id}`, `work of ${author.name}.txt`, bytes);
-    const delay = author === student ? 0 : minute / 2;
+    const delay = author === student ? 0 : minuteMs / 2;
     kernel.clock.advance(delay);
     const id = await make(author, "assignments.submitAssignment", "submissionId", { assignmentId, uploadId });
-    kernel.clock.advance(minute / 2 - delay);
+    kernel.clock.advance(minuteMs / 2 - delay);
     return id;
   };
   await kernel.must(teacher.token, "courses.enrolPerson", { courseId, email: friend.email, role: "student" });
@@ -95,23 +94,23 @@ async function openWorld(swapped: boolean): Promise<World> {
     const ofGroups = handsIn === "groups";
     const assignmentId = await make(teacher, "assignments.createAssignment", "assignmentId", {
       ...{ courseId, title: "Anonymous", pointsMax: 10, published: true, isAnonymous: true },
-      ...{ dueAt: kernel.clock.now() + minute, latePolicy: "per_day", latePercent: 10 },
+      ...{ dueAt: kernel.clock.now() + minuteMs, latePolicy: "per_day", latePercent: 10 },
       attemptsMax: 1,
       groupSetId: ofGroups ? groupSetId : null,
     });
     await kernel.must(teacher.token, "assignments.grantExtension", {
-      ...{ assignmentId, dueAt: kernel.clock.now() + 9 * minute, extraAttempts: 1, reason: "Ill." },
+      ...{ assignmentId, dueAt: kernel.clock.now() + 9 * minuteMs, extraAttempts: 1, reason: "Ill." },
       ...(ofGroups ? { groupId: mine } : { studentId: student.id }),
     });
     const disguises = await disguise(kernel, assignmentId, [...authors, friend]);
     const ids: string[] = [];
     for (const [at, author] of authors.entries()) {
       // Both are late by the general date. Only the student with the extension is on time.
-      kernel.clock.advance((at + 2) * minute);
+      kernel.clock.advance((at + 2) * minuteMs);
       // Lists are sorted by the random ids of submissions, so each piece gets the same id in both schools.
       source = seededRandom(100 + 2 * scenes.length + at);
       if (author === student) await submit(author, assignmentId, "A first try.");
-      else kernel.clock.advance(minute / 2);
+      else kernel.clock.advance(minuteMs / 2);
       ids.push(await submit(author, assignmentId, `This is piece ${at}.`));
       source = usual;
     }

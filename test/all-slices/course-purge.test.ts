@@ -4,12 +4,12 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { slices } from "#app/slices.ts";
+import { dayMs } from "#base/time-units.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { buildMatrixSchool } from "./matrix-school.ts";
 
-const day = 24 * 3_600_000;
 let kernel: TestKernel;
 
 before(async () => {
@@ -23,7 +23,7 @@ test("nothing is left of a course 30 days after it was thrown away", async () =>
   const courseId = String(input.courseId);
   assert((await tablesNaming(courseId)).length > 5, "the school has a course with something in it");
   await school.setCourseState("courses.trashCourse");
-  kernel.clock.advance(31 * day);
+  kernel.clock.advance(31 * dayMs);
   await kernel.kernel.settle();
   // A copy remembers its original for another 30 days.
   const left = (await tablesNaming(courseId)).filter((table) => table !== "course_copies");

@@ -14,15 +14,15 @@ import { sql } from "kysely";
 import { masterKeysAt } from "#app/master-key.ts";
 import { dataPathsOf } from "#app/settings/data-paths.ts";
 import { systemClock } from "#base/clock.ts";
+import { dayMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { openTestCluster, type TestCluster } from "../../src/app/testing/test-cluster.ts";
 import { erase, type LeftBehind, leaderOf, liveInSchool } from "./erase/person.ts";
 import { countOf, type Found, searchDecrypted, searchFolder } from "./erase/search.ts";
 import type { ProofOptions } from "./run.ts";
 
-const day = 24 * 3_600_000;
 /** Later than all retention times except the audit trail's. */
-const laterMs = 40 * day;
+const laterMs = 40 * dayMs;
 /** Long enough for a schedule that has just missed its turn, and waits a minute for the next. */
 const patienceMs = 150_000;
 
@@ -142,7 +142,7 @@ async function untilIndexed(cluster: TestCluster, mark: string): Promise<void> {
 async function untilTrimmed(cluster: TestCluster): Promise<void> {
   const { store } = leaderOf(cluster).node.kernel;
   type Tables = Record<"receipts" | "blobs", Record<string, number>>;
-  const before = systemClock.now() + day;
+  const before = systemClock.now() + dayMs;
   await until("what is old has been trimmed", async () => {
     const { value } = await store.read(async (database) => {
       const db = tablesOf<Tables>(database);

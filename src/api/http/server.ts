@@ -11,6 +11,7 @@ import Fastify, { type FastifyInstance, type FastifyRequest } from "fastify";
 import type { Clock } from "#base/clock.ts";
 import { uuidv7 } from "#base/ids.ts";
 import type { Random } from "#base/random.ts";
+import { hourMs } from "#base/time-units.ts";
 import type { Bus } from "#engines/bus/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Log } from "#kernel/declare/log.ts";
@@ -49,7 +50,7 @@ const headersTimeoutMs = 20_000;
 /** How long the body of a request can take, except for uploads. */
 export const bodyMsMax = 120_000;
 /** How long a client can leave a response unread. Long, because the link of a paused download soon expires. */
-export const idleMsMax = 3_600_000;
+export const idleMsMax = hourMs;
 /**
  * How many connections can wait to be accepted. When a node dies, all its pages come here together. Beyond Node's 511,
  * the system would drop them, and their next tries are up to half a minute apart. The system may allow fewer.

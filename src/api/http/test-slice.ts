@@ -1,6 +1,7 @@
 /** A small slice for tests of this door: notes with sign-in, to test cookies, keys and errors. */
 
 import { z } from "zod";
+import { hourMs } from "#base/time-units.ts";
 import type { Authenticator } from "#kernel/access/authenticator.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
@@ -41,7 +42,7 @@ const signIn = operation({
   },
   secrets: {
     token: ({ output, now, services }) =>
-      services.tokens.seal("test-session", { personId: output.personId }, now + 3_600_000),
+      services.tokens.seal("test-session", { personId: output.personId }, now + hourMs),
   },
 });
 

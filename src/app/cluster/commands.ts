@@ -6,12 +6,13 @@
 import type { ComposedCommand, Hands } from "#api/cli/composed-command.ts";
 import { failureOf, usage } from "#api/cli/failure.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
+import { minuteMs } from "#base/time-units.ts";
 import { type ClusterState, findNode, healthOf, type NodeState, statusText, versionsOf } from "./status.ts";
 
 /** How long a token works. */
 const lifetimeMinutes = 60;
 const lifetimeMinutesMax = 7 * 24 * 60;
-const joinMsMax = 30 * 60_000;
+const joinMsMax = 30 * minuteMs;
 const betweenMs = 1_000;
 const unhealthyExit = 1;
 
@@ -56,7 +57,7 @@ export const clusterCommands: readonly ComposedCommand[] = [
       const made = await makeToken(hands, options);
       hands.say(`Run this on the new machine within ${minutesText(made.minutes)}. It works once:\n\n`);
       hands.say(`  ${made.command}\n\nWaiting for the new machine. You can stop waiting with Ctrl-C.\n`);
-      const added = await waitForNewcomer(hands, before, Math.min(joinMsMax, made.minutes * 60_000));
+      const added = await waitForNewcomer(hands, before, Math.min(joinMsMax, made.minutes * minuteMs));
       hands.show(
         { node: added as unknown as JsonObject },
         `${titleOf(added)} has caught up and is now a voting member.\n`,
@@ -128,7 +129,7 @@ async function makeToken(
   const minutes = Number(options.minutes ?? lifetimeMinutes);
   if (!Number.isInteger(minutes) || minutes < 1 || minutes > lifetimeMinutesMax)
     throw usage(`--minutes must be a whole number from 1 to ${lifetimeMinutesMax}.`);
-  const answer = (await hands.call("cluster.createJoinToken", { lifetimeMs: minutes * 60_000 })) as {
+  const answer = (await hands.call("cluster.createJoinToken", { lifetimeMs: minutes * minuteMs })) as {
     readonly token: string;
   } & JsonObject;
   const command = `lyceum cluster join ${answer.token} --data <folder>`;

@@ -3,12 +3,13 @@
  * the store, and the master key is in the folder.
  */
 import type { Clock } from "#base/clock.ts";
+import { hourMs } from "#base/time-units.ts";
 import { createRequestForKey, isRenewalDue, type NodeCredentials } from "#engines/peer/trust/certificates.ts";
 import { saveCertificate } from "#engines/peer/trust/credentials-folder.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { ClusterAdmission } from "#kernel/declare/services.ts";
 
-const lookEveryMs = 12 * 3_600_000;
+const lookEveryMs = 12 * hourMs;
 const retryMs = 600_000;
 
 export interface RenewalParts {

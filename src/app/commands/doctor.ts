@@ -3,6 +3,7 @@ import { X509Certificate } from "node:crypto";
 import { existsSync } from "node:fs";
 import { access, constants, readFile, stat, statfs } from "node:fs/promises";
 import { createServer } from "node:net";
+import { dayMs } from "#base/time-units.ts";
 import { archiveFinding, verifyDataFolder } from "#engines/store/sqlite/verify.ts";
 import { findOpening } from "#kernel/access/restored-copy.ts";
 import { countOpenJobs } from "#kernel/jobs/job-admin.ts";
@@ -282,7 +283,7 @@ async function certificateFindings({ tlsCert, tlsKey }: Config): Promise<Finding
   try {
     const certificate = new X509Certificate(await readFile(tlsCert));
     await access(tlsKey, constants.R_OK);
-    const days = Math.floor((Date.parse(certificate.validTo) - Date.now()) / 86_400_000);
+    const days = Math.floor((Date.parse(certificate.validTo) - Date.now()) / dayMs);
     if (days < 0)
       return [
         {

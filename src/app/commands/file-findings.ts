@@ -5,6 +5,7 @@ import { existsSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { Readable } from "node:stream";
+import { minuteMs } from "#base/time-units.ts";
 import type { StorageAddress } from "#engines/blobs/bucket/address.ts";
 import { encryptedBucket } from "#engines/blobs/bucket/encrypted.ts";
 import { folderBucket } from "#engines/blobs/bucket/folder.ts";
@@ -27,7 +28,7 @@ const sampleMax = 50;
 /** Larger files in shared storage are only looked up, so that the answer comes in seconds. */
 const readBytesMax = 8 * 1024 ** 2;
 /** S3 refuses requests from 15 minutes on. The client corrects for that, but people should know. */
-const clockGapMsMax = 5 * 60_000;
+const clockGapMsMax = 5 * minuteMs;
 
 export async function fileFindings(
   config: Config,

@@ -7,7 +7,7 @@ import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { Readable } from "node:stream";
 import type { JsonObject } from "#base/json.ts";
-import { dayMs } from "#base/time-units.ts";
+import { dayMs, hourMs, minuteMs } from "#base/time-units.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import { startDemoEnrolmentsAt } from "#slices/courses/api.ts";
 import { markAsDemo, setUpToken } from "#slices/identity/api.ts";
@@ -178,13 +178,13 @@ class Seeding {
     // The first day of 1970 was a Thursday, four days before a Monday.
     const today = Math.floor(this.#now / dayMs);
     const monday = today + 7 - ((today - 4) % 7);
-    const startsAt = monday * dayMs + hour * 3_600_000;
+    const startsAt = monday * dayMs + hour * hourMs;
     await this.#call(teacher, "calendar.createEvent", {
       courseId,
       title: "Lecture",
       place: "Room 204",
       startsAt,
-      endsAt: startsAt + 90 * 60_000,
+      endsAt: startsAt + 90 * minuteMs,
       weeks: 10,
     });
     const { groupSetId } = await this.#call<{ groupSetId: string }>(teacher, "courses.createGroupSet", {

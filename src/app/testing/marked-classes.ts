@@ -1,4 +1,6 @@
 /** The live class of the marked course. Observers see nothing of it. */
+
+import { hourMs } from "#base/time-units.ts";
 import type { MarkedSchool, Role } from "./marked-course.ts";
 import type { Mark } from "./marked-quizzes.ts";
 
@@ -12,6 +14,6 @@ export async function makeMarkedClass(
     title: mark("live class", "scheduled", "title", learners),
     description: mark("live class", "scheduled", "description", learners),
     startsAt: later,
-    endsAt: later + 3_600_000,
+    endsAt: later + hourMs,
   });
 }

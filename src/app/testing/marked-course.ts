@@ -6,7 +6,7 @@
 import { createHash } from "node:crypto";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
-import { dayMs } from "#base/time-units.ts";
+import { dayMs, hourMs } from "#base/time-units.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import { addSamplePackage } from "#slices/scorm/fixtures.ts";
 import { addSampleWebsite } from "#slices/websites/fixtures.ts";
@@ -322,7 +322,7 @@ export async function makeMarkedCourse(
     ["removed", []],
   ] as const) {
     const event = await must<{ items: { eventId: string }[] }>("teacher", "calendar.createEvent", {
-      ...{ courseId, startsAt: school.now + dayMs, endsAt: school.now + dayMs + 3_600_000 },
+      ...{ courseId, startsAt: school.now + dayMs, endsAt: school.now + dayMs + hourMs },
       title: mark("event", state, "title", readers),
       place: mark("event", state, "place", readers),
       note: mark("event", state, "note", readers),

@@ -5,10 +5,11 @@
  */
 import { EventEmitter, on } from "node:events";
 import type { Clock } from "#base/clock.ts";
+import { minuteMs } from "#base/time-units.ts";
 import { type Caller, type ChatPiece, type Complete, ModelFailure } from "./port.ts";
 
 /** Enough for a class of 30 on a model that needs 15 seconds for an answer. Jobs wait as long as it takes. */
-export const waitMsMax = 8 * 60_000;
+export const waitMsMax = 8 * minuteMs;
 /** How many calls can wait: of one person, of all people, and of all jobs. */
 export const queueLimits = { person: 8, people: 64, batches: 1_000 };
 const batchesRunningMax = 4;

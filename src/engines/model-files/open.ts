@@ -5,6 +5,7 @@ import { readdir, rm, statfs } from "node:fs/promises";
 import { availableParallelism, hostname } from "node:os";
 import { dirname, join } from "node:path";
 import type { Clock } from "#base/clock.ts";
+import { dayMs } from "#base/time-units.ts";
 import { findInFolder, listFolder, readFromFile, resolveInFolder } from "./folder.ts";
 import { defaultHub, readFromHub, resolveOnHub } from "./hub.ts";
 import { machineMemoryBytes } from "./memory.ts";
@@ -12,7 +13,7 @@ import { type FileState, type LocalModelFiles, ModelFileError, type WantedFile }
 import { type Transfer, transferFile } from "./transfer.ts";
 
 export const retryMs = 30_000;
-const lastingRetryMs = 24 * 3_600_000;
+const lastingRetryMs = dayMs;
 
 export interface ModelFilesOptions {
   readonly clock: Clock;

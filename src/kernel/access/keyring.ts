@@ -13,7 +13,7 @@ import { assert } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import { uuidv7 } from "#base/ids.ts";
 import type { Random } from "#base/random.ts";
-import { dayMs } from "#base/time-units.ts";
+import { dayMs, minuteMs } from "#base/time-units.ts";
 import { deriveKey } from "#engines/encryption/keys.ts";
 import { NotLeader } from "#engines/errors.ts";
 import { type Database, type Migration, type Store, tablesOf } from "#engines/store/port.ts";
@@ -23,7 +23,7 @@ import { gcmOpen, gcmSeal, ivBytes, keyBytes } from "./tokens-jwe.ts";
 /** No token lives longer, so a key that was retired this long ago is useless. */
 export const tokenLifetimeMsMax = 400 * dayMs;
 /** How long a new key waits before it seals tokens. */
-export const settleMs = 2 * 60_000;
+export const settleMs = 2 * minuteMs;
 /** How old a node's list of keys can be before it reads them again. Well below `settleMs`. */
 const staleMs = 30_000;
 /** Tokens can name any key, so unknown ones are looked up at most this often. */

@@ -1,5 +1,6 @@
 /** Files that people add while they write a text in a course, and send with it. Unsent files are deleted after a day. */
 import type { Kysely } from "kysely";
+import { dayMs } from "#base/time-units.ts";
 import { changedBy } from "../declare/actor.ts";
 import type { TablesWith } from "../declare/drop-rows.ts";
 import { invalidField, type Problem } from "../declare/errors.ts";
@@ -12,7 +13,7 @@ import { type OwnStorage, requireOwnStorage } from "./own-storage.ts";
 
 /** Unsent files of one kind that a person can have in a course. */
 export const unsentFilesMax = 20;
-const unsentMsMax = 24 * 3_600_000;
+const unsentMsMax = dayMs;
 const droppedAtOnce = 50;
 
 /** The columns of such a table, besides those that name the text. */

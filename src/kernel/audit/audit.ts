@@ -2,13 +2,15 @@
  * The audit trail has one row for each command, also for refused ones: who, what, when, from where, and the outcome.
  * The row is written in the command's transaction, so one never exists without the other. Only autosaves can skip it.
  */
+
+import { dayMs } from "#base/time-units.ts";
 import type { Database, Migration } from "#engines/store/port.ts";
 import type { Origin } from "../declare/operation.ts";
 import { type Parameter, prepared } from "../declare/prepared.ts";
 import type { NewEvent } from "../events/event-log.ts";
 
 /** How long audit rows are kept: two school years. */
-export const auditRetentionMs = 730 * 24 * 3_600_000;
+export const auditRetentionMs = 730 * dayMs;
 const agentLengthMax = 200;
 
 export interface AuditEntriesTable {

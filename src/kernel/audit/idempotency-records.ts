@@ -3,18 +3,19 @@
  * retries gets the first answer, and the work is done once.
  */
 import { canonicalJson, type JsonValue } from "#base/json.ts";
+import { dayMs, hourMs } from "#base/time-units.ts";
 import type { Database, Migration } from "#engines/store/port.ts";
 import { type Failure, Refusal } from "../declare/errors.ts";
 import { type Parameter, prepared } from "../declare/prepared.ts";
 
 /** How long a retry gets the first answer. Then the idempotency record is deleted. */
-export const idempotencyRetentionMs = 7 * 24 * 3_600_000;
+export const idempotencyRetentionMs = 7 * dayMs;
 export const idempotencyKeyLengthMax = 200;
 /**
  * A key that a node created itself is only needed for seconds, while the command may be retried inside the server. Its
  * idempotency record is kept longer than that, and longer than clocks can differ, but not as long as those of clients.
  */
-export const madeUpRetentionMs = 2 * 3_600_000;
+export const madeUpRetentionMs = 2 * hourMs;
 const madeUpPrefix = "made up: ";
 
 export interface IdempotencyRecordsTable {

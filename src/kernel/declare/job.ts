@@ -2,6 +2,7 @@
 import type { Kysely } from "kysely";
 import type { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
+import { minuteMs } from "#base/time-units.ts";
 import type { Services } from "./services.ts";
 import type { Step, Steps } from "./step.ts";
 
@@ -34,7 +35,7 @@ export const lanes = {
    * Each mostly waits for a chat model or the embedding model. One step can take several calls, and each call waits for
    * its turn. A copy of the school must not send people's work to a model again, or pay for it twice.
    */
-  inference: { name: "inference", runningMax: 3, quietMsMax: 30 * 60_000, waitsWhileClosed: true },
+  inference: { name: "inference", runningMax: 3, quietMsMax: 30 * minuteMs, waitsWhileClosed: true },
 } as const satisfies Record<string, Lane>;
 
 export interface JobType<Input extends JsonObject> {
@@ -162,7 +163,7 @@ export function jobFor<Tables>() {
     where: "leader",
     lane: lanes.quick,
     attemptsMax: 5,
-    quietMsMax: spec.lane?.quietMsMax ?? 5 * 60_000,
+    quietMsMax: spec.lane?.quietMsMax ?? 5 * minuteMs,
     ...spec,
   });
 }

@@ -3,13 +3,14 @@
  * from a position on.
  */
 import type { JsonObject } from "#base/json.ts";
+import { dayMs } from "#base/time-units.ts";
 import { type Database, tablesOf, type WriteTransaction } from "#engines/store/port.ts";
 import type { LoggedEvent } from "../declare/event.ts";
 import { lastReadable } from "./event-log-ends.ts";
 import type { EventLogTables } from "./event-log-tables.ts";
 
 /** How long events are kept. A subscriber on a node that was away for longer rebuilds from the source tables. */
-export const eventRetentionMs = 30 * 24 * 3_600_000;
+export const eventRetentionMs = 30 * dayMs;
 
 export interface NewEvent {
   readonly type: string;

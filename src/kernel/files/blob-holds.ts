@@ -2,12 +2,14 @@
  * Which rows use which blobs, so that a blob in use is never deleted. When the last holder is gone, the blob is marked,
  * and deleted after a grace period. A command that uses it again in the meantime keeps it.
  */
+
+import { dayMs } from "#base/time-units.ts";
 import { type Database, type Migration, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "../declare/errors.ts";
 import type { HeldBlobs } from "./held-blobs.ts";
 
 /** How long an unused blob is kept: long enough to undo a removal, or to restore a backup. */
-export const blobGraceMs = 7 * 24 * 3_600_000;
+export const blobGraceMs = 7 * dayMs;
 
 export interface BlobsTable {
   sha256: string;

@@ -7,7 +7,7 @@
  */
 import { assert } from "#base/assert.ts";
 import { batchesOf } from "#base/batches.ts";
-import { dayMs } from "#base/time-units.ts";
+import { dayMs, hourMs, minuteMs } from "#base/time-units.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
 import type { ReplicatedBlobs } from "#engines/blobs/replicated/port.ts";
 import { type Database, type Store, tablesOf } from "#engines/store/port.ts";
@@ -17,9 +17,9 @@ import { type BlobTables, blobGraceMs } from "./blob-holds.ts";
 
 /** How many blobs one run deletes or looks up together. */
 export const collectChunkMax = 200;
-export const collectEveryMs = 10 * 60_000;
+export const collectEveryMs = 10 * minuteMs;
 /** When to delete a blob that no command has ever used: uploads live for a day, and a call may still be running. */
-export const orphanAgeMs = 25 * 3_600_000;
+export const orphanAgeMs = 25 * hourMs;
 
 export interface CollectorParts {
   readonly store: Store;

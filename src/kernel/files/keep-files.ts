@@ -3,13 +3,14 @@
  * that people don't notice.
  */
 import type { Clock } from "#base/clock.ts";
+import { minuteMs } from "#base/time-units.ts";
 import type { Blobs } from "#engines/blobs/port.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { type Store, tablesOf } from "#engines/store/port.ts";
 import type { Schedule } from "../jobs/schedules.ts";
 import type { BlobTables } from "./blob-holds.ts";
 
-export const keepFilesEveryMs = 10 * 60_000;
+export const keepFilesEveryMs = 10 * minuteMs;
 /** The number of files that one run checks. */
 export const keepFilesMax = 200;
 /** When to run again if a file couldn't be fetched, or if this node doesn't know of any files yet. */

@@ -3,6 +3,7 @@
  * another node. If no node has them, the log tells the admins while a backup still does, before a student notices.
  */
 
+import { minuteMs } from "#base/time-units.ts";
 import { BlobError, type BlobStat, type Blobs, StorageUnavailable } from "#engines/blobs/port.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { type Database, type Store, tablesOf } from "#engines/store/port.ts";
@@ -11,7 +12,7 @@ import { convertFile } from "../encryption/conversion.ts";
 import type { Schedule } from "../jobs/schedules.ts";
 import type { BlobTables } from "./blob-holds.ts";
 
-export const scrubEveryMs = 10 * 60_000;
+export const scrubEveryMs = 10 * minuteMs;
 /** A run reads at least one blob, and continues up to these limits. */
 export const scrubBytesMax = 256 * 1024 ** 2;
 export const scrubBlobsMax = 100;

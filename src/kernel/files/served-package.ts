@@ -2,6 +2,8 @@
  * A ZIP archive whose files are served as a small website, such as a SCORM package. The archive is stored as it is, with
  * an index, so that the door can send a file without parsing anything.
  */
+
+import { hourMs } from "#base/time-units.ts";
 import type { TokenSealer } from "../declare/services.ts";
 
 /** Where the bytes of one file are in the archive. */
@@ -24,7 +26,7 @@ export interface ServedPackage {
 export const packagesPath = "/packages";
 const purpose = "package";
 /** A package loads its files for as long as someone works in it, and can't ask for a new address. */
-const addressMs = 12 * 3_600_000;
+const addressMs = 12 * hourMs;
 
 /** The path under which anyone can load the package's files for a while. It says nothing about who asked for it. */
 export async function packagePath(

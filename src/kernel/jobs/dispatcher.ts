@@ -5,6 +5,7 @@
 import { assert } from "#base/assert.ts";
 import { createIdSource } from "#base/ids.ts";
 import type { JsonObject } from "#base/json.ts";
+import { hourMs } from "#base/time-units.ts";
 import { Unavailable } from "#engines/errors.ts";
 import type { WriteTransaction } from "#engines/store/port.ts";
 import type { Job } from "../declare/job.ts";
@@ -26,7 +27,7 @@ import type { Claim, ClaimRequest, Dispatch, JobRequest } from "./messages.ts";
 
 const reasonLengthMax = 500;
 const retryMsMin = 2_000;
-const retryMsMax = 3_600_000;
+const retryMsMax = hourMs;
 /** Keeps a claim a small transaction. */
 const rowsPerClaimMax = 128;
 

@@ -1,6 +1,7 @@
 /** The two things that a client can follow: the answer of a read, and a topic. */
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
+import { minuteMs } from "#base/time-units.ts";
 import type { Database } from "#engines/store/port.ts";
 import type { SessionClaims } from "../access/authenticator.ts";
 import { asRefusal, Refusal } from "../declare/errors.ts";
@@ -18,7 +19,7 @@ import { canBeWatched, digestOf, type LiveMessage, watchInputLengthMax } from ".
 import type { Listener, Topics } from "./topics.ts";
 
 /** Time alone can change answers and rights, so everything is checked at least this often. */
-export const recheckMsMax = 5 * 60_000;
+export const recheckMsMax = 5 * minuteMs;
 /** If the client has another answer than we expect, a commit is usually on its way. If not, we look after this time. */
 const disagreeMs = 2_000;
 /** How often a client is told to read again if this node can't repeat its read. */

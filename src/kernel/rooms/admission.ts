@@ -1,6 +1,7 @@
 /** Decides who is connecting, and to which room: a person by the room's policy, or a guest by a code or a token. */
 import { uuidv4 } from "#base/ids.ts";
 import type { Random } from "#base/random.ts";
+import { dayMs } from "#base/time-units.ts";
 import type { Bus } from "#engines/bus/port.ts";
 import { closedMessage, schoolClosed } from "../access/restored-copy.ts";
 import { Refusal } from "../declare/errors.ts";
@@ -14,7 +15,7 @@ import { Rights, type RightsListener, type RightsParts } from "./rights.ts";
 
 /** No other part of Lyceum opens tokens with this purpose. */
 const guestPurpose = "room-guest";
-export const guestTokenLifetimeMs = 24 * 3_600_000;
+export const guestTokenLifetimeMs = dayMs;
 
 /** What the door knows about a client. */
 export interface Visitor {

@@ -2,6 +2,8 @@
  * Who owns each room, and which messages it has saved. A lease is only written when the owner changes: owners show that
  * they are alive over the bus. Safety never depends on that, because every commit checks the fencing token.
  */
+
+import { dayMs, minuteMs } from "#base/time-units.ts";
 import { type Database, type Migration, tablesOf } from "#engines/store/port.ts";
 import { hasMigration } from "../declare/has-migration.ts";
 import { type Parameter, prepared, preparedForRow } from "../declare/prepared.ts";
@@ -46,9 +48,9 @@ export const roomsMigration: Migration = {
 };
 
 /** Clients send a message again for at most half of this time. */
-export const receiptRetentionMs = 10 * 60_000;
+export const receiptRetentionMs = 10 * minuteMs;
 /** Leases of owners that died stay this long. An owner that is still alive just claims its room again. */
-const leaseRetentionMs = 7 * 24 * 3_600_000;
+const leaseRetentionMs = 7 * dayMs;
 
 export interface Lease {
   readonly roomId: string;

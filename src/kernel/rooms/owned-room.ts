@@ -7,6 +7,7 @@
 import { batchesOf } from "#base/batches.ts";
 import type { Clock } from "#base/clock.ts";
 import type { Random } from "#base/random.ts";
+import { hourMs } from "#base/time-units.ts";
 import { type Store, tablesOf, type WriteTransaction } from "#engines/store/port.ts";
 import { histogram } from "#engines/telemetry/measurements.ts";
 import { startTrace } from "#engines/telemetry/spans.ts";
@@ -39,7 +40,7 @@ export const recoveryMs = 1_000;
 export const idleMsMax = 30_000;
 /** A step that never moves its timer can't keep the node busy. */
 const timerMsMin = 5;
-const timerMsMax = 3_600_000;
+const timerMsMax = hourMs;
 
 const recordBatch = histogram<"room">(
   "room_commit_duration_seconds",

@@ -3,6 +3,7 @@
  * files.
  */
 
+import { hourMs } from "#base/time-units.ts";
 import { NotLeader, OutcomeUnknown } from "#engines/errors.ts";
 import type { RestoredCopy } from "../access/restored-copy.ts";
 import { type Background, createLeaderWork } from "../cluster/leader-work.ts";
@@ -169,7 +170,7 @@ function fileCare(parts: CollectorParts): readonly Schedule[] {
 }
 
 /** Schedules that rest this long clean up what is old. */
-const cleanUpEveryMsMin = 3_600_000;
+const cleanUpEveryMsMin = hourMs;
 
 /** For schedules that clean up. Tests settle often while their clock stands still, and then nothing gets older. */
 function oncePerInstant(schedule: Schedule): Schedule {

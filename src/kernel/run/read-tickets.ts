@@ -3,6 +3,7 @@
  * read and the session. Each time, Lyceum checks again whether the session is valid and the person may still do this.
  */
 import type { JsonObject } from "#base/json.ts";
+import { minuteMs } from "#base/time-units.ts";
 import type { Store } from "#engines/store/port.ts";
 import type { SessionClaims } from "../access/authenticator.ts";
 import type { Actor } from "../declare/actor.ts";
@@ -13,7 +14,7 @@ import { positionOf, positionText } from "./position.ts";
 const purpose = "read";
 /** How long links to files and archives work, at most. Documented in `docs/operate/security.md`. */
 export const linkMinutes = 15;
-export const linkMs = linkMinutes * 60_000;
+export const linkMs = linkMinutes * minuteMs;
 
 export interface TicketedRead {
   readonly operation: string;

@@ -3,6 +3,8 @@
  * Events stay until all subscribers that run once in the cluster have processed them, and stopped jobs while work
  * waits for them.
  */
+
+import { dayMs, minuteMs } from "#base/time-units.ts";
 import { type Database, type Store, tablesOf } from "#engines/store/port.ts";
 import { dropOldKeys } from "../access/keyring.ts";
 import { type AuditTables, auditRetentionMs } from "../audit/audit.ts";
@@ -17,13 +19,13 @@ import type { Schedule } from "../jobs/schedules.ts";
 import { trimRooms } from "../rooms/leases.ts";
 
 /** How long finished and canceled jobs are kept. */
-export const endedJobRetentionMs = 30 * 24 * 3_600_000;
+export const endedJobRetentionMs = 30 * dayMs;
 /** How long parked jobs are kept. */
-export const parkedJobRetentionMs = 365 * 24 * 3_600_000;
+export const parkedJobRetentionMs = 365 * dayMs;
 /** The number of rows that a command deletes. */
 export const trimChunkMax = 512;
 /** How long to wait when there is nothing left to delete. */
-export const trimEveryMs = 10 * 60_000;
+export const trimEveryMs = 10 * minuteMs;
 
 type Tables = EventLogTables & AuditTables & { receipts: IdempotencyRecordsTable };
 

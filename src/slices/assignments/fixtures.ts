@@ -1,5 +1,6 @@
 /** Creates assignments and submissions for tests, through the operations. */
 import type { JsonObject } from "#base/json.ts";
+import { dayMs } from "#base/time-units.ts";
 import type { BuiltCourse, Persona } from "../courses/fixtures.ts";
 import { sendFile } from "../materials/fixtures.ts";
 import type { Extension } from "./deadlines/extension-schema.ts";
@@ -13,7 +14,7 @@ export function buildAssignment(
     title = "Measure a shadow",
     pointsMax = 10,
     published = true,
-    dueInMs = (24 * 3_600_000) as number | null,
+    dueInMs = dayMs as number | null,
     courseId = course.courseId,
   } = {},
 ): Promise<Assignment> {

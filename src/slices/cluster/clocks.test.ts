@@ -1,8 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
+import { hourMs } from "#base/time-units.ts";
 import { judgeClocks } from "./clocks.ts";
-
-const hour = 3_600_000;
 
 function off(...aheadMs: readonly number[]): readonly number[] | null {
   const readings = aheadMs.map((ahead, index) => ({ nodeId: `n${index}`, aheadMs: ahead, marginMs: 5 }));
@@ -12,19 +11,19 @@ function off(...aheadMs: readonly number[]): readonly number[] | null {
 
 test("the clock that most others differ from is the wrong one, this node's own too", () => {
   assert.deepEqual(off(0, 300, -900), [0, 0, 0]);
-  assert.deepEqual(off(0, hour, 40), [0, hour - 40, 0]);
-  assert.deepEqual(off(0, hour, hour + 50), [-hour, 0, 0]);
-  assert.deepEqual(off(0, -hour, 5, 10, hour), [0, -hour - 5, 0, 0, hour - 5]);
+  assert.deepEqual(off(0, hourMs, 40), [0, hourMs - 40, 0]);
+  assert.deepEqual(off(0, hourMs, hourMs + 50), [-hour, 0, 0]);
+  assert.deepEqual(off(0, -hour, 5, 10, hourMs), [0, -hour - 5, 0, 0, hourMs - 5]);
 });
 
 test("where most do not agree, nobody can tell which is wrong", () => {
-  assert.equal(off(0, hour), null);
-  assert.equal(off(0, hour, 2 * hour), null);
-  assert.equal(off(0, 10, hour, hour), null);
+  assert.equal(off(0, hourMs), null);
+  assert.equal(off(0, hourMs, 2 * hourMs), null);
+  assert.equal(off(0, 10, hourMs, hourMs), null);
   assert.equal(judgeClocks([]).offMs, null);
   const [one, other] = [0, hour].map((aheadMs, index) => ({ nodeId: `n${index}`, aheadMs, marginMs: 0 }));
   assert(one !== undefined && other !== undefined);
-  assert.equal(judgeClocks([one, other]).apartMs, hour);
+  assert.equal(judgeClocks([one, other]).apartMs, hourMs);
 });
 
 test("an answer that took long proves no difference", () => {

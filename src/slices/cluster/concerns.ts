@@ -3,6 +3,7 @@
  * for the app, the command line, `lyceum doctor` and the metrics.
  */
 import type { z } from "zod";
+import { dayMs } from "#base/time-units.ts";
 import type { ClockVerdict } from "./clocks.ts";
 import type { ClusterConcern, ClusterNode } from "./schema.ts";
 
@@ -16,7 +17,7 @@ type Node = Pick<
 const behindMsMax = 10_000;
 
 /** Most tools renew a month early. Two weeks before the end, a certificate was probably forgotten. */
-export const certificateMsMin = 14 * 24 * 3_600_000;
+export const certificateMsMin = 14 * dayMs;
 
 /** With less space, a node will soon be read-only. */
 export const diskFreeBytesMin = 1024 ** 3;

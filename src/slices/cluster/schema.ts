@@ -1,5 +1,6 @@
 /** The API's types for the cluster, and all limits. */
 import { z } from "zod";
+import { dayMs, hourMs } from "#base/time-units.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { FleetState } from "./fleet/schema.ts";
 
@@ -8,13 +9,13 @@ export const probeValueLengthMax = 65_536;
 /** Probes that are kept. New ones replace the oldest unused ones. */
 export const probesMax = 10_000;
 /** A probe that hasn't been written for this long can be replaced. */
-export const probeIdleMs = 24 * 3_600_000;
+export const probeIdleMs = dayMs;
 /** Old probes that one command deletes. */
 export const probesClearedMax = 100;
 
 export const tokenLifetimeMsMin = 60_000;
-export const tokenLifetimeMsDefault = 3_600_000;
-export const tokenLifetimeMsMax = 7 * 24 * 3_600_000;
+export const tokenLifetimeMsDefault = hourMs;
+export const tokenLifetimeMsMax = 7 * dayMs;
 /** Unused tokens that haven't expired. */
 export const tokensOpenMax = 20;
 

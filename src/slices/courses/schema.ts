@@ -1,6 +1,7 @@
 /** The API's types for courses, and all limits. */
 
 import { z } from "zod";
+import { dayMs, minuteMs } from "#base/time-units.ts";
 import { declaredKinds, kindsMax } from "#kernel/contributions/declared-kinds.ts";
 import { languageField } from "#kernel/declare/language-field.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
@@ -17,7 +18,7 @@ export const searchLengthMax = 200;
 /** Active enrollments per course. */
 export const enrolmentsMax = 5_000;
 /** How long a course in the trash can be restored. */
-export const trashMsMax = 30 * 24 * 3_600_000;
+export const trashMsMax = 30 * dayMs;
 /** How far a copy can move dates: about ten years. */
 export const shiftDaysMax = 3_660;
 /** Copies that one person can have in progress. */
@@ -25,9 +26,9 @@ export const copiesOpenMax = 10;
 /** Dates shown in a preview. */
 export const datesShownMax = 1_000;
 /** Copies that take longer than this are canceled. */
-export const copyMsMax = 24 * 3_600_000;
+export const copyMsMax = dayMs;
 /** How long we keep the record of a finished copy. */
-export const copyRecordsMsMax = 30 * 24 * 3_600_000;
+export const copyRecordsMsMax = 30 * dayMs;
 /** Terms per school. */
 export const termsMax = 200;
 /** Courses that one command can move to a renamed term. */
@@ -42,7 +43,7 @@ export const sectionsMax = 100;
 export const modulesMax = 400;
 /** Wrong join codes per person within `joinAttemptsWindowMs`. */
 export const joinAttemptsMax = 20;
-export const joinAttemptsWindowMs = 10 * 60_000;
+export const joinAttemptsWindowMs = 10 * minuteMs;
 
 export const courseRoles = ["instructor", "teaching_assistant", "student", "observer"] as const;
 /** Someone's role in a course. Observers see its contents, but no submissions or questions. */

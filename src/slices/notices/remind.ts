@@ -1,5 +1,6 @@
 /** Reminds students who haven't submitted yet, a day before their due date. Once for each date. */
 import { z } from "zod";
+import { dayMs, minuteMs } from "#base/time-units.ts";
 import type { Database } from "#engines/store/port.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import { draftCourseIds, membersOfCourse, notification } from "#slices/courses/api.ts";
@@ -8,7 +9,7 @@ import { job, schedule } from "./tables.ts";
 import { tellFromJob } from "./tell.ts";
 
 /** How long before the due date. */
-export const remindBeforeMs = 24 * 3_600_000;
+export const remindBeforeMs = dayMs;
 /** Dates that one run checks, of each kind. */
 const datesPerRun = 400;
 /** Dates that one run starts to process, to keep the transaction small. */
@@ -24,7 +25,7 @@ async function remindersOf(database: Database, slices: Contributors) {
 /** Finds due dates within a day, and creates a job for each that has no reminders yet. */
 export const remindOfDueDates = schedule({
   name: "notices.remindOfDueDates",
-  everyMs: 5 * 60_000,
+  everyMs: 5 * minuteMs,
   async run({ read, write, now, services }) {
     const window = { from: now, to: now + remindBeforeMs, limit: datesPerRun };
     const dates = await read(async (db) => {

@@ -1,12 +1,13 @@
 /** The API's types for notifications, and all limits. */
 import { z } from "zod";
+import { dayMs } from "#base/time-units.ts";
 import { declaredKinds } from "#kernel/contributions/declared-kinds.ts";
 import { CourseName, idField, pathField, subjectKindField } from "#slices/courses/api.ts";
 import { kindNames } from "./kinds.ts";
 import { NoticeSubject } from "./older-clients.ts";
 
 /** How long notifications are kept, read or unread. */
-export const noticeRetentionMs = 180 * 24 * 3_600_000;
+export const noticeRetentionMs = 180 * dayMs;
 /** Notifications that one call marks as read. */
 export const markMax = 100;
 /** Subjects that one call marks as read. A page shows one, a list a screenful. */

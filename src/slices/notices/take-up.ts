@@ -3,6 +3,8 @@
  * one after a pause, and beyond the daily limit they go into the digest. So no one is flooded, and nothing is sent
  * twice.
  */
+
+import { minuteMs } from "#base/time-units.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { budgetOf } from "./budget.ts";
 import { nextDigest } from "./mail-time.ts";
@@ -11,7 +13,7 @@ import { sendNotices } from "./send-notices.ts";
 import { type NoticesTables, schedule } from "./tables.ts";
 
 /** The pause between two emails to one person, except digests. */
-export const pauseMs = 10 * 60_000;
+export const pauseMs = 10 * minuteMs;
 /** Notifications whose people one run handles, earliest first. */
 const noticesPerRun = 200;
 /** Notifications per email. The rest go into another one. */

@@ -16,7 +16,7 @@ export const trimNotices = job({
   name: "notices.trimNotices",
   title: "Delete old notifications",
   lane: lanes.bulk,
-  everyMs: 24 * 3_600_000,
+  everyMs: dayMs,
   inputSchema: z.object({}),
   async run({ write, signal }) {
     while (await write(trimSome)) signal.throwIfAborted();

@@ -1,10 +1,11 @@
 /** The unsubscribe link in each email. It can only stop emails of the same kind. */
 import { z } from "zod";
+import { dayMs } from "#base/time-units.ts";
 import type { TokenSealer } from "#kernel/declare/services.ts";
 
 const purpose = "notices.unsubscribe";
 /** People find old emails. */
-const validMs = 365 * 24 * 3_600_000;
+const validMs = 365 * dayMs;
 
 const Claims = z.strictObject({ personId: z.string(), kinds: z.array(z.string()) });
 export type UnsubscribeClaims = z.output<typeof Claims>;

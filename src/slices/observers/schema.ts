@@ -1,5 +1,6 @@
 /** The API's types for observers, and all limits. */
 import { z } from "zod";
+import { dayMs, minuteMs } from "#base/time-units.ts";
 import { idField, PersonName } from "#slices/courses/api.ts";
 
 /** Observers per student. */
@@ -9,10 +10,10 @@ export const observedStudentsMax = 500;
 /** Unused codes per student. */
 export const pairingCodesMax = 5;
 /** How long a code is valid. */
-export const pairingCodeMs = 7 * 24 * 3_600_000;
+export const pairingCodeMs = 7 * dayMs;
 /** Wrong codes per person in 15 minutes. */
 export const pairingAttemptsMax = 10;
-export const pairingAttemptsWindowMs = 15 * 60_000;
+export const pairingAttemptsWindowMs = 15 * minuteMs;
 
 export const personIdField = idField("the person");
 export const studentIdField = idField("the student");

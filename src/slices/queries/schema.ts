@@ -1,5 +1,6 @@
 /** The API's types for questions, and all limits. */
 import { z } from "zod";
+import { minuteMs } from "#base/time-units.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { idField, PersonName } from "#slices/courses/api.ts";
@@ -31,7 +32,7 @@ export const samesMax = 150;
 export const attachmentsMax = 5;
 export const attachmentBytesMax = 25 * 1024 ** 2;
 /** How long someone is shown as writing an answer after the last sign of it. */
-export const answeringMsMax = 3 * 60_000;
+export const answeringMsMax = 3 * minuteMs;
 /** Open questions per person and course. */
 export const openQueriesMax = 50;
 

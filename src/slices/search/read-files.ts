@@ -2,6 +2,8 @@
  * Reads files into this node's index, one at a time. Scans take seconds a page, so they wait in a second queue and hold
  * up no other file. If a file can't be read, it is skipped with the reason. If it isn't on this node yet, we try again.
  */
+
+import { hourMs } from "#base/time-units.ts";
 import { BlobError } from "#engines/blobs/port.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { readableKindOf, UnreadableFile } from "#engines/inspector/port.ts";
@@ -10,7 +12,7 @@ import type { NodeSchedule, NodeScheduleRun } from "#kernel/declare/node-schedul
 
 const attemptsMax = 10;
 const retryMsMin = 5_000;
-const retryMsMax = 3_600_000;
+const retryMsMax = hourMs;
 
 const whole: FileOutcome = { problem: null, retryAt: null };
 const cut: FileOutcome = {

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { hourMs } from "#base/time-units.ts";
 import type { Database } from "#engines/store/port.ts";
 import { hasRole } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
@@ -15,7 +16,7 @@ export const checkFiles = operation({
   name: "system.checkFiles",
   summary: "Reads every file on the node that answers, and repairs damaged ones from other nodes.",
   kind: "stream",
-  deadlineMs: 12 * 3_600_000,
+  deadlineMs: 12 * hourMs,
   input: z.strictObject({}),
   pieces: {
     progress: z.object({ checked: count, total: count }).meta({ description: "How many files are done." }),

@@ -8,6 +8,7 @@ import { mkdir, mkdtemp, readdir, rename, rm, stat, utimes } from "node:fs/promi
 import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import type { Clock } from "#base/clock.ts";
+import { hourMs } from "#base/time-units.ts";
 import { NoDiskSpace } from "#engines/errors.ts";
 import { isCode } from "../local/file-port.ts";
 import type { BlobStat, Sha256 } from "../port.ts";
@@ -16,7 +17,7 @@ export const cacheBytesMax = 1024 ** 3;
 /** A file that was just handed out stays this long even if the cache is too large, so that its user can open it. */
 export const inUseMs = 60_000;
 /** Unused copies are deleted after this time, so none outlives a file that was erased. */
-export const idleMsMax = 3_600_000;
+export const idleMsMax = hourMs;
 const abandonedMs = 15 * inUseMs;
 /** Even an empty file takes this much space. */
 const blockBytes = 4_096;

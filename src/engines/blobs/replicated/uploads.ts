@@ -9,6 +9,7 @@
 import { Readable } from "node:stream";
 import { z } from "zod";
 import type { JsonValue } from "#base/json.ts";
+import { dayMs } from "#base/time-units.ts";
 import { Unavailable } from "#engines/errors.ts";
 import type { Peers } from "#engines/peer/port.ts";
 import type { LocalBlobs } from "../local/open.ts";
@@ -17,7 +18,7 @@ import { BlobError, type BlobStore, blobErrorCodes, type Upload } from "../port.
 /** How long a node may take to answer a question that needs no work. */
 const askMsMax = 5_000;
 /** Senders may be slow. The node that writes notices if one goes silent. */
-const appendMsMax = 24 * 60 * 60 * 1_000;
+const appendMsMax = dayMs;
 
 const UploadShape = z.object({
   id: z.string(),

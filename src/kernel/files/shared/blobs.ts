@@ -3,6 +3,7 @@ import { createReadStream } from "node:fs";
 import { Readable } from "node:stream";
 import { present } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
+import { minuteMs } from "#base/time-units.ts";
 import type { FileCache } from "#engines/blobs/bucket/cache.ts";
 import type { EncryptedBucket } from "#engines/blobs/bucket/encrypted.ts";
 import { verified } from "#engines/blobs/bucket/verified.ts";
@@ -17,7 +18,7 @@ import type { SharedDatabase, SharedRows } from "./tables.ts";
 /** Downloads of larger files skip the cache, so that no one waits for a whole video to see its first second. */
 const cachedBytesMax = 16 * 1024 ** 2;
 /** A deletion that began this long ago is over, also if its node died. Requests time out much sooner. */
-export const deletionMsMax = 15 * 60_000;
+export const deletionMsMax = 15 * minuteMs;
 
 export interface SharedParts {
   readonly rows: SharedRows;

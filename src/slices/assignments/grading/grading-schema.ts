@@ -1,5 +1,6 @@
 /** The API's types for grading (rubrics, grades, releases, appeals), and all limits. */
 import { z } from "zod";
+import { minuteMs } from "#base/time-units.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { idField, PersonName } from "#slices/courses/api.ts";
@@ -22,7 +23,7 @@ export const appealDaysMax = 365;
 /** Group members with different points, in one call. */
 export const adjustmentsMax = 50;
 /** How long a release can be undone without a reason. */
-export const undoMs = 10 * 60_000;
+export const undoMs = 10 * minuteMs;
 export const searchLengthMax = 100;
 
 const rubricPointsField = z

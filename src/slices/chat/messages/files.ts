@@ -1,5 +1,6 @@
 /** Files of messages: added first, then sent with the text. */
 import { translatable } from "#base/languages.ts";
+import { hourMs } from "#base/time-units.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { textAttachments, unsentFilesMax } from "#kernel/attachments/text-attachments.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
@@ -24,7 +25,7 @@ export const chatFiles = textAttachments<ChatTables, ChatFilesTable>({
 
 export const dropUnsentFiles = scheduleFor<ChatTables>()({
   name: "chat.dropUnsentFiles",
-  everyMs: 3_600_000,
+  everyMs: hourMs,
   run: (run) => chatFiles.dropUnsent(run),
 });
 

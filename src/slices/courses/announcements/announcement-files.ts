@@ -1,5 +1,6 @@
 /** Files of announcements: added first, then posted with the text. */
 import type { Kysely } from "kysely";
+import { hourMs } from "#base/time-units.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { textAttachments, unsentFilesMax } from "#kernel/attachments/text-attachments.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
@@ -25,7 +26,7 @@ export const announcementFiles = textAttachments<CoursesTables, AnnouncementFile
 
 export const dropUnsentFiles = scheduleFor<CoursesTables>()({
   name: "courses.dropUnsentFiles",
-  everyMs: 3_600_000,
+  everyMs: hourMs,
   run: announcementFiles.dropUnsent,
 });
 

@@ -1,5 +1,6 @@
 /** The API's types for announcements, and all limits. */
 import { z } from "zod";
+import { dayMs } from "#base/time-units.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { idField, PersonName, titleLengthMax } from "../schema.ts";
@@ -10,7 +11,7 @@ export const announcementsMax = 2_000;
 /** Pinned announcements per course. More would bury each other. */
 export const pinnedMax = 5;
 /** How far ahead announcements can be scheduled. Later dates are typos. */
-export const scheduledMsMax = 2 * 366 * 24 * 3_600_000;
+export const scheduledMsMax = 2 * 366 * dayMs;
 /** Announcements that one call can mark as read. */
 export const markReadMax = 100;
 /** We count unread announcements up to this number. */

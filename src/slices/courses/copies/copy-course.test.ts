@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
+import { dayMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
@@ -22,7 +23,6 @@ import type { Course, CourseCopy, CourseModule, CourseOutline, CourseSection } f
 import type { CoursesTables } from "../tables.ts";
 import { eachCourse } from "../testing.ts";
 
-const day = 24 * 3_600_000;
 /** Fails this many times, after something has been written. */
 const trouble = { times: 0 };
 const troublesome: Slice = {
@@ -139,7 +139,7 @@ eachCourse("copying a course", slices, (built) => {
 
     // Both share the file, so it stays when the original is removed.
     await teach("materials.removeMaterial", { materialId: material.materialId });
-    built().test.clock.advance(blobGraceMs + day);
+    built().test.clock.advance(blobGraceMs + dayMs);
     await built().test.kernel.settle();
     assert.equal(
       await code("instructor", "materials.getCourseMaterial", { materialId: newMaterial }),
@@ -268,7 +268,7 @@ eachCourse("copying a course", slices, (built) => {
     trouble.times = 1;
     const begun = await copy();
     await settled(begun);
-    built().test.clock.advance(day / 2);
+    built().test.clock.advance(dayMs / 2);
     const done = await settled(begun);
     assert.equal(done.state, "done");
     const courseId = done.course?.courseId ?? "";
@@ -279,7 +279,7 @@ eachCourse("copying a course", slices, (built) => {
     const failing = await copy();
     for (let attempt = 0; attempt < 4; attempt++) {
       await settled(failing);
-      built().test.clock.advance(day / 8);
+      built().test.clock.advance(dayMs / 8);
     }
     trouble.times = 0;
     const failed = await settled(failing);
@@ -327,11 +327,11 @@ eachCourse("copying a course", slices, (built) => {
     const { course } = await settled(await copy());
     const courseId = course?.courseId ?? "";
     await call("instructor", "courses.trashCourse", { courseId });
-    built().test.clock.advance(29 * day);
+    built().test.clock.advance(29 * dayMs);
     await built().test.kernel.settle();
     assert.equal(await code("instructor", "courses.restoreCourse", { courseId }), "done");
     await call("instructor", "courses.trashCourse", { courseId });
-    built().test.clock.advance(31 * day);
+    built().test.clock.advance(31 * dayMs);
     await built().test.kernel.settle();
     assert.equal(await code("instructor", "courses.restoreCourse", { courseId }), "not_found");
     const left = await built().test.kernel.store.read(async (database) => {

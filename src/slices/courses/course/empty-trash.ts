@@ -1,4 +1,6 @@
 /** Deletes courses that have been in the trash long enough, and unfinished copies. */
+
+import { minuteMs } from "#base/time-units.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import { endCopy } from "../copies/copies.ts";
 import { copyMsMax, copyRecordsMsMax, trashMsMax } from "../schema.ts";
@@ -8,7 +10,7 @@ import { purgeStep } from "./purge.ts";
 /** Deletes courses after 30 days in the trash, and what is left of failed copies, step by step. */
 export const emptyTrash = scheduleFor<CoursesTables>()({
   name: "courses.emptyTrash",
-  everyMs: 10 * 60_000,
+  everyMs: 10 * minuteMs,
   async run({ now, read, write, services }) {
     const due = await read(async (db) => {
       const trashed = await db

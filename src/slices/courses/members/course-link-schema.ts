@@ -1,13 +1,14 @@
 /** The API's types for invitation links, and their limits. */
 import { z } from "zod";
+import { dayMs } from "#base/time-units.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { CourseRole, idField } from "../schema.ts";
 
 /** Active links per course. */
 export const courseLinksMax = 50;
 /** The latest expiration of a link: a year. */
-export const linkMsMax = 366 * 24 * 3_600_000;
-export const linkMsDefault = 14 * 24 * 3_600_000;
+export const linkMsMax = 366 * dayMs;
+export const linkMsDefault = 14 * dayMs;
 export const linkUsesMax = 5_000;
 export const linkLabelLengthMax = 80;
 

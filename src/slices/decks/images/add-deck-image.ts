@@ -1,5 +1,6 @@
 import { buffer } from "node:stream/consumers";
 import { z } from "zod";
+import { dayMs } from "#base/time-units.ts";
 import { requireAttachable } from "#kernel/attachments/attachments.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { fileRefusals } from "#kernel/files/file-kinds.ts";
@@ -21,7 +22,7 @@ const limit = {
   code: "too_many_images",
   message: `A deck can have up to ${imagesMax} images.`,
 } as const;
-const unusedMsMax = 24 * 3_600_000;
+const unusedMsMax = dayMs;
 
 /** Also deletes the deck's images from earlier days that no slide uses. */
 export const addDeckImage = operation({

@@ -1,6 +1,7 @@
 /** The API's types for imports of grades, and their limits. */
 
 import { z } from "zod";
+import { dayMs } from "#base/time-units.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { importStates } from "#kernel/imports/tables.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
@@ -11,7 +12,7 @@ export const gradeImportLinesMax = 20_000;
 /** Cells of one import that differ from the gradebook. */
 export const gradeImportCellsMax = 100_000;
 /** How long an import is kept, with its preview and report. */
-export const gradeImportRetentionMs = 30 * 86_400_000;
+export const gradeImportRetentionMs = 30 * dayMs;
 /** Conflicts that one call can resolve one by one. */
 export const choicesPerCallMax = 200;
 

@@ -1,4 +1,5 @@
 /** The limits of an import, and when someone has to confirm the number of deactivated accounts. */
+import { dayMs } from "#base/time-units.ts";
 
 export const importBytesMax = 32 * 1_024 * 1_024;
 export const importRowsMax = 200_000;
@@ -6,7 +7,7 @@ export const importRowsMax = 200_000;
 export const deactivationsUnaskedMax = 20;
 export const deactivationsUnaskedShareMax = 0.05;
 /** How long the rows of an import are kept for its report. */
-export const importRetentionMs = 90 * 24 * 3_600_000;
+export const importRetentionMs = 90 * dayMs;
 
 /** Whether someone has to confirm this number of deactivations. */
 export function needsConfirmation(deactivations: number, activePeople: number): boolean {

@@ -3,12 +3,13 @@
  * sealed while the email is sent, so neither the row nor the job ever contains one.
  */
 import type { Kysely } from "kysely";
+import { dayMs } from "#base/time-units.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { IdentityTables, MailKind } from "../tables.ts";
 import { sendMailType } from "./send-mail-type.ts";
 
 /** How long we remember what was sent to whom. */
-export const mailRetentionMs = 90 * 24 * 3_600_000;
+export const mailRetentionMs = 90 * dayMs;
 export const mailsTrimmedMax = 256;
 
 export interface NewMail {

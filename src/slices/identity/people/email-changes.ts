@@ -1,5 +1,6 @@
 /** New email addresses. If the school sends email, they must be confirmed first. */
 import type { Kysely } from "kysely";
+import { dayMs } from "#base/time-units.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import { type MailStep, postMail } from "../mail/mails.ts";
 import type { EmailChangesTable, IdentityTables } from "../tables.ts";
@@ -7,8 +8,8 @@ import { searchKey } from "./names.ts";
 import { emailTaken } from "./people.ts";
 
 /** How long a link is valid. */
-export const emailChangeMs = 7 * 24 * 3_600_000;
-const tokenOutlivesMs = 30 * 24 * 3_600_000;
+export const emailChangeMs = 7 * dayMs;
+const tokenOutlivesMs = 30 * dayMs;
 
 /** Asks the new address to confirm. Replaces an earlier change that wasn't confirmed. */
 export async function askAddress(

@@ -3,6 +3,7 @@
  * updates older rows, a few at a time.
  */
 import { cleanLine } from "#base/folding.ts";
+import { dayMs } from "#base/time-units.ts";
 import type { SliceSchedule } from "#kernel/declare/slice-schedule.ts";
 import { type PeopleTable, schedule } from "../tables.ts";
 import { foldEmail, nameKey, searchKey } from "./names.ts";
@@ -16,7 +17,7 @@ export function refoldPeople(): SliceSchedule {
   let after = "";
   return schedule({
     name: "identity.refoldPeople",
-    everyMs: 24 * 3_600_000,
+    everyMs: dayMs,
     async run({ read, write }) {
       const people: Keyed[] = await read((db) =>
         db

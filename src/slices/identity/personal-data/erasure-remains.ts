@@ -1,5 +1,6 @@
 /** What remains of a person after the erasure, and until when. Part of the report. */
 import { z } from "zod";
+import { minuteMs } from "#base/time-units.ts";
 import { auditRetentionMs } from "#kernel/audit/audit.ts";
 import { idempotencyRetentionMs } from "#kernel/audit/idempotency-records.ts";
 import type { Services } from "#kernel/declare/services.ts";
@@ -27,7 +28,7 @@ export const ErasureRemains = z
 export type ErasureRemains = z.output<typeof ErasureRemains>;
 
 /** How long the row still names the person, so that other nodes can clear their outboxes. */
-export const forgetAfterMs = 10 * 60_000;
+export const forgetAfterMs = 10 * minuteMs;
 
 /** For an erasure that ended at this time. */
 export function remainsAfter(

@@ -2,6 +2,7 @@
 
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { dayMs } from "#base/time-units.ts";
 import type { JobType } from "#kernel/declare/job.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
@@ -14,7 +15,7 @@ export const erasureStates = ["counting", "ready", "erasing", "done", "failed"] 
 export type ErasureState = (typeof erasureStates)[number];
 
 /** How long a preview can be confirmed. After that, it has to be repeated. */
-export const erasureConfirmMs = 24 * 3_600_000;
+export const erasureConfirmMs = dayMs;
 
 export const countErasureType: JobType<{ erasureId: string }> = { name: "identity.countErasure" };
 export const erasePersonType: JobType<{ erasureId: string }> = { name: "identity.eraseEverywhere" };

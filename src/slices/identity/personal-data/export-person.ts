@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { dayMs } from "#base/time-units.ts";
 import { denyNotFound, personOf, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { personExported } from "../events.ts";
 import { findPerson } from "../people/people.ts";
@@ -7,7 +8,7 @@ import { idField } from "../schema.ts";
 import { operation } from "../tables.ts";
 
 /** How long the archive can be downloaded. It is created for each download, so no copy is stored. */
-export const exportHoldsMs = 24 * 3_600_000;
+export const exportHoldsMs = dayMs;
 /** Expired permissions deleted with the next one. */
 const endedAtOnce = 100;
 

@@ -2,13 +2,15 @@
  * What each node does for an erasure on its own: deletes emails in its outbox, and leftovers of deleted rows in its
  * files. The row names the person for a few more minutes, so that all running nodes learn of it.
  */
+
+import { dayMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { NodeSchedule } from "#kernel/declare/node-schedule.ts";
 import type { IdentityTables } from "../tables.ts";
 import { knownAsOf, wordsWithin } from "./known-as.ts";
 
 /** By then, everything with an age limit is gone too: other people's idempotency records, events and finished jobs. */
-const trimmedMs = 31 * 24 * 3_600_000;
+const trimmedMs = 31 * dayMs;
 
 export const leaveNoTrace: NodeSchedule = {
   name: "identity.leaveNoTrace",

@@ -6,6 +6,7 @@
 
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { hourMs } from "#base/time-units.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import { withExistingTables } from "#kernel/person/existing-tables.ts";
 import { type MergedShare, type MergeParts, mergePerson } from "#kernel/person/person-merge.ts";
@@ -13,7 +14,7 @@ import { personMerged } from "../events.ts";
 import { type IdentityTables, job } from "../tables.ts";
 import { mergePeopleType, type Share } from "./merges.ts";
 
-const sweepAfterMs = 3_600_000;
+const sweepAfterMs = hourMs;
 /** After these rounds, the later run moves what is left. */
 const roundsMax = 4;
 

@@ -1,11 +1,13 @@
 /** The school's only row, and the token for the first admin. */
+
+import { dayMs } from "#base/time-units.ts";
 import type { Database } from "#engines/store/port.ts";
 import { prepared } from "#kernel/declare/prepared.ts";
 import type { TokenSealer } from "#kernel/declare/services.ts";
 import type { IdentityTables, SchoolTable } from "../tables.ts";
 
 export const schoolId = "school";
-const setUpTokenMs = 7 * 24 * 3_600_000;
+const setUpTokenMs = 7 * dayMs;
 
 const theSchool = prepared<IdentityTables>()((db) =>
   db.selectFrom("school").selectAll().where("id", "=", schoolId),

@@ -3,13 +3,14 @@
  * deleted when answered, so that no answer works twice.
  */
 import type { Kysely } from "kysely";
+import { minuteMs } from "#base/time-units.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { TokenSealer } from "#kernel/declare/services.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { IdentityTables, SignInChallengesTable } from "../tables.ts";
 
 /** Enough time to get your phone and enter a code. */
-export const challengeMs = 10 * 60_000;
+export const challengeMs = 10 * minuteMs;
 const nonceBytes = 32;
 /** Expired challenges deleted with each new one: more than are added. */
 const clearedAtOnceMax = 20;

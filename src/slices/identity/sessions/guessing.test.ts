@@ -1,11 +1,11 @@
 /** Guessing passwords is slow from everywhere, and the owner can still sign in. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { minuteMs } from "#base/time-units.ts";
 import { createAttemptLimiter } from "#kernel/access/limiter.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { type Attempt, beginAttempt, placeOf } from "./guessing.ts";
 
-const minute = 60_000;
 const ada: Attempt = { account: "ada@x", place: "198.51.100.1", deviceId: null, placeIsKnown: false };
 
 /** Makes failing attempts until one is refused. Returns how many were allowed, and the wait. */
@@ -38,9 +38,9 @@ test("one machine on one account: ten in a quarter of an hour", () => {
       limiter,
       times(50, () => ada),
     ),
-    { allowed: 10, retryAfterMs: 15 * minute },
+    { allowed: 10, retryAfterMs: 15 * minuteMs },
   );
-  assert.deepEqual(failUntilLimited(limiter, [ada], 15 * minute), { allowed: 1, retryAfterMs: null });
+  assert.deepEqual(failUntilLimited(limiter, [ada], 15 * minuteMs), { allowed: 1, retryAfterMs: null });
 });
 
 test("one machine over many accounts: three tries on each, and no more than ten a second", () => {

@@ -20,11 +20,11 @@
  */
 
 import { isIPv6 } from "node:net";
-import { dayMs } from "#base/time-units.ts";
+import { dayMs, minuteMs } from "#base/time-units.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { AttemptLimiter } from "#kernel/declare/services.ts";
 
-const windowMs = 15 * 60_000;
+const windowMs = 15 * minuteMs;
 /** Wrong attempts that make a network suspicious. */
 const perNetworkMax = 100;
 const perAccountAndPlaceMax = 10;

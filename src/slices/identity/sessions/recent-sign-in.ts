@@ -1,4 +1,6 @@
 /** A proof that works for every account, with or without a password: its owner has just signed in. */
+
+import { minuteMs } from "#base/time-units.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
@@ -6,7 +8,7 @@ import { personOf } from "#kernel/declare/policy.ts";
 import { findPerson } from "../people/people.ts";
 import type { IdentityTables } from "../tables.ts";
 
-const recentMs = 10 * 60_000;
+const recentMs = 10 * minuteMs;
 
 export const recentSignInRefusals = { sign_in_again: "forbidden" } as const;
 

@@ -4,12 +4,13 @@
  */
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { minuteMs } from "#base/time-units.ts";
 import type { Person } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { denyForbidden, refusalOfDecision } from "#kernel/declare/policy.ts";
 import type { IdentityTables } from "../tables.ts";
 
-export const viewMs = 30 * 60_000;
+export const viewMs = 30 * minuteMs;
 
 export const BegunView = z
   .object({ until: z.int().meta({ description: "When it ends automatically." }) })

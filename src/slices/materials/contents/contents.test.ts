@@ -2,14 +2,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
+import { hourMs } from "#base/time-units.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { buildBareCourse, type Persona } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { buildMaterial, pdfOf, png, sendFile } from "../fixtures.ts";
 import type { Material } from "../schema.ts";
 import { materialsSlice } from "../slice.ts";
-
-const hour = 3_600_000;
 
 eachCourse("the contents of a course", [materialsSlice], (built) => {
   const as = (who: Persona) => ({
@@ -136,7 +135,7 @@ eachCourse("the contents of a course", [materialsSlice], (built) => {
     const byDate = await page("By date", { published: false });
     const dated = await instructor.must<Material>("setMaterialRelease", {
       ...{ materialId: byDate.materialId, version: byDate.version, after: [], groupIds: [] },
-      ...{ publishAt: null, availableFrom: kernel.clock.now() + hour, availableUntil: null },
+      ...{ publishAt: null, availableFrom: kernel.clock.now() + hourMs, availableUntil: null },
     });
     await instructor.must("updateMaterial", {
       ...{ materialId: byDate.materialId, version: dated.version, published: true },
@@ -152,7 +151,7 @@ eachCourse("the contents of a course", [materialsSlice], (built) => {
     await kernel.must(people.instructor.token, "courses.updateModule", {
       ...{ moduleId: hidden.moduleId, version: 1, published: true },
     });
-    kernel.clock.advance(hour);
+    kernel.clock.advance(hourMs);
     const revisions = async ({ materialId }: Material) =>
       (
         await instructor.must<{ items: { access: string }[] }>("listMaterialRevisions", { materialId })
@@ -227,11 +226,16 @@ eachCourse("the contents of a course", [materialsSlice], (built) => {
     const draft = await page("Scheduled", { published: false });
     const { materialId, version } = draft;
     const now = clock.now();
-    const contradiction = { materialId, version, availableFrom: now + 2 * hour, availableUntil: now + hour };
+    const contradiction = {
+      materialId,
+      version,
+      availableFrom: now + 2 * hourMs,
+      availableUntil: now + hourMs,
+    };
     assert.equal(await instructor.refused("setMaterialRelease", contradiction), "invalid_input");
-    await instructor.must("setMaterialRelease", { materialId, version, publishAt: now + hour });
+    await instructor.must("setMaterialRelease", { materialId, version, publishAt: now + hourMs });
     assert.equal(await student.refused("getMaterial", { materialId }), "not_found");
-    clock.advance(hour);
+    clock.advance(hourMs);
     assert.equal((await seenBy("student", draft)).state, "published");
     const before = (await events()).at(-1)?.position ?? 0;
     const told = async () =>

@@ -3,6 +3,7 @@
  * deletes those without a file.
  */
 import type { Kysely } from "kysely";
+import { hourMs, minuteMs } from "#base/time-units.ts";
 import { documentMediaTypes, readerVersion } from "#engines/inspector/port.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { type MaterialsTables, schedule } from "../tables.ts";
@@ -13,11 +14,11 @@ type Db = Kysely<MaterialsTables>;
 
 const atOnceMax = 50;
 /** After this time, the job has failed too often and ended. */
-const waitedMsMax = 6 * 3_600_000;
+const waitedMsMax = 6 * hourMs;
 
 export const keepDocuments = schedule({
   name: "materials.keepDocuments",
-  everyMs: 10 * 60_000,
+  everyMs: 10 * minuteMs,
   async run({ now, read, write }) {
     const unread = await read(unreadFiles);
     const unwanted = await read(unwantedDocuments);

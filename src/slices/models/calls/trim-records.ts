@@ -1,4 +1,6 @@
 /** Deletes old requests and usage, a limited number at a time. */
+
+import { hourMs } from "#base/time-units.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import { forgetSilentDownloads } from "../files/files.ts";
 import { requestRetentionMs, usageRetentionMs } from "../schema.ts";
@@ -9,7 +11,7 @@ const chunkMax = 100;
 
 export const trimRecords = scheduleFor<ModelsTables>()({
   name: "models.trimRecords",
-  everyMs: 3_600_000,
+  everyMs: hourMs,
   async run({ read, write, now }) {
     const firstMonth = monthOf(new Date(now - usageRetentionMs).toISOString());
     const old = await read(async (db) => ({

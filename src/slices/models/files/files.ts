@@ -1,5 +1,6 @@
 /** The model files that the school has chosen, and which of them are in use. */
 import type { Kysely } from "kysely";
+import { minuteMs } from "#base/time-units.ts";
 import { hasMigration } from "#kernel/declare/has-migration.ts";
 import type { Step, Steps } from "#kernel/declare/step.ts";
 import { files } from "../migrations/0003-files.ts";
@@ -54,7 +55,7 @@ export function adapterHolder(id: string): string {
   return `models:${id}`;
 }
 
-const silentMsMax = 10 * 60_000;
+const silentMsMax = 10 * minuteMs;
 
 /** Otherwise a node that has left would be downloading forever. One that is still there reports again. */
 export async function forgetSilentDownloads(

@@ -2,6 +2,8 @@
  * Tests the chat model without being asked: after an upgrade with new trials, when it comes from the node's settings,
  * and when a test was paused because the model didn't answer.
  */
+
+import { hourMs } from "#base/time-units.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Steps } from "#kernel/declare/step.ts";
 import { chatModelInUse, chatServerOf, type Server } from "../servers/servers.ts";
@@ -9,7 +11,7 @@ import type { ModelsTables, ModelTestsTable } from "../tables.ts";
 import { hasTestTables } from "./results.ts";
 import { beginTest, forgetTest, latestTest, needsTest } from "./tests.ts";
 
-const pauseMsMax = 3_600_000;
+const pauseMsMax = hourMs;
 
 export const keepTested = scheduleFor<ModelsTables>()({
   name: "models.keepTested",

@@ -2,6 +2,8 @@
  * Decides what to push, and when. A burst becomes two messages, one soon and one after a pause. Nothing is pushed that
  * was read or emailed, during quiet hours, or beyond the daily budget.
  */
+
+import { minuteMs } from "#base/time-units.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { hasMigration } from "#kernel/declare/has-migration.ts";
 import type { Step } from "#kernel/declare/step.ts";
@@ -16,9 +18,9 @@ import { sendPushJob } from "./send-push.ts";
 /** Someone who has the page open has read it by then. */
 export const pushDelayMs = 5_000;
 /** An email that would go out immediately waits this long for the push, and is only sent if that has failed. */
-export const mailAfterPushMs = 5 * 60_000;
+export const mailAfterPushMs = 5 * minuteMs;
 /** The time between two pushes to one person. */
-export const pushPauseMs = { urgent: 60_000, minor: 10 * 60_000 } as const;
+export const pushPauseMs = { urgent: 60_000, minor: 10 * minuteMs } as const;
 const waitingPerRun = 200;
 const waitingPerStep = 100;
 

@@ -1,4 +1,6 @@
 /** Deletes files that were added but never sent, and old notes of who is writing an answer. */
+
+import { hourMs } from "#base/time-units.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import { answeringMsMax } from "../schema.ts";
 import type { QueriesTables } from "../tables.ts";
@@ -6,7 +8,7 @@ import { queryFiles } from "./attachments.ts";
 
 export const dropUnsent = scheduleFor<QueriesTables>()({
   name: "queries.dropUnsent",
-  everyMs: 3_600_000,
+  everyMs: hourMs,
   async run(run) {
     await run.write(async ({ tx, now }) => {
       await tx

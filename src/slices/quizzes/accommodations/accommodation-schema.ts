@@ -1,5 +1,6 @@
 /** The API's types and limits for accommodations. */
 import { z } from "zod";
+import { minuteMs } from "#base/time-units.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { hasTwoDecimals } from "#slices/assignments/api.ts";
 import { idField } from "#slices/courses/api.ts";
@@ -9,7 +10,7 @@ import { attemptsMax, minutesMax } from "../quiz/settings-schema.ts";
 export const accommodationsMax = 400;
 const timeFactorMax = 10;
 /** The most that a factor and the extra minutes of a course and a quiz can add. */
-export const addedMsMax = (timeFactorMax + 1) * minutesMax * 60_000;
+export const addedMsMax = (timeFactorMax + 1) * minutesMax * minuteMs;
 
 export const accommodationFields = {
   studentId: idField("the student"),

@@ -1,5 +1,6 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { minuteMs } from "#base/time-units.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
@@ -37,7 +38,7 @@ export const addTime = operation({
     const limit = row.time_limit_minutes === null ? null : row.time_limit_minutes + minutes;
     if (limit !== null && limit > minutesMax)
       throw invalidField("minutes", `A time limit can be at most ${minutesMax} minutes. Add fewer.`);
-    const addedMs = minutes * 60_000;
+    const addedMs = minutes * minuteMs;
     const reopened = await withinAssistantLimits({ tx, now, found }, async (reopens) => {
       const quiz = await quizRows.update({ tx, actor, now }, row, {
         time_limit_minutes: limit,

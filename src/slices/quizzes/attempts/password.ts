@@ -1,11 +1,12 @@
 /** The password of a quiz. Guesses are counted per student, because a whole class can share one address. */
 import { hash, timingSafeEqual } from "node:crypto";
+import { minuteMs } from "#base/time-units.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { PrepareContext } from "#kernel/declare/operation.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 
-const guessLimit = { attemptsMax: 10, windowMs: 5 * 60_000 };
+const guessLimit = { attemptsMax: 10, windowMs: 5 * minuteMs };
 
 export const passwordRefusals = { wrong_quiz_password: "invalid_input" } as const;
 

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { minuteMs } from "#base/time-units.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { preparedForRow } from "#kernel/declare/prepared.ts";
 import type { Step } from "#kernel/declare/step.ts";
@@ -18,7 +19,7 @@ type Saved = Pick<
 >;
 
 /** An essay is saved every few seconds. The audit trail only gets an answer's first save in each of these periods. */
-const auditPeriodOf = (at: number) => Math.floor(at / (5 * 60_000));
+const auditPeriodOf = (at: number) => Math.floor(at / (5 * minuteMs));
 
 const save = preparedForRow<QuizzesTables, Saved & { key_scores: string }>()(
   (db, { id, attempt_id, ...columns }) =>

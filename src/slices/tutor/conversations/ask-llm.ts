@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { minuteMs } from "#base/time-units.ts";
 import { histogram } from "#engines/telemetry/measurements.ts";
 import { Refusal, toFailure } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
@@ -37,7 +38,7 @@ export const askLlm = operation({
   summary:
     "Asks the tutor of a course. The answer arrives in pieces: a quotation with its citations, then a chat model's explanation if there is one, and a verdict.",
   kind: "stream",
-  deadlineMs: 10 * 60_000,
+  deadlineMs: 10 * minuteMs,
   input: AskInput,
   pieces: {
     ...answerPieces,

@@ -1,7 +1,7 @@
 /** Rows of conversations: showing them, deleting them, and how long they're kept. */
 
 import type { Kysely } from "kysely";
-import { dayMs } from "#base/time-units.ts";
+import { dayMs, hourMs } from "#base/time-units.ts";
 import type { Database } from "#engines/store/port.ts";
 import { hasMigration } from "#kernel/declare/has-migration.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
@@ -64,7 +64,7 @@ export const conversationRetention = retentionRuleFor<TutorTables>()({
 /** Deletes old conversations, and files that no one asked about. */
 export const forgetConversations = scheduleFor<TutorTables>()({
   name: "tutor.forgetConversations",
-  everyMs: 3_600_000,
+  everyMs: hourMs,
   async run(run) {
     if (!(await run.read(keepsConversations))) return false;
     const findOld = (db: Kysely<TutorTables>) => askedBefore(db, run.now - conversationKeptMs, 1);

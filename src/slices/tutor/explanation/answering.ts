@@ -1,5 +1,6 @@
 /** Runs the part of an answer that needs a chat model. Whatever the model does, the student keeps the quotation. */
 import { present } from "#base/assert.ts";
+import { minuteMs } from "#base/time-units.ts";
 import { ModelFailure } from "#engines/chat/port.ts";
 import type { Pieces, Verdict } from "../pipeline/pieces.ts";
 import { type Ability, defaultSwitches, type SwitchName } from "../pipeline/stage-names.ts";
@@ -18,7 +19,7 @@ export interface Answering {
 }
 
 /** For all calls of one answer, with their time in the queue. It ends before the stream's own deadline. */
-export const modelMsMax = 9 * 60_000;
+export const modelMsMax = 9 * minuteMs;
 
 /** Makes `verdict` provisional, and goes on with the model. If that fails, what it added is retracted. */
 export async function* afterQuotation(

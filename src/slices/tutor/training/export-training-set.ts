@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { hourMs } from "#base/time-units.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { hasRole } from "#kernel/declare/policy.ts";
 import { logDisclosureOutside, logDisclosures } from "#slices/consent/api.ts";
@@ -22,7 +23,7 @@ export const exportTrainingSet = operation({
   summary:
     "Returns the answers that instructors approved, without personal data, for fine-tuning a chat model.",
   kind: "stream",
-  deadlineMs: 3_600_000,
+  deadlineMs: hourMs,
   input: z.strictObject({
     courseId: courseIdField.optional().meta({ description: "Only this course. Default: all." }),
   }),
