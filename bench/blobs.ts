@@ -15,6 +15,7 @@ import { request } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
+import { median } from "./cluster/figures.ts";
 
 const mebibyte = 1024 ** 2;
 const authorization = "Bearer ada";
@@ -196,11 +197,4 @@ function watchMemory(server: ChildProcess): () => number {
 function residentBytes(server: ChildProcess): number {
   const status = readFileSync(`/proc/${server.pid}/status`, "utf8");
   return Number(/^VmRSS:\s*(\d+) kB$/m.exec(status)?.[1]) * 1024;
-}
-
-export function median(values: readonly number[]): number {
-  const sorted = values.toSorted((a, b) => a - b);
-  const middle = sorted.length >> 1;
-  const upper = sorted[middle] ?? Number.NaN;
-  return sorted.length % 2 === 1 ? upper : ((sorted[middle - 1] ?? Number.NaN) + upper) / 2;
 }

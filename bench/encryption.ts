@@ -7,7 +7,8 @@ import { once } from "node:events";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { answerOf, download, median, seconds, upload, writeNoise } from "./blobs.ts";
+import { answerOf, download, seconds, upload, writeNoise } from "./blobs.ts";
+import { median } from "./cluster/figures.ts";
 import type { BenchOptions } from "./run.ts";
 
 const mebibyte = 1024 ** 2;

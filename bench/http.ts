@@ -9,6 +9,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { median } from "./cluster/figures.ts";
 
 const roundMs = 4_000;
 const sampleMs = 1_000;
@@ -104,12 +105,4 @@ export async function load(request: Load, durationMs: number): Promise<Figures> 
     JSON.stringify({ ...request, durationMs }),
   ]);
   return JSON.parse(stdout) as Figures;
-}
-
-function median(values: readonly number[]): number {
-  const sorted = [...values].sort((a, b) => a - b);
-  return (
-    ((sorted[Math.floor((sorted.length - 1) / 2)] ?? 0) + (sorted[Math.ceil((sorted.length - 1) / 2)] ?? 0)) /
-    2
-  );
 }

@@ -11,6 +11,7 @@ import { type Migration, type Store, tablesOf, type WriteTransaction } from "#en
 import { openSqliteStore } from "#engines/store/sqlite/open.ts";
 import { compileMigration } from "#engines/store/sqlite/schema/migration.ts";
 import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
+import { median } from "./cluster/figures.ts";
 
 interface Tables {
   submissions: { id: string; student: string; state: string; text: string; updated_at: number };
@@ -222,11 +223,4 @@ async function measure(contender: Contender, clients: number, durationMs: number
 
 function perSecond(rates: number[]): string {
   return `${Math.round(median(rates)).toLocaleString("en")}/s`;
-}
-
-function median(values: readonly number[]): number {
-  const sorted = [...values].sort((a, b) => a - b);
-  const middle = sorted.length >> 1;
-  const upper = sorted[middle] ?? Number.NaN;
-  return sorted.length % 2 === 1 ? upper : ((sorted[middle - 1] ?? Number.NaN) + upper) / 2;
 }

@@ -4,8 +4,6 @@ import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
 import type { KnownCourse, MadeSchool } from "./seed.ts";
 
-export type Asker = "admin" | "teacher" | "student";
-
 /** One kind of call. `inputs` run one after the other, each as the person it names. */
 export interface Ask {
   readonly operation: string;

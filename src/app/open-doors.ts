@@ -2,10 +2,10 @@
 import { createGrpcDoor, type GrpcDoor } from "#api/grpc/door.ts";
 import { countCall, defaultRateLimits, type RateLimits } from "#api/http/rate-limits.ts";
 import { createHttpDoor, type HttpDoor, type HttpDoorOptions, type TlsPair } from "#api/http/server.ts";
+import { isLoopback } from "#base/loopback.ts";
 import type { Bus } from "#engines/bus/port.ts";
 import { sessionOperations } from "./session-operations.ts";
 import type { Config } from "./settings/config.ts";
-import { isLoopback } from "./settings/exposure.ts";
 import { needsOfRoles } from "./settings/roles.ts";
 import { version } from "./version.ts";
 

@@ -11,3 +11,8 @@ export function canonicalJson(value: unknown): string {
       : field,
   );
 }
+
+/** Whether this is an object with fields, and not null or a list. */
+export function isJsonObject(value: JsonValue | undefined): value is JsonObject {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}

@@ -270,3 +270,8 @@ export const actorAuthenticator: Authenticator = {
     return JSON.parse(claims.sessionId) as Actor;
   },
 };
+
+/** The code that a call failed with, or "done". */
+export function codeOf(result: Result): string {
+  return "failure" in result ? result.failure.code : "done";
+}

@@ -10,7 +10,7 @@ import type { JsonObject } from "#base/json.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { type DayMeans, dayMeaning } from "#kernel/declare/instant-field.ts";
 import { parseInput } from "#kernel/declare/problems.ts";
-import { readInstants } from "#kernel/run/typed-instants.ts";
+import { readInstants, unwrapped } from "#kernel/run/typed-instants.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { buildSchool } from "#slices/identity/fixtures.ts";
@@ -125,11 +125,4 @@ function wholeNumbersIn(schema: z.ZodType): Omit<NumberField, "operation">[] {
       ? [{ within, name, day: dayMeaning(inner) }]
       : wholeNumbersIn(field as z.ZodType);
   });
-}
-
-function unwrapped(schema: z.ZodType): z.ZodType {
-  let bare = schema;
-  while (["optional", "default", "prefault", "nullable"].includes(bare.type))
-    bare = (bare as z.ZodOptional<z.ZodType>).unwrap();
-  return bare;
 }

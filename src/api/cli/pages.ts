@@ -1,5 +1,5 @@
 /** Results with pages: all of them together with `--all`, otherwise a hint on how to continue. */
-import type { JsonObject, JsonValue } from "#base/json.ts";
+import { isJsonObject, type JsonObject, type JsonValue } from "#base/json.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
 
 /** Whether `operation` returns pages. */
@@ -41,13 +41,9 @@ function joined(whole: JsonObject, page: JsonObject): JsonObject {
   for (const [name, value] of Object.entries(page)) {
     const before = whole[name];
     if (Array.isArray(before) && Array.isArray(value)) both[name] = [...before, ...value];
-    else if (isMap(before) && isMap(value)) both[name] = { ...before, ...value };
+    else if (isJsonObject(before) && isJsonObject(value)) both[name] = { ...before, ...value };
     else if (/^(text|csv)$/.test(name) && typeof before === "string") both[name] = before + String(value);
     else both[name] = value;
   }
   return both;
-}
-
-function isMap(value: JsonValue | undefined): value is JsonObject {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

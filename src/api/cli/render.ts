@@ -2,7 +2,7 @@
  * Prints results for people: lists as tables, single things as cards, and readable times. `--json` prints the result
  * unchanged.
  */
-import type { JsonObject, JsonValue } from "#base/json.ts";
+import { isJsonObject, type JsonObject, type JsonValue } from "#base/json.ts";
 import { kebabCase } from "./flags.ts";
 import { instantText } from "./instants.ts";
 
@@ -22,7 +22,7 @@ interface Layout {
 /** `value` as text for a terminal with this many columns. Ends with a line break. */
 export function render(value: JsonValue, columns: number = Number.POSITIVE_INFINITY): string {
   const place = { indent: "", columns, isPart: false };
-  if (isObject(value)) {
+  if (isJsonObject(value)) {
     const { items, nextCursor: _, ...rest } = value;
     if (Array.isArray(items) && Object.keys(rest).length === 0) return list(items, place);
     return card(value, place);
@@ -33,7 +33,7 @@ export function render(value: JsonValue, columns: number = Number.POSITIVE_INFIN
 function list(items: readonly JsonValue[], place: Layout): string {
   const { indent } = place;
   if (items.length === 0) return `${indent}(none)\n`;
-  const objects = items.filter(isObject);
+  const objects = items.filter(isJsonObject);
   if (objects.length < items.length) return items.map((item) => `${indent}${scalar("", item)}\n`).join("");
   return table(objects, place);
 }
@@ -71,7 +71,7 @@ function table(rows: readonly JsonObject[], place: Layout): string {
 function holdsThings(value: JsonValue | undefined): boolean {
   return (
     Array.isArray(value) &&
-    value.some((each) => isObject(each) && Object.keys(each).some((name) => /^id$|Id$/.test(name)))
+    value.some((each) => isJsonObject(each) && Object.keys(each).some((name) => /^id$|Id$/.test(name)))
   );
 }
 
@@ -87,8 +87,8 @@ function card(object: JsonObject, place: Layout): string {
   const labelWidth = Math.max(0, ...entries.map(([name]) => width(title(name))));
   return entries
     .map(([name, value]) => {
-      if (isObject(value)) return `${indent}${title(name)}\n${card(value, inner)}`;
-      if (Array.isArray(value) && value.some(isObject))
+      if (isJsonObject(value)) return `${indent}${title(name)}\n${card(value, inner)}`;
+      if (Array.isArray(value) && value.some(isJsonObject))
         return `${indent}${title(name)}\n${list(value, inner)}`;
       const label = `${indent}${pad(title(name), labelWidth)}  `;
       return `${hanging(label, lineOf(name, value), columns)}\n`;
@@ -136,10 +136,10 @@ function cell(name: string, value: JsonValue): string {
 /** A value in one line: the name of an object, or its most useful fields. */
 export function inLine(name: string, value: JsonValue): string {
   if (Array.isArray(value))
-    return value.some((each) => isObject(each) && nameOf(each) === null)
+    return value.some((each) => isJsonObject(each) && nameOf(each) === null)
       ? String(value.length)
       : value.map((each) => inLine("", each)).join(", ");
-  if (!isObject(value)) return scalar(name, value);
+  if (!isJsonObject(value)) return scalar(name, value);
   return (
     nameOf(value) ??
     Object.entries(value)
@@ -185,10 +185,6 @@ function title(name: string): string {
   // Keys of maps, such as student ids, aren't field names.
   if (!/^[a-zA-Z][a-zA-Z0-9]*$/.test(name)) return name;
   return kebabCase(name).replaceAll("-", " ");
-}
-
-function isObject(value: JsonValue | undefined): value is JsonObject {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 const segmenter = new Intl.Segmenter();

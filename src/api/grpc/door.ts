@@ -13,10 +13,11 @@ import {
   type ServerHttp2Session,
   type ServerHttp2Stream,
 } from "node:http2";
-import { type AddressInfo, BlockList, isIPv6, type Server } from "node:net";
+import type { AddressInfo, Server } from "node:net";
 import { Server as TlsServer } from "node:tls";
 import { present } from "#base/assert.ts";
 import { hangUp, rememberSocket } from "#base/hang-up.ts";
+import { isLoopback } from "#base/loopback.ts";
 import { silenceMsMax, silentConnections } from "../silent-connections.ts";
 import type { GrpcCalls, GrpcCallsOptions } from "./calls.ts";
 
@@ -129,12 +130,4 @@ export function createGrpcDoor(options: GrpcDoorOptions): GrpcDoor {
       stopDraining();
     },
   };
-}
-
-const loopback = new BlockList();
-loopback.addSubnet("127.0.0.0", 8, "ipv4");
-loopback.addAddress("::1", "ipv6");
-
-function isLoopback(host: string): boolean {
-  return host === "localhost" || loopback.check(host, isIPv6(host) ? "ipv6" : "ipv4");
 }

@@ -1,8 +1,8 @@
 /** What a node tells the others about itself: its name and addresses. */
 import { hostname } from "node:os";
+import { isLoopback } from "#base/loopback.ts";
 import type { MemberAbout } from "#raft/configuration.ts";
 import { type Config, ConfigError } from "../settings/config.ts";
-import { isLoopback } from "../settings/exposure.ts";
 
 /** The addresses of this process's doors, or null while they aren't open. */
 export interface Listening {

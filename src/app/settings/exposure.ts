@@ -1,15 +1,5 @@
-/** Who can reach a node: only this machine, or others, which needs encryption. */
-import { BlockList, isIPv6 } from "node:net";
+import { isLoopback } from "#base/loopback.ts";
 import { type Config, ConfigError } from "./config.ts";
-
-const loopback = new BlockList();
-loopback.addSubnet("127.0.0.0", 8, "ipv4");
-loopback.addAddress("::1", "ipv6");
-
-/** Whether only this machine can reach `host`. */
-export function isLoopback(host: string): boolean {
-  return host === "localhost" || loopback.check(host, isIPv6(host) ? "ipv6" : "ipv4");
-}
 
 /** Refuses to start a server that would accept unencrypted passwords from the network. */
 export function refuseClearText(config: Config): void {

@@ -35,11 +35,6 @@ export function tagged(tag: Tag, text: string | undefined): string {
   return text ? `<${tag}>${defused(text)}</${tag}>` : "";
 }
 
-/** Each text in its own tags, numbered from 1. */
-export function numbered(tag: Tag, texts: readonly string[]): string {
-  return texts.map((text, at) => tagged(tag, `[${at + 1}] ${text}`)).join("\n");
-}
-
 const machine = "(?:ai|ai assistant|chatbot|language model|llm|tutor)s?";
 const injection = new RegExp(
   `\\b(?:${[

@@ -18,6 +18,7 @@ import {
   deleteRows,
   isRow,
   type Key,
+  plansOf,
   type Read,
   rewriteAuthors,
   rowsNaming,
@@ -243,10 +244,4 @@ async function countSaying(
     rows += keys.length;
   }
   return rows;
-}
-
-function plansOf({ person }: Slice): (readonly [string, Plan])[] {
-  return Object.entries(person.tables).flatMap(([table, plan]) =>
-    plan === "nobody" ? [] : [[table, plan] as const],
-  );
 }

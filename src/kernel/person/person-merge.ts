@@ -9,7 +9,7 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { AccountMerge, PersonTableSpec } from "../declare/person-life.ts";
 import type { Slice } from "../declare/slice.ts";
 import type { Steps } from "../declare/step.ts";
-import { isRow, type Key, type Read, rowsNaming } from "./person-rows.ts";
+import { isRow, type Key, plansOf, type Read, rowsNaming } from "./person-rows.ts";
 import { erasePrivateRows, findPrivateRows } from "./private-rows.ts";
 
 /**
@@ -179,10 +179,4 @@ function titleOf({ person }: Slice, { shown }: Plan): string | null {
   if (shown === undefined || typeof shown === "string") return shown ?? null;
   if ("never" in shown) return null;
   return person.sections.find(({ name }) => name === shown.by)?.title ?? null;
-}
-
-function plansOf({ person }: Slice): (readonly [string, Plan])[] {
-  return Object.entries(person.tables).flatMap(([table, plan]) =>
-    plan === "nobody" ? [] : [[table, plan] as const],
-  );
 }

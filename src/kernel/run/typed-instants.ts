@@ -103,7 +103,8 @@ async function instantOf(text: string, { day, timeZone, path }: Reading): Promis
   }
 }
 
-function unwrapped(schema: z.ZodType): z.ZodType {
+/** The schema inside `optional`, `default` and `nullable`. */
+export function unwrapped(schema: z.ZodType): z.ZodType {
   let bare = schema;
   while (["optional", "default", "prefault", "nullable"].includes(bare.type))
     bare = (bare as z.ZodOptional<z.ZodType>).unwrap();

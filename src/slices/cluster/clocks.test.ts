@@ -12,8 +12,8 @@ function off(...aheadMs: readonly number[]): readonly number[] | null {
 test("the clock that most others differ from is the wrong one, this node's own too", () => {
   assert.deepEqual(off(0, 300, -900), [0, 0, 0]);
   assert.deepEqual(off(0, hourMs, 40), [0, hourMs - 40, 0]);
-  assert.deepEqual(off(0, hourMs, hourMs + 50), [-hour, 0, 0]);
-  assert.deepEqual(off(0, -hour, 5, 10, hourMs), [0, -hour - 5, 0, 0, hourMs - 5]);
+  assert.deepEqual(off(0, hourMs, hourMs + 50), [-hourMs, 0, 0]);
+  assert.deepEqual(off(0, -hourMs, 5, 10, hourMs), [0, -hourMs - 5, 0, 0, hourMs - 5]);
 });
 
 test("where most do not agree, nobody can tell which is wrong", () => {
@@ -21,7 +21,7 @@ test("where most do not agree, nobody can tell which is wrong", () => {
   assert.equal(off(0, hourMs, 2 * hourMs), null);
   assert.equal(off(0, 10, hourMs, hourMs), null);
   assert.equal(judgeClocks([]).offMs, null);
-  const [one, other] = [0, hour].map((aheadMs, index) => ({ nodeId: `n${index}`, aheadMs, marginMs: 0 }));
+  const [one, other] = [0, hourMs].map((aheadMs, index) => ({ nodeId: `n${index}`, aheadMs, marginMs: 0 }));
   assert(one !== undefined && other !== undefined);
   assert.equal(judgeClocks([one, other]).apartMs, hourMs);
 });

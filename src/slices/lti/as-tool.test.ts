@@ -6,7 +6,7 @@ import type { JsonObject } from "#base/json.ts";
 import { minuteMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
-import type { Result } from "#kernel/testing.ts";
+import { codeOf } from "#kernel/testing.ts";
 import type { SsoTables } from "../sso/tables.ts";
 import { launchMessage, platformAt } from "./fixtures.ts";
 import { claim, messageType, scope } from "./protocol/claims.ts";
@@ -19,7 +19,6 @@ interface SignedIn {
   readonly session: { readonly scope: string };
 }
 
-const codeOf = (result: Result) => ("failure" in result ? result.failure.code : "done");
 const asInstructor = { sub: "instructor-1", [claim.roles]: ["Instructor"] };
 let platforms = 0;
 

@@ -5,8 +5,9 @@ import { after, test } from "node:test";
 import { SignJWT, UnsecuredJWT } from "jose";
 import type { JsonObject } from "#base/json.ts";
 import { hourMs } from "#base/time-units.ts";
+import { codeOf } from "#kernel/testing.ts";
 import { clientSecret, openOauthProvider, type Tampering } from "./testing/oauth-provider.ts";
-import { codeOf, openSsoSchool, publicUrl } from "./testing/school.ts";
+import { openSsoSchool, publicUrl } from "./testing/school.ts";
 
 const school = await openSsoSchool({ after });
 const [honest, hostile] = [await openOauthProvider({ after }), await openOauthProvider({ after })];

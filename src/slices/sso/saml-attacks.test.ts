@@ -3,8 +3,9 @@ import assert from "node:assert/strict";
 import { X509Certificate } from "node:crypto";
 import { after, test } from "node:test";
 import { createSamlKey } from "#engines/sign-in/saml-metadata.ts";
+import { codeOf } from "#kernel/testing.ts";
 import { encrypted, type Forge, openSamlProvider } from "./testing/saml-provider.ts";
-import { codeOf, openSsoSchool, publicUrl } from "./testing/school.ts";
+import { openSsoSchool, publicUrl } from "./testing/school.ts";
 
 const school = await openSsoSchool({ after });
 const idp = await openSamlProvider();

@@ -5,9 +5,10 @@ import { Secret, TOTP } from "otpauth";
 import type { JsonObject } from "#base/json.ts";
 import { hourMs } from "#base/time-units.ts";
 import { eachEngine, onSqlite, type TestEngine } from "#engines/store/testing/each-engine.ts";
+import { codeOf } from "#kernel/testing.ts";
 import { fixturePassword } from "#slices/identity/fixtures.ts";
 import { openOauthProvider } from "./testing/oauth-provider.ts";
-import { type Begun, codeOf, openSsoSchool } from "./testing/school.ts";
+import { type Begun, openSsoSchool } from "./testing/school.ts";
 
 const domains = ["lindenhof.example"];
 const roleRules = [

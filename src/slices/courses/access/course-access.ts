@@ -9,6 +9,7 @@ import {
   type Denial,
   denyForbidden,
   denyNotFound,
+  isAdministration,
 } from "#kernel/declare/policy.ts";
 import type { CourseRole } from "../schema.ts";
 
@@ -136,5 +137,5 @@ export function scopeTeaches(actor: Actor): boolean {
 
 /** Whether `actor` sees all drafts of the school. */
 export function seesDrafts(actor: Actor): boolean {
-  return actor.kind === "system" || (actor.kind === "person" && actor.roles.includes("admin"));
+  return isAdministration(actor);
 }

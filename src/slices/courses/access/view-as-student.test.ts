@@ -4,14 +4,12 @@ import { test } from "node:test";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { readOnlyView } from "#kernel/access/view.ts";
 import { migrationsOf } from "#kernel/tables.ts";
-import { openTestKernel, type Result } from "#kernel/testing.ts";
+import { codeOf, openTestKernel } from "#kernel/testing.ts";
 import { createAuthenticator } from "../../identity/api.ts";
 import { buildSchool } from "../../identity/fixtures.ts";
 import { identitySlice } from "../../identity/slice.ts";
 import { coursesTaughtBy } from "../api.ts";
 import { coursesSlice } from "../slice.ts";
-
-const codeOf = (result: Result) => ("failure" in result ? result.failure.code : "done");
 
 eachEngine("looking at a course as its student", (engine) => {
   test("only that course is shown, reading only, and only while one teaches it", async (t) => {

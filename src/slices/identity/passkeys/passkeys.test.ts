@@ -6,13 +6,12 @@ import { createHash, generateKeyPairSync, randomUUID, sign } from "node:crypto";
 import { test } from "node:test";
 import { isoCBOR } from "@simplewebauthn/server/helpers";
 import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
-import type { Result } from "#kernel/testing.ts";
+import { codeOf } from "#kernel/testing.ts";
 import { type BuiltPerson, fixturePassword } from "../fixtures.ts";
 import { openSchool, type TestSchool } from "../testing.ts";
 import { relyingPartyOf } from "./relying-party.ts";
 
 const publicUrl = "https://school.example";
-const codeOf = (result: Result) => ("failure" in result ? result.failure.code : "done");
 const base64url = (bytes: Uint8Array) => Buffer.from(bytes).toString("base64url");
 const sha256 = (bytes: string | Uint8Array) => createHash("sha256").update(bytes).digest();
 

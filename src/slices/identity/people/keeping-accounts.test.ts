@@ -3,12 +3,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Secret, TOTP } from "otpauth";
 import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
+import { codeOf } from "#kernel/testing.ts";
 import { type BuiltPerson, fixturePassword } from "../fixtures.ts";
 import { noteLastUseEveryMs } from "../sessions/note-last-use.ts";
 import { openSchool, type TestSchool } from "../testing.ts";
-
-const codeOf = (result: Awaited<ReturnType<TestSchool["call"]>>) =>
-  "failure" in result ? result.failure.code : "done";
 
 const signIn = async ({ must }: TestSchool, { email }: BuiltPerson) =>
   (await must<{ token: string }>(null, "identity.signIn", { email, password: fixturePassword })).token;

@@ -2,12 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
+import { codeOf } from "#kernel/testing.ts";
 import { fixturePassword } from "../fixtures.ts";
 import { openSchool, type TestSchool } from "../testing.ts";
 
 const chosen = "nine loud herons";
-const codeOf = (result: Awaited<ReturnType<TestSchool["call"]>>) =>
-  "failure" in result ? result.failure.code : "done";
 
 /** The link in the latest email to `address`, once all emails have been sent. */
 async function linkTo(test: TestSchool, address: string): Promise<string> {

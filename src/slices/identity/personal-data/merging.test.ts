@@ -4,11 +4,9 @@ import { test } from "node:test";
 import { present } from "#base/assert.ts";
 import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
 import { jobPage, requeueJob, withdrawJob } from "#kernel/jobs/job-admin.ts";
+import { codeOf } from "#kernel/testing.ts";
 import { type BuiltPerson, fixturePassword } from "../fixtures.ts";
 import { openSchool, type TestSchool } from "../testing.ts";
-
-const codeOf = (result: Awaited<ReturnType<TestSchool["call"]>>) =>
-  "failure" in result ? result.failure.code : "done";
 
 interface Pair {
   readonly from: BuiltPerson;

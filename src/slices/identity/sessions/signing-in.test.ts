@@ -8,7 +8,7 @@ import { dayMs, hourMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
 import { auditPage } from "#kernel/audit/audit-search.ts";
-import type { Result } from "#kernel/testing.ts";
+import { codeOf } from "#kernel/testing.ts";
 import { setUpToken } from "../api.ts";
 import { buildPerson, fixturePassword } from "../fixtures.ts";
 import { isOutdated } from "../passwords/passwords.ts";
@@ -21,10 +21,6 @@ interface SignedIn {
   readonly session: { readonly id: string; readonly expiresAt: number; readonly endsAt: number };
   readonly token: string;
   readonly deviceToken: string;
-}
-
-function codeOf(result: Result): string {
-  return "failure" in result ? result.failure.code : "done";
 }
 
 function identityOf({ kernel }: TestSchool) {

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { readOnlyView } from "#kernel/access/view.ts";
 import { auditPage } from "#kernel/audit/audit-search.ts";
-import type { Result } from "#kernel/testing.ts";
+import { codeOf } from "#kernel/testing.ts";
 import { openSchool, type TestSchool } from "../testing.ts";
 import { viewMs } from "./views.ts";
 
@@ -18,7 +18,6 @@ interface WhoAmI {
   } | null;
 }
 
-const codeOf = (result: Result) => ("failure" in result ? result.failure.code : "done");
 const whoIs = ({ must }: TestSchool, token: string) => must<WhoAmI>(token, "identity.whoAmI", {});
 
 eachEngine("looking as somebody else", (engine) => {

@@ -7,7 +7,7 @@ import { Secret, TOTP } from "otpauth";
 import { minuteMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
-import type { Result } from "#kernel/testing.ts";
+import { codeOf, type Result } from "#kernel/testing.ts";
 import { type BuiltPerson, fixturePassword } from "../fixtures.ts";
 import { openSchool, type TestSchool } from "../testing.ts";
 
@@ -21,8 +21,6 @@ interface Answer {
   readonly courses: readonly { readonly id: string }[];
   readonly recoveryCodes: string[] | null;
 }
-
-const codeOf = (result: Result) => ("failure" in result ? result.failure.code : "done");
 
 /** The code that the app on someone's phone shows. */
 function app(secret: string, { clock }: TestSchool, driftMs = 0): string {

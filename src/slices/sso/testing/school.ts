@@ -7,7 +7,7 @@ import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
 import type { TestEngine } from "#engines/store/testing/each-engine.ts";
 import { migrationsOf } from "#kernel/tables.ts";
-import { openTestKernel, type Result, type TestKernel } from "#kernel/testing.ts";
+import { codeOf, openTestKernel, type Result, type TestKernel } from "#kernel/testing.ts";
 import { createAuthenticator, type Person } from "#slices/identity/api.ts";
 import { type BuiltSchool, buildSchool } from "#slices/identity/fixtures.ts";
 import { identitySlice } from "#slices/identity/slice.ts";
@@ -36,12 +36,6 @@ export interface Finished {
   readonly challengeToken: string | null;
   readonly emailToProve: string | null;
   readonly proof: string | null;
-}
-
-export type SsoSchool = Awaited<ReturnType<typeof openSsoSchool>>;
-
-export function codeOf(result: Result): string {
-  return "failure" in result ? result.failure.code : "done";
 }
 
 /** On PostgreSQL, one node runs the operations and another gets the callbacks, as behind a load balancer. */
