@@ -17,6 +17,7 @@ const dist = join(web, "dist");
 const stampName = ".built-from";
 /** Rules that pages and server must apply in the same way. They import nothing, so no server code comes with them. */
 export const sharedWithWeb = [
+  "src/base/batches.ts",
   "src/slices/items/item/regions.ts",
   "src/slices/items/item/image-ids.ts",
   "src/slices/tutor/pipeline/whole-answer.ts",

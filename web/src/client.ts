@@ -56,6 +56,11 @@ export class CallError extends Error {
   }
 }
 
+/** Unlike `isDenied`, this is also true for a proxy's own 404 page. */
+export function isNotFound(error: unknown): boolean {
+  return error instanceof CallError && error.status === 404;
+}
+
 /** Whether the school has said that something doesn't exist, or isn't for this person. */
 export function isDenied(error: unknown): boolean {
   // A proxy's own error page has no code.

@@ -1,3 +1,5 @@
+import { Listeners } from "./listeners.ts";
+
 /**
  * The state of the connection, as the last call found it. `moved` means that another node has taken over from the one
  * that served the page.
@@ -5,12 +7,12 @@
 export type Connection = "fine" | "moved" | "busy" | "lost";
 
 let state: Connection = "fine";
-const listeners = new Set<() => void>();
+const listeners = new Listeners();
 
 export function reportConnection(next: Connection): void {
   if (next === state) return;
   state = next;
-  for (const listener of listeners) listener();
+  listeners.notify();
 }
 
 export function connection(): Connection {
@@ -18,6 +20,5 @@ export function connection(): Connection {
 }
 
 export function onConnection(listener: () => void): () => void {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
+  return listeners.subscribe(listener);
 }

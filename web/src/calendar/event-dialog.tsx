@@ -5,9 +5,9 @@ import type { ReadOutput } from "../contract.ts";
 import { useCommand } from "../data.ts";
 import { CourseDateField } from "../shared/dates/course-date-field.tsx";
 import { instantOf } from "../shared/dates/course-time.ts";
-import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Checkbox, Select } from "../ui/forms/choices.tsx";
+import { DialogActions } from "../ui/forms/dialog-actions.tsx";
 import { TextField } from "../ui/forms/fields.tsx";
 import { Form } from "../ui/forms/form.tsx";
 import { NumberField } from "../ui/forms/number-field.tsx";
@@ -139,12 +139,7 @@ function EventForm({ courses, item, day, onClose }: EventDialogProps) {
             maxLength={4_000}
             defaultValue={item?.note ?? ""}
           />
-          <div className="dialog-actions">
-            <Button onPress={onClose}>{text("cancel")}</Button>
-            <Button type="submit" look="primary" isPending={isPending}>
-              {text("save")}
-            </Button>
-          </div>
+          <DialogActions isPending={isPending} onCancel={onClose} />
         </>
       )}
     </Form>

@@ -2,6 +2,7 @@
 import { Link, useParams } from "@tanstack/react-router";
 import { useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
+import { Breadcrumbs } from "../ui/breadcrumbs.tsx";
 import { PageHead } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import "./consent.css";
@@ -33,13 +34,7 @@ function PrivacyView({ privacy }: { readonly privacy: Privacy }) {
     <>
       <PageHead
         title={isOwn ? text("privacy.title") : text("privacy.titleOf", { name: person.name })}
-        path={
-          <nav aria-label={text("path")}>
-            <ol className="crumbs">
-              <li>{parent}</li>
-            </ol>
-          </nav>
-        }
+        path={<Breadcrumbs>{parent}</Breadcrumbs>}
         lead={<p className="soft">{text(isOwn ? "privacy.lead" : "privacy.leadOf")}</p>}
       />
       <ChoicesSection privacy={privacy} />

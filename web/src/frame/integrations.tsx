@@ -1,6 +1,7 @@
 /** The admin pages that connect the school to other systems. Features add theirs under `integrations` in `feature.ts`. */
 import { Link, Navigate, Outlet, useLocation } from "@tanstack/react-router";
 import { integrationPages } from "../features.ts";
+import { Breadcrumbs } from "../ui/breadcrumbs.tsx";
 import { PageHead } from "../ui/pieces.tsx";
 import { labelOf, useText } from "../ui/text.ts";
 
@@ -11,13 +12,9 @@ export function IntegrationsPage() {
   if (first !== undefined && /^\/integrations\/?$/.test(pathname))
     return <Navigate to={first.path} replace />;
   const path = (
-    <nav aria-label={text("path")}>
-      <ol className="crumbs">
-        <li>
-          <Link to="/school">{text("nav.school")}</Link>
-        </li>
-      </ol>
-    </nav>
+    <Breadcrumbs>
+      <Link to="/school">{text("nav.school")}</Link>
+    </Breadcrumbs>
   );
   return (
     <>

@@ -1,12 +1,13 @@
 /** The grades of a course. Instructors see the gradebook; students see their own grades. */
 import { Link } from "@tanstack/react-router";
-import { useDeferredValue, useState, useSyncExternalStore } from "react";
+import { useDeferredValue, useState } from "react";
 import type { ReadOutput } from "../contract.ts";
 import { usePages, useRead } from "../data.ts";
 import { Loaded, Paged } from "../frame/loaded.tsx";
 import { useCourse } from "../shared/course/course-context.ts";
 import { everyGroup, GroupFilter } from "../shared/course/group-filter.tsx";
 import { IfOpen, useIsOpen } from "../shared/course/if-open.tsx";
+import { useMedia } from "../ui/media.ts";
 import "../progress/progress.css";
 import { Button } from "../ui/button.tsx";
 import { TextField } from "../ui/forms/fields.tsx";
@@ -97,7 +98,7 @@ function Lines({ book }: { readonly book: Book }) {
     ...(group === everyGroup ? {} : { groupId: group }),
   });
   const saver = useCellSaver(courseId);
-  const isNarrow = useNarrow();
+  const isNarrow = useMedia(narrow);
   const isOpenCourse = useIsOpen();
   const [column, setColumn] = useState<Column | null>(null);
   const [open, setOpen] = useState<OpenCell | null>(null);
@@ -152,16 +153,5 @@ function Lines({ book }: { readonly book: Book }) {
   );
 }
 
-const narrow = "(width < 40rem)";
-
 /** On a phone, the table would only have room for two columns. */
-function useNarrow(): boolean {
-  return useSyncExternalStore(
-    (changed) => {
-      const query = matchMedia(narrow);
-      query.addEventListener("change", changed);
-      return () => query.removeEventListener("change", changed);
-    },
-    () => matchMedia(narrow).matches,
-  );
-}
+const narrow = "(width < 40rem)";

@@ -6,9 +6,9 @@ import { useCommand, usePages } from "../data.ts";
 import { Paged } from "../frame/loaded.tsx";
 import { IfOpen } from "../shared/course/if-open.tsx";
 import { PlaceLink } from "../shared/links/place-link.tsx";
-import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Checkbox } from "../ui/forms/choices.tsx";
+import { DialogActions } from "../ui/forms/dialog-actions.tsx";
 import { TextField } from "../ui/forms/fields.tsx";
 import { Form } from "../ui/forms/form.tsx";
 import { NumberField } from "../ui/forms/number-field.tsx";
@@ -102,12 +102,9 @@ export function SetGradeCellDialog({
                 hint={text("onlyInstructors")}
                 maxLength={500}
               />
-              <div className="dialog-actions">
-                <Button onPress={onClose}>{text("cancel")}</Button>
-                <Button type="submit" look="primary" isPending={isPending}>
-                  {text("cell.save")}
-                </Button>
-              </div>
+              <DialogActions isPending={isPending} onCancel={onClose}>
+                {text("cell.save")}
+              </DialogActions>
             </>
           )}
         </Form>

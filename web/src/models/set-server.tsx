@@ -3,9 +3,9 @@ import { useState } from "react";
 import { numberIn } from "../../../src/base/typed-number.ts";
 import type { CommandInput, ReadOutput } from "../contract.ts";
 import { useCommand } from "../data.ts";
-import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Checkbox, Select } from "../ui/forms/choices.tsx";
+import { DialogActions } from "../ui/forms/dialog-actions.tsx";
 import { TextField } from "../ui/forms/fields.tsx";
 import { Form } from "../ui/forms/form.tsx";
 import { NumberField } from "../ui/forms/number-field.tsx";
@@ -214,12 +214,7 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
             ) : (
               <ServerTest key={`${url} ${typed.name}`} server={input} currency={currency} />
             )}
-            <div className="dialog-actions">
-              <Button onPress={onClose}>{text("cancel")}</Button>
-              <Button type="submit" look="primary" isPending={isPending}>
-                {text("save")}
-              </Button>
-            </div>
+            <DialogActions isPending={isPending} onCancel={onClose} />
           </>
         )}
       </Form>

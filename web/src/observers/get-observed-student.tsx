@@ -6,6 +6,7 @@ import type { ReadOutput } from "../contract.ts";
 import { useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
 import { dateTimeIn } from "../shared/dates/course-dates.ts";
+import { Breadcrumbs } from "../ui/breadcrumbs.tsx";
 import "../progress/messages.ts";
 import { Badge, EmptyState, PageHead, relativeText } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
@@ -29,13 +30,9 @@ function ObservedStudent({ observed }: { readonly observed: Observed }) {
       <PageHead
         title={name}
         path={
-          <nav aria-label={text("path")}>
-            <ol className="crumbs">
-              <li>
-                <Link to="/">{text("observed.home")}</Link>
-              </li>
-            </ol>
-          </nav>
+          <Breadcrumbs>
+            <Link to="/">{text("observed.home")}</Link>
+          </Breadcrumbs>
         }
         lead={<p className="soft">{text("observed.lead", { name })}</p>}
         actions={<GuardianLink studentId={observed.student.personId} />}

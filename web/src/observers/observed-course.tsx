@@ -4,6 +4,7 @@ import { useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
 import { StudentGrades } from "../grades/get-student-grades.tsx";
 import { OneProgress } from "../progress/get-course-progress.tsx";
+import { Breadcrumbs } from "../ui/breadcrumbs.tsx";
 import { PageHead } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import "./messages.ts";
@@ -22,18 +23,12 @@ export function ObservedCoursePage() {
             title={course.title}
             documentTitle={`${student.name} · ${course.title}`}
             path={
-              <nav aria-label={text("path")}>
-                <ol className="crumbs">
-                  <li>
-                    <Link to="/">{text("observed.home")}</Link>
-                  </li>
-                  <li>
-                    <Link to="/students/$studentId" params={{ studentId }}>
-                      {student.name}
-                    </Link>
-                  </li>
-                </ol>
-              </nav>
+              <Breadcrumbs>
+                <Link to="/">{text("observed.home")}</Link>
+                <Link to="/students/$studentId" params={{ studentId }}>
+                  {student.name}
+                </Link>
+              </Breadcrumbs>
             }
             lead={
               <p className="soft">

@@ -6,6 +6,7 @@ import { useCommand } from "../data.ts";
 import { refusedField } from "../shared/refused-field.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
+import { DialogActions } from "../ui/forms/dialog-actions.tsx";
 import { TextField } from "../ui/forms/fields.tsx";
 import { Form } from "../ui/forms/form.tsx";
 import { useText } from "../ui/text.ts";
@@ -59,12 +60,9 @@ function RedeemForm({ onClose }: { readonly onClose: () => void }) {
             isRequired
             autoFocus
           />
-          <div className="dialog-actions">
-            <Button onPress={onClose}>{text("cancel")}</Button>
-            <Button type="submit" look="primary" isPending={isPending}>
-              {text("observers.redeem")}
-            </Button>
-          </div>
+          <DialogActions isPending={isPending} onCancel={onClose}>
+            {text("observers.redeem")}
+          </DialogActions>
         </>
       )}
     </Form>

@@ -1,6 +1,7 @@
 /** A list in IndexedDB that all tabs share. Each person only sees their own records. */
 import { createStore, del, delMany, promisifyRequest, set, type UseStore, values } from "idb-keyval";
 import { useSyncExternalStore } from "react";
+import { Listeners } from "../listeners.ts";
 import { deviceOwner, onDeviceChange } from "./device.ts";
 
 export interface DeviceRecord {
@@ -12,7 +13,7 @@ export interface DeviceRecord {
 export class DeviceList<Item extends DeviceRecord> {
   readonly #name: string;
   readonly #store: UseStore;
-  readonly #listeners = new Set<() => void>();
+  readonly #listeners = new Listeners();
   #otherTabs: BroadcastChannel | null = null;
   #items: readonly Item[] = [];
   #loadedFor: string | null = null;
@@ -27,9 +28,9 @@ export class DeviceList<Item extends DeviceRecord> {
   readonly items = (): readonly Item[] => this.#items;
 
   readonly subscribe = (listener: () => void): (() => void) => {
-    this.#listeners.add(listener);
+    const unsubscribe = this.#listeners.subscribe(listener);
     this.#follow();
-    return () => this.#listeners.delete(listener);
+    return unsubscribe;
   };
 
   /** The owner's records. */
@@ -38,7 +39,7 @@ export class DeviceList<Item extends DeviceRecord> {
     this.#loadedFor = owner;
     const all = owner === null ? [] : await values<Item>(this.#store);
     this.#items = all.filter(({ personId }) => personId === deviceOwner());
-    for (const listener of this.#listeners) listener();
+    this.#listeners.notify();
     return this.#items;
   }
 

@@ -3,6 +3,7 @@
  * queued, and the app waits for the network.
  */
 import { connection, onConnection } from "../connection.ts";
+import { Listeners } from "../listeners.ts";
 import { cacheNames } from "../service-worker/storage.ts";
 
 const ownerKey = "lyceum-device-owner";
@@ -11,7 +12,7 @@ export const updatedKey = "lyceum-device-updated";
 
 /** Who this page has found to be signed in. Null while they view the school as someone else, undefined at first. */
 let signedIn: string | null | undefined;
-const listeners = new Set<() => void>();
+const listeners = new Listeners();
 
 export function registerServiceWorker(): Promise<ServiceWorkerRegistration> {
   return navigator.serviceWorker.register("/service-worker.js");
@@ -46,7 +47,7 @@ export function isViewing(): boolean {
 /** Call this before a page is drawn. Pass null for a view as someone else. */
 export function noteSignedIn(personId: string | null): void {
   signedIn = personId;
-  queueMicrotask(announce);
+  queueMicrotask(listeners.notify);
 }
 
 /** Whether the app is working from what it has saved. */
@@ -64,7 +65,7 @@ export async function claimDevice(personId: string): Promise<void> {
     for (const name of earlier === null ? [reads, files] : [reads, files, shared]) await caches.delete(name);
     localStorage.setItem(ownerKey, personId);
   }
-  announce();
+  listeners.notify();
 }
 
 /** Removes all caches except the app's own files, and stops every tab from saving more. */
@@ -75,14 +76,10 @@ export async function releaseDevice(): Promise<void> {
 
 /** Calls `listener` when the owner or the connection changes. Returns a function that stops. */
 export function onDeviceChange(listener: () => void): () => void {
-  listeners.add(listener);
+  const unsubscribe = listeners.subscribe(listener);
   const stop = onConnection(listener);
   return () => {
-    listeners.delete(listener);
+    unsubscribe();
     stop();
   };
-}
-
-function announce(): void {
-  for (const listener of listeners) listener();
 }

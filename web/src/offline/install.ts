@@ -1,5 +1,6 @@
 /** Installing the app. Browsers offer that once, soon after the page has loaded, so this file loads with the frame. */
 import { useSyncExternalStore } from "react";
+import { Listeners } from "../listeners.ts";
 
 /** Only browsers that are based on Chromium have it. */
 interface InstallOffer extends Event {
@@ -7,14 +8,14 @@ interface InstallOffer extends Event {
 }
 
 let offer: InstallOffer | null = null;
-const listeners = new Set<() => void>();
+const listeners = new Listeners();
 
 addEventListener("beforeinstallprompt", (event) => setOffer(event as InstallOffer));
 addEventListener("appinstalled", () => setOffer(null));
 
 /** Opens the browser's own dialog. Null if people have to use the browser's menu. */
 export function useInstall(): (() => void) | null {
-  const current = useSyncExternalStore(subscribe, () => offer);
+  const current = useSyncExternalStore(listeners.subscribe, () => offer);
   // An offer can only be used once.
   return current && (() => void current.prompt().finally(() => setOffer(null)));
 }
@@ -25,10 +26,5 @@ export function isInstalled(): boolean {
 
 function setOffer(next: InstallOffer | null): void {
   offer = next;
-  for (const listener of listeners) listener();
-}
-
-function subscribe(listener: () => void): () => void {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
+  listeners.notify();
 }

@@ -1,6 +1,7 @@
 /** "Keep offline" on a module, with the progress of its download. */
 import { useSyncExternalStore } from "react";
 import { CallError } from "../client.ts";
+import { Listeners } from "../listeners.ts";
 import { Button } from "../ui/button.tsx";
 import { Menu } from "../ui/menu.tsx";
 import { bytesText } from "../ui/pieces.tsx";
@@ -13,13 +14,13 @@ import "./messages.ts";
 
 /** By module. A download continues while people visit other pages. */
 const downloads = new Map<string, { readonly fraction: number; readonly stopping: AbortController }>();
-const listeners = new Set<() => void>();
+const listeners = new Listeners();
 
 export function KeepButton({ module }: { readonly module: ModuleAddress }) {
   const id = keptModuleId(module);
   const { title } = module;
   const kept = useDeviceList(keptModules).find((each) => each.id === id);
-  const download = useSyncExternalStore(subscribe, () => downloads.get(id));
+  const download = useSyncExternalStore(listeners.subscribe, () => downloads.get(id));
   const isOffline = useIsOffline();
   if (!useWorksOffline()) return null;
   if (download !== undefined) {
@@ -53,7 +54,7 @@ async function keep(module: ModuleAddress): Promise<void> {
   const stopping = new AbortController();
   function onProgress(fraction: number) {
     downloads.set(id, { fraction, stopping });
-    announce();
+    listeners.notify();
   }
   onProgress(0);
   try {
@@ -68,14 +69,5 @@ async function keep(module: ModuleAddress): Promise<void> {
     if (!stopping.signal.aborted) toast(text("keep.failed", { title, reason }), undefined, { stays: true });
   }
   downloads.delete(id);
-  announce();
-}
-
-function announce(): void {
-  for (const listener of listeners) listener();
-}
-
-function subscribe(listener: () => void): () => void {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
+  listeners.notify();
 }

@@ -1,6 +1,7 @@
 /** The breadcrumb of pages about questions. */
 import { Link } from "@tanstack/react-router";
 import type { Course } from "../contract.ts";
+import { Breadcrumbs } from "../ui/breadcrumbs.tsx";
 import { useText } from "../ui/text.ts";
 import "./messages.ts";
 
@@ -8,19 +9,13 @@ export function CourseCrumbs({ course }: { readonly course: Course }) {
   const text = useText();
   const params = { courseId: course.courseId };
   return (
-    <nav aria-label={text("path")}>
-      <ol className="crumbs">
-        <li>
-          <Link to="/courses/$courseId" params={params}>
-            {course.title}
-          </Link>
-        </li>
-        <li>
-          <Link to="/courses/$courseId/queries" params={params}>
-            {text("forum.title")}
-          </Link>
-        </li>
-      </ol>
-    </nav>
+    <Breadcrumbs>
+      <Link to="/courses/$courseId" params={params}>
+        {course.title}
+      </Link>
+      <Link to="/courses/$courseId/queries" params={params}>
+        {text("forum.title")}
+      </Link>
+    </Breadcrumbs>
   );
 }

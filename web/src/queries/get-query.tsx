@@ -3,7 +3,7 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { Link, useLocation, useNavigate, useParams, useSearch } from "@tanstack/react-router";
 import { useState } from "react";
-import { CallError } from "../client.ts";
+import { isNotFound } from "../client.ts";
 import type { Course, QueryThread } from "../contract.ts";
 import { readQuery, useRead } from "../data.ts";
 import { UnsentEntries } from "../offline/outbox/entry-list.tsx";
@@ -41,7 +41,7 @@ export function QueryPage() {
   const error = course.error ?? thread.error;
   if (course.data !== undefined && shown !== undefined)
     return <Thread key={queryId} course={course.data} thread={shown} />;
-  if (error instanceof CallError && error.status === 404) return <QueryNotFound courseId={courseId} />;
+  if (isNotFound(error)) return <QueryNotFound courseId={courseId} />;
   if (error === null) return <Skeleton lines={4} />;
   return <ErrorNotice error={error} onRetry={() => void Promise.all([course.refetch(), thread.refetch()])} />;
 }

@@ -10,6 +10,7 @@ import { HiddenByModule } from "../shared/course/hidden-by-module.tsx";
 import { IfOpen, useIsOpen } from "../shared/course/if-open.tsx";
 import { PlaceLink, places } from "../shared/links/place-link.tsx";
 import { Markdown } from "../shared/markdown/markdown.tsx";
+import { Breadcrumbs } from "../ui/breadcrumbs.tsx";
 import { Button } from "../ui/button.tsx";
 import { ErrorNotice, Notice } from "../ui/notice.tsx";
 import { Badge, PageHead, type Tone } from "../ui/pieces.tsx";
@@ -52,13 +53,9 @@ function Details({ one }: { readonly one: Package }) {
       <PageHead
         title={one.title}
         path={
-          <nav aria-label={text("path")}>
-            <ol className="crumbs">
-              <li>
-                <PlaceLink href={places.contents(courseId)}>{text("scorm.content")}</PlaceLink>
-              </li>
-            </ol>
-          </nav>
+          <Breadcrumbs>
+            <PlaceLink href={places.contents(courseId)}>{text("scorm.content")}</PlaceLink>
+          </Breadcrumbs>
         }
         lead={
           <p className="row soft">

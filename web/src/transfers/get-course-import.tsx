@@ -9,6 +9,7 @@ import { AnotherFile, hasEndedEarly, ImportState, ImportView } from "../imports/
 import { useJob } from "../job.tsx";
 import { IfOpen } from "../shared/course/if-open.tsx";
 import { PlaceLink, places } from "../shared/links/place-link.tsx";
+import { Breadcrumbs } from "../ui/breadcrumbs.tsx";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/dialog.tsx";
 import { Checkbox } from "../ui/forms/choices.tsx";
@@ -31,13 +32,9 @@ export function CourseImportPage() {
       <PageHead
         title={text("transfers.importOf", { name: one.data?.title || (one.data?.fileName ?? "…") })}
         path={
-          <nav aria-label={text("path")}>
-            <ol className="crumbs">
-              <li>
-                <PlaceLink href={`/courses/${courseId}/imports`}>{labelOf("course.transfers")}</PlaceLink>
-              </li>
-            </ol>
-          </nav>
+          <Breadcrumbs>
+            <PlaceLink href={`/courses/${courseId}/imports`}>{labelOf("course.transfers")}</PlaceLink>
+          </Breadcrumbs>
         }
       />
       <Loaded of={one}>{(data) => <View one={data} />}</Loaded>

@@ -7,6 +7,7 @@ import { createInstance } from "i18next";
 import { useSyncExternalStore } from "react";
 import { directionOf, isolated } from "../../../src/base/languages.ts";
 import { language } from "../language.ts";
+import { Listeners } from "../listeners.ts";
 import basic from "../messages/en/basic.json";
 
 type PluralFree<Key extends string> =
@@ -27,7 +28,7 @@ const accents = new Map(
   ),
 );
 const i18n = createInstance();
-const listeners = new Set<() => void>();
+const listeners = new Listeners();
 
 /** The locale for `Intl`, as BCP 47: the language, with the region that the browser names for it. */
 export const locale = chosenLocale();
@@ -61,7 +62,7 @@ export function addMessages(english: Catalogue): void {
       true,
       true,
     );
-  for (const listener of listeners) listener();
+  listeners.notify();
 }
 
 /** Fills in `values`. `count` selects the plural form. */
@@ -82,7 +83,7 @@ export function labelOf(key: `${string}.${string}`, values: MessageValues = {}):
 export type Text = typeof text;
 
 export function useText(): Text {
-  useSyncExternalStore(subscribe, () => i18n.store.data);
+  useSyncExternalStore(listeners.subscribe, () => i18n.store.data);
   return text;
 }
 
@@ -109,11 +110,6 @@ function optionsFor(values: MessageValues): Record<string, unknown> {
     typeof value === "number" ? numbers.format(value) : isolated(value, language),
   ]);
   return { ...values, replace: Object.fromEntries(shown) };
-}
-
-function subscribe(listener: () => void): () => void {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
 }
 
 function chosenLocale(): string {

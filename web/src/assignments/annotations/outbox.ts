@@ -7,6 +7,7 @@ import { CallError, commandOnce } from "../../client.ts";
 import type { ReadOutput } from "../../contract.ts";
 import { queryClient } from "../../data.ts";
 import { draftOf, keepField } from "../../drafts.ts";
+import { Listeners } from "../../listeners.ts";
 import { pause, spread } from "../../patience.ts";
 import { askIfSignedOut } from "../../session.ts";
 import type { Annotation } from "./annotation.ts";
@@ -34,12 +35,12 @@ const retryMs = 2_000;
 
 let outbox: Outbox = { changes: [], isWaiting: false };
 let timer: ReturnType<typeof setTimeout> | undefined;
-const listeners = new Set<() => void>();
+const listeners = new Listeners();
 
 /** Also resumes sending what an earlier visit has left. */
 export function useOutbox(): Outbox {
   useEffect(sendSoon, []);
-  return useSyncExternalStore(subscribe, () => outbox);
+  return useSyncExternalStore(listeners.subscribe, () => outbox);
 }
 
 export function enqueue(change: Omit<Change, "refusal">): void {
@@ -57,18 +58,13 @@ export function applyChanges(saved: readonly Annotation[], changes: readonly Cha
   return [...byId.values()];
 }
 
-function subscribe(listener: () => void): () => void {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
-}
-
 function storedChanges(): Change[] {
   return Object.values(draftOf(draft)) as Change[];
 }
 
 function publish(isWaiting = outbox.isWaiting): void {
   outbox = { changes: storedChanges(), isWaiting };
-  for (const listener of listeners) listener();
+  listeners.notify();
 }
 
 function sendSoon(): void {

@@ -1,4 +1,5 @@
 /** The displayed text of a sheet, to convert between places on screen and offsets in the text. */
+import { literalPattern } from "../../shared/literal-pattern.ts";
 
 interface TextRun {
   readonly node: Node;
@@ -76,7 +77,7 @@ export class SheetText {
   /** The first place with these words. Ignores case and spaces, which PDFs leave out between lines. */
   find(words: string): { readonly from: number; readonly to: number } | null {
     const characters = [...words.replaceAll(/\s/g, "")];
-    const pattern = characters.map((each) => each.replace(/[\\^$.*+?()[\]{}|/]/, "\\$&")).join("\\s*");
+    const pattern = characters.map(literalPattern).join("\\s*");
     const match = pattern === "" ? null : new RegExp(pattern, "iu").exec(this.text);
     return match && { from: match.index, to: match.index + match[0].length };
   }

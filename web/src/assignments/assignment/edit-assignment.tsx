@@ -2,6 +2,7 @@
 
 import { useParams, useRouter } from "@tanstack/react-router";
 import { useRef, useState } from "react";
+import { numberIn } from "../../../../src/base/typed-number.ts";
 import type { Assignment, Course, DatesPreview } from "../../contract.ts";
 import { useCommand, useRead } from "../../data.ts";
 import { forgetDraft } from "../../drafts.ts";
@@ -10,7 +11,7 @@ import { isOpen } from "../../shared/course/course-context.ts";
 import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
 import { courseImages } from "../../shared/editor/course-images.ts";
 import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
-import { bestOf, type CriterionDraft, criteriaOf, numberOf } from "../../shared/grading/rubric-draft.ts";
+import { bestOf, type CriterionDraft, criteriaOf } from "../../shared/grading/rubric-draft.ts";
 import { RubricGrid } from "../../shared/grading/rubric-grid.tsx";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -205,7 +206,7 @@ function AssignmentForm({ course: { courseId, timeZone }, current, rubric, onRes
           <fieldset className="setting-section">
             <legend>{text("rubric.title")}</legend>
             {!hasRubric && <p className="faint">{text("rubric.templatesHint")}</p>}
-            <RubricGrid criteria={criteria} onChange={setCriteria} points={numberOf(points)} />
+            <RubricGrid criteria={criteria} onChange={setCriteria} points={numberIn(points)} />
           </fieldset>
           <details ref={moreOptions} className="more-options" onInvalidCapture={showMoreOptions}>
             <summary>{text("assignments.moreOptions")}</summary>

@@ -13,6 +13,7 @@ import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { AskTutor } from "../../tutor/chat/ask-button.tsx";
 import { WorkMode } from "../../tutor/rules/work-mode.tsx";
+import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Badge, PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
@@ -41,16 +42,10 @@ export function AssignmentPage() {
           <PageHead
             title={found.title}
             path={
-              <nav aria-label={text("path")}>
-                <ol className="crumbs">
-                  <li>
-                    <PlaceLink href={`/courses/${courseId}`}>{course.data?.title ?? "…"}</PlaceLink>
-                  </li>
-                  <li>
-                    <PlaceLink href={places.assignments(courseId)}>{text("assignments.title")}</PlaceLink>
-                  </li>
-                </ol>
-              </nav>
+              <Breadcrumbs>
+                <PlaceLink href={`/courses/${courseId}`}>{course.data?.title ?? "…"}</PlaceLink>
+                <PlaceLink href={places.assignments(courseId)}>{text("assignments.title")}</PlaceLink>
+              </Breadcrumbs>
             }
             lead={
               <p className="row soft">

@@ -4,9 +4,9 @@ import { numberIn } from "../../../../src/base/typed-number.ts";
 import type { ReadOutput } from "../../contract.ts";
 import { useCommand, usePages, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
-import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { useText } from "../../ui/text.ts";
@@ -104,12 +104,7 @@ function GradingForm({ courseId, grading, onClose }: GradingFormProps) {
               isRequired
             />
           )}
-          <div className="dialog-actions">
-            <Button onPress={onClose}>{text("cancel")}</Button>
-            <Button type="submit" look="primary" isPending={isPending}>
-              {text("save")}
-            </Button>
-          </div>
+          <DialogActions isPending={isPending} onCancel={onClose} />
         </>
       )}
     </Form>

@@ -1,7 +1,7 @@
 /** The grader: a student's work next to the grading form. */
 import { useParams, useRouter, useSearch } from "@tanstack/react-router";
 import type { KeyboardEvent } from "react";
-import { CallError } from "../../client.ts";
+import { isNotFound } from "../../client.ts";
 import type { SubmissionToGrade, SubmittedWork } from "../../contract.ts";
 import { useRead } from "../../data.ts";
 import { useMe } from "../../frame/me.ts";
@@ -47,8 +47,7 @@ function OneSubmission({ submissionId }: { readonly submissionId: string }) {
   const found = useRead("assignments.getSubmission", { submissionId, filter: "work" });
   const { data } = found;
   const isElsewhere =
-    (found.error instanceof CallError && found.error.status === 404) ||
-    (data !== undefined && data.assignment.assignmentId !== assignmentId);
+    isNotFound(found.error) || (data !== undefined && data.assignment.assignmentId !== assignmentId);
   if (isElsewhere) return <NotHere courseId={courseId} assignmentId={assignmentId} />;
   // Never show the previous student's work while the next one loads.
   if (data === undefined || data.work.submissionId !== submissionId)

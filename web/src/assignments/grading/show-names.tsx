@@ -1,7 +1,7 @@
 /** Ends anonymous grading. The reason stays on record. */
 import { useCommand } from "../../data.ts";
-import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { useText } from "../../ui/text.ts";
@@ -28,12 +28,9 @@ export function ShowNamesDialog({ assignmentId, onClose }: ShowNamesDialogProps)
           <>
             <p>{text("grading.showNamesText")}</p>
             <TextField label={text("reason")} name="reason" maxLength={2_000} isRequired />
-            <div className="dialog-actions">
-              <Button onPress={onClose}>{text("cancel")}</Button>
-              <Button type="submit" look="primary" isPending={isPending}>
-                {text("grading.showNames")}
-              </Button>
-            </div>
+            <DialogActions isPending={isPending} onCancel={onClose}>
+              {text("grading.showNames")}
+            </DialogActions>
           </>
         )}
       </Form>

@@ -4,6 +4,7 @@ import type { SubmissionListLine } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog, Dialog } from "../../ui/dialog.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { useText } from "../../ui/text.ts";
@@ -69,12 +70,9 @@ export function ChosenBar({ assignmentId, chosen, onDone }: ChosenBarProps) {
             <>
               <p>{text("grading.hideText")}</p>
               <TextField label={text("reason")} name="reason" maxLength={2_000} isRequired />
-              <div className="dialog-actions">
-                <Button onPress={() => setOpen(null)}>{text("cancel")}</Button>
-                <Button type="submit" look="primary" isPending={isPending}>
-                  {text("grading.hide")}
-                </Button>
-              </div>
+              <DialogActions isPending={isPending} onCancel={() => setOpen(null)}>
+                {text("grading.hide")}
+              </DialogActions>
             </>
           )}
         </Form>

@@ -4,6 +4,7 @@ import { useCommand } from "../../data.ts";
 import { JobProgress, useJob } from "../../job.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { Notice } from "../../ui/notice.tsx";
@@ -79,12 +80,9 @@ function HideDialog({ assignmentId, releaseId, needsReason, onClose }: HideDialo
           <>
             <p>{text("grading.hideText")}</p>
             <TextField label={text("reason")} name="reason" maxLength={2_000} isRequired={needsReason} />
-            <div className="dialog-actions">
-              <Button onPress={onClose}>{text("cancel")}</Button>
-              <Button type="submit" look="primary" isPending={isPending}>
-                {text("grading.hide")}
-              </Button>
-            </div>
+            <DialogActions isPending={isPending} onCancel={onClose}>
+              {text("grading.hide")}
+            </DialogActions>
           </>
         )}
       </Form>

@@ -19,6 +19,7 @@ import {
 } from "../../shared/grading/rubric-draft.ts";
 import { RubricGrid } from "../../shared/grading/rubric-grid.tsx";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
+import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { DraftLine, useKeptState } from "../../ui/forms/draft.tsx";
@@ -45,18 +46,12 @@ export function RubricPage() {
         title={text("rubric.title")}
         documentTitle={`${text("rubric.title")} · ${title}`}
         path={
-          <nav aria-label={text("path")}>
-            <ol className="crumbs">
-              <li>
-                <PlaceLink href={places.assignment(courseId, assignmentId)}>{title}</PlaceLink>
-              </li>
-              <li>
-                <PlaceLink href={places.submissions(courseId, assignmentId)}>
-                  {text("grading.submissions")}
-                </PlaceLink>
-              </li>
-            </ol>
-          </nav>
+          <Breadcrumbs>
+            <PlaceLink href={places.assignment(courseId, assignmentId)}>{title}</PlaceLink>
+            <PlaceLink href={places.submissions(courseId, assignmentId)}>
+              {text("grading.submissions")}
+            </PlaceLink>
+          </Breadcrumbs>
         }
         lead={<p className="soft">{text("rubric.lead")}</p>}
         actions={isOpenCourse && <Button onPress={() => setCopying(true)}>{text("rubric.copyOpen")}</Button>}

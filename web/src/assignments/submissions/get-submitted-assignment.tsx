@@ -10,6 +10,7 @@ import { GradeWithAi } from "../../proposals/task/open-task.tsx";
 import { isOpen } from "../../shared/course/course-context.ts";
 import { pointsText } from "../../shared/grading/points-text.ts";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
+import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
@@ -81,16 +82,10 @@ export function SubmissionsPage() {
         title={text("grading.submissions")}
         documentTitle={`${text("grading.submissions")} · ${title}`}
         path={
-          <nav aria-label={text("path")}>
-            <ol className="crumbs">
-              <li>
-                <PlaceLink href={places.contents(courseId)}>{course.data?.title ?? "…"}</PlaceLink>
-              </li>
-              <li>
-                <PlaceLink href={places.assignment(courseId, assignmentId)}>{title}</PlaceLink>
-              </li>
-            </ol>
-          </nav>
+          <Breadcrumbs>
+            <PlaceLink href={places.contents(courseId)}>{course.data?.title ?? "…"}</PlaceLink>
+            <PlaceLink href={places.assignment(courseId, assignmentId)}>{title}</PlaceLink>
+          </Breadcrumbs>
         }
         actions={
           <>

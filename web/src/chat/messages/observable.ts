@@ -1,7 +1,9 @@
+import { Listeners } from "../../listeners.ts";
+
 /** A value for `useSyncExternalStore`. */
 export class Observable<Value> {
   #value: Value;
-  readonly #listeners = new Set<() => void>();
+  readonly #listeners = new Listeners();
 
   constructor(value: Value) {
     this.#value = value;
@@ -9,13 +11,10 @@ export class Observable<Value> {
 
   readonly current = (): Value => this.#value;
 
-  readonly subscribe = (listener: () => void): (() => void) => {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  };
+  readonly subscribe = this.#listeners.subscribe;
 
   protected set(value: Value): void {
     this.#value = value;
-    for (const listener of this.#listeners) listener();
+    this.#listeners.notify();
   }
 }

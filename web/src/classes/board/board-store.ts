@@ -1,12 +1,13 @@
 /** The whiteboard as the room has it: read once, and then kept up to date by the room's events. */
 import { read } from "../../client.ts";
+import { Listeners } from "../../listeners.ts";
 import type { BoardChange, Shape } from "../classes.ts";
 
 const retryMs = 3_000;
 
 export class BoardStore {
   readonly #classId: string;
-  readonly #listeners = new Set<() => void>();
+  readonly #listeners = new Listeners();
   #shapes: readonly Shape[] | null = null;
   #revision = 0;
   #isStale = true;
@@ -22,9 +23,9 @@ export class BoardStore {
 
   /** The board only loads once someone looks at it. */
   readonly subscribe = (listener: () => void) => {
-    this.#listeners.add(listener);
+    const unsubscribe = this.#listeners.subscribe(listener);
     void this.#load();
-    return () => void this.#listeners.delete(listener);
+    return unsubscribe;
   };
 
   readonly apply = (change: BoardChange): void => {
@@ -64,6 +65,6 @@ export class BoardStore {
       this.#shapes = [...(this.#shapes ?? []).filter(({ id }) => !changedIds.has(id)), ...shapes];
       this.#revision = revision;
     }
-    for (const listener of this.#listeners) listener();
+    this.#listeners.notify();
   }
 }

@@ -7,6 +7,7 @@ import { lazyPart } from "../../lazy-part.ts";
 import { AccessLink } from "../../shared/access-link.tsx";
 import { IfOpen } from "../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
+import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { Badge, PageHead, Skeleton } from "../../ui/pieces.tsx";
@@ -40,13 +41,9 @@ function ClassDetails({ liveClass }: { readonly liveClass: LiveClass }) {
       <PageHead
         title={title}
         path={
-          <nav aria-label={text("path")}>
-            <ol className="crumbs">
-              <li>
-                <PlaceLink href={classesPath(courseId)}>{text("classes.title")}</PlaceLink>
-              </li>
-            </ol>
-          </nav>
+          <Breadcrumbs>
+            <PlaceLink href={classesPath(courseId)}>{text("classes.title")}</PlaceLink>
+          </Breadcrumbs>
         }
         lead={
           <p className="row soft">

@@ -1,6 +1,6 @@
 /** The announcement's own page, for links from search, notifications, emails and the calendar. */
 import { Link, useParams } from "@tanstack/react-router";
-import { CallError } from "../../client.ts";
+import { isNotFound } from "../../client.ts";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { useCourse } from "../../shared/course/course-context.ts";
@@ -16,7 +16,7 @@ export function AnnouncementPage() {
   const { announcementId = "" } = useParams({ strict: false });
   const announcement = useRead("courses.getAnnouncement", { announcementId });
   const { error } = announcement;
-  const isGone = error instanceof CallError && error.status === 404;
+  const isGone = isNotFound(error);
   return (
     <section className="section" aria-labelledby="announcements">
       <div className="row row-apart">

@@ -1,9 +1,9 @@
 import { useNavigate } from "@tanstack/react-router";
 import { useCommand } from "../../data.ts";
 import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
-import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { useText } from "../../ui/text.ts";
@@ -63,12 +63,9 @@ export function CreateCourseDialog({ isOpen, onClose, term }: CreateCourseDialog
             </div>
             <RichTextField label={text("description")} name="summary" rows={4} maxLength={4000} />
             <Checkbox name="draft">{text("courses.asDraft")}</Checkbox>
-            <div className="dialog-actions">
-              <Button onPress={onClose}>{text("cancel")}</Button>
-              <Button type="submit" look="primary" isPending={isPending}>
-                {text("courses.create")}
-              </Button>
-            </div>
+            <DialogActions isPending={isPending} onCancel={onClose}>
+              {text("courses.create")}
+            </DialogActions>
           </>
         )}
       </Form>

@@ -2,7 +2,7 @@
 
 import { Link, Outlet, useParams } from "@tanstack/react-router";
 import { useState } from "react";
-import { CallError } from "../../client.ts";
+import { isNotFound } from "../../client.ts";
 import { useRead } from "../../data.ts";
 import { CourseContext } from "../../shared/course/course-context.ts";
 import { Button } from "../../ui/button.tsx";
@@ -25,7 +25,7 @@ export function CoursePage() {
         <Outlet />
       </CourseContext>
     );
-  if (error instanceof CallError && error.status === 404) return <CourseNotFound />;
+  if (isNotFound(error)) return <CourseNotFound />;
   return error === null ? (
     <Skeleton lines={4} />
   ) : (

@@ -9,6 +9,7 @@ import { IfOpen, useIsOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog, Dialog } from "../../ui/dialog.tsx";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { Menu } from "../../ui/menu.tsx";
@@ -234,12 +235,7 @@ function GroupDialogs({ groupSetId, groups, open, onClose }: GroupDialogsProps) 
                 isRequired
                 autoFocus
               />
-              <div className="dialog-actions">
-                <Button onPress={onClose}>{text("cancel")}</Button>
-                <Button type="submit" look="primary" isPending={isPending}>
-                  {text("save")}
-                </Button>
-              </div>
+              <DialogActions isPending={isPending} onCancel={onClose} />
             </>
           )}
         </Form>

@@ -4,8 +4,8 @@ import { useCommand } from "../../data.ts";
 import { useCourse } from "../../shared/course/course-context.ts";
 import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
 import { instantOf } from "../../shared/dates/course-time.ts";
-import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
@@ -90,12 +90,9 @@ export function GroupSetForm({ courseId, set: opened, onClose, onSaved }: GroupS
               timeZone={timeZone}
             />
           )}
-          <div className="dialog-actions">
-            <Button onPress={onClose}>{text("cancel")}</Button>
-            <Button type="submit" look="primary" isPending={isPending}>
-              {text(set === null ? "groups.createSet" : "save")}
-            </Button>
-          </div>
+          <DialogActions isPending={isPending} onCancel={onClose}>
+            {text(set === null ? "groups.createSet" : "save")}
+          </DialogActions>
         </>
       )}
     </Form>

@@ -14,6 +14,7 @@ import { instantOf } from "../../shared/dates/course-time.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog, Dialog } from "../../ui/dialog.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
@@ -250,12 +251,9 @@ function LinkForm({ courseId, onClose, onMade }: LinkFormProps) {
             max={5_000}
             step={1}
           />
-          <div className="dialog-actions">
-            <Button onPress={onClose}>{text("cancel")}</Button>
-            <Button type="submit" look="primary" isPending={isPending}>
-              {text("links.make")}
-            </Button>
-          </div>
+          <DialogActions isPending={isPending} onCancel={onClose}>
+            {text("links.make")}
+          </DialogActions>
         </>
       )}
     </Form>

@@ -4,9 +4,9 @@ import { CallError } from "../../client.ts";
 import type { Course, CourseRole } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
 import { refusedField } from "../../shared/refused-field.ts";
-import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { useText } from "../../ui/text.ts";
@@ -73,12 +73,9 @@ function EnrolForm({ course, person, onClose }: Omit<EnrolPersonDialogProps, "is
             onChange={setRole}
           />
           <p className="faint">{text(`people.may.${role}`)}</p>
-          <div className="dialog-actions">
-            <Button onPress={onClose}>{text("cancel")}</Button>
-            <Button type="submit" look="primary" isPending={isPending}>
-              {text(person === null ? "people.add" : "people.changeRole")}
-            </Button>
-          </div>
+          <DialogActions isPending={isPending} onCancel={onClose}>
+            {text(person === null ? "people.add" : "people.changeRole")}
+          </DialogActions>
         </>
       )}
     </Form>

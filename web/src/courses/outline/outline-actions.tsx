@@ -2,8 +2,8 @@
 import { useState } from "react";
 import type { Outline } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
-import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { Menu, type MenuAction } from "../../ui/menu.tsx";
@@ -76,12 +76,7 @@ export function OutlineActions({ outline, section, module }: OutlineActionsProps
                 isRequired
                 autoFocus
               />
-              <div className="dialog-actions">
-                <Button onPress={() => setRenaming(false)}>{text("cancel")}</Button>
-                <Button type="submit" look="primary" isPending={isPending}>
-                  {text("save")}
-                </Button>
-              </div>
+              <DialogActions isPending={isPending} onCancel={() => setRenaming(false)} />
             </>
           )}
         </Form>

@@ -8,6 +8,7 @@ import { SystemPath } from "../../shared/system-path.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog, Dialog } from "../../ui/dialog.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { Menu } from "../../ui/menu.tsx";
@@ -187,12 +188,7 @@ function TermDialog({ edited, onClose }: { readonly edited: Edited; readonly onC
             <Checkbox isSelected={isCurrent} onChange={setCurrent}>
               {text("terms.current")}
             </Checkbox>
-            <div className="dialog-actions">
-              <Button onPress={onClose}>{text("cancel")}</Button>
-              <Button type="submit" look="primary" isPending={isPending}>
-                {text("save")}
-              </Button>
-            </div>
+            <DialogActions isPending={isPending} onCancel={onClose} />
           </>
         )}
       </Form>

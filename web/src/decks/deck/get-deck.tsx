@@ -6,6 +6,7 @@ import { Loaded } from "../../frame/loaded.tsx";
 import { JobProgress, useJob } from "../../job.tsx";
 import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
+import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Icon } from "../../ui/icon.tsx";
@@ -121,16 +122,10 @@ function DeckPath({ courseId }: { readonly courseId: string }) {
   const text = useText();
   const course = useRead("courses.getCourse", { courseId }).data;
   return (
-    <nav aria-label={text("path")}>
-      <ol className="crumbs">
-        <li>
-          <PlaceLink href={`/courses/${courseId}`}>{course?.title ?? "…"}</PlaceLink>
-        </li>
-        <li>
-          <PlaceLink href={`/courses/${courseId}/slides`}>{text("decks.slides")}</PlaceLink>
-        </li>
-      </ol>
-    </nav>
+    <Breadcrumbs>
+      <PlaceLink href={`/courses/${courseId}`}>{course?.title ?? "…"}</PlaceLink>
+      <PlaceLink href={`/courses/${courseId}/slides`}>{text("decks.slides")}</PlaceLink>
+    </Breadcrumbs>
   );
 }
 

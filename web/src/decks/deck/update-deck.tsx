@@ -1,9 +1,9 @@
 /** The title and theme of a deck. */
 import { useState } from "react";
 import { useCommand } from "../../data.ts";
-import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { useText } from "../../ui/text.ts";
@@ -37,12 +37,7 @@ export function DeckSettings({ deck, onClose }: { readonly deck: Deck; readonly 
               value={theme}
               onChange={setTheme}
             />
-            <div className="dialog-actions">
-              <Button onPress={onClose}>{text("cancel")}</Button>
-              <Button type="submit" look="primary" isPending={isPending}>
-                {text("save")}
-              </Button>
-            </div>
+            <DialogActions isPending={isPending} onCancel={onClose} />
           </>
         )}
       </Form>

@@ -6,6 +6,7 @@ import { JobProgress, useJob } from "../../job.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { bytesText } from "../../ui/pieces.tsx";
@@ -58,12 +59,9 @@ export function ExportDialog(props: ExportProps) {
               <Checkbox name="withAnswers" isSelected={withAnswers} onChange={setWithAnswers}>
                 {text("decks.withAnswers")}
               </Checkbox>
-              <div className="dialog-actions">
-                <Button onPress={onClose}>{text("cancel")}</Button>
-                <Button type="submit" look="primary" isPending={isPending}>
-                  {text(isForStudents ? "decks.makeFile" : "decks.download")}
-                </Button>
-              </div>
+              <DialogActions isPending={isPending} onCancel={onClose}>
+                {text(isForStudents ? "decks.makeFile" : "decks.download")}
+              </DialogActions>
             </>
           )}
         </Form>

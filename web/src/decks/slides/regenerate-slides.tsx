@@ -1,8 +1,8 @@
 /** Asks what should be different before slides are written again. */
 import { useCommand } from "../../data.ts";
 import { ModelNotice, useHasChatModel } from "../../models/get-course-model.tsx";
-import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { useText } from "../../ui/text.ts";
@@ -29,12 +29,9 @@ export function RegenerateDialog({ deck: { deckId, courseId }, slideIds, onClose
             <p>{text("decks.regenerateHint")}</p>
             {hasModel && <TextField name="wish" label={text("decks.wish")} maxLength={500} autoFocus />}
             <ModelNotice courseId={courseId} ability="slides" without={text("decks.withoutModel")} />
-            <div className="dialog-actions">
-              <Button onPress={onClose}>{text("cancel")}</Button>
-              <Button type="submit" look="primary" isPending={isPending}>
-                {text("decks.regenerate")}
-              </Button>
-            </div>
+            <DialogActions isPending={isPending} onCancel={onClose}>
+              {text("decks.regenerate")}
+            </DialogActions>
           </>
         )}
       </Form>

@@ -5,6 +5,7 @@ import { Loaded } from "../../frame/loaded.tsx";
 import { AccessLink } from "../../shared/access-link.tsx";
 import { IfOpen } from "../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
+import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { EmptyState, PageHead } from "../../ui/pieces.tsx";
 import { locale, useText } from "../../ui/text.ts";
 import type { Game } from "../game-types.ts";
@@ -29,16 +30,10 @@ function GameDetails({ game }: { readonly game: Game }) {
       <PageHead
         title={game.title}
         path={
-          <nav aria-label={text("path")}>
-            <ol className="crumbs">
-              <li>
-                <PlaceLink href={`/courses/${courseId}`}>{game.courseTitle}</PlaceLink>
-              </li>
-              <li>
-                <PlaceLink href={gamesPath(courseId)}>{text("games.title")}</PlaceLink>
-              </li>
-            </ol>
-          </nav>
+          <Breadcrumbs>
+            <PlaceLink href={`/courses/${courseId}`}>{game.courseTitle}</PlaceLink>
+            <PlaceLink href={gamesPath(courseId)}>{text("games.title")}</PlaceLink>
+          </Breadcrumbs>
         }
         lead={
           <p className="row soft">

@@ -6,6 +6,7 @@ import { CopyField } from "../../shared/copy-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { Notice } from "../../ui/notice.tsx";
@@ -145,12 +146,9 @@ function CreateForm({ onCreated, onCancel }: CreateFormProps) {
             />
           )}
           <Checkbox name="oauthClient">{text("tokens.oauthClient")}</Checkbox>
-          <div className="dialog-actions">
-            <Button onPress={onCancel}>{text("cancel")}</Button>
-            <Button type="submit" look="primary" isPending={isPending}>
-              {text("tokens.create")}
-            </Button>
-          </div>
+          <DialogActions isPending={isPending} onCancel={onCancel}>
+            {text("tokens.create")}
+          </DialogActions>
         </>
       )}
     </Form>

@@ -3,9 +3,9 @@ import { useState } from "react";
 import type { Person, SchoolRole } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
 import { useMe } from "../../frame/me.ts";
-import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { useText } from "../../ui/text.ts";
@@ -89,12 +89,9 @@ function AddForm({ onAdded, onCancel }: AddFormProps) {
               {text("person.byMail")}
             </Checkbox>
           )}
-          <div className="dialog-actions">
-            <Button onPress={onCancel}>{text("cancel")}</Button>
-            <Button type="submit" look="primary" isPending={isPending}>
-              {text("person.add")}
-            </Button>
-          </div>
+          <DialogActions isPending={isPending} onCancel={onCancel}>
+            {text("person.add")}
+          </DialogActions>
         </>
       )}
     </Form>

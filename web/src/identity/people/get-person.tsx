@@ -8,11 +8,13 @@ import { Loaded } from "../../frame/loaded.tsx";
 import { useMe } from "../../frame/me.ts";
 import { PersonLinks } from "../../observers/person-links.tsx";
 import { ExternalId } from "../../rosters/set-external-id.tsx";
+import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Badge, DateTime, PageHead } from "../../ui/pieces.tsx";
 import { type MessageKey, useText } from "../../ui/text.ts";
 import { LinkedAccountsSection } from "../external/list-external-identities.tsx";
 import { PersonDataSection } from "../personal-data/erase-person.tsx";
+import { PersonState } from "./person-state.tsx";
 import "../messages.ts";
 import "./people.css";
 import "./people-messages.ts";
@@ -35,17 +37,13 @@ function PersonView({ person }: { readonly person: PersonDetails }) {
       <PageHead
         title={person.name}
         path={
-          <nav aria-label={text("path")}>
-            <ol className="crumbs">
-              <li>
-                <Link to="/people">{text("person.title")}</Link>
-              </li>
-            </ol>
-          </nav>
+          <Breadcrumbs>
+            <Link to="/people">{text("person.title")}</Link>
+          </Breadcrumbs>
         }
         lead={
           <p>
-            <StateBadge person={person} />
+            <PersonState person={person} />
           </p>
         }
       />
@@ -95,16 +93,6 @@ function PersonView({ person }: { readonly person: PersonDetails }) {
         <PersonDataSection person={person} isMe={person.id === me.person.id} />
       </div>
     </>
-  );
-}
-
-function StateBadge({ person }: { readonly person: PersonDetails }) {
-  const text = useText();
-  if (!person.active) return <Badge tone="danger">{text("person.state.inactive")}</Badge>;
-  return person.hasJoined ? (
-    <Badge tone="good">{text("person.state.joined")}</Badge>
-  ) : (
-    <Badge tone="warm">{text("person.state.invited")}</Badge>
   );
 }
 

@@ -1,5 +1,6 @@
 /** The link back to the list of people. */
 import { Link } from "@tanstack/react-router";
+import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { useText } from "../../ui/text.ts";
 import "./people-messages.ts";
 
@@ -7,17 +8,9 @@ import "./people-messages.ts";
 export function PeoplePath({ isInImports = false }: { readonly isInImports?: boolean }) {
   const text = useText();
   return (
-    <nav aria-label={text("path")}>
-      <ol className="crumbs">
-        <li>
-          <Link to="/people">{text("person.title")}</Link>
-        </li>
-        {isInImports && (
-          <li>
-            <Link to="/people/imports">{text("import.title")}</Link>
-          </li>
-        )}
-      </ol>
-    </nav>
+    <Breadcrumbs>
+      <Link to="/people">{text("person.title")}</Link>
+      {isInImports && <Link to="/people/imports">{text("import.title")}</Link>}
+    </Breadcrumbs>
   );
 }

@@ -5,6 +5,7 @@ import { Menu, type MenuAction } from "../../ui/menu.tsx";
 import { Avatar, Badge, DateTime } from "../../ui/pieces.tsx";
 import { type Column, Table } from "../../ui/table.tsx";
 import { useText } from "../../ui/text.ts";
+import { PersonState } from "./person-state.tsx";
 
 export interface PeopleTableProps {
   readonly people: readonly Person[];
@@ -20,7 +21,7 @@ export function PeopleTable(props: PeopleTableProps) {
   const columns: readonly Column<Person>[] = [
     { title: text("name"), isLead: true, cell: (person) => <NameCell person={person} /> },
     { title: text("person.roles"), cell: (person) => <RolesCell person={person} /> },
-    { title: text("status"), cell: (person) => <StateCell person={person} /> },
+    { title: text("status"), cell: (person) => <PersonState person={person} /> },
     { title: text("person.added"), cell: (person) => <DateTime at={person.addedAt} dateOnly /> },
     {
       title: text("actions"),
@@ -62,16 +63,6 @@ function RolesCell({ person }: { readonly person: Person }) {
         </Badge>
       ))}
     </span>
-  );
-}
-
-function StateCell({ person }: { readonly person: Person }) {
-  const text = useText();
-  if (!person.active) return <Badge tone="danger">{text("person.state.inactive")}</Badge>;
-  return person.hasJoined ? (
-    <Badge tone="good">{text("person.state.joined")}</Badge>
-  ) : (
-    <Badge tone="warm">{text("person.state.invited")}</Badge>
   );
 }
 

@@ -5,6 +5,7 @@ import type { Person } from "../../contract.ts";
 import { usePages, useRead } from "../../data.ts";
 import { Loaded, Paged } from "../../frame/loaded.tsx";
 import { JobProgress, useJob } from "../../job.tsx";
+import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Notice } from "../../ui/notice.tsx";
@@ -35,18 +36,12 @@ export function MergePeoplePage() {
             title={text("merge.title")}
             documentTitle={`${text("merge.title")} · ${one.name}`}
             path={
-              <nav aria-label={text("path")}>
-                <ol className="crumbs">
-                  <li>
-                    <Link to="/people">{text("person.title")}</Link>
-                  </li>
-                  <li>
-                    <Link to="/people/$personId" params={{ personId }}>
-                      {one.name}
-                    </Link>
-                  </li>
-                </ol>
-              </nav>
+              <Breadcrumbs>
+                <Link to="/people">{text("person.title")}</Link>
+                <Link to="/people/$personId" params={{ personId }}>
+                  {one.name}
+                </Link>
+              </Breadcrumbs>
             }
             lead={<p className="soft prose">{text("merge.lead")}</p>}
           />

@@ -1,9 +1,9 @@
 /** Changes the category, tags or difficulty of several questions. */
 import { useState } from "react";
 import { useRead } from "../../data.ts";
-import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
@@ -82,12 +82,9 @@ export function OrganizeDialog({ courseId, items, onDone, onClose }: OrganizeDia
                 ...difficulties.map((each) => ({ value: each, label: text(`bank.difficulty.${each}`) })),
               ]}
             />
-            <div className="dialog-actions">
-              <Button onPress={onClose}>{text("cancel")}</Button>
-              <Button type="submit" look="primary" isPending={isPending}>
-                {text("bank.change", { count: items.length })}
-              </Button>
-            </div>
+            <DialogActions isPending={isPending} onCancel={onClose}>
+              {text("bank.change", { count: items.length })}
+            </DialogActions>
           </>
         )}
       </Form>

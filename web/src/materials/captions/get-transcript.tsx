@@ -5,6 +5,7 @@ import { useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { JobProgress, useJob } from "../../job.tsx";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
+import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
@@ -27,13 +28,9 @@ export function TranscriptPage() {
         title={text("transcript.title")}
         path={
           material.data && (
-            <nav aria-label={text("path")}>
-              <ol className="crumbs">
-                <li>
-                  <PlaceLink href={places.material(courseId, materialId)}>{material.data.title}</PlaceLink>
-                </li>
-              </ol>
-            </nav>
+            <Breadcrumbs>
+              <PlaceLink href={places.material(courseId, materialId)}>{material.data.title}</PlaceLink>
+            </Breadcrumbs>
           )
         }
       />

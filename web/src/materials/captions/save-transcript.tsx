@@ -9,6 +9,7 @@ import { useEditing } from "../../live/editing.ts";
 import { atNode } from "../../nodes.ts";
 import { kindOfMaterial } from "../../shared/files/file-kind.ts";
 import { placeLabel } from "../../shared/links/place-label.ts";
+import { literalPattern } from "../../shared/literal-pattern.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Draft } from "../../ui/forms/draft.tsx";
@@ -69,7 +70,7 @@ function Editor(props: EditorProps) {
   const position = useRef(0);
   const Recording = kindOfMaterial(material) === "video" ? "video" : "audio";
 
-  const pattern = new RegExp(find.replaceAll(/[\\^$.*+?()[\]{}|]/g, "\\$&"), "giu");
+  const pattern = new RegExp(literalPattern(find), "giu");
   const cues = transcript.cues
     .map((cue, at) => ({ ...cue, at, heard: cue.text, text: corrections[at] ?? cue.text }))
     // A cue stays in the list while its mistake is being corrected.

@@ -5,9 +5,9 @@ import { useCommand, useRead } from "../../data.ts";
 import { useCourse } from "../../shared/course/course-context.ts";
 import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
 import { instantOf } from "../../shared/dates/course-time.ts";
-import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
@@ -106,12 +106,7 @@ function ReleaseForm({ material, materials, onClose }: ReleaseFormProps) {
             ))}
           </fieldset>
           <ReleaseGroups courseId={courseId} chosen={groupIds} onChange={setGroupIds} />
-          <div className="dialog-actions">
-            <Button onPress={onClose}>{text("cancel")}</Button>
-            <Button type="submit" look="primary" isPending={isPending}>
-              {text("save")}
-            </Button>
-          </div>
+          <DialogActions isPending={isPending} onCancel={onClose} />
         </>
       )}
     </Form>

@@ -2,7 +2,7 @@
 
 import { useLocation, useParams } from "@tanstack/react-router";
 import { useCallback, useEffect, useRef, useState } from "react";
-import { CallError, read } from "../../client.ts";
+import { isNotFound, read } from "../../client.ts";
 import type { Material } from "../../contract.ts";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
@@ -71,10 +71,6 @@ export function MaterialPage() {
       isRevisionGone={isGone}
     />
   );
-}
-
-function isNotFound(error: unknown): boolean {
-  return error instanceof CallError && error.status === 404;
 }
 
 function revisionIn(search: string): number | null {

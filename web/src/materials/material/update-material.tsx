@@ -4,9 +4,9 @@ import type { Material } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
 import { courseImages } from "../../shared/editor/course-images.ts";
 import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
-import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { useText } from "../../ui/text.ts";
@@ -66,12 +66,7 @@ export function UpdateMaterialDialog({ material, onClose }: UpdateMaterialDialog
               <Checkbox name="published" defaultSelected={material.state === "published"}>
                 {text("materials.isPublished")}
               </Checkbox>
-              <div className="dialog-actions">
-                <Button onPress={onClose}>{text("cancel")}</Button>
-                <Button type="submit" look="primary" isPending={isPending}>
-                  {text("save")}
-                </Button>
-              </div>
+              <DialogActions isPending={isPending} onCancel={onClose} />
             </>
           )}
         </Form>

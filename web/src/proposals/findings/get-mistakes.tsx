@@ -14,7 +14,7 @@ import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { Badge, dateTimeText, EmptyState } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { FormDialog } from "../form-dialog.tsx";
+import { FormDialogButton } from "../form-dialog-button.tsx";
 import { StartStep } from "../task/start-step.tsx";
 import { answerPath, inBatches, seenOf, type Task } from "../task/task.ts";
 import { TaskFrame } from "../task/task-frame.tsx";
@@ -144,7 +144,7 @@ function AddFeedback({ task: { taskId }, mistake, id, wording }: MistakeProps) {
     .filter(({ answerId }) => !leftOut.includes(answerId));
   const links = forStudents(mistake).map((each) => text("ai.readAgain", { link: linkTo(each) }));
   return (
-    <FormDialog
+    <FormDialogButton
       title={text("ai.addFeedback")}
       submitLabel={text("ai.addFeedbackTo", { count: chosen.length })}
       draft={`mistake-feedback:${id}`}
@@ -180,7 +180,7 @@ function AddFeedback({ task: { taskId }, mistake, id, wording }: MistakeProps) {
           </Checkbox>
         ))}
       </details>
-    </FormDialog>
+    </FormDialogButton>
   );
 }
 
@@ -191,7 +191,7 @@ function DraftLesson({ task, mistake, id, wording }: MistakeProps) {
   const { courseId } = task;
   const passages = forStudents(mistake).map((each) => `${each.text.replace(/^/gm, "> ")}\n\n${linkTo(each)}`);
   return (
-    <FormDialog
+    <FormDialogButton
       title={text("ai.draftLesson")}
       submitLabel={text("ai.createDraft")}
       draft={`mistake-lesson:${id}`}
@@ -225,6 +225,6 @@ function DraftLesson({ task, mistake, id, wording }: MistakeProps) {
         isRequired
         defaultValue={wording.description}
       />
-    </FormDialog>
+    </FormDialogButton>
   );
 }

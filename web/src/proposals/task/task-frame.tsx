@@ -3,6 +3,7 @@ import { Link, useParams } from "@tanstack/react-router";
 import type { ReactNode } from "react";
 import { useJob } from "../../job.tsx";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
+import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { EmptyState, PageHead, Skeleton } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
@@ -28,11 +29,9 @@ export function TaskFrame({ children }: { readonly children: (task: Task) => Rea
         documentTitle={`${text("ai.title")} · ${task?.title ?? "…"}`}
         lead={<p className="soft">{text("ai.lead")}</p>}
         path={
-          <nav aria-label={text("path")}>
-            <ol className="crumbs">
-              <li>{task === undefined ? "…" : <PlaceLink href={task.path}>{task.title}</PlaceLink>}</li>
-            </ol>
-          </nav>
+          <Breadcrumbs>
+            {task === undefined ? "…" : <PlaceLink href={task.path}>{task.title}</PlaceLink>}
+          </Breadcrumbs>
         }
       />
       <div className="stack">

@@ -2,7 +2,7 @@
 import { useCommand } from "../../data.ts";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { useText } from "../../ui/text.ts";
-import { FormDialog } from "../form-dialog.tsx";
+import { FormDialogButton } from "../form-dialog-button.tsx";
 import type { Task } from "./task.ts";
 
 export function EditNotes({ task }: { readonly task: Task }) {
@@ -10,7 +10,7 @@ export function EditNotes({ task }: { readonly task: Task }) {
   const { run } = useCommand("proposals.updateNotes");
   const { taskId, version } = task;
   return (
-    <FormDialog
+    <FormDialogButton
       title={text("ai.editNotes")}
       submitLabel={text("ai.saveNotes")}
       draft={`proposal-notes:${taskId}`}
@@ -35,6 +35,6 @@ export function EditNotes({ task }: { readonly task: Task }) {
         defaultValue={task.reference}
       />
       <p className="soft">{text("ai.notesEffect")}</p>
-    </FormDialog>
+    </FormDialogButton>
   );
 }

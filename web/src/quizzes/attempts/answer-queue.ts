@@ -3,6 +3,7 @@
  * confirms it. Its sequence is the server's time, so what was written last wins, also across devices.
  */
 import type { ReadOutput } from "../../contract.ts";
+import { Listeners } from "../../listeners.ts";
 
 export type AnsweredQuestion = ReadOutput<"quizzes.getAttempt">["questions"][number];
 export type Answer = Pick<AnsweredQuestion, "position" | "sequence" | "response" | "certainty" | "isFlagged">;
@@ -28,7 +29,7 @@ const retryMs = 1_500;
 
 export class AnswerQueue {
   readonly #parts: QueueParts;
-  readonly #listeners = new Set<() => void>();
+  readonly #listeners = new Listeners();
   readonly #timers = new Map<number, ReturnType<typeof setTimeout>>();
   readonly #sending = new Map<number, Promise<void>>();
   #entries: readonly Entry[] = [];
@@ -42,10 +43,7 @@ export class AnswerQueue {
   /** By position. */
   readonly entries = (): readonly Entry[] => this.#entries;
 
-  readonly subscribe = (listener: () => void): (() => void) => {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  };
+  readonly subscribe = this.#listeners.subscribe;
 
   /** Takes in what the server has, and sends what is newer on this device. */
   adopt(questions: readonly (Answer & Pick<AnsweredQuestion, "result">)[]): void {
@@ -156,6 +154,6 @@ export class AnswerQueue {
 
   #set(entry: Entry): void {
     this.#entries = this.#entries.toSpliced(entry.answer.position, 1, entry);
-    for (const listener of this.#listeners) listener();
+    this.#listeners.notify();
   }
 }

@@ -7,6 +7,7 @@ import { Loaded } from "../../frame/loaded.tsx";
 import { pointsText } from "../../shared/numbers.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
@@ -124,12 +125,9 @@ function StartDialog({
               <p>{text("take.startCloses", { date: dateTimeText(rules.closesAt) })}</p>
             )}
             {needsPassword && <PasswordField autoFocus />}
-            <div className="dialog-actions">
-              <Button onPress={onClose}>{text("cancel")}</Button>
-              <Button type="submit" look="primary" isPending={isPending}>
-                {text("take.start")}
-              </Button>
-            </div>
+            <DialogActions isPending={isPending} onCancel={onClose}>
+              {text("take.start")}
+            </DialogActions>
           </>
         )}
       </Form>

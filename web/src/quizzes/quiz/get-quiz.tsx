@@ -11,6 +11,7 @@ import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { quizPath } from "../../shared/links/quiz-path.ts";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { WorkMode } from "../../tutor/rules/work-mode.tsx";
+import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { attemptsText, timeLimitText } from "../accommodations/rules-text.ts";
@@ -37,16 +38,10 @@ export function QuizPage() {
           <PageHead
             title={quiz.title}
             path={
-              <nav aria-label={text("path")}>
-                <ol className="crumbs">
-                  <li>
-                    <PlaceLink href={`/courses/${courseId}`}>{course?.title ?? "…"}</PlaceLink>
-                  </li>
-                  <li>
-                    <PlaceLink href={`/courses/${courseId}/quizzes`}>{text("quiz.all")}</PlaceLink>
-                  </li>
-                </ol>
-              </nav>
+              <Breadcrumbs>
+                <PlaceLink href={`/courses/${courseId}`}>{course?.title ?? "…"}</PlaceLink>
+                <PlaceLink href={`/courses/${courseId}/quizzes`}>{text("quiz.all")}</PlaceLink>
+              </Breadcrumbs>
             }
             lead={
               <p className="row soft">

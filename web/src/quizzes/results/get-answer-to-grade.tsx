@@ -16,6 +16,7 @@ import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { quizPath } from "../../shared/links/quiz-path.ts";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { imageUrlOf } from "../../shared/markdown/markdown-image.tsx";
+import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { Notice } from "../../ui/notice.tsx";
@@ -70,16 +71,10 @@ export function GraderPage() {
             title={<ItemTitle title={answer.title} />}
             documentTitle={answer.title}
             path={
-              <nav aria-label={text("path")}>
-                <ol className="crumbs">
-                  <li>
-                    <PlaceLink href={path}>{quiz?.title ?? "…"}</PlaceLink>
-                  </li>
-                  <li>
-                    <PlaceLink href={`${path}/grading`}>{text("quiz.tab.grading")}</PlaceLink>
-                  </li>
-                </ol>
-              </nav>
+              <Breadcrumbs>
+                <PlaceLink href={path}>{quiz?.title ?? "…"}</PlaceLink>
+                <PlaceLink href={`${path}/grading`}>{text("quiz.tab.grading")}</PlaceLink>
+              </Breadcrumbs>
             }
             lead={
               <p className="soft">

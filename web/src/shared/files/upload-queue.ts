@@ -5,6 +5,7 @@
 import { useEffect, useRef, useSyncExternalStore } from "react";
 import { DetailedError, defaultOptions, type HttpRequest, type HttpResponse, Upload } from "tus-js-client";
 import { CallError, sessionHeaders } from "../../client.ts";
+import { Listeners } from "../../listeners.ts";
 import { atNode, findNode, hasMoved, originInUse } from "../../nodes.ts";
 import { callPausesMs, spread } from "../../patience.ts";
 import { text } from "../../ui/text.ts";
@@ -52,14 +53,11 @@ interface Job {
 export class UploadQueue {
   #items: readonly UploadItem[] = [];
   readonly #jobs = new Map<string, Job>();
-  readonly #listeners = new Set<() => void>();
+  readonly #listeners = new Listeners();
   finish: Finish = async () => {};
 
   readonly items = () => this.#items;
-  readonly subscribe = (listener: () => void) => {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  };
+  readonly subscribe = this.#listeners.subscribe;
 
   add(files: readonly File[]): void {
     const added = files.map((file) => ({
@@ -229,7 +227,7 @@ export class UploadQueue {
 
   #set(items: readonly UploadItem[]): void {
     this.#items = items;
-    for (const listener of this.#listeners) listener();
+    this.#listeners.notify();
   }
 }
 

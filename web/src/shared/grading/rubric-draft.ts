@@ -1,5 +1,5 @@
 /** A rubric while someone edits it: all fields are text, as typed. */
-import { readNumber } from "../../../../src/base/typed-number.ts";
+import { numberIn } from "../../../../src/base/typed-number.ts";
 import { textRows } from "../../ui/forms/draft.tsx";
 
 export interface LevelDraft {
@@ -46,16 +46,10 @@ export function criteriaOf(kept: unknown): readonly CriterionDraft[] | null {
   return criteria?.every(({ levels }) => levelsOf(levels) !== null) ? criteria : null;
 }
 
-/** Returns NaN for an empty field, and for a number that can be read in two ways. */
-export function numberOf(points: string): number {
-  const read = readNumber(points);
-  return read.kind === "number" ? read.value : Number.NaN;
-}
-
 /** The highest total that the criteria allow, exact to the hundredth. */
 export function bestOf(criteria: readonly CriterionDraft[]): number {
   const hundredths = criteria.reduce((sum, { levels }) => {
-    const best = Math.max(0, ...levels.map(({ points }) => numberOf(points) || 0));
+    const best = Math.max(0, ...levels.map(({ points }) => numberIn(points) || 0));
     return sum + Math.round(best * 100);
   }, 0);
   return hundredths / 100;
@@ -64,6 +58,6 @@ export function bestOf(criteria: readonly CriterionDraft[]): number {
 export function inputOf(criteria: readonly CriterionDraft[]): Criterion[] {
   return criteria.map(({ key: _key, levels, ...criterion }) => ({
     ...criterion,
-    levels: levels.map(({ key: _level, points, ...level }) => ({ ...level, points: numberOf(points) })),
+    levels: levels.map(({ key: _level, points, ...level }) => ({ ...level, points: numberIn(points) })),
   }));
 }

@@ -1,8 +1,9 @@
 /** Edits a rubric as a grid: a row for each criterion, and a cell for each of its levels. */
 import { useState } from "react";
+import { numberIn } from "../../../../src/base/typed-number.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { useText } from "../../ui/text.ts";
-import { type CriterionDraft, type LevelDraft, newLevel, numberOf } from "./rubric-draft.ts";
+import { type CriterionDraft, type LevelDraft, newLevel } from "./rubric-draft.ts";
 import { nextCriterion, rubricFromTemplate, templates } from "./rubric-templates.ts";
 import "./grading-messages.ts";
 import "./rubric-grid.css";
@@ -104,7 +105,7 @@ function CriterionRow({ criterion, number, hasFocus, onChange, onRemove }: Crite
         {levels.map((level, at) => {
           const levelName = text("rubric.level", { number: at + 1 });
           const setLevel = (next: LevelDraft) => setLevels(levels.with(at, next));
-          const problem = numberOf(level.points) >= 0 ? "" : text("rubric.pointsWrong");
+          const problem = numberIn(level.points) >= 0 ? "" : text("rubric.pointsWrong");
           return (
             <div key={level.key} className="rubric-cell">
               <CellFields name={levelName} cell={level} hasFocus={false} onChange={setLevel} />

@@ -2,6 +2,7 @@
 
 import { useLayoutEffect, useRef } from "react";
 import { plainText } from "../../../../src/base/plain-text.ts";
+import { isNotFound } from "../../client.ts";
 import { useRead } from "../../data.ts";
 import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
@@ -11,7 +12,7 @@ import { Skeleton } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { Composer } from "./composer.tsx";
 import { type Opening, showPanel } from "./opening.ts";
-import { type About, isExplaining, isNotFound, type Question, useChatSession } from "./session.ts";
+import { type About, isExplaining, type Question, useChatSession } from "./session.ts";
 import { shownTurns } from "./shown-turns.ts";
 import { TurnView } from "./turn.tsx";
 import { Welcome } from "./welcome.tsx";

@@ -4,8 +4,8 @@ import type { ReadOutput } from "../../contract.ts";
 import { useCommand, usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
 import { useIsOpen } from "../../shared/course/if-open.tsx";
-import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog, Dialog } from "../../ui/dialog.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { Menu } from "../../ui/menu.tsx";
@@ -92,12 +92,9 @@ function Row({
                 isRequired
                 autoFocus
               />
-              <div className="dialog-actions">
-                <Button onPress={close}>{text("cancel")}</Button>
-                <Button type="submit" look="primary" isPending={isPending}>
-                  {text("rename")}
-                </Button>
-              </div>
+              <DialogActions isPending={isPending} onCancel={close}>
+                {text("rename")}
+              </DialogActions>
             </>
           )}
         </Form>

@@ -1,6 +1,7 @@
 /** Whether the tutor's panel is open, and for what. */
 import { useLocation } from "@tanstack/react-router";
 import { useSyncExternalStore } from "react";
+import { Listeners } from "../../listeners.ts";
 
 /** A request to show the panel. Each new one moves the focus there. */
 export interface Opening {
@@ -9,18 +10,13 @@ export interface Opening {
   readonly selection: string;
 }
 
-const listeners = new Set<() => void>();
+const listeners = new Listeners();
 let current: Opening | null = null;
 
 /** Opens the panel. Null closes it. */
 export function showPanel(opening: Opening | null): void {
   current = opening;
-  for (const listener of listeners) listener();
-}
-
-function subscribe(listener: () => void) {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
+  listeners.notify();
 }
 
 /** The Tutor tab has the conversation itself. */
@@ -30,5 +26,5 @@ export function useIsTutorTab(): boolean {
 
 /** The latest request, or null while the panel is closed. */
 export function useOpening(): Opening | null {
-  return useSyncExternalStore(subscribe, () => current);
+  return useSyncExternalStore(listeners.subscribe, () => current);
 }

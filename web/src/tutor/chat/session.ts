@@ -3,10 +3,11 @@
  * keeps arriving while they follow a citation or close the panel.
  */
 import { useSyncExternalStore } from "react";
-import { CallError, stream } from "../../client.ts";
+import { isNotFound, stream } from "../../client.ts";
 import type { ReadOutput, StreamInput, StreamPiece } from "../../contract.ts";
 import { queryClient } from "../../data.ts";
 import { useMe } from "../../frame/me.ts";
+import { Listeners } from "../../listeners.ts";
 import { askIfSignedOut } from "../../session.ts";
 
 export type StoredTurn = ReadOutput<"tutor.getConversation">["turns"][number];
@@ -39,7 +40,7 @@ interface State {
 export class ChatSession {
   readonly #courseId: string;
   readonly #storageKey: string;
-  readonly #listeners = new Set<() => void>();
+  readonly #listeners = new Listeners();
   #state: State;
   #life = new AbortController();
   #previous = Promise.resolve();
@@ -51,10 +52,7 @@ export class ChatSession {
   }
 
   readonly state = () => this.#state;
-  readonly subscribe = (listener: () => void) => {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  };
+  readonly subscribe = this.#listeners.subscribe;
 
   /** Shows an earlier conversation, or a new one for null. */
   open(conversationId: string | null): void {
@@ -133,17 +131,13 @@ export class ChatSession {
     if (change.conversationId === null) sessionStorage.removeItem(this.#storageKey);
     else if (change.conversationId !== undefined)
       sessionStorage.setItem(this.#storageKey, change.conversationId);
-    for (const listener of this.#listeners) listener();
+    this.#listeners.notify();
   }
 }
 
 /** Whether a turn has its quotation, and only waits for a chat model. */
 export function isExplaining({ isRunning, pieces }: LiveTurn): boolean {
   return isRunning && pieces.some(({ provisional }) => provisional !== undefined);
-}
-
-export function isNotFound(error: unknown): boolean {
-  return error instanceof CallError && error.status === 404;
 }
 
 const sessions = new Map<string, ChatSession>();

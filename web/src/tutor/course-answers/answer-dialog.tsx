@@ -4,8 +4,8 @@ import { useState } from "react";
 import { useCommand } from "../../data.ts";
 import { useCourse } from "../../shared/course/course-context.ts";
 import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
-import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { useText } from "../../ui/text.ts";
@@ -63,12 +63,9 @@ export function AnswerDialog({ start, saved, onClose }: AnswerDialogProps) {
               maxLength={4_000}
               isRequired
             />
-            <div className="dialog-actions">
-              <Button onPress={onClose}>{text("cancel")}</Button>
-              <Button type="submit" look="primary" isPending={isPending}>
-                {text(saved ? "save" : "courseAnswers.publish")}
-              </Button>
-            </div>
+            <DialogActions isPending={isPending} onCancel={onClose}>
+              {text(saved ? "save" : "courseAnswers.publish")}
+            </DialogActions>
           </>
         )}
       </Form>

@@ -5,6 +5,7 @@ import { useCommand } from "../../data.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
@@ -58,12 +59,7 @@ function ModeForm({ courseId, work, onClose }: ChangeProps & { readonly onClose:
             {text(`workMode.hint.${mode}`)}
           </p>
           {mode === "closed_book" && <Notice tone="warm">{text("workMode.closedWarning")}</Notice>}
-          <div className="dialog-actions">
-            <Button onPress={onClose}>{text("cancel")}</Button>
-            <Button type="submit" look="primary" isPending={isPending}>
-              {text("save")}
-            </Button>
-          </div>
+          <DialogActions isPending={isPending} onCancel={onClose} />
         </>
       )}
     </Form>

@@ -3,6 +3,7 @@ import { Link } from "@tanstack/react-router";
 import type { ReadOutput } from "../../contract.ts";
 import { useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
@@ -20,13 +21,9 @@ export function SchoolRulesPage() {
       <PageHead
         title={text("tutorRules.title")}
         path={
-          <nav aria-label={text("path")}>
-            <ol className="crumbs">
-              <li>
-                <Link to="/school">{text("nav.school")}</Link>
-              </li>
-            </ol>
-          </nav>
+          <Breadcrumbs>
+            <Link to="/school">{text("nav.school")}</Link>
+          </Breadcrumbs>
         }
       />
       <Loaded of={rules}>

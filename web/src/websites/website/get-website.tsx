@@ -7,6 +7,7 @@ import { Loaded } from "../../frame/loaded.tsx";
 import { atNode } from "../../nodes.ts";
 import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
+import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Menu, type MenuAction } from "../../ui/menu.tsx";
@@ -51,15 +52,11 @@ function WebsiteView({ website }: { readonly website: Website }) {
         title={<bdi>{website.title}</bdi>}
         documentTitle={website.title}
         path={
-          <nav aria-label={text("path")}>
-            <ol className="crumbs">
-              <li>
-                <PlaceLink href={websitesPath(courseId)}>
-                  {text(courseId === null ? "websites.library" : "websites.all")}
-                </PlaceLink>
-              </li>
-            </ol>
-          </nav>
+          <Breadcrumbs>
+            <PlaceLink href={websitesPath(courseId)}>
+              {text(courseId === null ? "websites.library" : "websites.all")}
+            </PlaceLink>
+          </Breadcrumbs>
         }
         lead={
           <>

@@ -2,18 +2,17 @@
 import { type ReactNode, useState } from "react";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
+import { DialogActions } from "../ui/forms/dialog-actions.tsx";
 import { Form, type FormProps } from "../ui/forms/form.tsx";
-import { useText } from "../ui/text.ts";
 
-interface FormDialogProps extends Omit<FormProps, "children"> {
+interface FormDialogButtonProps extends Omit<FormProps, "children"> {
   /** Of the button and the dialog. */
   readonly title: string;
   readonly submitLabel: string;
   readonly children: ReactNode;
 }
 
-export function FormDialog({ title, submitLabel, children, onSubmit, ...form }: FormDialogProps) {
-  const text = useText();
+export function FormDialogButton({ title, submitLabel, children, onSubmit, ...form }: FormDialogButtonProps) {
   const [isOpen, setOpen] = useState(false);
   const close = () => setOpen(false);
   return (
@@ -24,12 +23,9 @@ export function FormDialog({ title, submitLabel, children, onSubmit, ...form }: 
           {({ isPending }) => (
             <>
               {children}
-              <div className="dialog-actions">
-                <Button onPress={close}>{text("cancel")}</Button>
-                <Button type="submit" look="primary" isPending={isPending}>
-                  {submitLabel}
-                </Button>
-              </div>
+              <DialogActions isPending={isPending} onCancel={close}>
+                {submitLabel}
+              </DialogActions>
             </>
           )}
         </Form>
