@@ -1,6 +1,6 @@
 /** The help for a node's commands: what they do, their options, and the settings. */
 import type { Takes } from "./command-line.ts";
-import { settings } from "./settings/config.ts";
+import { settings } from "./settings/settings.ts";
 
 export interface HelpedCommand {
   readonly name: string;

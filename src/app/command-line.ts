@@ -8,8 +8,8 @@ import {
   dataFolderOf,
   folderFileName,
   type SettingsFile,
-  settings,
 } from "./settings/config.ts";
+import { settings } from "./settings/settings.ts";
 
 /** What a command accepts in addition to the settings. */
 export interface Takes {

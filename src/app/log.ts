@@ -2,7 +2,7 @@
 import { pino } from "pino";
 import { currentIds } from "#engines/telemetry/spans.ts";
 import type { Log } from "#kernel/declare/log.ts";
-import type { LogLevel } from "./settings/config.ts";
+import type { LogLevel } from "./settings/settings.ts";
 
 /** Writes lines immediately, so that the last one before a crash isn't lost. There are few of them. */
 export function createLog(level: LogLevel): Log {

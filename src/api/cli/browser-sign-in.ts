@@ -9,7 +9,8 @@ import { z } from "zod";
 import { minuteMs } from "#base/time-units.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import { failureOf } from "./failure.ts";
-import { type CommonOptions, keepSession, openRun, type RunParts } from "./run-operation.ts";
+import { type CommonOptions, openRun, type RunParts } from "./run.ts";
+import { keepSession } from "./sessions.ts";
 import type { Terminal } from "./terminal.ts";
 
 const clientId = "lyceum-cli";

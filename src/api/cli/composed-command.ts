@@ -12,7 +12,8 @@ import { callOperation, requestOperation } from "./client.ts";
 import { usage } from "./failure.ts";
 import { showStream, viewFor } from "./live-view.ts";
 import { render } from "./render.ts";
-import { type CommonOptions, callWithFile, openRun, type RunParts } from "./run-operation.ts";
+import { type CommonOptions, openRun, type RunParts } from "./run.ts";
+import { callWithFile } from "./run-operation.ts";
 import { columnsOf, type Terminal } from "./terminal.ts";
 
 export interface ComposedCommand {

@@ -11,7 +11,8 @@ import { addComposed, type ComposedCommand } from "./composed-command.ts";
 import { CliFailure, usageExit } from "./failure.ts";
 import { type Flag, flagsOf, helpOf, placeholderOf } from "./flags.ts";
 import { isPaged } from "./pages.ts";
-import { type CommonOptions, type RunParts, runOperation, useProfile } from "./run-operation.ts";
+import { type CommonOptions, type RunParts, useProfile } from "./run.ts";
+import { runOperation } from "./run-operation.ts";
 import { watchOf } from "./waiting.ts";
 
 /** Short names for the most common operations. */

@@ -28,6 +28,7 @@ import {
   type WireMethod,
   type WireService,
 } from "./wire-model.ts";
+import { boundsOf, defOf, descriptionOf, nounIdOf, unwrap } from "./zod-schemas.ts";
 
 /** The contract of all operations in `registry`, in order. */
 export function deriveContract(registry: Registry): WireContract {
@@ -392,72 +393,6 @@ class Derivation {
     else this.#nounEnums.set(id, made);
     return { kind: "enum", enum: made };
   }
-}
-
-interface Unwrapped {
-  readonly inner: z.core.$ZodType;
-  readonly absence: "never" | "left out" | "null";
-  /** The field can be missing or null, with different meanings. */
-  readonly both: boolean;
-}
-
-/** Removes `optional`, `nullable` and `default` from a schema. */
-function unwrap(schema: z.core.$ZodType): Unwrapped {
-  let inner = schema;
-  let optional = false;
-  let nullable = false;
-  for (;;) {
-    const def = defOf(inner);
-    if (def.type === "optional") optional = true;
-    else if (def.type === "nullable") nullable = true;
-    else if (def.type === "default" || def.type === "prefault") {
-      // A list that is empty by default doesn't need to be missing.
-      optional ||= !(Array.isArray(def.defaultValue) && def.defaultValue.length === 0);
-    } else if (def.type !== "readonly" && def.type !== "nonoptional") break;
-    inner = def.innerType;
-  }
-  return { inner, absence: optional ? "left out" : nullable ? "null" : "never", both: optional && nullable };
-}
-
-/** The definition of a schema, with the types of all kinds in Zod. */
-function defOf(schema: z.core.$ZodType): z.core.$ZodTypes["_zod"]["def"] {
-  return (schema as z.core.$ZodTypes)._zod.def;
-}
-
-function metaOf(schema: z.core.$ZodType): z.core.GlobalMeta {
-  return (schema as z.ZodType).meta() ?? {};
-}
-
-function nounIdOf(schema: z.core.$ZodType): string | null {
-  return metaOf(schema).id ?? null;
-}
-
-function descriptionOf(schema: z.core.$ZodType): string {
-  const own = metaOf(schema).description;
-  if (own !== undefined) return own;
-  const def = defOf(schema);
-  return "innerType" in def ? descriptionOf(def.innerType) : "";
-}
-
-/** The limits of a text or number as a sentence, unless the description has them. */
-function boundsOf(schema: z.core.$ZodType, description: string): string {
-  const def = defOf(schema);
-  if (def.type === "string") {
-    const { maxLength } = schema as z.ZodString;
-    return maxLength === null || description.includes(String(maxLength))
-      ? ""
-      : `At most ${maxLength} characters.`;
-  }
-  if (def.type === "number") {
-    const { minValue, maxValue } = schema as z.ZodNumber;
-    const bounded = (value: number | null): value is number =>
-      value !== null && Math.abs(value) < Number.MAX_SAFE_INTEGER && !description.includes(String(value));
-    const least = bounded(minValue) ? `at least ${minValue}` : "";
-    const most = bounded(maxValue) ? `at most ${maxValue}` : "";
-    const both = [least, most].filter((part) => part !== "").join(", ");
-    return both === "" ? "" : `${both.charAt(0).toUpperCase()}${both.slice(1)}.`;
-  }
-  return "";
 }
 
 /** Whether the response includes files, so that it needs several messages. */

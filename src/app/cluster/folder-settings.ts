@@ -5,7 +5,8 @@ import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { saveSecret } from "#engines/peer/trust/credentials-folder.ts";
-import { folderFileName, settings } from "../settings/config.ts";
+import { folderFileName } from "../settings/config.ts";
+import { settings } from "../settings/settings.ts";
 
 /** Settings that aren't saved there: the folder itself, and passwords. */
 const neverKept: readonly string[] = [

@@ -6,8 +6,10 @@ import { readMove } from "#engines/store/move/move-table.ts";
 import { progressLine } from "../commands/progress.ts";
 import { exits } from "../lifecycle/run-node.ts";
 import { keepMasterKeys, readKeyFile } from "../master-key.ts";
-import { type Config, ConfigError, type Setting, settings } from "../settings/config.ts";
+import { type Config, ConfigError } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
+import type { Setting } from "../settings/setting.ts";
+import { settings } from "../settings/settings.ts";
 import { cancelMove, type Moved, type MoveOptions, type MoveReporter, moveSchool } from "./move.ts";
 import { openOldSchool, openOwnStore, placeOf } from "./places.ts";
 

@@ -12,7 +12,8 @@ import { ManualClock } from "#base/clock.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { openNode } from "../compose.ts";
-import { readConfig, settings } from "../settings/config.ts";
+import { readConfig } from "../settings/config.ts";
+import { settings } from "../settings/settings.ts";
 import { slices } from "../slices.ts";
 import { withoutModel } from "../testing/environment.ts";
 

@@ -1,3 +1,4 @@
+/** Who can reach a node: only this machine, or others, which needs encryption. */
 import { isLoopback } from "#base/loopback.ts";
 import { type Config, ConfigError } from "./config.ts";
 

@@ -1,6 +1,7 @@
 /** What each role of a node needs, in one table, so that splitting the roles only takes a setting. */
 import type { Serves } from "#api/http/server.ts";
-import type { Config, Role } from "./config.ts";
+import type { Role } from "./cluster-settings.ts";
+import type { Config } from "./config.ts";
 
 export interface Needs {
   /** What its HTTP port answers. A node that serves everything also has a gRPC port. */

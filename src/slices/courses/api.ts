@@ -1,13 +1,4 @@
 /** What other slices and the composition root may use from courses. Everything else in this folder is private. */
-import { type Database, tablesOf } from "#engines/store/port.ts";
-import { type Actor, isWithinCourses } from "#kernel/declare/actor.ts";
-import type { TaughtCourse } from "#slices/identity/api.ts";
-import { belongs, courseAccessOf, limitByCourseState, roleInScope } from "./access/course-access.ts";
-import { courseNameOf, withTimeZone } from "./course/courses.ts";
-import { foldKey } from "./course/keys.ts";
-import type { CourseName, CourseRole } from "./schema.ts";
-import type { CoursesTables } from "./tables.ts";
-
 export {
   belongs,
   type CourseAccess,
@@ -143,6 +134,19 @@ export {
 export { coursesArchivedBefore, trashExpiredCourse } from "./course/expired-courses.ts";
 export { courseLanguage, courseLanguagesAfter } from "./course/languages.ts";
 export {
+  archivedSince,
+  courseIdByCode,
+  courseName,
+  courseNames,
+  coursesOf,
+  coursesTaughtBy,
+  courseTimeZone,
+  draftCourseIds,
+  isLiveCourse,
+  liveCourseIds,
+  startDemoEnrolmentsAt,
+} from "./course/look-ups.ts";
+export {
   courseCopied,
   courseCreated,
   courseDeleted,
@@ -232,151 +236,3 @@ export {
 } from "./schema.ts";
 export { requireStorage } from "./storage/storage.ts";
 export { changedBy, nextVersion, requireVersion, type Versioned } from "./versions.ts";
-
-/** The course with this code and term, ignoring spelling differences, or null. */
-export async function courseIdByCode(database: Database, code: string, term: string): Promise<string | null> {
-  const row = await tablesOf<CoursesTables>(database)
-    .selectFrom("courses")
-    .select("id")
-    .where("code_key", "=", foldKey(code))
-    .where("term_key", "=", foldKey(term))
-    .executeTakeFirst();
-  return row?.id ?? null;
-}
-
-/** The title of a course that a policy has already found. */
-export async function courseName(database: Database, courseId: string): Promise<CourseName> {
-  const row = await tablesOf<CoursesTables>(database)
-    .selectFrom("courses")
-    .select(["id", "code", "term", "title"])
-    .where("id", "=", courseId)
-    .executeTakeFirstOrThrow();
-  return courseNameOf(row);
-}
-
-/** The time zone of a course that a policy has already found. */
-export async function courseTimeZone(database: Database, courseId: string): Promise<string> {
-  const db = tablesOf<CoursesTables>(database);
-  const row = await db
-    .selectFrom("courses")
-    .select("time_zone")
-    .where("id", "=", courseId)
-    .executeTakeFirstOrThrow();
-  const [{ time_zone }] = (await withTimeZone(db, [row])) as [{ time_zone: string }];
-  return time_zone;
-}
-
-/** The current courses of `actor`, with the role that the session may use. */
-export async function coursesOf(
-  database: Database,
-  actor: Actor,
-): Promise<readonly { readonly courseId: string; readonly role: CourseRole }[]> {
-  if (actor.kind !== "person") return [];
-  const previewed = actor.view?.preview === undefined ? null : actor.view.courseId;
-  if (previewed !== null) return [{ courseId: previewed, role: "student" }];
-  const rows = await tablesOf<CoursesTables>(database)
-    .selectFrom("enrolments")
-    .innerJoin("courses", "courses.id", "enrolments.course_id")
-    .select(["course_id", "role", "published", "staged", "trashed_at as trashedAt"])
-    .where("person_id", "=", actor.personId)
-    .where("ended_at", "is", null)
-    .execute();
-  return rows.flatMap(({ course_id: courseId, role, ...facts }) => {
-    const access = limitByCourseState(courseAccessOf(actor, role), facts);
-    const isShown = actor.view == null || actor.view.courseId === null || actor.view.courseId === courseId;
-    return isShown && isWithinCourses(actor, courseId) && belongs(access)
-      ? [{ courseId, role: roleInScope(role, actor.scope) }]
-      : [];
-  });
-}
-
-/** All courses that aren't in the trash or still being copied, oldest first. */
-export async function liveCourseIds(database: Database): Promise<string[]> {
-  const rows = await tablesOf<CoursesTables>(database)
-    .selectFrom("courses")
-    .select("id")
-    .where("trashed_at", "is", null)
-    .where("staged", "=", 0)
-    .orderBy("id")
-    .execute();
-  return rows.map(({ id }) => id);
-}
-
-/** Whether `liveCourseIds` would list this course. */
-export async function isLiveCourse(database: Database, courseId: string): Promise<boolean> {
-  const row = await tablesOf<CoursesTables>(database)
-    .selectFrom("courses")
-    .select("id")
-    .where("id", "=", courseId)
-    .where("trashed_at", "is", null)
-    .where("staged", "=", 0)
-    .executeTakeFirst();
-  return row !== undefined;
-}
-
-/** The courses that a person teaches, as instructor or teaching assistant, newest first. For FacultyLogin. */
-export async function coursesTaughtBy(database: Database, personId: string): Promise<TaughtCourse[]> {
-  const rows = await tablesOf<CoursesTables>(database)
-    .selectFrom("enrolments")
-    .innerJoin("courses", "courses.id", "enrolments.course_id")
-    .select(["courses.id as id", "courses.code as code", "courses.title as title", "courses.term as term"])
-    .where("enrolments.person_id", "=", personId)
-    .where("enrolments.ended_at", "is", null)
-    .where("enrolments.role", "in", ["instructor", "teaching_assistant"])
-    .where("courses.trashed_at", "is", null)
-    .where("courses.staged", "=", 0)
-    .orderBy("courses.id", "desc")
-    .execute();
-  return rows;
-}
-
-/**
- * Gives everyone in the demo school the same earlier start, so that they can have missed a due date. Must run in a
- * command's transaction.
- */
-export async function startDemoEnrolmentsAt(database: Database, since: number): Promise<void> {
-  await tablesOf<CoursesTables>(database).updateTable("enrolments").set({ since }).execute();
-}
-
-/** The names of these courses, by id. */
-export async function courseNames(
-  database: Database,
-  ids: readonly string[],
-): Promise<ReadonlyMap<string, CourseName>> {
-  if (ids.length === 0) return new Map();
-  const rows = await tablesOf<CoursesTables>(database)
-    .selectFrom("courses")
-    .select(["id", "code", "term", "title"])
-    .where("id", "in", ids)
-    .execute();
-  return new Map(rows.map((row) => [row.id, courseNameOf(row)]));
-}
-
-/** Which of these courses are drafts. */
-export async function draftCourseIds(
-  database: Database,
-  ids: readonly string[],
-): Promise<ReadonlySet<string>> {
-  if (ids.length === 0) return new Set();
-  const rows = await tablesOf<CoursesTables>(database)
-    .selectFrom("courses")
-    .select("id")
-    .where("id", "in", [...new Set(ids)])
-    .where("published", "=", 0)
-    .execute();
-  return new Set(rows.map(({ id }) => id));
-}
-
-/** When each of these courses was archived. Those that aren't archived are left out. */
-export async function archivedSince(
-  database: Database,
-  ids: readonly string[],
-): Promise<ReadonlyMap<string, number>> {
-  if (ids.length === 0) return new Map();
-  const rows = await tablesOf<CoursesTables>(database)
-    .selectFrom("courses")
-    .select(["id", "archived_at"])
-    .where("id", "in", ids)
-    .execute();
-  return new Map(rows.flatMap(({ id, archived_at }) => (archived_at === null ? [] : [[id, archived_at]])));
-}

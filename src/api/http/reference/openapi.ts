@@ -1,15 +1,13 @@
 /** The OpenAPI 3.1 document, derived from the operations: inputs, outputs, errors and shared headers. */
 
-import { z } from "zod";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import { heartbeatMs } from "#base/stream-events.ts";
-import { idempotencyKeyLengthMax } from "#kernel/audit/idempotency-records.ts";
 import { failureTable, type RefusalKind } from "#kernel/declare/errors.ts";
-import { type DayMeans, dayMeaning } from "#kernel/declare/instant-field.ts";
 import type { DeclaredRefusals, Operation } from "#kernel/declare/operation.ts";
-import { positionPattern } from "#kernel/run/position.ts";
 import type { RegisteredOperation, Registry } from "#kernel/run/registry.ts";
 import { queryFields } from "../query-input.ts";
+import { problemSchema, sharedHeaders, sharedParameters } from "./openapi-components.ts";
+import { ref, SchemaShelf } from "./openapi-schemas.ts";
 import { uploadPaths } from "./openapi-uploads.ts";
 
 export interface OpenApiFacts {
@@ -227,168 +225,10 @@ function refusals(operation: Operation): JsonObject {
   );
 }
 
-/** Converts Zod schemas to JSON schemas. Schemas with an id are stored once. */
-class SchemaShelf {
-  readonly #byName = new Map<string, JsonObject>();
-
-  take(schema: z.ZodType, io: "input" | "output"): JsonObject {
-    const made = z.toJSONSchema(schema, {
-      io,
-      override: ({ zodSchema, jsonSchema }) => {
-        tidy(jsonSchema, io);
-        const day = io === "input" ? dayMeaning(zodSchema) : null;
-        if (day !== null) alsoAsText(jsonSchema, day);
-      },
-    }) as JsonObject;
-    const { $schema: _dialect, $defs: definitions, ...root } = made;
-    const names = new Map<string, string>();
-    for (const [id, definition] of Object.entries((definitions ?? {}) as JsonObject))
-      names.set(id, this.#nameOf(id, definition as JsonObject, io));
-    for (const [id, definition] of Object.entries((definitions ?? {}) as JsonObject))
-      this.#byName.set(names.get(id) ?? id, pointAt(definition, names) as JsonObject);
-    return pointAt(root, names) as JsonObject;
-  }
-
-  all(): JsonObject {
-    return Object.fromEntries([...this.#byName].sort(([a], [b]) => (a < b ? -1 : 1)));
-  }
-
-  /** A schema can differ as an input, where defaults are optional. Then the input version gets its own name. */
-  #nameOf(id: string, definition: JsonObject, io: "input" | "output"): string {
-    const known = this.#byName.get(id);
-    const same =
-      known === undefined || JSON.stringify(known) === JSON.stringify(pointAt(definition, new Map()));
-    return same || io === "output" ? id : `${id}Input`;
-  }
-}
-
-/** Removes limits and options that say nothing. */
-function tidy(schema: z.core.JSONSchema.BaseSchema, io: "input" | "output"): void {
-  if (schema.maximum === Number.MAX_SAFE_INTEGER) delete schema.maximum;
-  if (schema.minimum === Number.MIN_SAFE_INTEGER) delete schema.minimum;
-  for (const each of [schema, ...(schema.allOf ?? [])])
-    if (typeof each.pattern === "string") each.pattern = portablePattern(each.pattern);
-  if (io === "output" && schema.additionalProperties === false) delete schema.additionalProperties;
-  delete schema.id;
-}
-
-/** Only JavaScript knows `\\P{Cc}`. Generators for Python and Go can't compile it, but this range means the same. */
-function portablePattern(pattern: string): string {
-  return pattern.replaceAll("\\P{Cc}", "[^\\x00-\\x1f\\x7f-\\x9f]");
-}
-
-/** Times can also be text. */
-function alsoAsText(schema: z.core.JSONSchema.BaseSchema, day: DayMeans): void {
-  const { type, minimum, maximum } = schema;
-  for (const key of ["type", "minimum", "maximum"] as const) delete schema[key];
-  schema.anyOf = [
-    { type, minimum, maximum } as z.core.JSONSchema.BaseSchema,
-    {
-      type: "string",
-      description: `ISO 8601. Without an offset, the course's time zone applies. A day without a time means its ${day}.`,
-      examples: ["2026-12-01T18:00:00+01:00", "2026-12-01"],
-    },
-  ];
-}
-
-function pointAt(value: JsonValue, names: ReadonlyMap<string, string>): JsonValue {
-  if (Array.isArray(value)) return value.map((each) => pointAt(each, names));
-  if (value === null || typeof value !== "object") return value;
-  return Object.fromEntries(
-    Object.entries(value).map(([name, field]) => {
-      const id =
-        name === "$ref" && typeof field === "string" ? /^#\/\$defs\/(.+)$/.exec(field)?.[1] : undefined;
-      return [name, id === undefined ? pointAt(field, names) : `#/components/schemas/${names.get(id) ?? id}`];
-    }),
-  );
-}
-
-function ref(kind: "schemas" | "parameters" | "headers", name: string): JsonObject {
-  return { $ref: `#/components/${kind}/${name}` };
-}
-
 const urlBeside: JsonObject = {
   type: "object",
   properties: {
     url: { type: "string", description: "The address of the file, which works for a short time." },
   },
   required: ["url"],
-};
-
-const problemSchema: JsonObject = {
-  type: "object",
-  description: "An error, as defined in RFC 9457.",
-  properties: {
-    type: { type: "string", description: "The address of the explanation." },
-    title: { type: "string" },
-    status: { type: "integer" },
-    detail: { type: "string", description: "What went wrong, as a sentence to show to people." },
-    code: { type: "string", description: "The error code. It doesn't change between versions." },
-    problems: {
-      type: "array",
-      description: "The invalid fields.",
-      items: {
-        type: "object",
-        properties: { field: { type: "string" }, message: { type: "string" } },
-        required: ["field", "message"],
-      },
-    },
-    requestId: { type: "string", description: "The id of the request in the log." },
-    retryAfterMs: { type: "integer", description: "When to retry, in milliseconds from now." },
-  },
-  required: ["type", "title", "status", "detail", "code", "problems", "requestId"],
-};
-
-const sharedParameters: JsonObject = {
-  IdempotencyKey: {
-    name: "Idempotency-Key",
-    in: "header",
-    description:
-      `A key that you choose, 1 to ${idempotencyKeyLengthMax} visible characters. If you retry with the same key and ` +
-      "input, you get the first response and nothing is done twice. The same key with other input is an error.",
-    schema: { type: "string", minLength: 1, maxLength: idempotencyKeyLengthMax },
-  },
-  Position: {
-    name: "Lyceum-Position",
-    in: "header",
-    description: "The `Lyceum-Position` of an earlier response. The new response is at least as recent.",
-    schema: { type: "string", pattern: positionPattern },
-  },
-  Consistency: {
-    name: "Lyceum-Consistency",
-    in: "header",
-    description:
-      "`strong` includes everything that any node confirmed before this request. Without it, the data may be a " +
-      "few moments old.",
-    schema: { type: "string", enum: ["strong"] },
-  },
-  IfNoneMatch: {
-    name: "If-None-Match",
-    in: "header",
-    description: "The `ETag` of the response you already have.",
-    schema: { type: "string" },
-  },
-  Session: {
-    name: "Lyceum-Session",
-    in: "header",
-    description:
-      "For browsers: keeps the session in a cookie, and proves that a page of the school sent the command.",
-    schema: { type: "string", enum: ["cookie"] },
-  },
-};
-
-const sharedHeaders: JsonObject = {
-  Position: {
-    description: "The position of the school's data in this response. Send it with your next request.",
-    schema: { type: "string", pattern: positionPattern },
-  },
-  RequestId: { description: "The id of the request in the log.", schema: { type: "string" } },
-  ETag: {
-    description: "Send this as `If-None-Match` to get a response only if something changed.",
-    schema: { type: "string" },
-  },
-  Replayed: {
-    description: "`true` if this is the response to an earlier attempt.",
-    schema: { type: "string" },
-  },
 };

@@ -3,7 +3,8 @@ import { existsSync } from "node:fs";
 import { mkdir, readFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { freePorts } from "#base/free-ports.ts";
-import { type Config, folderFileName, readConfig, settings } from "../../settings/config.ts";
+import { type Config, folderFileName, readConfig } from "../../settings/config.ts";
+import { settings } from "../../settings/settings.ts";
 import { keepSettings } from "../folder-settings.ts";
 
 /** Settings that all nodes on this machine share, by name. */

@@ -9,14 +9,8 @@ import { DataFolderRefused } from "#engines/store/folder-refused.ts";
 import { readCommandLine } from "../../command-line.ts";
 import { exits } from "../../lifecycle/run-node.ts";
 import { onStopSignals } from "../../lifecycle/stop-signals.ts";
-import {
-  type Config,
-  ConfigError,
-  type Provenance,
-  readConfig,
-  type SettingKey,
-  settings,
-} from "../../settings/config.ts";
+import { type Config, ConfigError, type Provenance, readConfig } from "../../settings/config.ts";
+import { type SettingKey, settings } from "../../settings/settings.ts";
 import { builtWeb } from "../../web-build.ts";
 import type { ChildNode } from "./child-node.ts";
 import { type LocalCluster, nodesMax, startLocalCluster } from "./local-cluster.ts";

@@ -3,7 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { answers, type ChildServer, startChildServer } from "../../cluster/local/child-server.ts";
 import type { NodeFolder } from "../../cluster/local/node-folder.ts";
-import type { Role } from "../../settings/config.ts";
+import type { Role } from "../../settings/cluster-settings.ts";
 import type { Layout } from "./layout.ts";
 
 export async function startHaproxy(

@@ -8,7 +8,8 @@ import { readCommandLine } from "../../command-line.ts";
 import { people } from "../../demo/school.ts";
 import { exits } from "../../lifecycle/run-node.ts";
 import { onStopSignals } from "../../lifecycle/stop-signals.ts";
-import { ConfigError, readConfig, type SettingKey, settings } from "../../settings/config.ts";
+import { ConfigError, readConfig } from "../../settings/config.ts";
+import { type SettingKey, settings } from "../../settings/settings.ts";
 import { builtWeb } from "../../web-build.ts";
 import { type LocalFleet, prepareLocalFleet } from "./local-fleet.ts";
 

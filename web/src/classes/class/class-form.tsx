@@ -1,6 +1,7 @@
 /** Schedules a class, or edits one. */
 import { useRouter } from "@tanstack/react-router";
 import { useState } from "react";
+import { minuteMs } from "../../../../src/base/time-units.ts";
 import { numberIn } from "../../../../src/base/typed-number.ts";
 import { useCommand, useRead } from "../../data.ts";
 import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
@@ -11,7 +12,6 @@ import { NumberField } from "../../ui/forms/number-field.tsx";
 import { useText } from "../../ui/text.ts";
 import { classPath, type ListedClass } from "../classes.ts";
 
-const minuteMs = 60_000;
 const quarterHourMs = 15 * minuteMs;
 
 interface ClassFormProps {

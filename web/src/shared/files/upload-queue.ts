@@ -3,7 +3,7 @@
  * file has arrived, the queue runs the command it was uploaded for.
  */
 import { useEffect, useRef, useSyncExternalStore } from "react";
-import { DetailedError, defaultOptions, type HttpRequest, type HttpResponse, Upload } from "tus-js-client";
+import { defaultOptions, Upload } from "tus-js-client";
 import { CallError, sessionHeaders } from "../../client.ts";
 import { Listeners } from "../../listeners.ts";
 import { atNode, findNode, hasMoved, originInUse } from "../../nodes.ts";
@@ -11,6 +11,7 @@ import { callPausesMs, spread } from "../../patience.ts";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { isAtNode } from "./upload-address.ts";
+import { demandAnswer, mayRetry, problemOf } from "./upload-problems.ts";
 import "../messages.ts";
 
 export type UploadState = "waiting" | "sending" | "paused" | "checking" | "done" | "failed";
@@ -36,8 +37,6 @@ export type Finish = (uploadId: string, file: File, key: string) => Promise<void
 
 /** The pauses between the attempts to send a file: ten minutes in total, because people may be doing something else. */
 const pausesMs = [...callPausesMs, ...Array<number>(36).fill(15_000)];
-/** How often to retry if the server responds with an error. Then the connection isn't the problem. */
-const failuresMax = 4;
 
 interface Job {
   readonly upload: Upload;
@@ -267,49 +266,5 @@ function abandon(queue: UploadQueue): void {
   if (first === undefined) return;
   toast(text("upload.abandoned", { name: first.file.name, count: stopped.length }), undefined, {
     stays: true,
-  });
-}
-
-/**
- * Refuses an answer that isn't from the school's servers, or from one that doesn't know yet where to continue. The
- * library would think that the upload is gone, and start again.
- */
-async function demandAnswer(request: HttpRequest, response: HttpResponse): Promise<void> {
-  if (request.getMethod() === "HEAD" && response.getStatus() >= 500) throw problemIn(response);
-}
-
-/** Whether the same node may still accept the file, because it's busy or briefly down. */
-function mayRetry(
-  error: DetailedError | Error,
-  { attempt, node }: { readonly attempt: number; readonly node: string },
-): boolean {
-  const problem = problemOf(error);
-  if (problem.status === 0) {
-    void findNode();
-    return originInUse() === node;
-  }
-  const isOften = attempt >= failuresMax;
-  return problem.isPassing || (!isOften && (problem.status >= 500 || [409, 423].includes(problem.status)));
-}
-
-/** The error, in the same form as for other calls. */
-function problemOf(error: Error | DetailedError): CallError {
-  if (!(error instanceof DetailedError)) return problemIn(null);
-  return error.causingError instanceof CallError ? error.causingError : problemIn(error.originalResponse);
-}
-
-function problemIn(response: HttpResponse | null): CallError {
-  const status = response?.getStatus() ?? 0;
-  let said: { code?: unknown; detail?: unknown; requestId?: unknown } = {};
-  try {
-    said = JSON.parse(response?.getBody() ?? "{}") as typeof said;
-  } catch {
-    // A proxy may have answered in its own words, but the status is enough.
-  }
-  return new CallError({
-    status,
-    code: typeof said.code === "string" ? said.code : status === 0 ? "offline" : "unknown",
-    message: typeof said.detail === "string" ? said.detail : "",
-    requestId: typeof said.requestId === "string" ? said.requestId : null,
   });
 }
