@@ -1,9 +1,9 @@
+import { Listeners } from "./listeners.ts";
+
 /**
  * The state of the connection, as the last call found it. `moved` means that another node has taken over from the one
  * that served the page.
  */
-import { Listeners } from "./listeners.ts";
-
 export type Connection = "fine" | "moved" | "busy" | "lost";
 
 let state: Connection = "fine";

@@ -1,3 +1,5 @@
+/** What a setting is, and the parsers that several settings share. Each returns null for an invalid text. */
+
 /** The name and values of a setting. The documentation and `lyceum config` are created from these. */
 export interface Setting<Value> {
   /** The name in the file. Options have two dashes before it. */

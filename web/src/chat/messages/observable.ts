@@ -1,6 +1,6 @@
-/** A value for `useSyncExternalStore`. */
 import { Listeners } from "../../listeners.ts";
 
+/** A value for `useSyncExternalStore`. */
 export class Observable<Value> {
   #value: Value;
   readonly #listeners = new Listeners();

@@ -1,6 +1,6 @@
-/** Finds text in a page, ignoring case. Also matches across lines, where the text can lack spaces. */
 import { literalPattern } from "../../shared/literal-pattern.ts";
 
+/** Finds text in a page, ignoring case. Also matches across lines, where the text can lack spaces. */
 export function placesOf(whole: string, sought: string): (readonly [number, number])[] {
   const words = sought
     .trim()
