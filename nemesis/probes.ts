@@ -14,7 +14,7 @@ export interface ProbeParts {
 }
 
 /** The code with which a compare-and-set reports that the value was different. */
-export const differsCode = "conflict";
+const differsCode = "conflict";
 
 /** Runs `input` and adds it to the history. Without patience, a lost answer stays unknown. */
 export async function probe(parts: ProbeParts, input: RegisterInput, patienceMs: number): Promise<Told> {

@@ -31,7 +31,7 @@ export function faultsOf(result: RunResult): readonly string[] {
 }
 
 /** The longest time without an acknowledged write between `from` and `to`. */
-export function longestGap(acknowledgedAt: readonly number[], from: number, to: number): number {
+function longestGap(acknowledgedAt: readonly number[], from: number, to: number): number {
   const within = acknowledgedAt.filter((at) => at > from && at < to).sort((a, b) => a - b);
   let longest = 0;
   let last = from;

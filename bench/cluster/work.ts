@@ -58,7 +58,7 @@ const addEntry = prepared<Tables>()((database, p: Parameter<{ id: string; studen
 );
 
 /** One command, with a text of `valueBytes`. */
-export async function submit(
+async function submit(
   { database }: WriteTransaction,
   command: { readonly sequence: number; readonly nonce: string; readonly valueBytes: number },
 ): Promise<void> {

@@ -10,7 +10,7 @@ import type { Scorecard, Seat } from "./player.ts";
 const seatsPerProcessMax = 16_000;
 
 /** Names that the name filter has nothing against. */
-export const playerName = (index: number) =>
+const playerName = (index: number) =>
   `P ${[...index.toString(6)].map((digit) => "mnrvwz"[Number(digit)]).join("")}`;
 
 /** Starts processes for this many players. They end with this one, or with `close`. */
@@ -62,7 +62,7 @@ export interface Report {
 }
 
 /** For a game that scores accuracy only. */
-export const pointsPerAnswer = 1_000;
+const pointsPerAnswer = 1_000;
 
 /**
  * Compares what the school has stored, and what players were shown, with the answers that were acknowledged to them.

@@ -2,6 +2,7 @@
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { type ChildNode, startChildNode } from "#app/cluster/local/child-node.ts";
 import { startLocalCluster } from "#app/cluster/local/local-cluster.ts";
 import { type NodeFolder, nodeFolder } from "#app/cluster/local/node-folder.ts";
@@ -131,8 +132,7 @@ export async function processIds({ pid }: ChildNode): Promise<number[]> {
 /** Resolves when the node and all of its helper processes accept requests. */
 export async function untilAllProcessesRun(node: ChildNode, processes: number): Promise<void> {
   await node.ready();
-  while (processes > 1 && (await metric(node, "helper_processes")) < processes - 1)
-    await new Promise((resolve) => setTimeout(resolve, 250));
+  while (processes > 1 && (await metric(node, "helper_processes")) < processes - 1) await sleep(250);
 }
 
 async function createSchool(config: Config, options: SchoolOptions): Promise<[Game, ...Game[]]> {

@@ -121,7 +121,7 @@ export function addressOf({ role, nth }: Pick<PersonFacts, "role" | "nth">): str
   return foldEmail(`${role}-${nth}@generated.example`);
 }
 
-export function nameOf({ nth }: Pick<PersonFacts, "nth">): string {
+function nameOf({ nth }: Pick<PersonFacts, "nth">): string {
   const first = given[nth % given.length] ?? "Ada";
   const last = family[Math.floor(nth / given.length) % family.length] ?? "Abara";
   const round = Math.floor(nth / (given.length * family.length));

@@ -25,7 +25,7 @@ const coreFaultNames: Readonly<Record<PlantedFault, true>> = {
 };
 export const coreFaults = Object.keys(coreFaultNames) as PlantedFault[];
 
-export const harms = {
+const harms = {
   crash: 10,
   "crash-leader": 6,
   "crash-all": 1,

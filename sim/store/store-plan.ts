@@ -16,7 +16,7 @@ export const storeFaults = [
   "weak-reads",
 ] as const;
 
-export const storeHarms = {
+const storeHarms = {
   stop: 4,
   kill: 6,
   "power-cut": 6,

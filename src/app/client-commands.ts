@@ -1,4 +1,6 @@
 /** The commands that call a running school. They need the operations of all slices, which take a second to load. */
+
+import { setTimeout as sleep } from "node:timers/promises";
 import { type CliParts, runCli } from "#api/cli/program.ts";
 import { mcpCommand } from "#api/mcp/over-stdio.ts";
 import type { JsonValue } from "#base/json.ts";
@@ -35,7 +37,7 @@ export function runClientCommand(
       stdout: process.stdout,
       stderr: process.stderr,
       environment: process.env,
-      wait: (durationMs: number) => new Promise<void>((resolve) => setTimeout(resolve, durationMs)),
+      wait: (durationMs: number) => sleep(durationMs),
       timeLimit: (durationMs: number) => AbortSignal.timeout(durationMs),
       now: () => Date.now(),
     },

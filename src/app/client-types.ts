@@ -8,7 +8,6 @@ import type { Room } from "#kernel/declare/room.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import type { slices } from "./slices.ts";
 
-export type { ProblemDocument } from "#api/http/problem.ts";
 export type { LiveMessage, LiveRequest } from "#kernel/live/protocol.ts";
 export type { RoomMessage, RoomRequest } from "#kernel/rooms/protocol.ts";
 

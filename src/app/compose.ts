@@ -124,7 +124,13 @@ export async function openNode(parts: NodeParts): Promise<Node> {
     const masterKeys = masterKeysAt(paths.masterKey);
     const seen: { cluster: Cluster | null } = { cluster: null };
     const membership = await openMembership({
-      ...{ config, paths, masterKey, masterKeys, clock, random, log },
+      config,
+      paths,
+      masterKey,
+      masterKeys,
+      clock,
+      random,
+      log,
       cluster: () => seen.cluster,
     });
     if (membership !== null) opened.push(() => membership.transport.close());

@@ -107,7 +107,7 @@ export function daysLeft(expiresAt: number, now: number): number {
 }
 
 /** Reads both files and checks that they belong together. */
-export async function readPair(files: CertificateFiles): Promise<TlsPair> {
+async function readPair(files: CertificateFiles): Promise<TlsPair> {
   const cert = await textOf("tls-cert", files.cert);
   const key = await textOf("tls-key", files.key);
   let fits: boolean;
@@ -136,6 +136,6 @@ async function textOf(setting: string, path: string): Promise<string> {
 }
 
 /** The first certificate in the file is the server's own. The others lead to the authority. */
-export function expiryOf({ cert }: Pick<TlsPair, "cert">): number {
+function expiryOf({ cert }: Pick<TlsPair, "cert">): number {
   return Date.parse(new X509Certificate(cert).validTo);
 }

@@ -98,7 +98,7 @@ function decimals(text: string): number[] {
 }
 
 /** What a student's answer can mean: nothing, one number, or two for 1,250. Also reads 1e3, 2×10⁻³, 3/4 and 1½. */
-export function readingsOf(typed: string): number[] {
+function readingsOf(typed: string): number[] {
   const text = plainDigits(typed);
   const fraction = /^([+-]?)(?:(\d+) (?=[1-9]))?(\d+) ?\/ ?(-?\d+)$/.exec(text);
   if (fraction !== null) {

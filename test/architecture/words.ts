@@ -53,7 +53,7 @@ export function documentTexts(): Text[] {
 }
 
 /** The comments of the code, line by line. */
-export function comments(): Text[] {
+function comments(): Text[] {
   return filesOf("{src,web/src,web/test,test,nemesis,sim,bench,eval}/**/*.{ts,tsx}")
     .filter(({ file }) => file !== "test/architecture/phrases.ts")
     .flatMap(({ file, source }) =>

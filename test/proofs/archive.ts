@@ -11,6 +11,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
+import { setTimeout as sleep } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { parse } from "csv-parse/sync";
@@ -74,8 +75,7 @@ function watchFiles(blobs: Blobs) {
     open: 0,
     openMax: 0,
     async allClosed(): Promise<boolean> {
-      for (let tries = 0; tries < 100 && seen.open > 0; tries++)
-        await new Promise((resolve) => setTimeout(resolve, 50));
+      for (let tries = 0; tries < 100 && seen.open > 0; tries++) await sleep(50);
       return seen.open === 0;
     },
   };

@@ -10,6 +10,7 @@ import { once } from "node:events";
 import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { ManualClock } from "#base/clock.ts";
 import { seededRandom, systemRandom } from "#base/random.ts";
 import { hourMs } from "#base/time-units.ts";
@@ -137,7 +138,7 @@ async function sendUntilKilled(
   const closed = once(child, "close");
   void closed.then(() => ready.reject(new Error("the sender ended by itself")));
   await ready.promise;
-  await new Promise((resolve) => setTimeout(resolve, afterMs));
+  await sleep(afterMs);
   child.kill("SIGKILL");
   await closed;
   return toldIn(output);

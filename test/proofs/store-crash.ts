@@ -8,6 +8,7 @@ import { once } from "node:events";
 import fs from "node:fs";
 import os from "node:os";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { seededRandom } from "#base/random.ts";
 import { openSqliteStore } from "#engines/store/sqlite/open.ts";
 import { verifyDataFolder } from "#engines/store/sqlite/verify.ts";
@@ -71,7 +72,7 @@ async function writeUntilKilled(folder: string, prefix: string, afterMs: number)
   const exited = once(child, "exit");
   const output = collect(child);
   await output.saw("ready\n");
-  await new Promise((resolve) => setTimeout(resolve, afterMs));
+  await sleep(afterMs);
   assert.equal(child.exitCode, null, "the writer runs until it is killed");
   child.kill("SIGKILL");
   await exited;

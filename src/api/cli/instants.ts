@@ -3,7 +3,7 @@
 /** Fields with a time whose names don't show it. */
 const others = ["from", "to", "now", "availableFrom", "sealsFrom"];
 
-export function isInstant(field: string): boolean {
+function isInstant(field: string): boolean {
   return /(^at|At|^since|Since|^until|Until)$/.test(field) || others.includes(field);
 }
 

@@ -19,7 +19,9 @@ function partsOf(value: JsonValue, name: string, path: string): readonly JsonVal
   if (part !== undefined && Object.hasOwn(value as object, name)) return [part];
   if (Array.isArray(value) && /^\d+$/.test(name))
     throw new CliFailure(`The result has no "${path}": the list has ${value.length} items.`, {
-      ...{ exitStatus: failureTable.not_found.exit, code: "not_found", remedy },
+      exitStatus: failureTable.not_found.exit,
+      code: "not_found",
+      remedy,
     });
   const names = isInside ? Object.keys(value) : [];
   const shown = names.length === 0 ? "nothing more" : names.slice(0, 30).join(", ");

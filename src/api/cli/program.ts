@@ -16,7 +16,7 @@ import { runOperation } from "./run-operation.ts";
 import { watchOf } from "./waiting.ts";
 
 /** Short names for the most common operations. */
-export const aliases: Readonly<Record<string, string>> = {
+const aliases: Readonly<Record<string, string>> = {
   "sign-in": "identity.signIn",
   "sign-out": "identity.logout",
   "who-am-i": "identity.whoAmI",
@@ -81,7 +81,7 @@ function flagFor(field: string): string {
 }
 
 /** All commands from operations. */
-export function operationCommands(registry: Registry): readonly RegisteredOperation[] {
+function operationCommands(registry: Registry): readonly RegisteredOperation[] {
   return registry.operations.filter((operation) => operation.policy !== systemOnly);
 }
 

@@ -74,7 +74,10 @@ export async function keepSession(
     await profiles.keep(
       profileName,
       {
-        ...{ server, others, token: String(token), position: result.position },
+        server,
+        others,
+        token: String(token),
+        position: result.position,
         ...(deviceToken === undefined ? {} : { deviceToken }),
         ...(ca === null ? {} : { ca }),
       },

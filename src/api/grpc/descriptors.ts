@@ -39,7 +39,7 @@ export interface ProtoFile {
   readonly comments: ReadonlyMap<string, string>;
 }
 
-export const nounsFileName = "lyceum/v1/nouns.proto";
+const nounsFileName = "lyceum/v1/nouns.proto";
 const structFileName = "google/protobuf/struct.proto";
 
 /** The files of the contract: one for shared messages, and one for each service. */

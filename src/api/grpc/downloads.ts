@@ -8,7 +8,7 @@ import type { Kernel } from "#kernel/kernel.ts";
 import type { CallRequest } from "#kernel/run/call.ts";
 
 /** The maximum size of a chunk, well below the 4 MiB that clients accept by default. */
-export const chunkBytesMax = 256 * 1024;
+const chunkBytesMax = 256 * 1024;
 
 /** A file in a response, and its place there. */
 export interface NamedFile {

@@ -9,7 +9,7 @@ import type { FieldType, WireContract, WireEnum, WireField, WireMessage } from "
 /** By the full name of a message or enum, then by field or value: `3 optional string`. */
 export type FieldNumbers = Record<string, Record<string, string>>;
 
-export const fieldNumbersPath = join(import.meta.dirname, "../../../proto/field-numbers.json");
+const fieldNumbersPath = join(import.meta.dirname, "../../../proto/field-numbers.json");
 
 export function readFieldNumbers(): FieldNumbers {
   return JSON.parse(readFileSync(fieldNumbersPath, "utf8")) as FieldNumbers;

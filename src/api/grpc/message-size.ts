@@ -8,7 +8,7 @@ export const headBytes = 5;
 export const compressedFlag = 1;
 
 /** 4 MiB of a file, which is the default limit of gRPC libraries, and some space for the rest. */
-export const pieceBytesMax = 4 * 1024 * 1024 + 1024;
+const pieceBytesMax = 4 * 1024 * 1024 + 1024;
 
 /** Input in proto is never larger than in JSON, so the operation's limits apply. */
 export function messageBytesMaxOf(registry: Registry, { operation, shape }: WireMethod): number {

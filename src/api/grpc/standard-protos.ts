@@ -29,7 +29,7 @@ const healthName = "grpc.health.v1";
 const reflectionName = "grpc.reflection.v1";
 const rpcName = "google.rpc";
 
-export const healthFile: ProtoFile = file("grpc/health/v1/health.proto", healthName, {
+const healthFile: ProtoFile = file("grpc/health/v1/health.proto", healthName, {
   comments: {
     Health:
       "Whether the server or one of its services accepts requests: https://grpc.io/docs/guides/health-checking/",
@@ -64,7 +64,7 @@ export const healthFile: ProtoFile = file("grpc/health/v1/health.proto", healthN
   },
 });
 
-export const reflectionFile: ProtoFile = file("grpc/reflection/v1/reflection.proto", reflectionName, {
+const reflectionFile: ProtoFile = file("grpc/reflection/v1/reflection.proto", reflectionName, {
   comments: {
     ServerReflection: "Describes this API to tools: https://grpc.io/docs/guides/reflection/",
     "ServerReflection.ServerReflectionInfo": "Answers questions about files, symbols and services.",
@@ -130,7 +130,7 @@ export const reflectionFile: ProtoFile = file("grpc/reflection/v1/reflection.pro
   },
 });
 
-export const statusFile: ProtoFile = file("google/rpc/status.proto", rpcName, {
+const statusFile: ProtoFile = file("google/rpc/status.proto", rpcName, {
   dependencies: ["google/protobuf/any.proto"],
   comments: { Status: "The contents of the `grpc-status-details-bin` trailer of a failed call." },
   messages: [
@@ -142,7 +142,7 @@ export const statusFile: ProtoFile = file("google/rpc/status.proto", rpcName, {
   ],
 });
 
-export const errorDetailsFile: ProtoFile = file("google/rpc/error_details.proto", rpcName, {
+const errorDetailsFile: ProtoFile = file("google/rpc/error_details.proto", rpcName, {
   dependencies: ["google/protobuf/duration.proto"],
   comments: {
     RetryInfo: "When to retry.",

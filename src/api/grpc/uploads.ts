@@ -11,7 +11,7 @@ import type { Kernel } from "#kernel/kernel.ts";
 import type { CallAnswer, CallRequest } from "#kernel/run/call.ts";
 
 /** How long a client can pause in the middle of a file. */
-export const uploadSilenceMsMax = 60_000;
+const uploadSilenceMsMax = 60_000;
 
 /** A placeholder for the upload while the rest of the input is checked. */
 const pendingUploadId = "pending";

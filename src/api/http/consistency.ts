@@ -2,7 +2,7 @@
 import type { FastifyRequest } from "fastify";
 import { invalidField } from "#kernel/declare/errors.ts";
 
-export const consistencyHeader = "lyceum-consistency";
+const consistencyHeader = "lyceum-consistency";
 
 /** Whether the response must include everything that any node had confirmed before the request. */
 export function wantsStrong(request: FastifyRequest): boolean {

@@ -8,7 +8,7 @@ import { invalidField } from "#kernel/declare/errors.ts";
 import { positionOf, positionText } from "#kernel/run/position.ts";
 import { cookieValue } from "./session-cookie.ts";
 
-export const positionHeader = "lyceum-position";
+const positionHeader = "lyceum-position";
 const cookieName = "lyceum-position";
 
 export interface PositionCookies {

@@ -6,7 +6,7 @@ import { translator } from "#engines/translations/translations.ts";
 import { type Failure, failureTable, type Problem, Refusal, toFailure } from "#kernel/declare/errors.ts";
 import { acceptedLanguage } from "./language.ts";
 
-export const problemMediaType = "application/problem+json; charset=utf-8";
+const problemMediaType = "application/problem+json; charset=utf-8";
 
 /** The body of every failed request. */
 export interface ProblemDocument {

@@ -41,7 +41,7 @@ const exposedHeaders = [
 ];
 
 /** Tells programs the addresses of the school's nodes, in case this one goes down. */
-export const nodesHeader = "lyceum-nodes";
+const nodesHeader = "lyceum-nodes";
 
 /**
  * Lets pages of the other nodes use this one with the session's cookie. Pages of other sites can only use it with an

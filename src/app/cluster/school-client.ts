@@ -1,5 +1,6 @@
 /** An HTTP client for the school's operations, for parts of the program that work on a running cluster. */
 import { randomUUID } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
 import { type ClientParts, callOperation } from "#api/cli/client.ts";
 import { createServers } from "#api/cli/servers.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
@@ -12,7 +13,7 @@ export type SchoolClient = (operation: string, input: JsonObject) => Promise<Jso
 const parts: ClientParts = {
   fetch,
   agent: `lyceum/${version}`,
-  wait: (durationMs) => new Promise((resolve) => setTimeout(resolve, durationMs)),
+  wait: (durationMs) => sleep(durationMs),
   timeLimit: (durationMs) => AbortSignal.timeout(durationMs),
   now: () => Date.now(),
 };

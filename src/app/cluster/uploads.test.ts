@@ -6,6 +6,7 @@ import { stat } from "node:fs/promises";
 import { request as forward } from "node:http";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import { Upload } from "tus-js-client";
 import { seededRandom } from "#base/random.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
@@ -94,8 +95,7 @@ test("whoever comes back through another node takes over from a line that hangs"
   hanging.write(bytes.subarray(0, 2_000_000));
   // The first part goes through two nodes. This file shows that it has arrived.
   const part = join(dataPathsOf(first.config).blobs, "uploads", `${path.split("/").at(-1)}.part`);
-  while (((await stat(part).catch(() => null))?.size ?? 0) < 1_000_000)
-    await new Promise((resolve) => setTimeout(resolve, 10));
+  while (((await stat(part).catch(() => null))?.size ?? 0) < 1_000_000) await sleep(10);
   const atThird = new URL(path, third.addresses.http.url);
   const head = await fetch(atThird, { method: "HEAD", headers });
   const offset = Number(head.headers.get("upload-offset"));

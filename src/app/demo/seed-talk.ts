@@ -34,7 +34,11 @@ export async function seedAnnouncements(calls: DemoCalls, code: string, courseId
       fileIds.push(added.fileId);
     }
     const { announcementId } = await call<{ announcementId: string }>(by, "courses.postAnnouncement", {
-      ...{ courseId, title, body, pinned, fileIds },
+      courseId,
+      title,
+      body,
+      pinned,
+      fileIds,
       ...(inDays === undefined ? {} : { publishAt: now + inDays * dayMs }),
     });
     for (const reader of readBy)
@@ -46,7 +50,9 @@ export async function seedClassQueries({ call }: DemoCalls, code: string, course
   for (const query of classQueries[code] ?? []) {
     const { by, title, body, before } = query;
     const { queryId } = await call<{ queryId: string }>(by, "queries.createQuery", {
-      ...{ courseId, title: before ?? title, body: before ?? body },
+      courseId,
+      title: before ?? title,
+      body: before ?? body,
       visibility: query.forClass === true ? "class" : "staff",
       anonymous: query.anonymous ?? false,
     });

@@ -59,7 +59,9 @@ export async function seedAssignment(
       });
     }
     await call(instructor, "assignments.gradeSubmission", {
-      ...{ submissionId, feedback, version: 1 },
+      submissionId,
+      feedback,
+      version: 1,
       levels: criteria.map((criterion, at) => chosenLevel(criterion, levels[at])),
     });
     if (grade.released) released.push(submissionId);

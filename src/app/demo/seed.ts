@@ -122,7 +122,9 @@ class Seeding {
     for (const { module, ...link } of course.links ?? [])
       await this.#call(teacher, "materials.addLink", {
         ...link,
-        ...{ courseId, moduleId: moduleIds.get(module) ?? null, published: true },
+        courseId,
+        moduleId: moduleIds.get(module) ?? null,
+        published: true,
       });
     const assignmentIds = new Map<string, string>();
     for (const assignment of course.assignments)
@@ -130,7 +132,9 @@ class Seeding {
     await this.#placeAssignments(course, { courseId, moduleIds, assignmentIds });
     for (const { by, material, page, finished } of course.readings)
       await this.#call(this.#token(by), "materials.recordReading", {
-        ...{ materialId: materialIds[material] ?? "", place: page, finished },
+        materialId: materialIds[material] ?? "",
+        place: page,
+        finished,
       });
     for (const query of course.queries) await this.#addQuery(course, courseId, materialIds, query);
     await seedAnnouncements(this.calls, code, courseId);
@@ -230,7 +234,9 @@ class Seeding {
     await this.#kernel.settle();
     for (const { moduleId, name } of placed)
       await this.#call(this.#token(course.instructor), "materials.placeAssignment", {
-        ...{ courseId, moduleId, assignmentId: assignmentIds.get(name) ?? "" },
+        courseId,
+        moduleId,
+        assignmentId: assignmentIds.get(name) ?? "",
       });
   }
 
@@ -260,12 +266,16 @@ class Seeding {
     );
     if (captions !== undefined)
       await this.#call(teacher, "materials.addCaptions", {
-        ...{ materialId, language: captions.language, label: captions.label },
+        materialId,
+        language: captions.language,
+        label: captions.label,
         uploadId: await this.#upload(course.instructor, captions.file, basename(captions.file)),
       });
     if (after !== undefined)
       await this.#call(teacher, "materials.setMaterialRelease", {
-        ...{ materialId, version, after: [{ kind: "material", id: materialIds[after] ?? "" }] },
+        materialId,
+        version,
+        after: [{ kind: "material", id: materialIds[after] ?? "" }],
       });
     return materialId;
   }

@@ -31,7 +31,7 @@ export interface HeavyReaderLimits {
   readonly heapMebibytesMax: number;
 }
 
-export const heavyReaderLimits: HeavyReaderLimits = {
+const heavyReaderLimits: HeavyReaderLimits = {
   processesMax: 2,
   waitingMax: 100,
   waitMsMax: 30_000,

@@ -6,6 +6,7 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import { present } from "#base/assert.ts";
 import { blobPathsIn } from "#engines/blobs/local/paths.ts";
 import { readMove, saveMove } from "#engines/store/move/move-table.ts";
@@ -63,7 +64,7 @@ test("a running school moves to PostgreSQL and back, and its backups restore any
         const text = `file ${acknowledged.length}`;
         await addFile(node, text);
         acknowledged.push(text);
-        await new Promise((resolve) => setTimeout(resolve, 50));
+        await sleep(50);
       }
     })();
     let output = "";

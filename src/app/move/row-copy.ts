@@ -40,7 +40,7 @@ export function rowSource(store: Pick<Store, "engine" | "read">): RowSource {
 }
 
 /** The sum of the SHA-256 hashes of rows, so their order doesn't matter and a row can be taken out again. */
-export class RowHash {
+class RowHash {
   rows = 0;
   #sum = 0n;
 

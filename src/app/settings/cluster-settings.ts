@@ -2,7 +2,7 @@
 import { isIP } from "node:net";
 import { hostAndPort, port, setting, webOrigin, wholeNumber } from "./setting.ts";
 
-export const roles = ["web", "live", "worker", "tutor"] as const;
+const roles = ["web", "live", "worker", "tutor"] as const;
 
 export type Role = (typeof roles)[number];
 

@@ -6,7 +6,7 @@ import { servingSettings } from "./serving-settings.ts";
 import { setting } from "./setting.ts";
 import { logArchiveSettings, storageSettings } from "./storage-settings.ts";
 
-export const logLevels = ["info", "warn", "error"] as const;
+const logLevels = ["info", "warn", "error"] as const;
 
 export type LogLevel = (typeof logLevels)[number];
 

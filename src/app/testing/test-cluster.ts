@@ -2,6 +2,7 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { type Clock, systemClock } from "#base/clock.ts";
 import { freePorts } from "#base/free-ports.ts";
 import type { Log } from "#kernel/declare/log.ts";
@@ -115,7 +116,7 @@ export async function openTestCluster(parts: TestClusterParts = {}): Promise<Tes
         if (agree && leaderId != null) return leaderId;
         if (performance.now() > giveUpAt)
           throw new Error(`the nodes do not come together:\n${JSON.stringify(views, null, 1)}`);
-        await new Promise((resolve) => setTimeout(resolve, betweenMs));
+        await sleep(betweenMs);
       }
     },
     async close() {

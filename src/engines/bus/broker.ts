@@ -9,10 +9,10 @@ import { createFrames } from "./frames.ts";
 import { createMemoryBus, type Envelope } from "./memory.ts";
 import { allNodes, BusCredentialsRefused, type BusStatus, type SharedBus } from "./port.ts";
 
-export const heartbeatMs = 1_000;
+const heartbeatMs = 1_000;
 /** A server that takes longer to accept a connection or to answer a heartbeat counts as gone. */
 export const answerMsMax = 5_000;
-export const retryMsMax = 2_000;
+const retryMsMax = 2_000;
 const retryMsMin = 100;
 /** If the server is this far behind, messages are dropped. */
 const unconfirmedBytesMax = 32 * 1_024 * 1_024;

@@ -9,7 +9,7 @@ import { whole } from "./codec.ts";
 import type { Caller, OpenBlobRequest, OpenBlobResponse } from "./generated/raft.ts";
 
 /** The largest piece of a file in one message. */
-export const pieceBytesMax = 256 * 1024;
+const pieceBytesMax = 256 * 1024;
 
 /** A file from a peer, or null if it does not have it. Rejects with `Unavailable`, and the stream fails with it too. */
 export function openPeerBlob(

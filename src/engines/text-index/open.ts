@@ -40,7 +40,8 @@ export function openTextIndex(options: TextIndexOptions): TextIndex {
   const waiting = new Set<() => void>();
   let knownPosition = -1;
   const limiter = createLimiter({
-    ...{ atOnceMax: 1, waitingMax: questionsWaitingMax },
+    atOnceMax: 1,
+    waitingMax: questionsWaitingMax,
     busy: "Too many people are searching right now. Try again in a moment.",
   });
   let throwingAway: Promise<void> | null = null;

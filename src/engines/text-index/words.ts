@@ -15,7 +15,7 @@ export const wordBreak = "\u200b";
 const controls = /(?![\t\n])\p{Cc}/gu;
 
 /** Further words are ignored. */
-export const wordsMax = 24;
+const wordsMax = 24;
 const wordLengthMax = 80;
 
 /** A text as the index keeps it. */

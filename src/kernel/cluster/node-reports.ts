@@ -9,7 +9,7 @@ import type { Store } from "#engines/store/port.ts";
 import type { Cluster } from "#engines/store/replica/cluster.ts";
 import { createWorkLoop, type WorkLoop } from "../run/work-loop.ts";
 
-export const reportEveryMs = 2_000;
+const reportEveryMs = 2_000;
 /** Older reports aren't shown. */
 const reportAgeMsMax = 10_000;
 const kind = "node.report";

@@ -9,9 +9,9 @@ import type { Cluster } from "#engines/store/replica/cluster.ts";
 import type { Leadership } from "./leadership.ts";
 
 /** How many entries a node can be behind and still answer reads. */
-export const behindEntriesMax = 2_000;
+const behindEntriesMax = 2_000;
 /** How long a node can be without a leader before it asks for no more requests. */
-export const leaderlessMsMax = 5_000;
+const leaderlessMsMax = 5_000;
 const lookEveryMs = 100;
 const arriveRetryMs = 100;
 /** How long a starting node can catch up before it opens its doors and says that it isn't ready. */

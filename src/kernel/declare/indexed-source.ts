@@ -10,7 +10,7 @@ import type { Actor } from "./actor.ts";
 import type { EventRule } from "./event.ts";
 
 export { plainText } from "#base/plain-text.ts";
-export type { IndexEntry, SourceChange } from "#engines/text-index/port.ts";
+export type { SourceChange } from "#engines/text-index/port.ts";
 
 /** A result that the person can read, as it is now. */
 export interface ReadableSource {

@@ -6,7 +6,7 @@ import { z } from "zod";
 import { invalidField } from "./errors.ts";
 
 export const pageLimitMax = 100;
-export const pageLimitDefault = 50;
+const pageLimitDefault = 50;
 
 /** Input fields for reads that return a list. */
 export const pageFields = {

@@ -46,7 +46,7 @@ export interface ThingKind {
 }
 
 /** The number of ids to look up together. */
-export const idsAtOnce = 500;
+const idsAtOnce = 500;
 
 export interface NamedThing extends ThingName {
   readonly kind: string;

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { isTimeZone } from "#base/time-zone.ts";
 
-export const timeZoneLengthMax = 64;
+const timeZoneLengthMax = 64;
 
 /** The name of a time zone. */
 export const timeZoneField = z

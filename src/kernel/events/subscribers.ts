@@ -42,9 +42,9 @@ export interface Subscribers {
 }
 
 /** The maximum number of events per transaction, so that commands don't wait long. */
-export const clusterChunkMax = 64;
+const clusterChunkMax = 64;
 /** The number of events that a local subscriber gets together. */
-export const localChunkMax = 512;
+const localChunkMax = 512;
 /** A subscriber with rare events still saves its position this often, so that old events can be trimmed. */
 export const silentEventsMax = 1_024;
 /** How often to look without a signal, in case another node's commit went unnoticed. */

@@ -16,8 +16,8 @@ import type { Schedule } from "../jobs/schedules.ts";
 import { type BlobTables, blobGraceMs } from "./blob-holds.ts";
 
 /** How many blobs one run deletes or looks up together. */
-export const collectChunkMax = 200;
-export const collectEveryMs = 10 * minuteMs;
+const collectChunkMax = 200;
+const collectEveryMs = 10 * minuteMs;
 /** When to delete a blob that no command has ever used: uploads live for a day, and a call may still be running. */
 export const orphanAgeMs = 25 * hourMs;
 

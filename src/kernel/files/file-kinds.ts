@@ -1,7 +1,7 @@
 /**
  * Recognizes the kinds of files by their bytes. Most places accept any file, because the doors serve anything that a
- * browser might run as a download (`http/files.ts`). A file whose name says something else than its contents is
- * refused: it's damaged, or the wrong one.
+ * browser might run as a download (`src/api/http/files/files.ts`). A file whose name doesn't match its contents
+ * is refused: it's damaged, or the wrong one.
  */
 import { translatable } from "#base/languages.ts";
 import { type Problem, Refusal } from "../declare/errors.ts";

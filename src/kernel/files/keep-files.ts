@@ -10,9 +10,9 @@ import { type Store, tablesOf } from "#engines/store/port.ts";
 import type { Schedule } from "../jobs/schedules.ts";
 import type { BlobTables } from "./blob-holds.ts";
 
-export const keepFilesEveryMs = 10 * minuteMs;
+const keepFilesEveryMs = 10 * minuteMs;
 /** The number of files that one run checks. */
-export const keepFilesMax = 200;
+const keepFilesMax = 200;
 /** When to run again if a file couldn't be fetched, or if this node doesn't know of any files yet. */
 export const keepFilesSoonMs = 30_000;
 /** If a check took longer than this, it fetched a file. Then the connection rests for the same time. */

@@ -12,10 +12,10 @@ import { convertFile } from "../encryption/conversion.ts";
 import type { Schedule } from "../jobs/schedules.ts";
 import type { BlobTables } from "./blob-holds.ts";
 
-export const scrubEveryMs = 10 * minuteMs;
+const scrubEveryMs = 10 * minuteMs;
 /** A run reads at least one blob, and continues up to these limits. */
-export const scrubBytesMax = 256 * 1024 ** 2;
-export const scrubBlobsMax = 100;
+const scrubBytesMax = 256 * 1024 ** 2;
+const scrubBlobsMax = 100;
 
 /** The schedule that reads blobs again, in the order of their names, over and over. */
 export function scrubSchedule(parts: {

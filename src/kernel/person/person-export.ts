@@ -15,7 +15,7 @@ import type { Slice } from "../declare/slice.ts";
 import { type ArchiveEntry, archiveEntriesMax, textEntry } from "../files/archive.ts";
 
 /** The maximum size of all texts in an export, because they are in memory until it's sent. */
-export const exportTextBytesMax = 64 * 1024 * 1024;
+const exportTextBytesMax = 64 * 1024 * 1024;
 const rowsPerPage = 500;
 /** The maximum number of rows in a JSON file. */
 const rowsPerFile = 5_000;
@@ -157,7 +157,9 @@ function sectionsOf({ name: folder, person }: Slice, source: ExportSource<Databa
       ? []
       : [
           {
-            ...{ folder, name: table.replaceAll("_", "-"), title: plan.shown },
+            folder,
+            name: table.replaceAll("_", "-"),
+            title: plan.shown,
             page: (range: { readonly limit: number; readonly offset: number }) =>
               rowsOf(database, { table, plan, personId }, range),
           },

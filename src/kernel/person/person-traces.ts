@@ -30,7 +30,7 @@ const perLook = 1_000;
 const perStep = 100;
 
 /** The answer to a retry if the original answer was about an erased person. Nothing is done again. */
-export const answerErased: Outcome = {
+const answerErased: Outcome = {
   refusal: {
     kind: "failed_precondition",
     code: "answer_erased",

@@ -15,8 +15,8 @@ import { type RoomMessage, RoomRequest } from "./protocol.ts";
 import type { RightsListener } from "./rights.ts";
 
 export const requestRate: Rate = { burst: 60, everyMs: 50 };
-export const pendingMax = 32;
-export const roundTripMsMax = 1_000;
+const pendingMax = 32;
+const roundTripMsMax = 1_000;
 /** The shortest of this many round trips counts, because a busy device or node can only make them longer. */
 const roundTripSamples = 4;
 const helloMsMax = 5_000;

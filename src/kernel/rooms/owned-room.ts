@@ -30,7 +30,7 @@ import type { ToGateway, ToOwner } from "./link.ts";
 import { type Batch, Machine } from "./machine.ts";
 
 /** In rooms of this size, batches are `restMs` apart. Smaller rooms don't wait. */
-export const largeRoomMembers = 50;
+const largeRoomMembers = 50;
 export const restMs = 250;
 const batchChangesMax = 2_000;
 const saveChangesMax = 500;

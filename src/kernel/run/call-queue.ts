@@ -15,7 +15,7 @@ import type { Store } from "#engines/store/port.ts";
 import type { Priority } from "../declare/operation.ts";
 
 /** After this long, the event loop gets to read the sockets again. It accepts only one new connection in each turn. */
-export const sliceMs = 5;
+const sliceMs = 5;
 /** A backlog that has lasted this long is overload. */
 export const burstMsMax = 4_000;
 /** How long a call can wait. */

@@ -13,7 +13,7 @@ import { positionOf, positionText } from "./position.ts";
 
 const purpose = "read";
 /** How long links to files and archives work, at most. Documented in `docs/operate/security.md`. */
-export const linkMinutes = 15;
+const linkMinutes = 15;
 export const linkMs = linkMinutes * minuteMs;
 
 export interface TicketedRead {

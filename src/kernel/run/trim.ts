@@ -25,7 +25,7 @@ export const parkedJobRetentionMs = 365 * dayMs;
 /** The number of rows that a command deletes. */
 export const trimChunkMax = 512;
 /** How long to wait when there is nothing left to delete. */
-export const trimEveryMs = 10 * minuteMs;
+const trimEveryMs = 10 * minuteMs;
 
 type Tables = EventLogTables & AuditTables & { receipts: IdempotencyRecordsTable };
 

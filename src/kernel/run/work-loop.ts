@@ -26,7 +26,7 @@ export interface WorkLoop {
   close(): Promise<void>;
 }
 
-export const retryMsMin = 1_000;
+const retryMsMin = 1_000;
 export const retryMsMax = 60_000;
 
 export function createWorkLoop({ clock, step, failed }: WorkLoopOptions): WorkLoop {

@@ -5,7 +5,7 @@ import type { Entry, EntryId } from "../entry.ts";
 import type { Message } from "../message.ts";
 import type { Effects, RaftStatus } from "../port.ts";
 
-export function renderId({ index, term }: EntryId): string {
+function renderId({ index, term }: EntryId): string {
   return `${index}/${term}`;
 }
 
@@ -14,7 +14,7 @@ export function renderMembers(members: readonly Member[]): string {
   return `[${members.map(({ id, role }) => (role === "voter" ? id : `~${id}`)).join(" ")}]`;
 }
 
-export function renderEntry(entry: Entry): string {
+function renderEntry(entry: Entry): string {
   if (entry.kind === "noop") return renderId(entry);
   if (entry.kind === "configuration")
     return renderId(entry) + renderMembers(decodeConfiguration(entry.payload).members);

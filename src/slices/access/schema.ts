@@ -24,7 +24,7 @@ export const ActName = declaredKinds((slices) => [
 ]);
 const actField = ActName.meta({ id: "Act", description: "An action." });
 
-export const Thing = z
+const Thing = z
   .object({
     kind: z.string(),
     id: z.string(),

@@ -22,7 +22,7 @@ export const Attachment = z
   .meta({ id: "AssignmentAttachment" });
 export type Attachment = z.output<typeof Attachment>;
 
-export const AssignmentState = z.enum(["draft", "published"]).meta({ id: "AssignmentState" });
+const AssignmentState = z.enum(["draft", "published"]).meta({ id: "AssignmentState" });
 export type AssignmentState = z.output<typeof AssignmentState>;
 
 /** Filters for the list of assignments: by the student's state, or for instructors by what there is to do. */

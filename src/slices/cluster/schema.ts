@@ -4,8 +4,8 @@ import { dayMs, hourMs } from "#base/time-units.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { FleetState } from "./fleet/schema.ts";
 
-export const probeKeyLengthMax = 200;
-export const probeValueLengthMax = 65_536;
+const probeKeyLengthMax = 200;
+const probeValueLengthMax = 65_536;
 /** Probes that are kept. New ones replace the oldest unused ones. */
 export const probesMax = 10_000;
 /** A probe that hasn't been written for this long can be replaced. */
@@ -26,7 +26,7 @@ export const nodeIdField = z
   .string()
   .regex(/^[0-9a-z-]{1,64}$/, "Enter a node's id, as returned by cluster.getCluster.")
   .meta({ description: "A node's id, as returned by `cluster.getCluster`." });
-export const nodeNameField = lineField(100, "The node's name.");
+const nodeNameField = lineField(100, "The node's name.");
 export const probeKeyField = z
   .string()
   .min(1)

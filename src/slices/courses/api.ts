@@ -37,9 +37,6 @@ export {
 export { copyChoice, groupSetUses } from "./contributions/course-setup.ts";
 export {
   type Evidence,
-  type EvidenceChange,
-  type EvidenceQuestion,
-  type EvidenceSource,
   type GradedCriterion,
   learningEvidence,
 } from "./contributions/evidence.ts";
@@ -113,7 +110,7 @@ export {
   type StartedReading,
   type StudentReading,
 } from "./contributions/reading.ts";
-export { type StudyItem, StudyMedium, studyItems } from "./contributions/study-items.ts";
+export { StudyMedium, studyItems } from "./contributions/study-items.ts";
 export {
   pathField,
   type SeenSubject,
@@ -158,8 +155,6 @@ export {
 } from "./events.ts";
 export { GroupName } from "./groups/group-schema.ts";
 export {
-  type GroupFacts,
-  type GroupOfPerson,
   groupIn,
   groupNamesOf,
   groupSetById,
@@ -211,7 +206,6 @@ export {
 } from "./members/students.ts";
 export {
   hiddenModuleIds,
-  type ModuleInOutline,
   moduleOf,
   outlineOf,
   shownModuleIds,
@@ -219,9 +213,7 @@ export {
 } from "./outline/outline.ts";
 export { belongsToCourse, managesCourse, teachesCourse } from "./policy.ts";
 export {
-  CourseModule,
   CourseName,
-  CourseOutline,
   CourseRole,
   codeField,
   codeLengthMax,

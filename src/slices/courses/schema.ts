@@ -10,7 +10,7 @@ import { jobField } from "#kernel/jobs/progress.ts";
 import { copyChoicesOf } from "./contributions/course-setup.ts";
 
 export const codeLengthMax = 32;
-export const termLengthMax = 40;
+const termLengthMax = 40;
 export const titleLengthMax = 200;
 export const summaryLengthMax = 4_000;
 /** Length of a search in a list of members. */
@@ -20,7 +20,7 @@ export const enrolmentsMax = 5_000;
 /** How long a course in the trash can be restored. */
 export const trashMsMax = 30 * dayMs;
 /** How far a copy can move dates: about ten years. */
-export const shiftDaysMax = 3_660;
+const shiftDaysMax = 3_660;
 /** Copies that one person can have in progress. */
 export const copiesOpenMax = 10;
 /** Dates shown in a preview. */
@@ -36,7 +36,7 @@ export const renamedCoursesMax = 400;
 /** The default storage limit of a course: 20 GB. */
 export const courseBytesDefault = 20_000_000_000;
 /** The highest storage limit: a petabyte. */
-export const courseBytesMax = 1_000_000_000_000_000;
+const courseBytesMax = 1_000_000_000_000_000;
 /** Sections per course. */
 export const sectionsMax = 100;
 /** Modules per course, including removed ones. */
@@ -127,7 +127,7 @@ export type CourseOutline = z.output<typeof CourseOutline>;
 export const CourseState = z.enum(["draft", "published", "archived"]).meta({ id: "CourseState" });
 export type CourseState = z.output<typeof CourseState>;
 
-export const copyStates = ["waiting", "running", "done", "failed"] as const;
+const copyStates = ["waiting", "running", "done", "failed"] as const;
 export const CopyState = z.enum(copyStates).meta({ id: "CopyState" });
 export type CopyState = z.output<typeof CopyState>;
 

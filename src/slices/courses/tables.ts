@@ -2,7 +2,6 @@
 import type { Language } from "#base/languages.ts";
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import type { TextAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
-import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import type { TableFacts } from "#kernel/declare/slice.ts";
 import { type MemberImportTables, memberImportTables } from "./imports/tables.ts";
@@ -268,5 +267,3 @@ export const coursesTables: Readonly<Record<keyof CoursesTables, TableFacts>> = 
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<CoursesTables>();
-/** Declares a job with these tables. */
-export const job = jobFor<CoursesTables>();

@@ -116,7 +116,7 @@ function oncePerCourse<Given>(
 }
 
 /** All kinds of access that a policy can meet, by name, for the matrices of each slice's decisions. */
-export const kindsOfAccess: Readonly<Record<string, CourseAccess>> = {
+const kindsOfAccess: Readonly<Record<string, CourseAccess>> = {
   outsider: { kind: "outsider" },
   admin: { kind: "administration", role: null },
   "admin who studies": { kind: "administration", role: "student" },

@@ -9,8 +9,8 @@ export const questionsMax = 100;
 /** Each option has its own shape and color, and all must fit on a phone. */
 export const optionsMax = 8;
 export const playersMax = 10_000;
-export const teamsMax = 6;
-export const simulatedPlayersMax = 12;
+const teamsMax = 6;
+const simulatedPlayersMax = 12;
 export const titleLengthMax = 200;
 export const nameLengthMax = 24;
 export const typedLengthMax = 100;

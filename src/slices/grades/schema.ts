@@ -22,7 +22,7 @@ const twoDecimals = (value: number) => Math.abs(value * 100 - Math.round(value *
 export const pointsField = z.number().min(0).max(pointsMax).refine(twoDecimals, "Use at most two decimals.");
 export const percentField = z.number().min(0).max(1_000).refine(twoDecimals, "Use at most two decimals.");
 
-export const totalMethods = ["points", "weighted"] as const;
+const totalMethods = ["points", "weighted"] as const;
 export const TotalMethod = z.enum(totalMethods).meta({
   id: "TotalMethod",
   description: "How the total is calculated: from all points, or from weighted categories.",
@@ -42,7 +42,7 @@ export const Letter = z
   })
   .meta({ id: "Letter" });
 
-export const GradeCategory = z
+const GradeCategory = z
   .object({
     categoryId: z.string(),
     title: z.string(),
@@ -96,7 +96,7 @@ export const GradingScheme = z
   .meta({ id: "GradingScheme" });
 export type GradingScheme = z.output<typeof GradingScheme>;
 
-export const cellFates = [
+const cellFates = [
   "counted",
   "dropped",
   "excused",
@@ -107,7 +107,7 @@ export const cellFates = [
   "extra_alone",
   "left_out",
 ] as const;
-export const CellFate = z.enum(cellFates).meta({
+const CellFate = z.enum(cellFates).meta({
   id: "CellFate",
   description: "How a grade counts toward the total, and why.",
 });
@@ -130,7 +130,7 @@ export const GradeCell = z
   .meta({ id: "GradeCell" });
 export type GradeCell = z.output<typeof GradeCell>;
 
-export const CategoryTotal = z
+const CategoryTotal = z
   .object({
     categoryId: z.string().nullable(),
     points: z.number(),

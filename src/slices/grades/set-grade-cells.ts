@@ -66,7 +66,10 @@ export const setGradeCells = operation({
         { tx, now, newId, emit },
         {
           courseId,
-          ...{ columnId: request.columnId, studentId: request.studentId, before, after },
+          columnId: request.columnId,
+          studentId: request.studentId,
+          before,
+          after,
           reason: reason.trim(),
           by: changedBy(actor),
           importId: null,

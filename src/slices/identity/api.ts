@@ -28,7 +28,6 @@ export {
 } from "./external/external-identities.ts";
 export {
   beginExternalAttempt,
-  type ExternalFacts,
   externalRefusals,
   prepareExternalSignIn,
   signInExternal,
@@ -49,7 +48,7 @@ export { syncedPeople } from "./imports/synced-people.ts";
 export { mailsInvitation } from "./invitations/invitations-by-mail.ts";
 export { inviteAgain, inviteNewcomer } from "./invitations/newcomers.ts";
 export { linkCodeMail } from "./mail/mail-texts.ts";
-export { type FoundPerson, peopleByEmails, peoplePageOf } from "./people/found-people.ts";
+export { peopleByEmails, peoplePageOf } from "./people/found-people.ts";
 export { languageOf } from "./people/language.ts";
 export { foldEmail, inOrderOfName, nameKey } from "./people/names.ts";
 export { signedInThemselves } from "./policy.ts";

@@ -7,7 +7,7 @@ import { languageField } from "#kernel/declare/language-field.ts";
 import { Branding } from "./school/branding.ts";
 
 export const nameLengthMax = 200;
-export const emailLengthMax = 254;
+const emailLengthMax = 254;
 /** Longer texts are refused before they are cleaned. */
 const pastedLengthMax = 2_000;
 export const passwordLengthMin = 8;
@@ -47,7 +47,7 @@ export const emailField = z
   .meta({ description: "An email address. Case doesn't matter." });
 
 /** A password for signing in. Accepts all that could ever have been set. */
-export const passwordField = z.string().min(1).max(passwordLengthMax).meta({ description: "The password." });
+const passwordField = z.string().min(1).max(passwordLengthMax).meta({ description: "The password." });
 
 export const newPasswordField = z
   .string()
@@ -185,7 +185,7 @@ export const Session = z
 export type Session = z.output<typeof Session>;
 
 export const tokenAreasMax = 20;
-export const tokenCoursesMax = 50;
+const tokenCoursesMax = 50;
 /** The limits of an access token. */
 export const tokenLimitFields = {
   readOnly: z.boolean().meta({ description: "Whether the token can only read." }),

@@ -15,12 +15,10 @@ export { addingRefusals } from "./material/new-material.ts";
 export { addPage } from "./pages/add-page.ts";
 export { readingOfStudent } from "./reading/reading-of-courses.ts";
 export {
-  Material,
   materialIdField,
   materialIdsField,
   moduleIdField,
   pageImageBytesMax,
   pageTextLengthMax,
-  revisionField,
 } from "./schema.ts";
 export { materialSubject } from "./subjects.ts";

@@ -20,7 +20,7 @@ const chosenMax = 50;
 export const materialBytesMax = 4 * 1024 ** 3;
 /** Revisions per material. Another one deletes the oldest. */
 export const revisionsMax = 50;
-export const urlLengthMax = 2_000;
+const urlLengthMax = 2_000;
 export const pageTextLengthMax = 200_000;
 export const pageImagesMax = 200;
 export const pageImageBytesMax = 20 * 1024 ** 2;
@@ -30,7 +30,7 @@ export const prerequisitesMax = 10;
 export const releaseGroupsMax = 20;
 /** Materials that one call can publish, unpublish or move. */
 export const publishedAtOnceMax = 100;
-export const revisionNoteLengthMax = 200;
+const revisionNoteLengthMax = 200;
 
 export const materialIdField = idField("the material");
 /** The input field for choosing materials. */
@@ -77,10 +77,10 @@ export const pageTextField = z
     `A page can have at most ${pageTextLengthMax} characters. Split it into several pages.`,
   )
   .meta({ description: "The page, in Markdown. Use `![description](image:ID)` to show one of its images." });
-export const MaterialState = z.enum(["draft", "scheduled", "published"]).meta({ id: "MaterialState" });
+const MaterialState = z.enum(["draft", "scheduled", "published"]).meta({ id: "MaterialState" });
 export type MaterialState = z.output<typeof MaterialState>;
-export const MaterialKind = z.enum(["file", "link", "page"]).meta({ id: "MaterialKind" });
-export const PrerequisiteKind = z.enum(["material", "assignment"]).meta({ id: "PrerequisiteKind" });
+const MaterialKind = z.enum(["file", "link", "page"]).meta({ id: "MaterialKind" });
+const PrerequisiteKind = z.enum(["material", "assignment"]).meta({ id: "PrerequisiteKind" });
 
 /** A prerequisite: a material to read, or an assignment to submit. */
 export const Prerequisite = z
@@ -90,7 +90,7 @@ export const Prerequisite = z
   })
   .meta({ id: "Prerequisite" });
 
-export const MaterialRelease = z
+const MaterialRelease = z
   .object({
     publishAt: z
       .int()

@@ -8,7 +8,7 @@ export { transcriberForJob, transcriptionOffer } from "./calls/transcriber.ts";
 export { refusingIn } from "./rules/purposes.ts";
 export { type NoModelReason, noModelReasonField } from "./schema.ts";
 export { chosenEmbedding } from "./servers/embedding.ts";
-export { modelTrial, runTrial, type Trial, type TrialContext } from "./trials/trial.ts";
+export { modelTrial, runTrial } from "./trials/trial.ts";
 
 /** A stream that calls `modelsFor` lists these in its `commands`. */
 export const modelCommands = [beginCall, settleCall] as const;

@@ -2,7 +2,7 @@
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { ModerationTables } from "./tables.ts";
 
-export { type Content, type ModeratedContent, moderatedContent } from "./content.ts";
+export { type Content, moderatedContent } from "./content.ts";
 
 /** The ids of the content in a course that sounds frustrated, unless a moderator disagreed. `since` is in milliseconds UTC. */
 export async function frustratedContentIds(

@@ -5,7 +5,7 @@ import { selectNotices } from "./select-notices.ts";
 import { operation } from "./tables.ts";
 
 /** We count up to this number. After that, people see "more than". */
-export const countMax = 100;
+const countMax = 100;
 
 /** Counts your unread notifications, up to a hundred. */
 export const countNotices = operation({

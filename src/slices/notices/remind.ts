@@ -9,7 +9,7 @@ import { job, schedule } from "./tables.ts";
 import { tellFromJob } from "./tell.ts";
 
 /** How long before the due date. */
-export const remindBeforeMs = dayMs;
+const remindBeforeMs = dayMs;
 /** Dates that one run checks, of each kind. */
 const datesPerRun = 400;
 /** Dates that one run starts to process, to keep the transaction small. */

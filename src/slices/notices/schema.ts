@@ -32,7 +32,7 @@ export const NoticeKind = declaredKinds(kindNames).meta({
 });
 export type NoticeKind = z.output<typeof NoticeKind>;
 
-export const mailModes = ["at_once", "digest", "off"] as const;
+const mailModes = ["at_once", "digest", "off"] as const;
 export const MailMode = z
   .enum(mailModes)
   .meta({ id: "MailMode", description: "When to send an email: soon, in the daily digest, or never." });

@@ -19,7 +19,7 @@ export const linkRefusals = {
 } as const;
 
 /** The link between these two, or null. */
-export async function linkBetween(
+async function linkBetween(
   db: Db,
   { observerId, studentId }: { readonly observerId: string; readonly studentId: string },
 ): Promise<ObserverLinksTable | null> {

@@ -62,8 +62,10 @@ export const redeemPairingCode = operation({
     if (row.expires_at <= now)
       throw new Refusal("pairing_code_expired", "This code has expired. Ask the student for a new one.");
     const link = await makeLink(context, {
-      ...{ observerId: personId, studentId: row.student_id },
-      ...{ origin: "pairing_code", by: personId },
+      observerId: personId,
+      studentId: row.student_id,
+      origin: "pairing_code",
+      by: personId,
     });
     await tx.deleteFrom("pairing_codes").where("id", "=", row.id).execute();
     return link;

@@ -2,9 +2,9 @@
 export { modelActivated } from "./events.ts";
 export { stopExports } from "./exports/consent.ts";
 export { predictionMetrics } from "./metrics.ts";
-export { type ActiveVersion, activeVersion } from "./registry/active-version.ts";
+export { activeVersion } from "./registry/active-version.ts";
 export { dotProduct, fitLogisticRegression, logit, sigmoid } from "./statistics/logistic-regression.ts";
-export { auc, type Calibration, calibration, logLoss } from "./statistics/scores.ts";
+export { auc, calibration, logLoss } from "./statistics/scores.ts";
 export {
   type Example,
   type ExampleSource,

@@ -37,7 +37,9 @@ export const listRevisions = operation({
     const rows = await select.limit(500).execute();
     return {
       items: rows.map(({ answer_id, title, body, replaced_at }) => ({
-        ...{ answerId: answer_id, title, body },
+        answerId: answer_id,
+        title,
+        body,
         replacedAt: replaced_at,
       })),
     };

@@ -5,7 +5,7 @@ import { lineField } from "#kernel/declare/line-field.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { idField, PersonName } from "#slices/courses/api.ts";
 
-export const titleLengthMax = 200;
+const titleLengthMax = 200;
 export const bodyLengthMax = 10_000;
 /** Replies per thread. */
 export const answersMax = 10_000;
@@ -29,7 +29,7 @@ export const mergedMax = 50;
 /** Classmates who can say "me too". Each is notified of answers. */
 export const samesMax = 150;
 /** Files per question or answer. */
-export const attachmentsMax = 5;
+const attachmentsMax = 5;
 export const attachmentBytesMax = 25 * 1024 ** 2;
 /** How long someone is shown as writing an answer after the last sign of it. */
 export const answeringMsMax = 3 * minuteMs;
@@ -64,7 +64,7 @@ export const bodyField = z
   .regex(/\S/, "Write something first.")
   .meta({ description: "Plain text or Markdown. To mention someone, write `[@Name](#person=ID)`." });
 
-export const queryStates = ["open", "answered", "closed"] as const;
+const queryStates = ["open", "answered", "closed"] as const;
 export const QueryState = z.enum(queryStates).meta({ id: "QueryState" });
 export type QueryState = z.output<typeof QueryState>;
 

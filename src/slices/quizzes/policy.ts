@@ -49,10 +49,10 @@ function quizRule(claim: (access: CourseAccess, isVisible: boolean) => boolean, 
 }
 
 /** The rule of `seesQuiz`, for what belongs to a quiz. */
-export const maySeeQuiz = quizRule(knowsOf, observersDoNot);
+const maySeeQuiz = quizRule(knowsOf, observersDoNot);
 
 /** The rule of `teachesQuiz`, for what belongs to a quiz. */
-export const mayTeachQuiz = quizRule(teaches, "Only people who teach the course can do this.");
+const mayTeachQuiz = quizRule(teaches, "Only people who teach the course can do this.");
 
 /** Everyone who studies or teaches in the course. */
 export const takesPartInCourse = coursePolicy("is in the course", only(takesPart, observersDoNot));

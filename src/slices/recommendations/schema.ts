@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { CourseName, pathField, StudyMedium, subjectKindField } from "#slices/courses/api.ts";
 
-export const recommendationsMax = 20;
+const recommendationsMax = 20;
 /** In a larger catalog, the newest courses count. */
 export const catalogCoursesMax = 3_000;
 

@@ -89,7 +89,10 @@ export async function placed(
   const ids = shown.flatMap(({ hits }) => hits.map(({ entryId }) => entryId));
   const excerpts = ids.length === 0 ? new Map() : await textIndex.excerpts(ids, words);
   return shown.map(({ kind, sourceId, source, hits }) => ({
-    ...{ kind, sourceId, sha256: source.sha256, edition: source.edition },
+    kind,
+    sourceId,
+    sha256: source.sha256,
+    edition: source.edition,
     places: hits.flatMap((hit): HitLocation[] => {
       const excerpt = excerpts.get(hit.entryId);
       return excerpt === undefined ? [] : [placeOf(hit, excerpt)];

@@ -4,7 +4,7 @@ import { declaredKinds, kindsMax } from "#kernel/contributions/declared-kinds.ts
 import { CourseName, courseIdField, pathField } from "#slices/courses/api.ts";
 import { kindNames } from "./kinds.ts";
 
-export const textLengthMax = 300;
+const textLengthMax = 300;
 /** Length of a draft to compare. The rest is ignored. */
 export const draftLengthMax = 2_000;
 /** Results that one search checks. For more, people should use rarer words. */

@@ -112,8 +112,11 @@ export async function namedEntries(
     about: Object.entries(entry.subject).map(([field, id]) => {
       const thing = things.get(id);
       return {
-        ...{ field, id, kind: thing?.kind ?? null },
-        ...{ name: thing?.title ?? null, courseId: thing?.courseId ?? null },
+        field,
+        id,
+        kind: thing?.kind ?? null,
+        name: thing?.title ?? null,
+        courseId: thing?.courseId ?? null,
       };
     }),
   }));

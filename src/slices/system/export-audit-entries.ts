@@ -7,7 +7,7 @@ import { type AuditEntry, auditFilterFields, namedEntries, requireRange } from "
 import { operation } from "./schema.ts";
 
 /** Rows per answer. */
-export const exportLinesMax = 5_000;
+const exportLinesMax = 5_000;
 
 const titles = [
   ...["time (UTC)", "actor", "actor's name", "command", "outcome"],

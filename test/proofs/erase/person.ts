@@ -1,5 +1,6 @@
 /** A person who left something in every slice, each time with unique words. */
 import { Readable } from "node:stream";
+import { setTimeout as sleep } from "node:timers/promises";
 import { assert } from "#base/assert.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import { schoolClient } from "../../../src/app/cluster/school-client.ts";
@@ -213,7 +214,7 @@ async function untilState(admin: Ask, erasureId: string, state: string): Promise
   for (let tries = 0; tries < 400; tries++) {
     const erasure = await admin("identity.getErasure", { erasureId });
     if (erasure.state === state) return erasure;
-    await new Promise((resolve) => setTimeout(resolve, 50));
+    await sleep(50);
   }
   throw new Error(`the erasure never came to be ${state}`);
 }
@@ -226,6 +227,6 @@ async function untilOpen(work: () => Promise<unknown>): Promise<void> {
       return;
     } catch (error) {
       if (tries === 100) throw error;
-      await new Promise((resolve) => setTimeout(resolve, 50));
+      await sleep(50);
     }
 }

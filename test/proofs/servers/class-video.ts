@@ -160,7 +160,7 @@ async function hears(page: Page): Promise<number> {
     const samples = new Float32Array(analyser.fftSize);
     let loudest = 0;
     for (let attempt = 0; attempt < 100 && loudest < 0.02; attempt++) {
-      await new Promise((resolve) => setTimeout(resolve, 300));
+      await sleep(300);
       analyser.getFloatTimeDomainData(samples);
       loudest = Math.max(...samples);
     }

@@ -3,6 +3,7 @@
  * can, and prints a line for each that was answered.
  */
 import fs from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
 import { Unavailable } from "#engines/errors.ts";
 import { openSqliteStore } from "#engines/store/sqlite/open.ts";
 import { payments, runPayment } from "./payments.ts";
@@ -31,7 +32,7 @@ async function client(): Promise<void> {
     } catch (error) {
       if (!(error instanceof Unavailable)) throw error;
       say(`unavailable ${error.message}`);
-      await new Promise((resolve) => setTimeout(resolve, 5));
+      await sleep(5);
     }
   }
 }

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import fs from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
+import { setTimeout as sleep } from "node:timers/promises";
 import { seededRandom } from "#base/random.ts";
 import { Unavailable } from "#engines/errors.ts";
 import type { Store } from "#engines/store/port.ts";
@@ -172,6 +173,6 @@ async function writeAfterwards(): Promise<void> {
 async function comeBack(): Promise<void> {
   for (let tries = 0; store.status().readOnlyBecause !== null; tries++) {
     assert.ok(tries < 1_000, `the store comes back by itself: ${store.status().readOnlyBecause}`);
-    await new Promise((resolve) => setTimeout(resolve, 10));
+    await sleep(10);
   }
 }

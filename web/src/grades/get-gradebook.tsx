@@ -94,7 +94,8 @@ function Lines({ book }: { readonly book: Book }) {
   const [typed, setTyped] = useState("");
   const search = useDeferredValue(typed);
   const rows = usePages("grades.listGradebookRows", {
-    ...{ courseId, search },
+    courseId,
+    search,
     ...(group === everyGroup ? {} : { groupId: group }),
   });
   const saver = useCellSaver(courseId);

@@ -76,8 +76,11 @@ export function useCellSaver(courseId: string): CellSaver {
           courseId,
           reason: "",
           cells: some.map(({ column, student, cell, points, excused }) => ({
-            ...{ columnId: column.columnId, studentId: student.personId, version: cell.version },
-            ...{ points, excused },
+            columnId: column.columnId,
+            studentId: student.personId,
+            version: cell.version,
+            points,
+            excused,
           })),
         });
         for (const [at, cellChange] of some.entries()) {

@@ -30,7 +30,10 @@ export function StudentsProgress({ courseId }: { readonly courseId: string }) {
   const [typed, setTyped] = useState("");
   const search = useDeferredValue(typed);
   const rows = usePages("progress.listStudentProgress", {
-    ...{ courseId, filter, sort, search },
+    courseId,
+    filter,
+    sort,
+    search,
     ...(group === everyGroup ? {} : { groupId: group }),
   });
   const first = rows.data?.pages[0];

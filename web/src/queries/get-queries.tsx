@@ -25,7 +25,7 @@ export function CourseQueriesPage() {
   return <QueriesTab course={useCourse()} />;
 }
 
-export function QueriesTab({ course }: { readonly course: Course }) {
+function QueriesTab({ course }: { readonly course: Course }) {
   const text = useText();
   const { courseId, mayTeach } = course;
   const search = useLocation({ select: (location) => location.search as Record<string, unknown> });

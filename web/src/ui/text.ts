@@ -132,7 +132,7 @@ function isPseudo(name: string): boolean {
 }
 
 /** Makes the text a third longer, with accents and brackets. Keeps the placeholders. */
-export function pseudo(message: string): string {
+function pseudo(message: string): string {
   const accented = message
     .split(/(\{\{[^{}]*\}\})/)
     .map((part) =>

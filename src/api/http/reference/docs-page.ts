@@ -41,7 +41,7 @@ interface Entry {
 }
 
 /** The page as HTML. */
-export function docsPage(document: JsonObject): string {
+function docsPage(document: JsonObject): string {
   const entries = entriesOf(document);
   const tags = list(document.tags).map((tag) => ({ name: text(tag.name), summary: text(tag.description) }));
   const groups = tags.map((tag) => ({

@@ -3,6 +3,7 @@ import { type ChildProcess, type SpawnOptions, spawn } from "node:child_process"
 import { once } from "node:events";
 import { closeSync, openSync, readFileSync } from "node:fs";
 import { connect } from "node:net";
+import { setTimeout as sleep } from "node:timers/promises";
 
 /** Enough to create the demo school on a slow machine. */
 const readyMsMax = 300_000;
@@ -62,7 +63,7 @@ export function startChildServer(options: ChildServerOptions): ChildServer {
         if (hasEnded) throw new Error(`${name} ended: ${await ended}. Its last output:\n${tailOf(logFile)}`);
         if (performance.now() > giveUpAt)
           throw new Error(`${name} wasn't ready in time. Its last output:\n${tailOf(logFile)}`);
-        await new Promise((resolve) => setTimeout(resolve, betweenMs));
+        await sleep(betweenMs);
       }
     },
     async stop() {

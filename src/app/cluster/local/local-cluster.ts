@@ -5,6 +5,7 @@
 import { existsSync } from "node:fs";
 import { mkdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { openNode } from "../../compose.ts";
 import { clearUnfinishedDemo, ensureDemo } from "../../demo/first-start.ts";
 import { people } from "../../demo/school.ts";
@@ -127,6 +128,6 @@ async function votersByName(ask: SchoolClient, count: number): Promise<ReadonlyM
     if (voters.length >= count) return new Map(voters.map(({ id, name }) => [name, id]));
     if (performance.now() > giveUpAt)
       throw new Error(`Only ${voters.length} of ${count} nodes have caught up. See their logs.`);
-    await new Promise((resolve) => setTimeout(resolve, betweenMs));
+    await sleep(betweenMs);
   }
 }

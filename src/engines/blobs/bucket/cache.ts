@@ -17,7 +17,7 @@ export const cacheBytesMax = 1024 ** 3;
 /** A file that was just handed out stays this long even if the cache is too large, so that its user can open it. */
 export const inUseMs = 60_000;
 /** Unused copies are deleted after this time, so none outlives a file that was erased. */
-export const idleMsMax = hourMs;
+const idleMsMax = hourMs;
 const abandonedMs = 15 * inUseMs;
 /** Even an empty file takes this much space. */
 const blockBytes = 4_096;

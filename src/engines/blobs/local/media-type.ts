@@ -5,7 +5,7 @@
 import type { PortFile } from "./file-port.ts";
 
 /** If the bytes reveal nothing. */
-export const unknownMediaType = "application/octet-stream";
+const unknownMediaType = "application/octet-stream";
 
 const headBytesMax = 256 * 1024;
 const pieceBytes = 1024 * 1024;

@@ -20,7 +20,7 @@ import { copyIdOf } from "../../access/restored-copy.ts";
 import { type SharedTables, sharedRows } from "./tables.ts";
 
 /** A copy that hasn't run for this long no longer keeps the others from deleting. */
-export const claimLifetimeMs = 30 * dayMs;
+const claimLifetimeMs = 30 * dayMs;
 const renewEveryMs = 60_000;
 
 /** The storage works, but the school's files are somewhere else. */

@@ -6,23 +6,23 @@ import { type FileKindName, fileKinds } from "#kernel/files/file-kinds.ts";
 import { idField } from "#slices/courses/api.ts";
 import { hasTwoDecimals } from "../grading/points.ts";
 
-export const titleLengthMax = 200;
+const titleLengthMax = 200;
 export const instructionsLengthMax = 20_000;
 export const pointsMaxMax = 10_000;
 /** Attempts per student and assignment, whatever the assignment allows. Withdrawn attempts count too. */
 export const attemptsMax = 200;
 /** Files per attempt. */
-export const filesMax = 20;
-export const endingsMax = 30;
-export const endingLengthMax = 16;
+const filesMax = 20;
+const endingsMax = 30;
+const endingLengthMax = 16;
 /** The largest file that a student can submit. The blob store may allow less. */
-export const submissionBytesMax = 2 * 1024 ** 3;
-export const titleField = lineField(titleLengthMax, "The title of the assignment.");
-export const instructionsField = z
+const submissionBytesMax = 2 * 1024 ** 3;
+const titleField = lineField(titleLengthMax, "The title of the assignment.");
+const instructionsField = z
   .string()
   .max(instructionsLengthMax)
   .meta({ description: "The instructions, in plain text or Markdown." });
-export const availableFromField = instantField(
+const availableFromField = instantField(
   "start",
   "When students can see the assignment and submit. Null for as soon as it's published.",
 ).nullable();
@@ -56,7 +56,7 @@ export type Resubmission = z.output<typeof Resubmission>;
 export const Withdrawal = z.enum(["never", "until_due", "until_graded"]).meta({ id: "Withdrawal" });
 export type Withdrawal = z.output<typeof Withdrawal>;
 
-export const submissionKinds = Object.keys(fileKinds) as [FileKindName, ...FileKindName[]];
+const submissionKinds = Object.keys(fileKinds) as [FileKindName, ...FileKindName[]];
 export const SubmissionKind = z.enum(submissionKinds).meta({ id: "SubmissionKind" });
 
 const endingField = z

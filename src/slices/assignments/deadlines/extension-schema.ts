@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { idField, PersonName } from "#slices/courses/api.ts";
 
-export const extensionReasonLengthMax = 2_000;
+const extensionReasonLengthMax = 2_000;
 export const extraAttemptsMax = 50;
 export const extensionIdField = idField("the extension");
 export const extensionReasonField = z

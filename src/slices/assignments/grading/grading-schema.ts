@@ -10,8 +10,8 @@ export const criteriaMax = 30;
 export const levelsMax = 10;
 export const rubricTitleLengthMax = 200;
 export const rubricTextLengthMax = 2_000;
-export const noteLengthMax = 2_000;
-export const reasonLengthMax = 2_000;
+const noteLengthMax = 2_000;
+const reasonLengthMax = 2_000;
 /** Feedback files per submission. */
 export const feedbackFilesMax = 10;
 /** First or second graders of an assignment. */
@@ -59,7 +59,7 @@ export const CriterionInput = z
   .meta({ id: "RubricCriterionInput" });
 export type CriterionInput = z.output<typeof CriterionInput>;
 
-export const RubricLevel = z
+const RubricLevel = z
   .object({ levelId: z.string(), title: z.string(), description: z.string(), points: z.number() })
   .meta({ id: "RubricLevel" });
 export const RubricCriterion = z
@@ -135,7 +135,7 @@ export const Mark = z
   .meta({ id: "Mark" });
 export type Mark = z.output<typeof Mark>;
 
-export const GradeChangeKind = z
+const GradeChangeKind = z
   .enum(["graded", "agreed", "rubric", "released", "hidden", "lateness"])
   .meta({ id: "GradeChangeKind" });
 

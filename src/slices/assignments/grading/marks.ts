@@ -155,7 +155,9 @@ async function ownDates(db: Db, courseId: string): Promise<readonly OwnDates[]> 
     const everybodys = datesOf(row, undefined);
     const own = datesOf(row, extension);
     return {
-      ...{ assignmentId: row.id, ownerKey: row.owner_key, isOfGroup: row.group_set_id !== null },
+      assignmentId: row.id,
+      ownerKey: row.owner_key,
+      isOfGroup: row.group_set_id !== null,
       ownDueAt: own.dueAt === everybodys.dueAt ? null : own.dueAt,
       ownMissingAfter: missingAfter(own) === missingAfter(everybodys) ? null : missingAfter(own),
     };

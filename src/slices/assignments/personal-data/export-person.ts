@@ -65,7 +65,9 @@ export const submissionsSection = section({
           const folder = `files/${safeName(titles.get(work.assignment_id) ?? "")} ${work.id.slice(-6)}/attempt ${attempt.attempt}`;
           return (files.get(attemptKey(attempt)) ?? []).map(({ fileName, bytes, sha256 }) => ({
             path: `${folder}/${nameOf(fileName)}`,
-            ...{ bytes, sha256, modifiedAt: attempt.received_at },
+            bytes,
+            sha256,
+            modifiedAt: attempt.received_at,
           }));
         }),
       ),
@@ -164,11 +166,18 @@ export const draftFilesSection = section({
       .execute();
     return {
       rows: rows.map(({ assignment_id, file_name, media_type, bytes, sha256, added_at }) => ({
-        ...{ assignment_id, file_name, media_type, bytes, sha256, added_at },
+        assignment_id,
+        file_name,
+        media_type,
+        bytes,
+        sha256,
+        added_at,
       })),
       files: rows.map(({ file_name, bytes, sha256, added_at }) => ({
         path: `drafts/${file_name}`,
-        ...{ bytes, sha256, modifiedAt: added_at },
+        bytes,
+        sha256,
+        modifiedAt: added_at,
       })),
     };
   },

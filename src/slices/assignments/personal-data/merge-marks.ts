@@ -88,7 +88,9 @@ async function mergeTwoMarkers(
         .execute();
       await note(step, works, {
         ...replaced,
-        ...{ from_hundredths: null, raw_hundredths: null, late_percent: 0 },
+        from_hundredths: null,
+        raw_hundredths: null,
+        late_percent: 0,
         reason: `Two accounts of this person were merged. This is the ${mark.place === "first" ? "first" : "second"} grader's grade for the older submission.`,
       });
     }
@@ -115,11 +117,23 @@ async function note(
   await tx
     .insertInto("grade_changes")
     .values({
-      ...{ id: newId(), submission_id: older.id, student_id: merge.into },
-      ...{ assignment_id: older.assignment_id, course_id: older.course_id, kind: "graded", attempt },
-      ...{ from_hundredths, to_hundredths: points_hundredths },
-      ...{ raw_hundredths: raw_hundredths ?? points_hundredths, late_percent, levels, rubric_version },
-      ...{ feedback, reason, changed_by: merge.by, changed_at: now },
+      id: newId(),
+      submission_id: older.id,
+      student_id: merge.into,
+      assignment_id: older.assignment_id,
+      course_id: older.course_id,
+      kind: "graded",
+      attempt,
+      from_hundredths,
+      to_hundredths: points_hundredths,
+      raw_hundredths: raw_hundredths ?? points_hundredths,
+      late_percent,
+      levels,
+      rubric_version,
+      feedback,
+      reason,
+      changed_by: merge.by,
+      changed_at: now,
     })
     .execute();
 }

@@ -132,8 +132,10 @@ export async function conflictsInAssignments(db: Db, merge: AccountMerge): Promi
   return pairs.flatMap(({ from, into }) => {
     const about = assignments.find(({ id }) => id === into.assignment_id)?.title ?? "";
     const work = {
-      ...{ code: "both_handed_in", about },
-      ...{ into: String(into.attempt), from: String(from.attempt) },
+      code: "both_handed_in",
+      about,
+      into: String(into.attempt),
+      from: String(from.attempt),
       result: String(into.attempt + from.attempt),
     };
     const [kept, other] = [gradeOf(into), gradeOf(from)];
@@ -141,8 +143,11 @@ export async function conflictsInAssignments(db: Db, merge: AccountMerge): Promi
     const points = ({ points_hundredths }: typeof kept) => String(points_hundredths / 100);
     const counting = gradeThatCounts(kept, other) ?? kept;
     const marks = {
-      ...{ code: "both_graded", about },
-      ...{ into: points(kept), from: points(other), result: points(counting) },
+      code: "both_graded",
+      about,
+      into: points(kept),
+      from: points(other),
+      result: points(counting),
     };
     return [work, marks];
   });

@@ -123,8 +123,11 @@ async function moveNextAttempt(
   await tx
     .insertInto("moved_attempts")
     .values({
-      ...{ submission_id: newer.id, attempt, course_id: older.course_id },
-      ...{ to_submission_id: place.submission_id, to_attempt: place.attempt },
+      submission_id: newer.id,
+      attempt,
+      course_id: older.course_id,
+      to_submission_id: place.submission_id,
+      to_attempt: place.attempt,
     })
     .execute();
   await tx.updateTable("submissions").set({ attempt: place.attempt }).where("id", "=", older.id).execute();

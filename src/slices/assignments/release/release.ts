@@ -197,7 +197,7 @@ async function showNamesWhenAllSee(
   if (shown.length > 0) emit(namesShown, { assignmentId, courseId });
 }
 
-export function releaseRow(db: Db, releaseId: string): Promise<GradeReleasesTable> {
+function releaseRow(db: Db, releaseId: string): Promise<GradeReleasesTable> {
   return db.selectFrom("grade_releases").selectAll().where("id", "=", releaseId).executeTakeFirstOrThrow();
 }
 

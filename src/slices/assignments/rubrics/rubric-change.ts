@@ -21,7 +21,7 @@ export interface RubricInput {
 }
 
 /** Refuses unless `seen` is the version of the newest rubric, current or proposed. */
-export async function requireRubricVersion(tx: Db, assignmentId: string, seen: number): Promise<void> {
+async function requireRubricVersion(tx: Db, assignmentId: string, seen: number): Promise<void> {
   const { current, next } = await rubricsInForce(tx, assignmentId);
   const version = next?.row.version ?? current?.row.version ?? 0;
   if (version !== seen)

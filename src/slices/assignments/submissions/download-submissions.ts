@@ -51,7 +51,11 @@ export const downloadSubmissions = operation({
     const names = key === null ? openNames(new Map()) : hiddenNames(key);
     const { filter, sort, search } = input;
     const entries = await submissionListPage(db, assignment, {
-      ...{ filter, sort, search, after: null, limit: null },
+      filter,
+      sort,
+      search,
+      after: null,
+      limit: null,
       onlyWork: true,
     });
     const attempts = await latestAttempts(

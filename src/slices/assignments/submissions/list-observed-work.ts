@@ -70,7 +70,9 @@ export const listObservedWork = operation({
         const { hasDraft: _, ...shown } = state;
         return [
           {
-            ...{ assignmentId: id, title, pointsMax: fromHundredths(points_max_hundredths) },
+            assignmentId: id,
+            title,
+            pointsMax: fromHundredths(points_max_hundredths),
             ...shown,
             // Drafts are private.
             state: state.state === "draft" ? ("to_do" as const) : state.state,

@@ -15,7 +15,7 @@ export const releaseMax = 200;
 
 export const submissionIdField = idField("the submission");
 export const textAnswerLengthMax = 100_000;
-export const receiptLengthMax = 20_000;
+const receiptLengthMax = 20_000;
 export const textAnswerField = z
   .string()
   .max(textAnswerLengthMax)
@@ -76,7 +76,7 @@ const claimedQueueTime = z.int().nullable().meta({
     "When the student's device says it was queued offline, in milliseconds UTC. This can't be verified. Null if it was sent directly, and while names are hidden.",
 });
 
-export const SubmissionAttempt = z
+const SubmissionAttempt = z
   .object({
     attempt: z.int(),
     file: FileReference.nullable().meta({
@@ -110,9 +110,7 @@ export const Draft = z
   .meta({ id: "Draft" });
 export type Draft = z.output<typeof Draft>;
 
-export const SubmissionWindow = z
-  .enum(["upcoming", "open", "late", "closed"])
-  .meta({ id: "SubmissionWindow" });
+const SubmissionWindow = z.enum(["upcoming", "open", "late", "closed"]).meta({ id: "SubmissionWindow" });
 
 /** The dates and attempts that apply to the student, including an extension. */
 export const MyTerms = z

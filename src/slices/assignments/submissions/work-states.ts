@@ -65,7 +65,7 @@ export interface WorkFacts {
 }
 
 /** The state in one word. The order of the checks matters. */
-export function workStateOf(dates: AssignmentDates, work: WorkFacts, now: number): WorkState {
+function workStateOf(dates: AssignmentDates, work: WorkFacts, now: number): WorkState {
   if (work.isReleased) return "graded";
   if (work.receivedAt !== null) return work.isLate ? "late" : "handed_in";
   const window = windowAt(dates, now);

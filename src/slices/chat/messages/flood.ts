@@ -11,7 +11,7 @@ type Context = Pick<
 export const personLimit = { attemptsMax: 15, windowMs: 10_000 };
 /** Far more than anyone can read. It protects the nodes, which write each one to everyone. */
 const roomLimit = { attemptsMax: 100, windowMs: 2_000 };
-export const tutorLimit = { attemptsMax: 3, windowMs: 60_000 };
+const tutorLimit = { attemptsMax: 3, windowMs: 60_000 };
 
 /** For `prepare`. Refuses with `rate_limited`, and only counts what it lets through. */
 export async function limitFlood(context: Context, { asksTutor = false } = {}): Promise<undefined> {

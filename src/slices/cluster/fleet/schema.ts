@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { serverText } from "#kernel/declare/server-text.ts";
 
-export const EngineKind = z.enum(["database", "replica", "storage", "bus", "tutor"]).meta({
+const EngineKind = z.enum(["database", "replica", "storage", "bus", "tutor"]).meta({
   id: "FleetEngineKind",
   description:
     "database: PostgreSQL. replica: one of its read replicas. storage: where the files are. bus: what carries messages between nodes. tutor: the tutoring server.",
@@ -17,7 +17,7 @@ const engineFields = {
   problem: serverText.nullable().meta({ description: "Why it can't be used. Null if all is well." }),
 };
 
-export const FleetEngine = z
+const FleetEngine = z
   .object({
     ...engineFields,
     failingNodes: z.array(z.string()).meta({ description: "The names of the nodes that can't use it." }),
@@ -32,7 +32,7 @@ const nodeFields = {
   memoryBytes: z.int().meta({ description: "The memory that its main process and helpers use." }),
 };
 
-export const FleetNode = z
+const FleetNode = z
   .object({
     name: z.string(),
     state: z.enum(["running", "stopping", "silent"]).meta({
@@ -43,7 +43,7 @@ export const FleetNode = z
   })
   .meta({ id: "FleetNode" });
 
-export const FleetProblem = z
+const FleetProblem = z
   .object({
     level: z.enum(["warn", "error"]).meta({
       id: "FleetProblemLevel",

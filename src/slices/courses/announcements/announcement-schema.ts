@@ -5,7 +5,7 @@ import { lineField } from "#kernel/declare/line-field.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { idField, PersonName, titleLengthMax } from "../schema.ts";
 
-export const announcementBodyLengthMax = 10_000;
+const announcementBodyLengthMax = 10_000;
 /** Announcements per course, including removed ones. */
 export const announcementsMax = 2_000;
 /** Pinned announcements per course. More would bury each other. */
@@ -17,7 +17,7 @@ export const markReadMax = 100;
 /** We count unread announcements up to this number. */
 export const unreadCountMax = 100;
 /** Files per announcement. */
-export const announcementFilesMax = 5;
+const announcementFilesMax = 5;
 export const announcementFileBytesMax = 25 * 1024 ** 2;
 
 export const announcementIdField = idField("the announcement");

@@ -11,7 +11,7 @@ import type { Announcement, AnnouncementState, ReadCount } from "./announcement-
 
 type Db = Kysely<CoursesTables>;
 
-export function stateOfAnnouncement({ posted }: Pick<AnnouncementsTable, "posted">): AnnouncementState {
+function stateOfAnnouncement({ posted }: Pick<AnnouncementsTable, "posted">): AnnouncementState {
   return posted === 1 ? "posted" : "scheduled";
 }
 

@@ -59,10 +59,7 @@ export function courseOf(row: TimedCourse, actor: Actor, role: CourseRole | null
 }
 
 /** The state of a course that isn't in the trash. */
-export function stateOf({
-  archived_at,
-  published,
-}: Pick<CoursesTable, "archived_at" | "published">): CourseState {
+function stateOf({ archived_at, published }: Pick<CoursesTable, "archived_at" | "published">): CourseState {
   if (archived_at !== null) return "archived";
   return published === 1 ? "published" : "draft";
 }

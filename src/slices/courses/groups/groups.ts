@@ -11,7 +11,7 @@ import { type Group, type GroupSet, groupsMax } from "./group-schema.ts";
 type Db = Kysely<CoursesTables>;
 
 /** Whether students can choose their group in the set at `now`. */
-export function isSignUpOpen(
+function isSignUpOpen(
   set: Pick<GroupSetsTable, "sign_up" | "sign_up_until" | "removed_at">,
   now: number,
 ): boolean {

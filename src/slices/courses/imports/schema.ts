@@ -6,15 +6,7 @@ import { importStates } from "#kernel/imports/tables.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
 import { CourseRole, idField } from "../schema.ts";
 
-export const memberImportOutcomes = [
-  "add",
-  "change",
-  "same",
-  "kept",
-  "remove",
-  "unknown",
-  "invalid",
-] as const;
+const memberImportOutcomes = ["add", "change", "same", "kept", "remove", "unknown", "invalid"] as const;
 export type MemberImportOutcome = (typeof memberImportOutcomes)[number];
 export const memberImportOutcomeField = z.enum(memberImportOutcomes).meta({
   id: "RosterOutcome",

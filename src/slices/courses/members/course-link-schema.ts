@@ -10,7 +10,7 @@ export const courseLinksMax = 50;
 export const linkMsMax = 366 * dayMs;
 export const linkMsDefault = 14 * dayMs;
 export const linkUsesMax = 5_000;
-export const linkLabelLengthMax = 80;
+const linkLabelLengthMax = 80;
 
 /** Instructors must be enrolled by name. A link that spreads must not hand over a course. */
 export const LinkRole = z.enum(["student", "teaching_assistant", "observer"]).meta({ id: "LinkRole" });

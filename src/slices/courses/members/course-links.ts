@@ -40,7 +40,7 @@ function hashOf(token: string): string {
   return createHash("sha256").update(token).digest("base64url");
 }
 
-export function stateOfLink(
+function stateOfLink(
   link: Pick<CourseLinksTable, "revoked_at" | "expires_at" | "uses" | "uses_max">,
   now: number,
 ): CourseLinkState {

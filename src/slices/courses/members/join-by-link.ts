@@ -38,8 +38,12 @@ export const joinByLink = operation({
       .where("id", "=", link.id)
       .execute();
     await enrol(context, {
-      ...{ courseId: course.id, personId, role: link.role, by: personId },
-      ...{ origin: "link", originId: link.id },
+      courseId: course.id,
+      personId,
+      role: link.role,
+      by: personId,
+      origin: "link",
+      originId: link.id,
     });
     return findCourse(tx, actor, course.id);
   },

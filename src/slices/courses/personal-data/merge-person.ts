@@ -71,8 +71,13 @@ async function leaveOtherGroup(
   await tx
     .insertInto("former_group_members")
     .values({
-      ...{ id: newId(), group_set_id, group_id, person_id: into.person_id, since },
-      ...{ until: now, ended_by: by },
+      id: newId(),
+      group_set_id,
+      group_id,
+      person_id: into.person_id,
+      since,
+      until: now,
+      ended_by: by,
     })
     .execute();
 }

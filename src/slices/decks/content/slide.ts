@@ -5,7 +5,7 @@ import { withoutPiles } from "#base/folding.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 
 /** Each kind is a field of `Slide`, and a slide has exactly one of them. A cover is a title slide. */
-export const slideKinds = [
+const slideKinds = [
   "cover",
   "bullets",
   "columns",

@@ -10,7 +10,7 @@ type Mark = Pick<GradeCellsTable, "hundredths" | "excused">;
 const cellsPerStep = 100;
 
 /** A grade wins over none, and a better one over a worse one. An excuse always stays. */
-export function betterMark<Cell extends Mark>(kept: Cell, other: Cell): Mark {
+function betterMark<Cell extends Mark>(kept: Cell, other: Cell): Mark {
   const marks = [kept.hundredths, other.hundredths].filter((each) => each !== null);
   const excused = kept.excused === 1 || other.excused === 1;
   return { hundredths: marks.length === 0 ? null : Math.max(...marks), excused: excused ? 1 : 0 };
@@ -40,11 +40,16 @@ export async function mergeInGradebooks(
     await tx
       .insertInto("grade_cell_changes")
       .values({
-        ...{ id: newId(), ...key, course_id: into.course_id },
-        ...{ hundredths_before: into.hundredths, hundredths_after: after.hundredths },
-        ...{ excused_before: into.excused, excused_after: after.excused },
+        id: newId(),
+        ...key,
+        course_id: into.course_id,
+        hundredths_before: into.hundredths,
+        hundredths_after: after.hundredths,
+        excused_before: into.excused,
+        excused_after: after.excused,
         reason: "Two accounts of this person were merged. The better grade was kept.",
-        ...{ changed_by: merge.by, changed_at: now },
+        changed_by: merge.by,
+        changed_at: now,
       })
       .execute();
   }

@@ -18,7 +18,7 @@ import type { Person } from "../schema.ts";
 import { findSchool } from "../school/school.ts";
 import type { ExternalIdentitiesTable, IdentityTables } from "../tables.ts";
 
-export const externalIdentitiesPerPersonMax = 20;
+const externalIdentitiesPerPersonMax = 20;
 
 /** The protocol is part of it, so that an LTI platform can't claim to be the school's identity provider. */
 export type ExternalIdentity = Readonly<Pick<ExternalIdentitiesTable, "protocol" | "issuer" | "subject">>;

@@ -8,7 +8,7 @@ import { type MailStep, postMail } from "../mail/mails.ts";
 import type { IdentityTables, InvitationsTable } from "../tables.ts";
 
 /** How long an invitation is valid. */
-export const invitationMs = 14 * dayMs;
+const invitationMs = 14 * dayMs;
 /** The token is valid longer, so that late guests learn that it has expired, not that it never existed. */
 const tokenOutlivesMs = 90 * dayMs;
 

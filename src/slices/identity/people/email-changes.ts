@@ -8,7 +8,7 @@ import { searchKey } from "./names.ts";
 import { emailTaken } from "./people.ts";
 
 /** How long a link is valid. */
-export const emailChangeMs = 7 * dayMs;
+const emailChangeMs = 7 * dayMs;
 const tokenOutlivesMs = 30 * dayMs;
 
 /** Asks the new address to confirm. Replaces an earlier change that wasn't confirmed. */
@@ -24,8 +24,13 @@ export async function askAddress(
   await forgetEmailChange(tx, personId);
   const id = newId();
   const row: EmailChangesTable = {
-    ...{ id, person_id: personId, email, asked_by: askedBy },
-    ...{ made_at: now, expires_at: now + emailChangeMs, used_at: null },
+    id,
+    person_id: personId,
+    email,
+    asked_by: askedBy,
+    made_at: now,
+    expires_at: now + emailChangeMs,
+    used_at: null,
   };
   await tx.insertInto("email_changes").values(row).execute();
   const key = `confirm address ${id}`;

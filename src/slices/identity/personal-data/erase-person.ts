@@ -56,7 +56,11 @@ export const erasePerson = operation({
     await tx
       .updateTable("person_erasures")
       .set({
-        ...{ state: "erasing", confirmed_at: now, name: person.name, email: person.email, shares: "[]" },
+        state: "erasing",
+        confirmed_at: now,
+        name: person.name,
+        email: person.email,
+        shares: "[]",
         asked_by: personOf(actor).personId,
       })
       .where("id", "=", row.id)
@@ -68,7 +72,10 @@ export const erasePerson = operation({
         name: erasedPersonName,
         name_key: nameKey(erasedPersonName),
         search_key: searchKey(erasedPersonName, email),
-        ...{ email, active: 0, password_hash: null, version: each("version", "+", 1) },
+        email,
+        active: 0,
+        password_hash: null,
+        version: each("version", "+", 1),
       }))
       .where("id", "=", person.id)
       .execute();

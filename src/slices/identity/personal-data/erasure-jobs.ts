@@ -86,7 +86,9 @@ async function eraseEverywhere(run: Run, row: PersonErasuresTable, knownAs: Know
       if (round === 1) run.progress(done / total, `${done} of ${total} areas`);
     });
     const traces = await eraseTraces({
-      ...{ personIds, words, read: run.read as Read },
+      personIds,
+      words,
+      read: run.read as Read,
       write: (work) => run.write(({ tx }) => work(tx)),
     });
     if (traces > 0) await note(run, row.id, { slice: "system", removed: traces, kept: 0, files: 0 });
@@ -98,7 +100,10 @@ async function eraseEverywhere(run: Run, row: PersonErasuresTable, knownAs: Know
     await tx
       .updateTable("person_erasures")
       .set({
-        ...{ person_id: null, state: "done", reason: null, ended_at: now },
+        person_id: null,
+        state: "done",
+        reason: null,
+        ended_at: now,
         remains: JSON.stringify(remainsAfter(now, run.services)),
       })
       .where("id", "=", row.id)

@@ -6,7 +6,7 @@ import { idempotencyRetentionMs } from "#kernel/audit/idempotency-records.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import { blobGraceMs } from "#kernel/files/blob-holds.ts";
 
-export const remainingPlaces = [
+const remainingPlaces = [
   "outboxes",
   "files",
   "answers_to_others",

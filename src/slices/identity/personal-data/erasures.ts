@@ -11,7 +11,7 @@ import type { ErasedShare } from "#kernel/person/person-erasure.ts";
 import type { IdentityTables, PersonErasuresTable } from "../tables.ts";
 import { ErasureRemains } from "./erasure-remains.ts";
 
-export const erasureStates = ["counting", "ready", "erasing", "done", "failed"] as const;
+const erasureStates = ["counting", "ready", "erasing", "done", "failed"] as const;
 export type ErasureState = (typeof erasureStates)[number];
 
 /** How long a preview can be confirmed. After that, it has to be repeated. */
@@ -22,7 +22,7 @@ export const erasePersonType: JobType<{ erasureId: string }> = { name: "identity
 
 const count = z.int().nonnegative();
 
-export const ErasureShare = z
+const ErasureShare = z
   .object({
     slice: z.string().meta({ description: "The area of the school, such as `assignments`." }),
     removed: count.meta({ description: "Entries that are deleted or emptied." }),

@@ -8,7 +8,7 @@ import { idField } from "../schema.ts";
 import { operation } from "../tables.ts";
 
 /** How long the archive can be downloaded. It is created for each download, so no copy is stored. */
-export const exportHoldsMs = dayMs;
+const exportHoldsMs = dayMs;
 /** Expired permissions deleted with the next one. */
 const endedAtOnce = 100;
 

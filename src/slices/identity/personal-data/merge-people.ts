@@ -56,9 +56,17 @@ export const mergePeople = operation({
     await tx
       .insertInto("person_merges")
       .values({
-        ...{ id, from_id: from.id, from_name: from.name, into_id: into.id, state: "running" },
-        ...{ slices_done: 0, slices_total: 0, shares: "[]" },
-        ...{ asked_by: adminId, asked_at: now, ended_at: null },
+        id,
+        from_id: from.id,
+        from_name: from.name,
+        into_id: into.id,
+        state: "running",
+        slices_done: 0,
+        slices_total: 0,
+        shares: "[]",
+        asked_by: adminId,
+        asked_at: now,
+        ended_at: null,
       })
       .execute();
     await enqueue(mergePeopleType, { mergeId: id, sweep: false });

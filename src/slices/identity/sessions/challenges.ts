@@ -10,7 +10,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import type { IdentityTables, SignInChallengesTable } from "../tables.ts";
 
 /** Enough time to get your phone and enter a code. */
-export const challengeMs = 10 * minuteMs;
+const challengeMs = 10 * minuteMs;
 const nonceBytes = 32;
 /** Expired challenges deleted with each new one: more than are added. */
 const clearedAtOnceMax = 20;

@@ -18,7 +18,7 @@ import { placeOf } from "./guessing.ts";
 /** How long a token is valid. Renewing adds the same time again. */
 export const sessionTokenMs = 12 * hourMs;
 /** How long a session can be renewed. After that, people have to sign in again. */
-export const sessionMs = 30 * dayMs;
+const sessionMs = 30 * dayMs;
 /** How long an ended session is kept, so that its network stays known. */
 const endedSessionKeptMs = 90 * dayMs;
 const deviceTokenMs = 365 * dayMs;

@@ -168,7 +168,7 @@ async function countAttempt(
   return beginSecondStep(services.limiter, { account: personId, place, deviceId, ...account }, now);
 }
 
-export function wrongCode(): Refusal {
+function wrongCode(): Refusal {
   return new Refusal("wrong_code", "Wrong code. The app shows a new code every 30 seconds.", {
     kind: "unauthenticated",
     problems: [{ field: "code", message: "Wrong code." }],

@@ -17,7 +17,10 @@ export const listUploads = operation({
   prepare: ({ actor, uploads }) => uploads.unfinishedUploads(actorKey(actor)),
   async handle({ facts }) {
     const items = facts.map(({ id, fileName, bytesExpected, bytesReceived, expiresAt }) => ({
-      ...{ id, fileName, bytesReceived, expiresAt },
+      id,
+      fileName,
+      bytesReceived,
+      expiresAt,
       bytes: bytesExpected,
     }));
     return { items };

@@ -88,7 +88,12 @@ export function asPastRevision(row: MaterialsTable): MaterialRevisionsTable {
   return {
     material_id: row.id,
     revision: row.revision,
-    ...{ url, file_name, media_type, bytes, sha256, pages },
+    url,
+    file_name,
+    media_type,
+    bytes,
+    sha256,
+    pages,
     note: row.revision_note,
     made_by: row.revised_by ?? row.created_by,
     made_at: row.revised_at ?? row.created_at,

@@ -80,9 +80,7 @@ export const markMaterialRead = operation({
   },
 });
 
-export function readingOnWire(
-  row: Omit<MaterialReadingsTable, "material_id" | "person_id" | "course_id">,
-): Reading {
+function readingOnWire(row: Omit<MaterialReadingsTable, "material_id" | "person_id" | "course_id">): Reading {
   return { revision: row.revision, place: row.place, openedAt: row.opened_at, readAt: row.read_at };
 }
 

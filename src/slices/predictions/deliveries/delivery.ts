@@ -14,7 +14,7 @@ type Run = ScheduleRun<PredictionsTables>;
 const leaseMs = 2 * minuteMs;
 const problemLengthMax = 300;
 
-export function findDelivery(db: Kysely<PredictionsTables>, destination: Destination) {
+function findDelivery(db: Kysely<PredictionsTables>, destination: Destination) {
   return db
     .selectFrom("outbound_deliveries")
     .selectAll()

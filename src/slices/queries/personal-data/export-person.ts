@@ -71,7 +71,12 @@ export const attachedFiles = section({
       .execute();
     return {
       rows: rows.map(({ query_id, file_name, media_type, bytes, sha256, added_at }) => ({
-        ...{ query_id, file_name, media_type, bytes, sha256, added_at },
+        query_id,
+        file_name,
+        media_type,
+        bytes,
+        sha256,
+        added_at,
       })),
       files: rows.map(({ file_name, bytes, sha256, added_at }) => ({
         path: `files/${file_name}`,

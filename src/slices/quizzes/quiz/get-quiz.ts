@@ -10,7 +10,7 @@ import { settingsOf } from "./quizzes.ts";
 import { loadReview } from "./review.ts";
 import { QuizSettings } from "./settings-schema.ts";
 
-export const Quiz = QuizSummary.extend({
+const Quiz = QuizSummary.extend({
   settings: QuizSettings,
   review: z
     .object({ grade: z.boolean(), answers: z.boolean(), solutions: z.boolean() })

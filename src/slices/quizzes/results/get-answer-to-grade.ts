@@ -36,7 +36,7 @@ const AnswerGrade = z
   })
   .meta({ id: "AnswerGrade" });
 
-export const AnswerToGrade = z
+const AnswerToGrade = z
   .object({
     answerId: z.string(),
     attemptId: z.string(),

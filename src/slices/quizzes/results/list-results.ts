@@ -11,7 +11,7 @@ import { loadStudentResults } from "./student-results.ts";
 
 const Filter = z.enum(["all", "in_progress", "submitted", "not_started"]).meta({ id: "QuizResultFilter" });
 
-export const QuizResult = z
+const QuizResult = z
   .object({
     studentId: z.string(),
     name: z.string(),

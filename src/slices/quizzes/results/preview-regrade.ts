@@ -15,7 +15,7 @@ const Change = z
   .object({ studentId: z.string(), name: z.string(), before: gradeField, after: gradeField })
   .meta({ id: "QuizGradeChange" });
 
-export const RegradePreview = pageOf(Change).extend({
+const RegradePreview = pageOf(Change).extend({
   itemVersion: z.int().meta({ description: "Send this when you regrade." }),
   raised: z.int().meta({ description: "How many grades go up, or are complete for the first time." }),
   lowered: z.int().meta({ description: "How many go down, or wait for a grader again." }),

@@ -5,7 +5,7 @@ import type { JsonObject } from "#base/json.ts";
 import { serveForTest } from "#engines/outbound/testing.ts";
 import type { Callback } from "./school.ts";
 
-export const clientId = "lyceum";
+const clientId = "lyceum";
 export const clientSecret = "the client's secret";
 const keys = generateKeyPairSync("rsa", { modulusLength: 2048 });
 

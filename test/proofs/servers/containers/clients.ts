@@ -1,4 +1,5 @@
 /** Clients that also run inside a pod, from their source text. So they can't use anything outside themselves. */
+import { setTimeout as sleep } from "node:timers/promises";
 
 export interface Target {
   readonly url: string;
@@ -47,7 +48,7 @@ export async function steadyLoad({ url, token }: Target, stop: Promise<unknown>)
       confirmed = (await send("write-probe", { method: "POST", body })) ?? confirmed;
       const found = await send(`read-probe?key=${key}&strong=true`);
       if (found !== null && found < confirmed) result.failures.push(`${key} lost write ${confirmed}`);
-      await new Promise((resolve) => setTimeout(resolve, 500));
+      await sleep(500);
     }
   }
 

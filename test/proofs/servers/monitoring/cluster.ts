@@ -74,6 +74,6 @@ export async function startThreeNodes(
 }
 
 /** What a node has written to standard output and standard error. */
-export function logOf({ folder }: Pick<ChildNode, "folder">): Promise<string> {
+function logOf({ folder }: Pick<ChildNode, "folder">): Promise<string> {
   return readFile(`${folder.path}.log`, "utf8");
 }

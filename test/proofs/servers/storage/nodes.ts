@@ -9,7 +9,7 @@ import { eventually } from "#app/testing/two-processes.ts";
 import { credentials } from "./engines.ts";
 
 const program = join(import.meta.dirname, "../../../../src/app/main.ts");
-export const password = "correct horse battery";
+const password = "correct horse battery";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 

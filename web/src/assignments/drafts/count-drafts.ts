@@ -9,7 +9,8 @@ export async function countDraftsOf(assignmentId: string): Promise<number> {
   let cursor: string | null | undefined;
   while (cursor !== null) {
     const page: Page = await read("assignments.listSubmissions", {
-      ...{ assignmentId, limit: 100 },
+      assignmentId,
+      limit: 100,
       ...(cursor === undefined ? {} : { cursor }),
     });
     count += page.items.filter(({ state }) => state === "draft").length;

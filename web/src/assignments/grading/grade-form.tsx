@@ -60,12 +60,16 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
   const [isWrong, setWrong] = useState(false);
   const name = gradeDraftName(work.submissionId);
   const [waives, setWaives] = useKeptState<boolean>({
-    ...{ name, field: "waives", initial: false },
+    name,
+    field: "waives",
+    initial: false,
     parse: (kept) => (typeof kept === "boolean" ? kept : null),
   });
   const { memberPoints } = found;
   const [typedPoints, setTypedPoints] = useKeptState({
-    ...{ name, field: "memberPoints", parse: typedPointsOf },
+    name,
+    field: "memberPoints",
+    parse: typedPointsOf,
     initial: () => memberPointsOf(memberPoints, work.grade?.rawPoints ?? null),
   });
   const max = found.assignment.pointsMax;

@@ -107,7 +107,9 @@ function Editor({ assignmentId, found, pointsMax, onStale }: EditorProps) {
   const shown = found.proposal ?? found.rubric;
   const draft = `rubric:${assignmentId}`;
   const [criteria, setCriteria, version] = useKeptState<readonly CriterionDraft[]>({
-    ...{ name: draft, version: found.version, field: "criteria" },
+    name: draft,
+    version: found.version,
+    field: "criteria",
     initial: () => (shown === null ? [] : draftsOf(shown)),
     parse: criteriaOf,
   });

@@ -100,7 +100,9 @@ export function GroupDesk({ set }: { readonly set: GroupSet }) {
       <h2 className="visually-hidden">{set.name}</h2>
       <p className="soft">
         {text("groups.figures", {
-          ...{ groups: set.groupCount, members: set.memberCount, students: set.studentCount },
+          groups: set.groupCount,
+          members: set.memberCount,
+          students: set.studentCount,
         })}{" "}
         {set.sizeMax !== null && text("groups.upTo", { count: set.sizeMax })}{" "}
         {set.signUpOpen && isOpenCourse
@@ -168,11 +170,14 @@ export function GroupDesk({ set }: { readonly set: GroupSet }) {
                       label={text("actionsFor", { name: group.name })}
                       actions={[
                         {
-                          ...{ id: "rename", label: text("rename") },
+                          id: "rename",
+                          label: text("rename"),
                           run: () => setOpen({ kind: "rename", group }),
                         },
                         {
-                          ...{ id: "remove", label: text("remove"), isDangerous: true },
+                          id: "remove",
+                          label: text("remove"),
+                          isDangerous: true,
                           run: () => setOpen({ kind: "remove", group }),
                         },
                       ]}

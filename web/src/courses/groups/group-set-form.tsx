@@ -33,7 +33,9 @@ export function GroupSetForm({ courseId, set: opened, onClose, onSaved }: GroupS
   async function save(fields: Readonly<Record<string, string>>, key: string) {
     const size = fields.sizeMax ?? "";
     const what = {
-      ...{ name: fields.name ?? "", sizeMax: size === "" ? null : numberIn(size), signUp },
+      name: fields.name ?? "",
+      sizeMax: size === "" ? null : numberIn(size),
+      signUp,
       signUpUntil: signUp ? instantOf(fields.signUpUntil ?? "", timeZone, opened?.signUpUntil) : null,
     };
     const saved =

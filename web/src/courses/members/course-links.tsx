@@ -207,7 +207,9 @@ function LinkForm({ courseId, onClose, onMade }: LinkFormProps) {
     const expiresAt = instantOf(fields.expiresAt ?? "", timeZone);
     const { link, address } = await run(
       {
-        ...{ courseId, role, label: fields.label ?? "" },
+        courseId,
+        role,
+        label: fields.label ?? "",
         ...(expiresAt === null ? {} : { expiresAt }),
         usesMax: fields.usesMax === undefined || fields.usesMax === "" ? null : numberIn(fields.usesMax),
       },

@@ -71,14 +71,17 @@ export function EnrolmentTable({
                 ...(course.myRole === "instructor" && enrolment.role === "student"
                   ? [
                       {
-                        ...{ id: "view", label: text("viewAs.menu", { name: enrolment.name }) },
+                        id: "view",
+                        label: text("viewAs.menu", { name: enrolment.name }),
                         run: () => onView(enrolment),
                       },
                     ]
                   : []),
                 { id: "role", label: text("people.changeRole"), run: () => onRole(enrolment) },
                 {
-                  ...{ id: "end", label: text("people.end"), isDangerous: true },
+                  id: "end",
+                  label: text("people.end"),
+                  isDangerous: true,
                   run: () => onEnd(enrolment),
                 },
               ]

@@ -35,7 +35,7 @@ export function CoursePeoplePage() {
   return <PeopleTab course={useCourse()} />;
 }
 
-export function PeopleTab({ course: found }: { readonly course: Course }) {
+function PeopleTab({ course: found }: { readonly course: Course }) {
   // In an archived course, the list is read-only.
   const course = isOpen(found) ? found : { ...found, mayManage: false, joinCode: null };
   const text = useText();
@@ -46,7 +46,9 @@ export function PeopleTab({ course: found }: { readonly course: Course }) {
   const [link, setLink] = useState<{ readonly linkId: string; readonly label: string } | null>(null);
   const asked = useSettled(search.trim());
   const list = usePages("courses.listEnrolments", {
-    ...{ courseId, order: "name" as const, ended: state === "ended" },
+    courseId,
+    order: "name" as const,
+    ended: state === "ended",
     ...(asked === "" ? {} : { search: asked }),
     ...(role === "all" ? {} : { role }),
     ...(state === "off" ? { active: false } : {}),

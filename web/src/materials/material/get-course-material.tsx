@@ -291,7 +291,7 @@ export interface DownloadLinkProps {
 }
 
 /** Gets the link when people click, so that it can't have expired. */
-export function DownloadLink({ getUrl, fileName }: DownloadLinkProps) {
+function DownloadLink({ getUrl, fileName }: DownloadLinkProps) {
   const text = useText();
   const [failed, setFailed] = useState(false);
   return (

@@ -6,7 +6,7 @@ import type { Entry, SeenDraft } from "./outbox.ts";
 import { conflictsWith, findUnsavedText, forgetUnsavedText } from "./unsaved-text.ts";
 
 /** The code of the problem when the draft is no longer what the student saw. */
-export const changedElsewhere = "changed_elsewhere";
+const changedElsewhere = "changed_elsewhere";
 
 const conflict = () => new CallError({ status: 409, code: changedElsewhere, message: "" });
 

@@ -39,7 +39,12 @@ export function kindOf({ mediaType, fileName }: Pick<MaterialFile, "mediaType" |
 }
 
 const kindByEnding: Readonly<Record<string, FileKind>> = {
-  ...{ docx: "document", odt: "document", pptx: "slides", odp: "slides", xlsx: "sheet", ods: "sheet" },
+  docx: "document",
+  odt: "document",
+  pptx: "slides",
+  odp: "slides",
+  xlsx: "sheet",
+  ods: "sheet",
   epub: "document",
 };
 

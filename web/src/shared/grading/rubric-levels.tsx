@@ -94,7 +94,7 @@ export function RubricLevels({ rubric, chosen, isRequired, onChange, adviceFor }
   );
 }
 
-export function sumOf(
+function sumOf(
   rubric: Pick<Rubric, "criteria" | "pointsMax">,
   chosen: Readonly<Record<string, ChosenLevel>>,
 ): number {

@@ -37,7 +37,7 @@ interface State {
   readonly turns: readonly LiveTurn[];
 }
 
-export class ChatSession {
+class ChatSession {
   readonly #courseId: string;
   readonly #storageKey: string;
   readonly #listeners = new Listeners();
