@@ -1,4 +1,4 @@
-/** Those who want to know when something outside React changes. `subscribe` fits `useSyncExternalStore`. */
+/** The functions to call when something outside React changes. `subscribe` fits `useSyncExternalStore`. */
 export class Listeners {
   readonly #listeners = new Set<() => void>();
 
