@@ -13,6 +13,7 @@ import type { Cluster } from "./replica/cluster.ts";
 export const runCompiled = Symbol("runCompiled");
 export const eventLogCompleteTo = Symbol("eventLogCompleteTo");
 export const appliedMigrations = Symbol("appliedMigrations");
+export const isSnapshot = Symbol("isSnapshot");
 
 /** A handle on some tables of the store. `tablesOf` gives it the types of the caller's tables. */
 export interface Database {
@@ -20,9 +21,11 @@ export interface Database {
   /** A faster way to run a compiled query and get its rows synchronously, if the engine has one. */
   readonly [runCompiled]?: (sql: string, parameters: readonly unknown[]) => unknown[];
   /** Set if the event log is sharded. Later positions must not be read yet, because some may be missing. */
-  readonly [eventLogCompleteTo]?: number;
-  /** Their names. Set by engines that run all of a node's migrations before it starts. */
+  readonly [eventLogCompleteTo]?: number | undefined;
+  /** Their names. Set if the engine knows them without a query. */
   readonly [appliedMigrations]?: ReadonlySet<string>;
+  /** Set for a read: the same query always returns the same rows. */
+  readonly [isSnapshot]?: true | undefined;
 }
 
 /**

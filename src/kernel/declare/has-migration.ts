@@ -16,8 +16,9 @@ export function isPostgres(database: Database): boolean {
 
 /** Whether a migration of this version has run. On PostgreSQL, a node runs them all before it starts. */
 export async function hasMigration(database: Database, name: string): Promise<boolean> {
-  if (isPostgres(database)) return database[appliedMigrations]?.has(name) ?? true;
-  return (await migrationByName(database, { name })).length > 0;
+  const applied = database[appliedMigrations];
+  if (applied !== undefined) return applied.has(name);
+  return isPostgres(database) || (await migrationByName(database, { name })).length > 0;
 }
 
 /** For what needs a migration that hasn't run. It isn't `Unavailable`, because retrying or another node won't help. */

@@ -5,7 +5,7 @@
 
 import { type OperationNode, sql } from "kysely";
 import { idColumn, rowKey } from "#engines/store/changes.ts";
-import { appliedMigrations, type Database, tablesOf } from "#engines/store/port.ts";
+import { appliedMigrations, type Database, isSnapshot, tablesOf } from "#engines/store/port.ts";
 import { type TracedQuery, traces } from "../declare/query-trace.ts";
 import { passTextKeys } from "../encryption/encrypted-texts.ts";
 import { type IdColumns, type Source, sourcesOf } from "./query-sources.ts";
@@ -48,7 +48,10 @@ export class Tracer {
         return result;
       },
     });
-    Object.assign(traced, { [appliedMigrations]: database[appliedMigrations] });
+    Object.assign(traced, {
+      [appliedMigrations]: database[appliedMigrations],
+      [isSnapshot]: database[isSnapshot],
+    });
     traces.set(traced, queries);
     passTextKeys(database, traced);
     this.#idColumns ??= await readIdColumns(database);

@@ -1,7 +1,7 @@
 /** One attempt at a command, or one read: everything on a connection from BEGIN to the end. */
 import type pg from "pg";
 import { assert, present } from "#base/assert.ts";
-import { type Database, eventLogCompleteTo, type WriteTransaction } from "../port.ts";
+import { type Database, eventLogCompleteTo, isSnapshot, type WriteTransaction } from "../port.ts";
 import { type ChangeSet, type IdColumns, notingChanges } from "./changed-rows.ts";
 import { queryEach } from "./connections.ts";
 import { clientDatabase, runOn } from "./dialect.ts";
@@ -134,8 +134,10 @@ export async function runRead<T>(
   const row: { position: number | null; event_log_end: number | null } | undefined = results.at(-1)?.rows[0];
   const { position, event_log_end: eventLogEnd } = present(row, "a select without a table gives one row");
   const { kysely, end } = clientDatabase(runOn(client), options.migrations);
-  const database =
-    eventLogEnd === null ? kysely : Object.assign(kysely, { [eventLogCompleteTo]: eventLogEnd });
+  const database = Object.assign(kysely, {
+    [eventLogCompleteTo]: eventLogEnd ?? undefined,
+    [isSnapshot]: true as const,
+  });
   let isLost = false;
   try {
     return position === null ? null : { value: await work(database), position };

@@ -6,7 +6,7 @@ import type { StatementSync } from "node:sqlite";
 import { assert } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import { Unavailable } from "../../errors.ts";
-import type { Answer, Database, ReadOptions } from "../port.ts";
+import { type Answer, appliedMigrations, type Database, isSnapshot, type ReadOptions } from "../port.ts";
 import { withoutWaiting } from "./command.ts";
 import { Connection } from "./connection.ts";
 import { Lease } from "./dialect.ts";
@@ -20,6 +20,8 @@ interface Reader {
   readonly end: StatementSync;
   /** The number of migrations when its statements were prepared. */
   schema: number | null;
+  /** The names of those migrations. */
+  migrations: ReadonlySet<string>;
 }
 
 interface Waiter {
@@ -112,10 +114,18 @@ export class Readers {
     try {
       // The first query fixes the snapshot. This one also returns its position.
       const { applied, schema } = reader.applied.get() as { applied: number; schema: number | null };
-      // Statements remember their columns, and the migration may have run in another process.
-      if (schema !== reader.schema) reader.connection.forgetStatements();
-      reader.schema = schema;
-      const outcome = await withoutWaiting("a read", this.#options.turns, () => work(lease.database));
+      if (schema !== reader.schema) {
+        // Statements remember their columns, and the migration may have run in another process.
+        reader.connection.forgetStatements();
+        const { rows } = reader.connection.run("SELECT name FROM _migrations", []);
+        reader.migrations = new Set(rows.map(({ name }) => String(name)));
+        reader.schema = schema;
+      }
+      const database = Object.assign(lease.database, {
+        [appliedMigrations]: reader.migrations,
+        [isSnapshot]: true as const,
+      });
+      const outcome = await withoutWaiting("a read", this.#options.turns, () => work(database));
       if (!outcome.ok) throw outcome.error;
       return { value: outcome.value, position: applied };
     } finally {
@@ -134,6 +144,7 @@ export class Readers {
       applied: database.prepare("SELECT applied, (SELECT max(number) FROM _migrations) AS schema FROM _meta"),
       end: database.prepare("ROLLBACK"),
       schema: null,
+      migrations: new Set<string>(),
     };
     this.#all.push(reader);
     return reader;

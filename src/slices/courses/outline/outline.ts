@@ -1,17 +1,11 @@
 /** The outline of a course: its sections and their modules, in order. */
+
+import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { CourseModule, CourseOutline, CourseSection } from "../schema.ts";
 import type { CourseModulesTable, CourseSectionsTable, CoursesTables } from "../tables.ts";
 
-/**
- * The outline with drafts for instructors, and without them for everyone else. Modules in a draft section are drafts
- * too. Modules without a section come first.
- */
-export async function outlineOf(
-  database: Database,
-  courseId: string,
-  { drafts }: { readonly drafts: boolean },
-): Promise<CourseOutline> {
+const outlineRows = oncePerSnapshot(async (database, courseId: string) => {
   const db = tablesOf<CoursesTables>(database);
   const sectionRows = await db
     .selectFrom("course_sections")
@@ -28,6 +22,19 @@ export async function outlineOf(
     .orderBy("position")
     .orderBy("id")
     .execute();
+  return { sectionRows, moduleRows };
+});
+
+/**
+ * The outline with drafts for instructors, and without them for everyone else. Modules in a draft section are drafts
+ * too. Modules without a section come first.
+ */
+export async function outlineOf(
+  database: Database,
+  courseId: string,
+  { drafts }: { readonly drafts: boolean },
+): Promise<CourseOutline> {
+  const { sectionRows, moduleRows } = await outlineRows(database, courseId);
   const isSeen = ({ published }: { readonly published: 0 | 1 }) => drafts || published === 1;
   const modulesIn = (sectionId: string | null) =>
     moduleRows.filter((row) => row.section_id === sectionId && isSeen(row)).map(moduleOfRow);
@@ -45,13 +52,13 @@ export async function shownModuleIds(database: Database, courseId: string): Prom
 }
 
 /** The modules of these courses that students don't see: drafts, those in a draft section, and removed ones. */
-export async function hiddenModuleIds(database: Database, courseIds: readonly string[]): Promise<string[]> {
+export const hiddenModuleIds = oncePerSnapshot(async (database, courseIds: readonly string[]) => {
   if (courseIds.length === 0) return [];
   const rows = await tablesOf<CoursesTables>(database)
     .selectFrom("course_modules as module")
     .leftJoin("course_sections as section", "section.id", "module.section_id")
     .select("module.id")
-    .where("module.course_id", "in", [...new Set(courseIds)])
+    .where("module.course_id", "in", courseIds)
     .where((each) =>
       each.or([
         each("module.published", "=", 0),
@@ -61,7 +68,7 @@ export async function hiddenModuleIds(database: Database, courseIds: readonly st
     )
     .execute();
   return rows.map(({ id }) => id);
-}
+});
 
 /** The removed modules, latest first. */
 export async function removedModules(database: Database, courseId: string): Promise<CourseModule[]> {

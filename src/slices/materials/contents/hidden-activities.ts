@@ -8,12 +8,13 @@ export async function hiddenActivities(
   database: Database,
   courseIds: readonly string[],
 ): Promise<ReadonlyMap<string, string>> {
-  const moduleIds = await hiddenModuleIds(database, courseIds);
+  const ids = [...new Set(courseIds)].sort();
+  const moduleIds = await hiddenModuleIds(database, ids);
   if (moduleIds.length === 0) return new Map();
   const rows = await tablesOf<MaterialsTables>(database)
     .selectFrom("course_assignments")
     .select(["assignment_id", "module_id"])
-    .where("course_id", "in", [...new Set(courseIds)])
+    .where("course_id", "in", ids)
     .where("module_id", "in", moduleIds)
     .execute();
   return new Map(rows.map((row) => [row.assignment_id, row.module_id]));

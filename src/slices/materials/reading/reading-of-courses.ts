@@ -1,5 +1,6 @@
 /** Reading activity for progress reports: of one student, of a whole course by student, and what is new. */
 import type { Kysely } from "kysely";
+import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import {
   type ContentsPosition,
@@ -20,22 +21,28 @@ import { materialsAsSeen, seenModuleIds, studentViewer } from "./viewing.ts";
 
 type Db = Kysely<MaterialsTables>;
 
+const materialsOfStudent = oncePerSnapshot(
+  async (database, courseId: string, studentId: string, isForGraders: boolean, now: number) => {
+    const rows = await tablesOf<MaterialsTables>(database)
+      .selectFrom("materials")
+      .selectAll()
+      .where("course_id", "=", courseId)
+      .where("module_id", "in", await seenModuleIds(database, courseId))
+      .where("removed_at", "is", null)
+      .orderBy("module_id")
+      .orderBy("place")
+      .orderBy("id")
+      .execute();
+    return materialsAsSeen(database, studentViewer(studentId, { isForGraders }), rows, now);
+  },
+);
+
 /** The materials of a course as this student sees them, with locks and reading activity. */
 export async function readingOfStudent(
   database: Database,
   { courseId, studentId, isForGraders, now }: ReaderQuestion,
 ): Promise<OwnReading[]> {
-  const rows = await tablesOf<MaterialsTables>(database)
-    .selectFrom("materials")
-    .selectAll()
-    .where("course_id", "=", courseId)
-    .where("module_id", "in", await seenModuleIds(database, courseId))
-    .where("removed_at", "is", null)
-    .orderBy("module_id")
-    .orderBy("place")
-    .orderBy("id")
-    .execute();
-  const materials = await materialsAsSeen(database, studentViewer(studentId, { isForGraders }), rows, now);
+  const materials = await materialsOfStudent(database, courseId, studentId, isForGraders, now);
   return materials.map((material) => ({
     id: material.materialId,
     title: material.title,

@@ -1,6 +1,8 @@
 /** Reads the questions and flashcards that were made from materials. */
 import type { Kysely } from "kysely";
 import { placeAddress } from "#base/place-address.ts";
+import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import { materialSubject, type OutlinedMaterial } from "#slices/materials/api.ts";
 import type { Passage } from "../schema.ts";
 import type { PracticeExtractsTable, PracticeTables } from "../tables.ts";
@@ -44,14 +46,14 @@ export async function currentExtracts(
 }
 
 /** The materials that have been read, by id. */
-export async function sourcesIn(db: Kysely<PracticeTables>, courseId: string) {
-  const rows = await db
+export const sourcesIn = oncePerSnapshot(async (database, courseId: string) => {
+  const rows = await tablesOf<PracticeTables>(database)
     .selectFrom("practice_sources")
     .selectAll()
     .where("course_id", "=", courseId)
     .execute();
   return new Map(rows.map((row) => [row.material_id, row]));
-}
+});
 
 /** The content of an extract that was just listed, and the passage that it comes from. */
 export async function openExtract(

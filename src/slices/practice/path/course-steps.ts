@@ -1,4 +1,4 @@
-/** What a student could do next in one course, each with its reason. */
+/** What a student could do next in their courses, each with its reason. */
 import { dayMs, minuteMs } from "#base/time-units.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { dueWork, type OwnReading, outlineOf } from "#slices/courses/api.ts";
@@ -19,60 +19,70 @@ type Step = Pick<NextStep, "kind" | "reason" | "path"> & Partial<NextStep> & { r
 
 const minutesFor = (count: number, eachMs: number) => Math.ceil((count * eachMs) / minuteMs);
 
-/** The steps that the student hasn't postponed, and when they last practiced here (0 if never). */
-export async function stepsInCourse(
-  practicing: Practicing,
-): Promise<{ readonly steps: NextStep[]; readonly practicedAt: number }> {
+/** A student in several courses. */
+interface Attending extends Omit<Practicing, "courseId"> {
+  readonly courseIds: readonly string[];
+}
+
+/**
+ * The steps that the student hasn't postponed. Courses take turns: the one that they practiced longest ago comes first.
+ * Work that is due soon comes before any other step, so then we don't look for others.
+ */
+export async function possibleSteps({ courseIds, ...student }: Attending): Promise<NextStep[]> {
+  if (courseIds.length === 0) return [];
+  const isPostponed = await loadPostponed({ ...student, courseIds });
+  const due = (await workSteps({ ...student, courseIds })).filter((step) => !isPostponed(step));
+  if (due.length > 0) return due;
+  const courses = [];
+  for (const courseId of courseIds) courses.push(await studySteps({ ...student, courseId }));
+  return courses
+    .sort((one, other) => one.practicedAt - other.practicedAt)
+    .flatMap(({ steps }) => steps)
+    .filter((step) => !isPostponed(step));
+}
+
+function completed(courseId: string, { subjectId, ...step }: Step): NextStep {
+  const stepId = [step.kind, subjectId ?? []].flat().join(":");
+  return { courseId, title: "", skillTitle: "", dueAt: null, minutes: null, ...step, stepId };
+}
+
+/** What there is to read and practice in a course, and when the student last practiced there (0 if never). */
+async function studySteps(practicing: Practicing) {
   const student = await loadStudent(practicing);
   const recent = await recentAnswers(practicing);
-  const slots = slotsFor(student, recent, { kind: "practice" });
-  const all: Step[] = [
-    ...(await workSteps(practicing)),
+  const steps = [
     ...(await readingSteps(practicing, student)),
-    ...roundSteps(practicing, student, slots),
+    ...roundSteps(practicing, student, slotsFor(student, recent, { kind: "practice" })),
     ...(await cardSteps(practicing, student)),
   ];
-  const postponed = await postponedIds(practicing);
-  const blank = { courseId: practicing.courseId, title: "", skillTitle: "", dueAt: null, minutes: null };
   return {
-    steps: all
-      .map(({ subjectId, ...step }) => ({
-        ...blank,
-        ...step,
-        stepId: [step.kind, subjectId ?? []].flat().join(":"),
-      }))
-      .filter(({ stepId }) => !postponed.has(stepId)),
+    steps: steps.map((step) => completed(practicing.courseId, step)),
     practicedAt: student.isPersonalized ? (recent[0]?.answered_at ?? 0) : 0,
   };
 }
 
 /** "Not now" lasts for a day. For placement it's final, since the Practice page still offers that. */
-async function postponedIds({ db, courseId, studentId, now }: Practicing): Promise<Set<string>> {
+async function loadPostponed({ db, courseIds, studentId, now }: Attending) {
   const rows = await db
     .selectFrom("practice_suggestions")
-    .select("step_id")
-    .where("course_id", "=", courseId)
+    .select(["course_id", "step_id"])
+    .where("course_id", "in", courseIds)
     .where("person_id", "=", studentId)
     .where("outcome", "=", "postponed")
     .where((row) => row.or([row("updated_at", ">", now - dayMs), row("reason", "=", "placement")]))
     .execute();
-  return new Set(rows.map(({ step_id }) => step_id));
+  const postponed = new Set(rows.map((row) => `${row.course_id} ${row.step_id}`));
+  return ({ courseId, stepId }: NextStep) => postponed.has(`${courseId} ${stepId}`);
 }
 
-async function workSteps({ db, slices, courseId, studentId, now }: Practicing): Promise<Step[]> {
+async function workSteps({ db, slices, courseIds, studentId, now }: Attending): Promise<NextStep[]> {
   return gather(await dueWork.ready(db, slices), async ({ about, ofPerson }) =>
-    (await ofPerson(db, { personId: studentId, courseIds: [courseId], now }))
+    (await ofPerson(db, { personId: studentId, courseIds, now }))
       .filter(({ state }) => state === "to_do" || state === "draft")
       .filter(({ dueAt }) => dueAt !== null && dueAt > now && dueAt <= now + dueSoonMs)
-      .map(({ id, title, dueAt }): Step => {
-        return {
-          kind: "work",
-          reason: "due_soon",
-          subjectId: id,
-          title,
-          dueAt,
-          path: about.path({ courseId, id }),
-        };
+      .map(({ id, courseId, title, dueAt }) => {
+        const path = about.path({ courseId, id });
+        return completed(courseId, { kind: "work", reason: "due_soon", subjectId: id, title, dueAt, path });
       }),
   );
 }

@@ -6,7 +6,7 @@ import { closedAmong } from "#slices/search/api.ts";
 import { isPersonalized } from "#slices/skills/api.ts";
 import { Week } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { stepsInCourse } from "./course-steps.ts";
+import { possibleSteps } from "./course-steps.ts";
 import { firstStep, isWeekDone, NextStep } from "./next-steps.ts";
 import { loadProfile, loadWeek } from "./profile.ts";
 
@@ -36,14 +36,10 @@ export const getNextStep = operation({
     const attended = await attendedCourses(db, actor, input.courseId);
     const courses = attended.filter(({ studies, isArchived }) => studies && !isArchived).slice(-coursesMax);
     const closed = await closedAmong({ database: db, actor, now, slices }, courses);
-    const found = [];
-    for (const { courseId } of courses)
-      if (!closed.some((book) => book.courseId === courseId))
-        found.push(await stepsInCourse({ db, slices, courseId, studentId, now, isForGraders: false }));
-    // Courses take turns.
-    const steps = found
-      .sort((one, other) => one.practicedAt - other.practicedAt)
-      .flatMap((each) => each.steps);
+    const courseIds = courses
+      .map(({ courseId }) => courseId)
+      .filter((courseId) => !closed.some((book) => book.courseId === courseId));
+    const steps = await possibleSteps({ db, slices, courseIds, studentId, now, isForGraders: false });
     const personalized = await isPersonalized(db, studentId);
     const profile = await loadProfile(db, studentId);
     const week = await loadWeek({ db, studentId, now }, profile);

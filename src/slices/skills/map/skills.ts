@@ -1,4 +1,6 @@
 /** Reads the skills of a course, and decides which of them a student may see. */
+
+import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { beingUpdated, hasMigration } from "#kernel/declare/has-migration.ts";
 import { editionOf } from "#kernel/declare/indexed-source.ts";
@@ -59,7 +61,7 @@ export async function requireSkillTables(database: Database): Promise<void> {
 }
 
 /** All rows of a course, including removed skills. */
-export async function skillRows(database: Database, courseId: string): Promise<SkillsTable[]> {
+export const skillRows = oncePerSnapshot(async (database, courseId: string): Promise<SkillsTable[]> => {
   if (!(await hasSkillTables(database))) return [];
   return tablesOf<SkillsTables>(database)
     .selectFrom("skills")
@@ -68,7 +70,7 @@ export async function skillRows(database: Database, courseId: string): Promise<S
     .orderBy("position")
     .orderBy("id")
     .execute();
-}
+});
 
 /** The titles of a course's modules by id, in order. The general contents come first. */
 export async function moduleTitles(

@@ -3,6 +3,8 @@
  * no model and shapes no one else's recommendations. No model forecasts whether they need help. Their results still
  * exist, for them and their instructors.
  */
+
+import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { hasConsent, loadConsent, type Purpose } from "#slices/consent/api.ts";
 import { stopExports } from "#slices/predictions/api.ts";
@@ -30,9 +32,9 @@ export const personalization: Purpose = {
   },
 };
 
-export function isPersonalized(database: Database, personId: string): Promise<boolean> {
-  return hasConsent(database, personalization, personId);
-}
+export const isPersonalized = oncePerSnapshot((database, personId: string) =>
+  hasConsent(database, personalization, personId),
+);
 
 /** Returns a test for whether someone in the school has it on. */
 export async function loadPersonalized(database: Database): Promise<(personId: string) => boolean> {
