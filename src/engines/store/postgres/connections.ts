@@ -1,6 +1,6 @@
 /**
- * Connections to PostgreSQL. They carry no state from one transaction to the next (no SET, LISTEN, session locks or
- * named statements), so a pooler in transaction mode can be in between.
+ * Connections to PostgreSQL. They need no state from one transaction to the next (no SET, LISTEN or session locks), so
+ * a pooler in transaction mode can be in between.
  */
 import { readFileSync } from "node:fs";
 import pg from "pg";
@@ -9,6 +9,9 @@ import { failureToBegin, isConflict, isConnectionLoss } from "./failures.ts";
 
 /** The name of our connections in `pg_stat_activity`. Version 0.2 used "lyceum", which is how we find its nodes. */
 export const applicationName = "Lyceum";
+
+/** A connection is then replaced, so that its prepared statements are those that are in use now. */
+const transactionsPerConnectionMax = 10_000;
 
 export interface PoolOptions {
   readonly url: string;
@@ -43,6 +46,7 @@ export function openPool({ url, max, connectMsMax, answerMsMax, onIdleError }: P
     },
     application_name: applicationName,
     max,
+    maxUses: transactionsPerConnectionMax,
     connectionTimeoutMillis: connectMsMax,
     query_timeout: answerMsMax,
     keepAlive: true,

@@ -1,7 +1,8 @@
-/** Runs a transaction again if that can help: after a conflict, and while the database is gone for a moment. */
+/** Runs a transaction again if that can help: after a conflict or a migration, and while the database is gone for a moment. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { Unavailable } from "#engines/errors.ts";
 import { isConflict, toStoreError, Unreachable } from "./failures.ts";
+import { isOutdatedStatement } from "./prepared-statements.ts";
 
 /** A command that has conflicted this often is refused as unavailable. */
 export const commandAttemptsMax = 12;
@@ -25,7 +26,7 @@ export class Retries {
         return value;
       } catch (error) {
         const failure = toStoreError(error);
-        if (isConflict(error)) {
+        if (isConflict(error) || isOutdatedStatement(error)) {
           if (++conflicts === commandAttemptsMax)
             throw new Unavailable("Too many people are changing the same data at the same time.", {
               cause: error,

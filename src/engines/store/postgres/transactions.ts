@@ -4,9 +4,10 @@ import { assert, present } from "#base/assert.ts";
 import { type Database, eventLogCompleteTo, isSnapshot, type WriteTransaction } from "../port.ts";
 import { type ChangeSet, type IdColumns, notingChanges } from "./changed-rows.ts";
 import { queryEach } from "./connections.ts";
-import { clientDatabase, runOn } from "./dialect.ts";
+import { clientDatabase } from "./dialect.ts";
 import { insertPendingEvents } from "./event-sequencer.ts";
 import { failureToBegin, hasCode, isConflict, isConnectionLoss, unknownCommit } from "./failures.ts";
+import { isOutdatedStatement, statementRunner } from "./prepared-statements.ts";
 
 /** Limits on what one command or read may ask of the database. */
 const commandStatementMsMax = 10_000;
@@ -49,12 +50,14 @@ export async function runCommand<T>(
   /** The error that makes this attempt fail, even if the work has replaced it with another. */
   let fatal: unknown = null;
   let isOpen = true;
-  const query = async (sql: string, values: readonly unknown[] = []) => {
+  await begin(client, beginCommand);
+  const run = await statementRunner(client, "command");
+  const query = async (sql: string, values?: readonly unknown[]) => {
     assert(isOpen, "a transaction was used after its command had ended");
     try {
-      return await client.query(sql, [...values]);
+      return await (values === undefined ? client.query(sql) : run(sql, values));
     } catch (error) {
-      if (isConflict(error) || isConnectionLoss(error)) fatal ??= error;
+      if (isConflict(error) || isConnectionLoss(error) || isOutdatedStatement(error)) fatal ??= error;
       throw error;
     }
   };
@@ -84,7 +87,6 @@ export async function runCommand<T>(
       await query(insertPendingEvents, [JSON.stringify(events)]);
     },
   };
-  await begin(client, beginCommand);
   let value: T;
   try {
     value = await work(tx).finally(() => {
@@ -133,7 +135,8 @@ export async function runRead<T>(
   );
   const row: { position: number | null; event_log_end: number | null } | undefined = results.at(-1)?.rows[0];
   const { position, event_log_end: eventLogEnd } = present(row, "a select without a table gives one row");
-  const { kysely, end } = clientDatabase(runOn(client), options.migrations);
+  const run = await statementRunner(client, "read");
+  const { kysely, end } = clientDatabase(({ sql, parameters }) => run(sql, parameters), options.migrations);
   const database = Object.assign(kysely, {
     [eventLogCompleteTo]: eventLogEnd ?? undefined,
     [isSnapshot]: true as const,
