@@ -26,7 +26,8 @@ const otherFiles =
 /** Null if it's none of the three. */
 export async function readPage(page: RawPage, sheets: StyleSheets = new Map()): Promise<ReadPage | null> {
   const text = decoded(page);
-  const [, root = ""] = /<([a-z][\w:]*)/i.exec(text.slice(0, 4_000).replaceAll(/<!--.*?-->/gs, "")) ?? [];
+  const beginning = text.slice(0, 4_000).replaceAll(/<!--.*?(?:-->|$)/gs, "");
+  const [, root = ""] = /<([a-z][\w:]*)/i.exec(beginning) ?? [];
   if (root === "urlset" || root === "sitemapindex") {
     const { children } = parseDocument(text, { xmlMode: true });
     const links = DomUtils.getElementsByTagName("loc", children).map((loc) => DomUtils.textContent(loc));
