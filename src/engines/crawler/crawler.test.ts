@@ -58,26 +58,37 @@ test("a page's own styles hide text, and give it meaning", async () => {
 });
 
 test("the label of a collapsed part doesn't run into its text", async () => {
-  assert.equal(await endOfArticle("<details><summary>Hint</summary>Divide.</details>"), "Hint\n\nDivide.");
+  assert.equal(
+    await endOfArticle("<details open><summary>Hint</summary>Divide.</details>"),
+    "Hint\n\nDivide.",
+  );
 });
 
-test("collapsed solutions are left out, and the answers of an FAQ stay", async () => {
-  const details = (label: string, text: string, state = "") =>
-    `<details ${state}><summary>${label}</summary><p>${text}</p></details>`;
-  const panel = (id: string, label: string, text: string) =>
-    `<h3 aria-controls="${id}">${label}</h3><div id="${id}" class="collapse"><p>${text}</p></div>`;
-  const body = [
-    details("Show solution 3.1", "It is 42."),
-    details("Lösung", "Es ist 42."),
-    details("Solution", "Shown.", "open"),
-    details("What is a buffer solution?", "A mixture."),
-    panel("a", "Is it far?", "Very."),
-    panel("b", "Answer", "It is 42."),
-  ].join("");
-  assert.deepEqual((await endOfArticle(body, "<style>.collapse { display: none }</style>"))?.split("\n\n"), [
-    ...["Show solution 3.1", "Lösung", "Solution", "Shown.", "What is a buffer solution?", "A mixture."],
-    ...["### Is it far?", "Very.", "### Answer"],
-  ]);
+const details = (label: string, text: string, state = "") =>
+  `<details ${state}><summary>${label}</summary><p>${text}</p></details>`;
+const panel = (id: string, label: string, text: string) =>
+  `<div><h3 aria-controls="${id}">${label}</h3><div id="${id}" class="collapse"><p>${text}</p></div></div>`;
+const collapsing = "<style>.collapse { display: none }</style>";
+
+test("collapsed solutions are left out in any language", async () => {
+  const exercises = [
+    details("Show solution 3.1", "secret"),
+    details("Wskazówka", "secret") + details("Rozwiązanie", "secret"),
+    details("解答 1", "secret") + details("解答 2", "secret") + details("解答 3", "secret"),
+    details("Stuck?", "secret"),
+    details("Stuck?", "secret"),
+    panel("a", "Spoiler", "secret"),
+    details("Worked example", "Shown.", "open"),
+  ];
+  const text = await endOfArticle(exercises.map((each) => `<p>Try it.</p>${each}`).join(""), collapsing);
+  assert.doesNotMatch(text ?? "", /secret/);
+  assert.match(text ?? "", /Rozwiązanie.*Shown\./s);
+});
+
+test("the answers of an FAQ and an accordion of topics are read", async () => {
+  const topics = ["Grading", "Late work", "Books"].map((label, at) => panel(`p${at}`, label, `Rule ${at}.`));
+  const body = `${details("What is a buffer solution?", "A mixture.")}<p>Rules:</p>${topics.join("")}`;
+  assert.match((await endOfArticle(body, collapsing)) ?? "", /A mixture\..*Rule 0\..*Rule 1\..*Rule 2\./s);
 });
 
 test("styles count as on a wide screen, and the most specific one wins", async () => {

@@ -9,7 +9,7 @@ export type Page = ReturnType<typeof parseDocument>;
 export type Style = Readonly<Record<string, string>>;
 
 const relevant =
-  /^(?:display|visibility|opacity|color|font-size|left|top|text-indent|background.*|vertical-align|text-decoration.*|list-style.*|animation|animation-name)$/i;
+  /^(?:display|visibility|opacity|color|font-size|font-family|position|height|max-height|overflow|overflow-y|left|top|text-indent|background.*|vertical-align|text-decoration.*|list-style.*|animation|animation-name)$/i;
 /** Each selector looks at the whole page. */
 const selectorsMax = 2_000;
 const screenWidthPx = 1_280;

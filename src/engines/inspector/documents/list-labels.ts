@@ -9,6 +9,7 @@ const alphabets = {
   arabic: "أبتثجحخدذرزسشصضطظعغفقكلمنهوي",
   abjad: "أبجدهوزحطيكلمنسعفصقرشتثخذضظغ",
   korean: "가나다라마바사아자차카타파하",
+  katakana: "アイウエオカキクケコサシスセソタチツテトナニヌネノハヒフヘホマミムメモヤユヨラリルレロワヲン",
   stems: "甲乙丙丁戊己庚辛壬癸",
   circled: "①②③④⑤⑥⑦⑧⑨⑩⑪⑫⑬⑭⑮⑯⑰⑱⑲⑳",
 };
@@ -37,8 +38,11 @@ function roman(number: number): string {
   return value === undefined ? "" : numeral + roman(number - value);
 }
 
+const digitsIn = (numberingSystem: string) => (number: number) =>
+  number.toLocaleString("en", { numberingSystem, useGrouping: false });
+
 function chinese(number: number): string {
-  const digits = new Intl.NumberFormat("zh-u-nu-hanidec", { useGrouping: false }).format(number);
+  const digits = digitsIn("hanidec")(number);
   return digits.length === 2 ? `${digits[0]}十${digits[1]}`.replace(/^一|〇$/g, "") : digits;
 }
 
@@ -54,6 +58,10 @@ const formats: readonly (readonly [RegExp, (number: number) => string])[] = [
   [/^arabicAlpha|^arabic1|^أ/, lettersFrom(alphabets.arabic)],
   [/^arabicAbjad|^arabic2/, lettersFrom(alphabets.abjad)],
   [/^ganada|^가/, lettersFrom(alphabets.korean)],
+  [/^aiueo|^[アｱ]/, lettersFrom(alphabets.katakana)],
+  [/^hindiNum|^१/, digitsIn("deva")],
+  [/^thaiNum|^๑/, digitsIn("thai")],
+  [/^١/, digitsIn("arab")],
   [/^ideographTraditional|^甲/, lettersFrom(alphabets.stems)],
   [/EnclosedCircle|^circleNum|^①/, lettersFrom(alphabets.circled)],
   [/^(chinese|japanese|taiwanese)Counting|^ea1|^一/, chinese],
@@ -71,10 +79,11 @@ export function numberIn(format: string, number: number): string {
 export class ListCounter {
   readonly #numbers: (number | undefined)[] = [];
 
-  /** The next number on a level, from 0. Deeper levels start again. */
-  next(level: number, start: number): number {
+  /** The next number on a level, from 0. Deeper levels start again, except those that count on. */
+  next(level: number, start: number, countsOn = (_deeper: number) => false): number {
     const number = (this.#numbers[level] ?? start - 1) + 1;
-    this.restart(level);
+    for (const deeper of this.#numbers.keys())
+      if (deeper > level && !countsOn(deeper)) this.#numbers[deeper] = undefined;
     this.#numbers[level] = number;
     return number;
   }

@@ -25,7 +25,7 @@ const Cell = z.object({
   outputs: z.array(Output).nullable().catch([]),
   attachments: z.record(z.string(), Bundle).catch({}),
   metadata: z
-    .object({
+    .looseObject({
       tags: z.array(z.string()).catch([]),
       jupyter: z.record(z.string(), z.unknown()).catch({}),
     })
@@ -65,20 +65,42 @@ const markdown = new Marked({
 export function readNotebook(json: Buffer, viewer: Viewer): ReadHtml {
   const { cells, metadata } = Notebook.parse(JSON.parse(new TextDecoder().decode(json)));
   const language = metadata?.language_info.name.toLowerCase() ?? "";
+  const folded = foldedCells(cells);
   const html = cells.map((cell) => {
-    const { tags, jupyter } = cell.metadata;
-    // Jupyter collapses a cell by its settings, and Jupyter Book by its tags.
+    const { tags, jupyter, cellView, hide_input, collapsed } = cell.metadata;
+    // Jupyter and Colab collapse a cell by its settings, and Jupyter Book by its tags.
     const hides = (part: string) =>
-      tags.some((tag) => new RegExp(`^(remove|hide)[-_](cell|${part})$`).test(tag));
-    const isSourceHidden = jupyter.source_hidden === true || hides("input");
+      folded.has(cell) || tags.some((tag) => new RegExp(`^(remove|hide)[-_](cell|${part})$`).test(tag));
+    const isSourceHidden =
+      jupyter.source_hidden === true || hide_input === true || cellView === "form" || hides("input");
     if (isSourceHidden) viewer.hidden.push(joined(cell.source));
-    const outputs = jupyter.outputs_hidden === true || hides("output") ? [] : cell.outputs;
+    const outputs =
+      jupyter.outputs_hidden === true || collapsed === true || hides("output") ? [] : cell.outputs;
     const source = isSourceHidden ? "" : sourceOf(cell, language);
     const shown = outputs?.map(outputOf).join("") ?? element("p", noteOf("output"));
     // One by one, so that an unclosed element ends with its cell.
     return cleaned(shownPage(parsePage(source + shown), viewer));
   });
   return { html: html.join(""), isCut: cells.some(({ outputs }) => outputs === null) };
+}
+
+/** The cells under a collapsed heading, and the solutions of Jupyter's exercise extensions. */
+function foldedCells(cells: readonly z.output<typeof Cell>[]): Set<z.output<typeof Cell>> {
+  const folded = new Set<z.output<typeof Cell>>();
+  let collapsedLevel = Infinity;
+  for (const cell of cells) {
+    const { metadata } = cell;
+    const marks = cell.cell_type === "markdown" ? /^#{1,6}(?= )/m.exec(joined(cell.source)) : null;
+    const level = marks?.[0].length ?? Infinity;
+    if (level > collapsedLevel) folded.add(cell);
+    else
+      collapsedLevel =
+        metadata["jp-MarkdownHeadingCollapsed"] || metadata.heading_collapsed ? level : Infinity;
+    // The first cell of an exercise is its question.
+    if (["solution", "solution2"].some((name) => metadata[name] === "hidden" && !metadata[`${name}_first`]))
+      folded.add(cell);
+  }
+  return folded;
 }
 
 function sourceOf({ cell_type, source, attachments }: z.output<typeof Cell>, language: string): string {

@@ -1,24 +1,8 @@
 /** What is read from Office documents is what they show. Most cases are faults that people reported about other products. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { blocksOfHtml } from "../passages/html.ts";
-import { passagesOfBlocks } from "../passages/passages.ts";
-import { openDocument, presentation, wordDocument, wordParagraph, workbook } from "../sample-documents.ts";
-import type { DocumentFormat } from "./formats.ts";
-import { readDocumentBytes } from "./read-document.ts";
-
-/** The Markdown of a file. No file here shows the word "secret", on its page or in a passage. */
-async function shown(file: Promise<Buffer>, format: DocumentFormat): Promise<string> {
-  const { html } = await readDocumentBytes(await file, format);
-  assert.doesNotMatch(html, /secret/);
-  const passages = [...passagesOfBlocks(blocksOfHtml(html, format === "pptx" || format === "odp"))];
-  return passages.map(({ markdown }) => markdown).join("\n\n");
-}
-
-const namespace = `xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"`;
-const run = (text: string, looks = "") =>
-  `<w:r><w:rPr>${looks}</w:rPr><w:t xml:space="preserve">${text}</w:t></w:r>`;
-const word = (body: string, parts = {}) => shown(wordDocument(body, {}, parts), "docx");
+import { openDocument, presentation, wordParagraph, workbook } from "../sample-documents.ts";
+import { namespace, run, shape, shown, slideRun, span, style, text, word } from "./sample-markup.ts";
 
 test("Word: hidden text and deletions are left out, also if a style hides them", async () => {
   const styles = `<w:styles ${namespace}><w:style w:type="paragraph" w:styleId="Key"><w:rPr><w:vanish/></w:rPr></w:style>
@@ -89,12 +73,6 @@ test("Word: lists count on after a paragraph, in their own format, until they ar
   ]);
 });
 
-const slideRun = (text: string, attributes = "", inner = "") =>
-  `<a:r><a:rPr ${attributes}>${inner}</a:rPr><a:t>${text}</a:t></a:r>`;
-const shape = (paragraphs: readonly string[], { x = 0, y = 0, more = "" } = {}) =>
-  `<p:sp><p:nvSpPr><p:cNvPr ${more}/></p:nvSpPr><p:spPr><a:xfrm><a:off x="${x}" y="${y}"/><a:ext cx="900000" cy="900000"/></a:xfrm></p:spPr>
-    <p:txBody>${paragraphs.map((each) => `<a:p>${each}</a:p>`).join("")}</p:txBody></p:sp>`;
-
 test("PowerPoint: exponents, struck text, symbols and numbers keep their meaning", async () => {
   const numbered = `<a:pPr><a:buAutoNum type="alphaLcParenR" startAt="2"/></a:pPr>`;
   const paragraphs = [
@@ -137,8 +115,6 @@ test("PowerPoint: a head over two columns names both", async () => {
   );
 });
 
-const text = (value: string, at = "") => `<c ${at && `r="${at}"`} t="inlineStr"><is><t>${value}</t></is></c>`;
-
 test("Excel: cells show their values in their formats", async () => {
   const cases = [
     [46370, "d mmm yyyy", "14 Dec 2026"],
@@ -167,9 +143,6 @@ test("Excel: hidden rows and columns are left out, and merged cells and exponent
   );
 });
 
-const style = (name: string, properties: string, group = "text", parent = "") =>
-  `<style:style style:name="${name}" style:parent-style-name="${parent}"><style:${group}-properties ${properties}/></style:style>`;
-const span = (name: string, inner: string) => `<text:span text:style-name="${name}">${inner}</text:span>`;
 const comment = "<office:annotation><text:p>secret</text:p></office:annotation>";
 
 test("OpenDocument text: formatting, hidden text and the numbers of lists", async () => {

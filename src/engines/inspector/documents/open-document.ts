@@ -93,7 +93,7 @@ export const readOpenSheets: ReadFormat = async (document) => {
       hidden.push(textIn(table));
       continue;
     }
-    const shown = sheetOf(await cellsOf(table, writer, hidden));
+    const shown = sheetOf(await cellsOf(table, styles, writer, hidden));
     html += `<h2>${escaped(attributeOf(table, "name"))}</h2>${shown.html}`;
     isCut ||= shown.isCut;
   }
@@ -101,7 +101,12 @@ export const readOpenSheets: ReadFormat = async (document) => {
 };
 
 /** The cells with content. One row and one column more than fit tell that the sheet goes on. */
-async function cellsOf(table: Xml, writer: OpenWriter, hidden: string[]): Promise<SheetCell[]> {
+async function cellsOf(
+  table: Xml,
+  styles: OpenStyles,
+  writer: OpenWriter,
+  hidden: string[],
+): Promise<SheetCell[]> {
   const isHidden = (line: Xml | undefined) =>
     line && ["collapse", "filter"].includes(attributeOf(line, "visibility"));
   const columns: Xml[] = [];
@@ -129,9 +134,12 @@ async function cellsOf(table: Xml, writer: OpenWriter, hidden: string[]): Promis
       for (const paragraph of nameOf(cell) === "table-cell" ? childrenOf(cell, "p") : [])
         texts.push(await writer.inline(paragraph, around));
       const html = texts.join(" ").trim();
+      const isConcealed =
+        attributeOf(table, "protected") === "true" &&
+        styles.property(around.styles, "table-cell", "cell-protect") === "hidden-and-protected";
       const repeats = countOf(cell, "number-columns-repeated");
       for (let at = column; html !== "" && at < column + Math.min(repeats, columnsShownMax + 1); at++)
-        if (isHidden(line) || isHidden(columns[at])) hidden.push(html);
+        if (isConcealed || isHidden(line) || isHidden(columns[at])) hidden.push(html);
         else if (filled.length <= columnsShownMax) filled.push({ column: at, html, ...spansOf(cell) });
       column += repeats;
     }

@@ -1,5 +1,5 @@
 /** What OpenDocument styles say: how text looks, what is hidden, what is a heading, how lists are numbered. */
-import { allIn, attributeOf, childOf, childrenOf, type Xml } from "./xml.ts";
+import { allIn, attributeOf, childOf, childrenOf, nameOf, type Xml } from "./xml.ts";
 
 export type OpenStyles = ReturnType<typeof stylesOf>;
 
@@ -31,6 +31,7 @@ export function stylesOf(content: Xml, shared: Xml | null) {
     named("master-page"),
     named("page-layout"),
   ];
+  const layers = named("layer");
   const [outline] = all("outline-style");
 
   /** A style and those that it's based on. */
@@ -51,6 +52,17 @@ export function stylesOf(content: Xml, shared: Xml | null) {
 
   return {
     property,
+    /** Whether an element is switched off, by itself or by its layer. */
+    isSwitchedOff(node: Xml): boolean {
+      const isMarked = (each: Xml) => attributeOf(each, "is-hidden") === "true";
+      return (
+        [node, layers.get(attributeOf(node, "layer")) ?? node].some((each) =>
+          ["none", "false"].includes(attributeOf(each, "display")),
+        ) ||
+        isMarked(node) ||
+        (nameOf(node) === "p" && allIn(node, "hidden-paragraph").some(isMarked))
+      );
+    },
     /** The heading level of paragraphs with this style. Null for plain text. */
     headingLevel(name: string): number | null {
       const own = chain(name);

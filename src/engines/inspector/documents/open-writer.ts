@@ -84,7 +84,7 @@ export class OpenWriter {
   }
 
   async block(node: Xml, outer: Around): Promise<string> {
-    if (unread.test(nameOf(node)) || this.#isHidden(node)) return "";
+    if (unread.test(nameOf(node)) || this.#isHidden(node, outer)) return "";
     const around = this.inside(node, outer);
     switch (nameOf(node)) {
       case "h": {
@@ -144,12 +144,12 @@ export class OpenWriter {
     );
   }
 
-  #isHidden(node: Xml): boolean {
-    const isMarked = (each: Xml) => attributeOf(each, "is-hidden") === "true";
+  #isHidden(node: Xml, { styles }: Around): boolean {
     const isHidden =
-      ["none", "false"].includes(attributeOf(node, "display")) ||
-      isMarked(node) ||
-      (nameOf(node) === "p" && allIn(node, "hidden-paragraph").some(isMarked));
+      this.#styles.isSwitchedOff(node) ||
+      // These have styles of their own, but vanish with the text that they're in.
+      (["note", "frame"].includes(nameOf(node)) &&
+        this.#styles.property(styles, "text", "display") === "none");
     if (isHidden) this.#viewer.hidden.push(textIn(node));
     return isHidden;
   }
@@ -264,7 +264,8 @@ export class OpenWriter {
     const given = (name: string) => this.#styles.property(styles, "text", name);
     const ink = given("use-window-font-color") === "true" ? "" : given("color").slice(1);
     const blendsIn = ink !== "" && background !== null && this.#viewer.blendsIn(ink, background);
-    if (given("display") === "none" || pointsOf(given("font-size")) < this.#viewer.fontSizeMin || blendsIn) {
+    const isUnseen = given("display") === "none" || given("opacity") === "0%";
+    if (isUnseen || pointsOf(given("font-size")) < this.#viewer.fontSizeMin || blendsIn) {
       this.#viewer.hidden.push(text);
       return text.replace(/\S+/g, "");
     }
@@ -280,7 +281,7 @@ export class OpenWriter {
 
   async #run(node: Xml, outer: Around): Promise<string> {
     if (unread.test(nameOf(node)) && !node.name.startsWith("text:title")) return "";
-    if (this.#isHidden(node)) return "";
+    if (this.#isHidden(node, outer)) return "";
     const around = this.inside(node, outer);
     switch (nameOf(node)) {
       case "s":

@@ -1,8 +1,9 @@
 /** What the cells of an Excel workbook show (ECMA-376, part 1, 18.8). */
-import { format, getFormatDateInfo, getFormatFromId, isDateFormat, parseDate } from "numfmt";
+import { format, formatColor, getFormatDateInfo, getFormatFromId, isDateFormat, parseDate } from "numfmt";
 import { inFont } from "../passages/formatting.ts";
 import { type Viewer, white } from "../visible/sight.ts";
 import { escaped, withLooks } from "./html.ts";
+import { noteOf } from "./objects.ts";
 import { isOn, settingOf } from "./word-styles.ts";
 import { allIn, childOf, childrenOf, descend, textIn, type Xml } from "./xml.ts";
 
@@ -16,10 +17,17 @@ export interface Workbook {
 
 const daysFrom1900To1904 = 1_462;
 /** Excel shows these in the reader's own way. We use one that no one can misread. */
-const localFormats: Readonly<Record<string, string>> = { 14: "yyyy-mm-dd", 22: "yyyy-mm-dd hh:mm" };
+const localFormats = [
+  { ids: /^(14|2[7-9]|3[016]|5[0-478])$/, code: "yyyy-mm-dd" },
+  { ids: /^22$/, code: "yyyy-mm-dd hh:mm" },
+  { ids: /^32$/, code: "hh:mm" },
+  { ids: /^33$/, code: "hh:mm:ss" },
+];
+const black = "000000";
+const formatColors: Readonly<Record<string, string>> = { white, black };
 
 /**
- * Returns a function that gives the HTML of a `c` element. `isPlain` says that nothing but the cell's style colors it,
+ * Returns a function that gives the HTML of a `c` element. `isPlain` says whether nothing but the cell's style colors it,
  * as a table's style or a conditional format would.
  */
 export function cellReader({ styles, strings, is1904 }: Workbook, viewer: Viewer) {
@@ -38,21 +46,27 @@ export function cellReader({ styles, strings, is1904 }: Workbook, viewer: Viewer
     return format(pattern, isShifted && !/\[[hms]/i.test(pattern) ? number + daysFrom1900To1904 : number, {
       throws: false,
       invalid: String(number),
-    });
+    }).trim();
   }
 
-  return (cell: Xml, isPlain: boolean): string => {
+  return (cell: Xml, isPlain: () => boolean): string => {
     const { numFmtId = "0", fontId, fillId } = cellStyles[Number(cell.attribs.s ?? 0)]?.attribs ?? {};
     const pattern =
-      codes.get(numFmtId) ?? localFormats[numFmtId] ?? (getFormatFromId(Number(numFmtId)) || "General");
-    const background = isPlain ? backgroundOf(fills[Number(fillId)]) : null;
-    const write = (text: string, font: Xml | undefined) => {
-      const ink = colorOf(descend(font, "color"));
+      codes.get(numFmtId) ??
+      localFormats.find(({ ids }) => ids.test(numFmtId))?.code ??
+      (getFormatFromId(Number(numFmtId)) || "General");
+    const write = (content: string | number, font: Xml | undefined, isFormatted = true) => {
+      const formatted =
+        typeof content === "number" ? numberText(content, pattern) : formattedText(content, pattern);
+      const text = isFormatted ? formatted : String(content);
+      const forced = formatColor(pattern, content, { throws: false });
+      const ink = forced ? (formatColors[forced] ?? null) : colorOf(descend(font, "color"));
       if (
-        /^;;;$/.test(pattern) ||
-        (ink !== null && background !== null && viewer.blendsIn(ink, background))
+        (formatted === "" && content !== 0) ||
+        Number(settingOf(descend(font, "sz"))) < viewer.fontSizeMin ||
+        (blendsIn(ink, backgroundOf(fills[Number(fillId)]), viewer) && isPlain())
       ) {
-        viewer.hidden.push(text);
+        viewer.hidden.push(String(content));
         return "";
       }
       const script = settingOf(descend(font, "vertAlign"));
@@ -70,14 +84,24 @@ export function cellReader({ styles, strings, is1904 }: Workbook, viewer: Viewer
     // Next to the runs of a text is its pronunciation, which isn't shown.
     if (rich !== undefined)
       return [rich, ...childrenOf(rich, "r")]
-        .map((run) => write(childrenOf(run, "t").map(unescaped).join(""), childOf(run, "rPr") ?? font))
+        .map((run) =>
+          write(childrenOf(run, "t").map(unescaped).join(""), childOf(run, "rPr") ?? font, run === rich),
+        )
         .join("");
+    // Programs that write workbooks often leave it to Excel to calculate them.
+    if (type === "n" && value === "" && childOf(cell, "f")) return noteOf("formula");
     if (type === "b") return write(value === "1" ? "TRUE" : "FALSE", font);
     const number = type === "d" ? parseDate(value.replace("T", " ").replace("Z", ""))?.value : Number(value);
     const isNumber =
       (type === "n" || type === "d") && value !== "" && number !== undefined && Number.isFinite(number);
-    return write(isNumber ? numberText(number, pattern).trim() : value, font);
+    return write(isNumber ? number : value, font);
   };
+}
+
+/** The last section of a format is for text. It can add a unit, or show nothing. */
+function formattedText(text: string, pattern: string): string {
+  if (text.trim() === "" || !/@|;.*;.*;/.test(pattern)) return text;
+  return pattern.endsWith(";") ? "" : format(pattern, text, { throws: false, invalid: text }).trim();
 }
 
 /** Excel writes control characters like `_x000D_`. */
@@ -85,12 +109,26 @@ function unescaped(text: Xml): string {
   return textIn(text).replace(/_x00[01][\dA-F]_/g, " ");
 }
 
-/** Null if we can't tell. The first color of nearly every theme is white. */
+/**
+ * Six hexadecimal digits, or else a name that is the same for the same color. Null if none is set. The first two colors of
+ * nearly every theme are white and black.
+ */
 function colorOf(color: Xml | undefined): string | null {
-  const { rgb = "", theme, indexed, tint } = color?.attribs ?? {};
-  if (Number(tint)) return null;
+  const { rgb = "", theme, indexed, tint = "0" } = color?.attribs ?? {};
+  const hex = /[\da-f]{6}$/i.exec(rgb)?.[0];
+  // Higher indexes stand for "automatic".
+  if (hex === undefined && theme === undefined && !(Number(indexed) < 64)) return null;
+  const name = `${hex} ${theme} ${indexed} ${Number(tint).toFixed(2)}`;
+  if (Number(tint)) return name;
   if (theme === "0" || indexed === "1" || indexed === "9") return white;
-  return /[\da-f]{6}$/i.exec(rgb)?.[0] ?? null;
+  return theme === "1" || indexed === "0" || indexed === "8" ? black : (hex ?? name);
+}
+
+function blendsIn(ink: string | null, background: string | null, viewer: Viewer): boolean {
+  if (ink === null || background === null) return false;
+  return (
+    ink === background || (ink.length === 6 && background.length === 6 && viewer.blendsIn(ink, background))
+  );
 }
 
 function backgroundOf(fill: Xml | undefined): string | null {

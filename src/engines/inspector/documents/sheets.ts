@@ -1,12 +1,17 @@
 /** Excel workbooks: each sheet as a table of what its cells show, formulas as their last result. */
+import { type Box, contains } from "../visible/pdf-paths.ts";
 import type { Viewer } from "../visible/sight.ts";
 import { cleaned, escaped } from "./html.ts";
+import type { DocumentParts } from "./parts.ts";
 import type { ReadFormat } from "./read-document.ts";
 import { cellReader } from "./sheet-cells.ts";
 import { rowsShownMax, type SheetCell, sheetOf } from "./table.ts";
-import { allIn, childOf, childrenOf, relationsOf, relationsPart, rootOf, type Xml } from "./xml.ts";
+import { allIn, childOf, childrenOf, relationsOf, relationsPart, rootOf, textIn, type Xml } from "./xml.ts";
 
 const workbookPart = "xl/workbook.xml";
+
+/** In characters. A narrower column looks like a line. */
+const widthMin = 0.3;
 
 const isTrue = (value: string | undefined) => value === "1" || value === "true";
 
@@ -25,9 +30,10 @@ export const readSheets: ReadFormat = async ({ parts, viewer }) => {
   let html = "";
   let isCut = false;
   for (const { attribs } of allIn(workbook, "sheet")) {
-    const sheet = rootOf(await parts.text(names.get(attribs["r:id"] ?? "") ?? ""));
+    const name = names.get(attribs["r:id"] ?? "") ?? "";
+    const sheet = rootOf(await parts.text(name));
     if (sheet === null) continue;
-    const cells = cellsOf(sheet, read, viewer);
+    const cells = cellsOf(sheet, await coloredRanges(sheet, name, parts), read, viewer);
     if (attribs.state !== undefined && attribs.state !== "visible") {
       for (const cell of cells) viewer.hidden.push(cell.html);
       continue;
@@ -39,9 +45,33 @@ export const readSheets: ReadFormat = async ({ parts, viewer }) => {
   return { html: cleaned(html), isCut };
 };
 
+/** Where a table's style, a conditional format or a picture may change the colors of cells. */
+async function coloredRanges(sheet: Xml, name: string, parts: DocumentParts): Promise<Box[]> {
+  const references = [
+    ...childrenOf(sheet, "conditionalFormatting").map(({ attribs }) => attribs.sqref),
+    ...childrenOf(sheet, "extLst").flatMap((each) => allIn(each, "sqref").map(textIn)),
+    childOf(sheet, "picture") && "A1:XFD1048576",
+  ];
+  for (const part of relationsOf(rootOf(await parts.text(relationsPart(name))), name).values())
+    if (part.includes("/tables/")) references.push(rootOf(await parts.text(part))?.attribs.ref);
+  return references
+    .flatMap((each) => each?.split(" ") ?? [])
+    .flatMap((range): Box[] => {
+      const [from, to = from] = range.split(":").map((each) => positionOf(each));
+      // A whole column has no row.
+      return from && to ? [[from.column, from.row, to.column, to.row < 0 ? Infinity : to.row]] : [];
+    });
+}
+
 /** The cells with content that aren't in a hidden row or column. One row more than fits tells that the sheet goes on. */
-function cellsOf(sheet: Xml, read: ReturnType<typeof cellReader>, viewer: Viewer): SheetCell[] {
-  const isHidden = ({ attribs }: Xml) => isTrue(attribs.hidden) || Number(attribs.width ?? attribs.ht) === 0;
+function cellsOf(
+  sheet: Xml,
+  colored: readonly Box[],
+  read: ReturnType<typeof cellReader>,
+  viewer: Viewer,
+): SheetCell[] {
+  const isHidden = ({ attribs }: Xml) =>
+    isTrue(attribs.hidden) || Number(attribs.width) < widthMin || Number(attribs.ht) < viewer.fontSizeMin;
   const hiddenColumns = childrenOf(sheet, "cols").flatMap((each) => childrenOf(each).filter(isHidden));
   const merged = new Map(
     childrenOf(childOf(sheet, "mergeCells") ?? sheet, "mergeCell").map(({ attribs }) => {
@@ -49,7 +79,6 @@ function cellsOf(sheet: Xml, read: ReturnType<typeof cellReader>, viewer: Viewer
       return [from, positionOf(to)];
     }),
   );
-  const isPlain = ["tableParts", "conditionalFormatting", "picture"].every((name) => !childOf(sheet, name));
   const cells: SheetCell[] = [];
   let [row, filledRows] = [-1, 0];
   for (const line of childrenOf(childOf(sheet, "sheetData") ?? sheet, "row")) {
@@ -58,7 +87,7 @@ function cellsOf(sheet: Xml, read: ReturnType<typeof cellReader>, viewer: Viewer
     let column = -1;
     for (const cell of childrenOf(line, "c")) {
       column = positionOf(cell.attribs.r)?.column ?? column + 1;
-      const html = read(cell, isPlain);
+      const html = read(cell, () => !colored.some((range) => contains(range, [column, row])));
       const end = merged.get(cell.attribs.r);
       const isInColumn = ({ attribs }: Xml) =>
         column + 1 >= Number(attribs.min) && column < Number(attribs.max);

@@ -1,5 +1,5 @@
 /** The shapes of a PowerPoint slide, with what they inherit from its layout and master (ECMA-376, part 1, 19.3). */
-import { type Box, overlaps } from "../visible/pdf-paths.ts";
+import { type Box, contains, overlaps } from "../visible/pdf-paths.ts";
 import { white } from "../visible/sight.ts";
 import { allIn, attributeOf, childOf, childrenOf, descend, nameOf, type Xml } from "./xml.ts";
 
@@ -22,6 +22,9 @@ export interface Shape {
   readonly background: string | null;
 }
 
+/** In the slide's units. Text keeps this distance from the edge of its box. */
+const textInset = 45_720;
+
 const isTrue = (value: string | undefined) => value === "1" || value === "true";
 
 /** In the order of drawing, including those in groups. */
@@ -31,7 +34,13 @@ export function shapesOf(parts: SlideParts): Shape[] {
   const ground =
     fill === undefined ? white : colorIn(descend(fill, "bgPr", "solidFill") ?? childOf(fill, "bgRef"), parts);
   const painted = templates.flatMap((page) => drawnIn(page)).filter(({ node }) => !placeholderOf(node));
-  return drawnIn(slide).map(({ node, box: own, isHidden }) => {
+  const drawn = drawnIn(slide);
+  // An animation may take a cover away.
+  const isAnimated = allIn(slide, "spTgt").length > 0;
+  const covers = drawn.map(({ node, box, isHidden }) =>
+    !isAnimated && !isHidden && isOpaque(node) ? box : null,
+  );
+  return drawn.map(({ node, box: own, isHidden }, at) => {
     const role = placeholderOf(node)?.attribs.type ?? (placeholderOf(node) ? "body" : "");
     const sources = [node, ...templates.flatMap((page) => counterpartIn(page, node) ?? [])];
     const box = own ?? sources.map(boxOf).find(Boolean) ?? null;
@@ -46,8 +55,31 @@ export function shapesOf(parts: SlideParts): Shape[] {
     if (isFilled || nameOf(node) !== "sp") painted.push({ node, box, isHidden });
     const behind = isOnShape || nameOf(node) !== "sp" ? null : ground;
     const background = isFilled ? (nameOf(filling) === "solidFill" ? colorIn(filling, parts) : null) : behind;
-    return { node, role, box, isHidden, textStyles, background };
+    const isCovered = box !== null && covers.slice(at + 1).some((cover) => cover && hides(cover, box));
+    return { node, role, box, isHidden: isHidden || isCovered, textStyles, background };
   });
+}
+
+/** Whether it's an upright rectangle that nothing shines through. */
+function isOpaque(shape: Xml): boolean {
+  const fill = fillOf(shape);
+  return (
+    descend(shape, "spPr", "prstGeom")?.attribs.prst === "rect" &&
+    !Number(transformOf(shape)?.attribs.rot) &&
+    fill !== undefined &&
+    ["solidFill", "fillRef"].includes(nameOf(fill)) &&
+    allIn(fill, "alpha").every(({ attribs }) => attribs.val === "100000")
+  );
+}
+
+function hides(cover: Box, [left, top, right, bottom]: Box): boolean {
+  // Text overflows a box that has no room for it.
+  const hasRoom = Math.min(right - left, bottom - top) > 2 * textInset;
+  return (
+    hasRoom &&
+    contains(cover, [left + textInset, top + textInset]) &&
+    contains(cover, [right - textInset, bottom - textInset])
+  );
 }
 
 /** The color in an element such as `a:solidFill`. Null if it's lightened, darkened or otherwise changed. */

@@ -69,7 +69,7 @@ function runOf(run: Xml, defaults: readonly Xml[], setting: Setting): string {
   const text = inFont(fontOf("latin"), textIn(written)).replace(/[\uf020-\uf0ff]/g, (code) =>
     inFont(fontOf("sym"), code),
   );
-  if (Number.parseInt(given("sz"), 10) / 100 < setting.viewer.fontSizeMin || isInvisible(own, setting)) {
+  if (Number.parseInt(given("sz"), 10) / 100 < setting.viewer.fontSizeMin || isInvisible(sources, setting)) {
     setting.viewer.hidden.push(text);
     return text.replace(/\S+/g, "");
   }
@@ -83,13 +83,27 @@ function runOf(run: Xml, defaults: readonly Xml[], setting: Setting): string {
   });
 }
 
-/** An outline or a highlight shows any text, and a link has the theme's color. */
-function isInvisible(looks: Xml | undefined, { shape, parts, viewer }: Setting): boolean {
-  const isMarked =
-    descend(looks, "ln", "solidFill") ?? descend(looks, "highlight") ?? descend(looks, "hlinkClick");
-  if (looks === undefined || isMarked !== undefined) return false;
-  const fill = childOf(looks, "solidFill");
-  if (childOf(looks, "noFill") || (fill && allIn(fill, "alpha")[0]?.attribs.val === "0")) return true;
+/** `sources` are the properties of a run, the most specific first. */
+function isInvisible(sources: readonly Xml[], { shape, parts, viewer }: Setting): boolean {
+  // An outline, a shadow or a highlight shows any text, and a link has the theme's color.
+  const marks = [
+    ["ln", "solidFill"],
+    ["effectLst", "outerShdw"],
+    ["effectLst", "glow"],
+    ["highlight"],
+    ["hlinkClick"],
+  ];
+  if (sources.some((looks) => marks.some((path) => descend(looks, ...path)))) return false;
+  // The style of a shape or a table has its own color for text, which we don't follow.
+  const hasStyle = nameOf(shape.node) !== "sp" || descend(shape.node, "style", "fontRef") !== undefined;
+  const fill = sources
+    .filter((looks) => !hasStyle || nameOf(looks) === "rPr")
+    .flatMap((looks) => childrenOf(looks))
+    .find((each) => nameOf(each).endsWith("Fill"));
+  if (fill === undefined) return false;
+  if (nameOf(fill) === "noFill") return true;
+  if (nameOf(fill) !== "solidFill") return false;
+  if (allIn(fill, "alpha")[0]?.attribs.val === "0") return true;
   const ink = colorIn(fill, parts);
   return ink !== null && shape.background !== null && viewer.blendsIn(ink, shape.background);
 }

@@ -7,13 +7,14 @@ import { embeddedNote, noteAt, type ObjectNotes, objectNotes } from "./objects.t
 import type { DocumentParts } from "./parts.ts";
 import type { ReadFormat } from "./read-document.ts";
 import { inSlideOrder } from "./slide-order.ts";
-import { type Shape, type SlideParts, shapesOf } from "./slide-shapes.ts";
+import { colorIn, type Shape, type SlideParts, shapesOf } from "./slide-shapes.ts";
 import { paragraphsIn, type SlideParagraph } from "./slide-text.ts";
 import {
   allIn,
   attributeOf,
   childOf,
   childrenOf,
+  descend,
   nameOf,
   relationsOf,
   relationsPart,
@@ -157,12 +158,18 @@ function tableOf(table: Xml, shape: Shape, of: Slide): string {
       .filter(
         ({ attribs }) => ![attribs.hMerge, attribs.vMerge].some((each) => each === "1" || each === "true"),
       )
-      .map((cell) =>
-        tableCell(paragraphsOf(cell, shape, of).map(withLabel).join("<br />"), {
-          columns: Number(cell.attribs.gridSpan),
-          rows: Number(cell.attribs.rowSpan),
-        }),
-      );
+      .map((cell) => {
+        const background = colorIn(descend(cell, "tcPr", "solidFill"), of.design);
+        return tableCell(
+          paragraphsOf(cell, { ...shape, background }, of)
+            .map(withLabel)
+            .join("<br />"),
+          {
+            columns: Number(cell.attribs.gridSpan),
+            rows: Number(cell.attribs.rowSpan),
+          },
+        );
+      });
     return `<tr>${cells.join("")}</tr>`;
   });
   return element("table", rows.join(""));

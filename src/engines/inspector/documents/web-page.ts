@@ -1,18 +1,10 @@
 /** Web pages and chapters of books as a browser shows them: without what they hide, and with what their styles mean. */
 import { DomUtils, parseDocument } from "htmlparser2";
 import { hexColor, type Viewer, white } from "../visible/sight.ts";
+import { resolveCollapsedParts } from "./collapsed.ts";
 import { cascade, type Page, type Style } from "./css-cascade.ts";
-import { numberIn } from "./list-labels.ts";
-import { childrenOf, type Xml } from "./xml.ts";
-
-const listFormats: Style = {
-  "lower-alpha": "a",
-  "lower-latin": "a",
-  "upper-alpha": "A",
-  "upper-latin": "A",
-  "lower-roman": "i",
-  "upper-roman": "I",
-};
+import { spelledOut } from "./page-formatting.ts";
+import type { Xml } from "./xml.ts";
 
 /** Books are XML, where any element can close itself. */
 export function parsePage(html: string): Page {
@@ -21,37 +13,46 @@ export function parsePage(html: string): Page {
 
 /** The HTML that is left of a page, not yet cleaned. `sheets` are the style sheets that it links to. */
 export function shownPage(page: Page, viewer: Viewer, sheets: readonly string[] = []): string {
+  viewer.hidden.push(...resolveCollapsedParts(page));
   const styles = cascade(page, sheets);
   showScriptedParts(page, styles);
-  function visit(parent: Page | Xml, background: string | null): void {
+  function visit(parent: Page | Xml, background: string | null, outerInk: string | null): void {
     parent.children = parent.children.flatMap((node): Page["children"] => {
       if (node.type === "comment") viewer.hidden.push(node.data);
       if (!("attribs" in node)) return [node];
       const style = styles.get(node) ?? {};
-      const fill = [
+      const fills = [
         style["background-image"],
         style["background-color"],
         style.background,
         node.attribs.bgcolor,
-      ].find((each) => each !== undefined && !/^(none|transparent)$/.test(each));
-      const behind = fill === undefined ? background : colorOf(fill);
-      const ink = colorOf(style.color ?? node.attribs.color ?? "");
-      // Something inside may have its own color or size.
-      const isSetInside = (property: string) =>
-        DomUtils.existsOne((each) => styles.get(each)?.[property] !== undefined, node.children);
+      ].filter((each) => each !== undefined && !/^(none|transparent)$/.test(each));
+      // We don't follow which of several properties wins.
+      const behind =
+        fills.length === 0 ? background : new Set(fills).size > 1 ? null : colorOf(fills[0] ?? "");
+      const color = style.color ?? node.attribs.color;
+      const ink = color === undefined && node.name !== "a" ? outerInk : colorOf(color ?? "");
+      const blendsIn =
+        (color !== undefined || fills.length > 0) && ink && behind && viewer.blendsIn(ink, behind);
+      // Something inside may have its own colors or size.
+      const isSetInside = (...properties: string[]) =>
+        DomUtils.existsOne(
+          (each) => properties.some((name) => styles.get(each)?.[name] !== undefined),
+          node.children,
+        );
       if (
         isHidden(node, style) ||
         (isTiny(style, viewer) && !isSetInside("font-size")) ||
-        (ink && behind && viewer.blendsIn(ink, behind) && !isSetInside("color"))
+        (blendsIn && !isSetInside("color", "background", "background-color"))
       ) {
         viewer.hidden.push(DomUtils.textContent(node));
         return [];
       }
-      visit(node, behind);
+      visit(node, behind, ink);
       return spelledOut(node, style);
     });
   }
-  visit(page, white);
+  visit(page, white, null);
   return DomUtils.getOuterHTML(page, { encodeEntities: "utf8" });
 }
 
@@ -81,15 +82,18 @@ function isTiny(style: Style, viewer: Viewer): boolean {
   return Number(size) < (unit === "px" || unit === "pt" ? viewer.fontSizeMin : 0.1);
 }
 
-function isHidden({ attribs }: Xml, style: Style): boolean {
+function isHidden({ name, attribs }: Xml, style: Style): boolean {
   const fadesIn = (style.animation ?? style["animation-name"] ?? "none") !== "none";
   // That's how a gradient is drawn inside the characters.
   const isFilled = style["background-clip"] === "text";
+  const isFlat = [style.height, style["max-height"]].some((height) => /^0[a-z]*$/.test(height ?? ""));
   return (
     "hidden" in attribs ||
+    (name === "dialog" && !("open" in attribs)) ||
+    (isFlat && [style.overflow, style["overflow-y"]].includes("hidden")) ||
     style.display === "none" ||
-    style.visibility === "hidden" ||
-    (style.color === "transparent" && !isFilled) ||
+    /^(hidden|collapse)$/.test(style.visibility ?? "") ||
+    (/^(?:transparent|rgba\(.*, ?0\))$/.test(style.color ?? "") && !isFilled) ||
     (Number(style.opacity) < 0.1 && !fadesIn) ||
     [style.left, style.top, style["text-indent"]].some((offset) => /^-\d{3}/.test(offset ?? ""))
   );
@@ -98,40 +102,10 @@ function isHidden({ attribs }: Xml, style: Style): boolean {
 /** Null for other ways to write a color. */
 function colorOf(value: string): string | null {
   const [, name, short, long, numbers] =
-    /^(?:(white)$|#([\da-f]{3})$|#([\da-f]{6})$|rgb\((\d+,\d+,\d+)\))/.exec(
+    /^(?:(white|black)$|#([\da-f]{3})$|#([\da-f]{6})$|rgb\((\d+,\d+,\d+)\))/.exec(
       value.toLowerCase().replaceAll(" ", ""),
     ) ?? [];
   if (numbers !== undefined) return hexColor(numbers.split(",").map(Number));
-  return name === undefined ? (short?.replaceAll(/./g, "$&$&") ?? long ?? null) : white;
-}
-
-/** Turns styles into elements and labels, which survive cleaning. */
-function spelledOut(element: Xml, style: Style): Xml[] {
-  const tags = [
-    /line-through/.test(`${style["text-decoration"]} ${style["text-decoration-line"]}`) && "s",
-    style["vertical-align"] === "super" && "sup",
-    style["vertical-align"] === "sub" && "sub",
-  ];
-  for (const tag of tags) {
-    const [wrapper] = tag && tag !== element.name ? DomUtils.findAll(() => true, parsePage(`<${tag}/>`)) : [];
-    if (wrapper === undefined) continue;
-    wrapper.children = element.children;
-    element.children = [wrapper];
-  }
-  if (element.name === "ol") {
-    const format =
-      listFormats[style["list-style-type"] ?? style["list-style"] ?? ""] ?? element.attribs.type ?? "1";
-    const items = childrenOf(element, "li");
-    const step = "reversed" in element.attribs ? -1 : 1;
-    let number = Number(element.attribs.start ?? (step < 0 ? items.length : 1));
-    for (const { attribs } of items) {
-      number = Number(attribs.value ?? number) || 0;
-      attribs["data-label"] = `${numberIn(format, number)}.`;
-      number += step;
-    }
-  }
-  // The page has no place for a caption inside a table.
-  const captions = element.name === "table" ? childrenOf(element, "caption") : [];
-  element.children = element.children.filter((child) => !captions.some((caption) => caption === child));
-  return [...captions, element];
+  if (name !== undefined) return name === "white" ? white : "000000";
+  return short?.replaceAll(/./g, "$&$&") ?? long ?? null;
 }

@@ -34,7 +34,12 @@ export function wordNumbering(root: Xml | null, styles: WordStyles): (paragraph:
       Number(
         settingOf(descend(overrides.get(String(level)), "startOverride") ?? settings(level, "start")) ?? 1,
       );
-    const level = Math.min(levelMax, Math.max(0, Math.trunc(Number(given("ilvl"))) || 0));
+    const [levelOfStyle] = own.flatMap((style) =>
+      [...levels.keys()].filter(
+        (at) => settingOf(settings(Number(at), "pStyle")) === attributeOf(style, "styleId"),
+      ),
+    );
+    const level = Math.min(levelMax, Math.max(0, Math.trunc(Number(given("ilvl") ?? levelOfStyle)) || 0));
 
     // Lists with one definition count on together, unless one of them says where it starts.
     const counter = counters.get(definition) ?? new ListCounter();
@@ -42,7 +47,12 @@ export function wordNumbering(root: Xml | null, styles: WordStyles): (paragraph:
     const restart = descend(overrides.get(String(level)), "startOverride");
     if (restart !== undefined && !restarted.has(restart)) counter.restart(level);
     if (restart !== undefined) restarted.add(restart);
-    counter.next(level, startOf(level));
+    // `lvlRestart` is the deepest level, from 1, after which a level starts again.
+    const countsOn = (deeper: number) => level >= Number(settingOf(settings(deeper, "lvlRestart")));
+    // After a list that starts with 1.1 comes 2.
+    for (let above = 0; above < level; above++)
+      if (counter.current(above) === undefined) counter.next(above, startOf(above), () => true);
+    counter.next(level, startOf(level), countsOn);
 
     const formatOf = (at: number) => settingOf(settings(at, "numFmt")) ?? "decimal";
     if (formatOf(level) === "bullet") return "";

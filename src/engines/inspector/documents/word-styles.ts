@@ -33,7 +33,9 @@ export function wordStyles(sheet: Xml | null) {
     ofRun(run: Xml | undefined, around: readonly Xml[]) {
       const own = from(settingOf(descend(run, "rPr", "rStyle")));
       const sources = [run, ...own, ...around, descend(sheet, "docDefaults", "rPrDefault")];
-      return (name: string) => sources.map((each) => descend(each, "rPr", name)).find(Boolean);
+      // A run in a formula has two lists of properties.
+      const lists = sources.flatMap((each) => (each ? childrenOf(each, "rPr") : []));
+      return (name: string) => lists.map((each) => descend(each, name)).find(Boolean);
     },
   };
 }

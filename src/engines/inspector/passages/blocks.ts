@@ -56,8 +56,12 @@ export function* rowBlocks(
 
 /** A row as a line that makes sense alone: "Planet: Mars; Moons: 2". */
 export function rowText(head: readonly string[], cells: readonly string[]): string {
-  return cells
-    .flatMap((cell, column) => (cell === "" ? [] : [head[column] ? `${head[column]}: ${cell}` : cell]))
-    .map(plainInlineText)
-    .join("; ");
+  return namedCells(head, cells).map(plainInlineText).join("; ");
+}
+
+/** The cells that aren't empty, each after the name of its column. */
+export function namedCells(head: readonly string[], cells: readonly string[]): string[] {
+  return cells.flatMap((cell, column) =>
+    cell === "" ? [] : [head[column] ? `${head[column]}: ${cell}` : cell],
+  );
 }

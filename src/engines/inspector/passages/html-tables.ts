@@ -46,6 +46,11 @@ export function gridOf(table: Element, markdownOf: (cell: Element) => string): s
   return texts;
 }
 
+/** A table of one cell is only a frame. */
+export function isFrame(table: Element): boolean {
+  return rowsIn(table).flatMap(({ children }) => children.filter((child) => "attribs" in child)).length <= 1;
+}
+
 function rowsIn(element: Element): Element[] {
   return element.name === "tr"
     ? [element]

@@ -1,9 +1,9 @@
 /** The cleaned HTML of a document. Its headings and pictures are numbered like the page numbers them. */
 import { DomUtils, parseDocument } from "htmlparser2";
 import { plainInlineText } from "#base/plain-text.ts";
-import { asCodeSpan, asMarkdown, type Block, between, rowBlocks } from "./blocks.ts";
+import { asCodeSpan, asMarkdown, type Block, between, namedCells, rowBlocks } from "./blocks.ts";
 import { asScript, asStruck } from "./formatting.ts";
-import { gridOf } from "./html-tables.ts";
+import { gridOf, isFrame } from "./html-tables.ts";
 import { type Element, texOf } from "./tex.ts";
 
 type Node = Element["children"][number];
@@ -31,13 +31,24 @@ export function blocksOfHtml(html: string, isSlides: boolean): Iterable<Block> {
     if (node.name === "img")
       return ` ![${asMarkdown(node.attribs.alt ?? "")}](image:document-${pictures.get(node)}) `;
     if (node.name === "a" && /^#document-(foot|end)note-ref/.test(node.attribs.href ?? "")) return "";
+    if (node.name === "table" && !isFrame(node)) return ` ${innerTable(node)} `;
     const inner = joinedRuns(node.children).map(markdownOf).join("");
+    if (node.attribs["data-label"]) return ` ${asMarkdown(node.attribs["data-label"])} ${inner} `;
     if (node.name === "strong") return between("**", inner);
     if (node.name === "s") return asStruck(inner);
     // Otherwise 10² would become 102. Word's footnotes have their marks in brackets.
     if ((node.name === "sup" || node.name === "sub") && !/^\\\[.*\\\]$/.test(inner))
       return asScript(node.name, inner.replaceAll("**", ""));
     return isBlock(node) || isCell(node) || node.name === "br" ? ` ${inner} ` : inner;
+  }
+
+  /** A table in a cell has to fit one line, so each value gets the name of its column. */
+  function innerTable(table: Element): string {
+    const rows = rowBlocks(gridOf(table, markdownOf).map((cells) => ({ place, cells })));
+    return Array.from(rows, (row) => {
+      if (row.kind !== "row") return row.kind === "text" ? row.markdown : "";
+      return `(${namedCells(row.head, row.cells).join(", ")})`;
+    }).join(" ");
   }
 
   function* blocksIn(nodes: readonly Node[]): Generator<Block> {
@@ -63,8 +74,7 @@ export function blocksOfHtml(html: string, isSlides: boolean): Iterable<Block> {
         language: element.attribs["data-language"] ?? "",
         code: codeIn(element),
       };
-    // A table of one cell is only a frame.
-    else if (element.name === "table" && DomUtils.findAll(isCell, element.children).length > 1)
+    else if (element.name === "table" && !isFrame(element))
       yield* rowBlocks(gridOf(element, markdownOf).map((cells) => ({ place, cells })));
     else if (element.name === "ul" || element.name === "ol") yield* itemsOf(element);
     else yield* blocksIn(element.children);

@@ -135,7 +135,7 @@ test("where text could be hidden without our noticing, the file counts as unchec
     assert.equal((await seenInPdf(await loading.promise)).visible.isUnchecked, page !== text, page);
     await loading.destroy();
   }
-  const table = `<w:tbl><w:tblPr><w:shd w:fill="auto"/></w:tblPr><w:tr><w:tc><w:p>
+  const table = `<w:tbl><w:tblPr><w:shd w:fill="000080"/></w:tblPr><w:tr><w:tc><w:p>
     <w:r><w:rPr><w:color w:val="FFFFFF"/></w:rPr><w:t>${words}</w:t></w:r></w:p></w:tc></w:tr></w:tbl>`;
   for (const [format, file, isUnchecked] of [
     ["docx", await wordDocument(wordParagraph(words)), false],

@@ -38,6 +38,8 @@ export function removeHiddenRuns(
   let uncheckedCharacters = 0;
   let hasCover = false;
   let paragraphsOnBackdrop = 0;
+  /** The fields that are open in this paragraph, and whether we are in their code or their result. */
+  let fields: ("code" | "result")[] = [];
 
   function inside(node: Xml, around: Around): Around {
     switch (nameOf(node)) {
@@ -57,7 +59,7 @@ export function removeHiddenRuns(
       case "tbl": {
         const tableStyles = styles.from(settingOf(descend(node, "tblPr", "tblStyle")));
         const isShaded = [descend(node, "tblPr"), ...tableStyles].some(
-          (each) => each && allIn(each, "shd").length > 0,
+          (each) => each && allIn(each, "shd").some((shading) => colors.shading(shading) !== undefined),
         );
         return { ...around, tableStyles, background: isShaded ? null : around.background };
       }
@@ -109,8 +111,20 @@ export function removeHiddenRuns(
       : "shown";
   }
 
+  function followFields(node: Xml): void {
+    if (nameOf(node) === "p") fields = [];
+    if (nameOf(node) !== "fldChar") return;
+    const mark = settingOf(node, "fldCharType");
+    if (mark !== "begin") fields.pop();
+    if (mark !== "end") fields.push(mark === "begin" ? "code" : "result");
+  }
+
   /** Returns whether the element stays. */
   function visit(node: Xml, around: Around): boolean {
+    followFields(node);
+    // A field in the code of another has a result too, which isn't shown.
+    if (nameOf(node) === "t" && fields.includes("code")) return false;
+    const hiddenBefore = viewer.hidden.length;
     const visibility = nameOf(node) === "r" ? visibilityOf(node, around) : "shown";
     if (visibility === "unchecked") uncheckedCharacters += textIn(node).length;
     // A picture or shape that the text doesn't flow around can lie on top of it.
@@ -132,9 +146,9 @@ export function removeHiddenRuns(
     });
     // A paragraph that is hidden with its mark has no number either.
     const isGone = nameOf(node) === "p" && isOn(styles.ofRun(descend(node, "pPr"), within.styles)("vanish"));
-    const isSwitchedOff = ["1", "true"].includes(descend(node, "docPr")?.attribs.hidden ?? "");
-    if (isSwitchedOff || isOn(descend(node, "trPr", "hidden"))) viewer.hidden.push(textIn(node));
-    return !isSwitchedOff && !isOn(descend(node, "trPr", "hidden")) && !(isGone && isEmpty(node));
+    const isHiddenFormula = nameOf(node) === "oMath" && viewer.hidden.length > hiddenBefore;
+    if (isSwitchedOff(node)) viewer.hidden.push(textIn(node));
+    return !isSwitchedOff(node) && !((isGone || isHiddenFormula) && isEmpty(node));
   }
 
   visit(root, {
@@ -144,6 +158,15 @@ export function removeHiddenRuns(
     isOffPage: false,
   });
   return { isUnchecked: hasCover || uncheckedCharacters >= uncheckedCharactersMin };
+}
+
+/** Whether it's a drawing, an older shape or a table row that is marked as hidden. */
+function isSwitchedOff(node: Xml): boolean {
+  return (
+    ["1", "true"].includes(descend(node, "docPr")?.attribs.hidden ?? "") ||
+    /visibility:\s*hidden/.test(node.attribs.style ?? "") ||
+    isOn(descend(node, "trPr", "hidden"))
+  );
 }
 
 function isEmpty(paragraph: Xml): boolean {
