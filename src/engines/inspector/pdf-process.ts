@@ -35,6 +35,8 @@ async function inspect(): Promise<Finding> {
   try {
     if (does === "see")
       return await (await import("./visible/pdf.ts")).seenInPdf(await open(bytes, picturePixelsMax));
+    // Graders only get the glyphs, because a file can claim any text for them.
+    if (does !== "look") await (await import("./pages/actual-text.ts")).keepActualText();
     const document = await open(bytes, iconPixelsMax);
     if (does !== "look") {
       const { readPdf } = await import("./pages/read-pdf.ts");

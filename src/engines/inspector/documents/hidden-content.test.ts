@@ -101,11 +101,11 @@ test("Excel: white text stays where a conditional format may color it", async ()
   assert.equal(await sheetWith({ font: white, value: "42", more }), "Guess.; 42");
 });
 
-test("OpenDocument: the notes and frames of hidden text are left out, and so is transparent text", async () => {
-  const styles = style("Key", 'text:display="none"') + style("Clear", 'loext:opacity="0%"');
+test("OpenDocument: the notes and frames of hidden text are left out", async () => {
+  const styles = style("Key", 'text:display="none"');
   const inner = `<text:note><text:note-body><text:p>secret</text:p></text:note-body></text:note>
     <draw:frame><draw:image/><svg:title>secret</svg:title></draw:frame>`;
-  const body = `<text:p>Guess.${span("Key", inner) + span("Clear", "secret")}</text:p>`;
+  const body = `<text:p>Guess.${span("Key", inner)}</text:p>`;
   assert.equal(await shown(openDocument("text", body, styles), "odt"), "Guess.");
 });
 

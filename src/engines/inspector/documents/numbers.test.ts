@@ -88,3 +88,10 @@ test("web pages and books: symbol fonts and the brackets of formulas are kept", 
   const sum = "<mfenced><mrow><mi>a</mi><mo>+</mo><mi>b</mi></mrow></mfenced>";
   assert.match(await page(`<p><math><mn>2</mn>${sum}</math></p>`), /2.*\(.*a.*b.*\)/);
 });
+
+test("a table of labels and values has no head", async () => {
+  const rows = (mark: (label: string) => string) =>
+    `<table><tr><td>${mark("Room")}<td>B12<tr><td>${mark("Exam")}<td>May 4</table>`;
+  assert.equal(await page(rows((label) => `${label}:`)), "Room: B12\n\nExam: May 4");
+  assert.equal(await page(rows((label) => `<b>${label}</b>`)), "**Room**: B12\n\n**Exam**: May 4");
+});

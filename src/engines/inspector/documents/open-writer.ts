@@ -264,8 +264,7 @@ export class OpenWriter {
     const given = (name: string) => this.#styles.property(styles, "text", name);
     const ink = given("use-window-font-color") === "true" ? "" : given("color").slice(1);
     const blendsIn = ink !== "" && background !== null && this.#viewer.blendsIn(ink, background);
-    const isUnseen = given("display") === "none" || given("opacity") === "0%";
-    if (isUnseen || pointsOf(given("font-size")) < this.#viewer.fontSizeMin || blendsIn) {
+    if (given("display") === "none" || pointsOf(given("font-size")) < this.#viewer.fontSizeMin || blendsIn) {
       this.#viewer.hidden.push(text);
       return text.replace(/\S+/g, "");
     }

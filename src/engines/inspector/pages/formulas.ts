@@ -10,6 +10,7 @@ import { boxOf, middleOf, type PlacedText } from "./glyphs.ts";
 const mathFont = /math|cmmi|cmsy|cmex|ms[ab]m|mt ?extra|mt(mi|sy)|[tp]x(mi|sy)|^symbol/i;
 /** More rules than this are a chart or a grid. */
 const barsMax = 400;
+const overlinedMax = 6;
 
 export function isMath({ text, font, doubt }: PlacedText): boolean {
   if (doubt !== undefined) return text !== "\ufffd";
@@ -65,9 +66,27 @@ export function withFractions(
     const within = near.filter((glyph) => middleOf(glyph) > left && middleOf(glyph) < right);
     const above = within.filter(({ baseline }) => baseline <= y);
     const below = within.filter(({ baseline }) => baseline > y);
-    const root = near.find((glyph) => glyph.text === "√" && Math.abs(glyph.right - left) < 0.2 * glyph.size);
+    // The bar of a fraction under a root starts at the root sign too.
+    const isDivided = isFraction(
+      bar,
+      above,
+      below,
+      near.filter(({ text }) => text !== "√"),
+    );
+    const root = near.find(
+      (glyph) => !isDivided && glyph.text === "√" && Math.abs(glyph.right - left) < 0.2 * glyph.size,
+    );
     const [first] = below;
-    if (first === undefined || (root === undefined && !isFraction(bar, above, below, near))) continue;
+    if (first === undefined) continue;
+    if (root === undefined && !isDivided) {
+      // The lines of a brace run between its glyphs.
+      const isBrace = near.some((glyph) => glyph.doubt !== undefined && Math.abs(glyph.right - left) < 1);
+      if (!isBrace && isOverline(bar, above, below))
+        rest = rest.map((glyph) =>
+          below.includes(glyph) ? { ...glyph, text: `${glyph.text}\u0305` } : glyph,
+        );
+      continue;
+    }
     const parts = [...(root ? [root] : above), ...below];
     const size = Math.max(...parts.map((part) => part.size));
     const joined: PlacedText = {
@@ -83,6 +102,23 @@ export function withFractions(
     rest = rest.flatMap((glyph) => (glyph === first ? [joined] : used.has(glyph) ? [] : [glyph]));
   }
   return rest;
+}
+
+/** As for a mean, a complement or a repeating decimal. It fits the few characters under it, and underlines none. */
+function isOverline(
+  [left, y, right]: Box,
+  above: readonly PlacedText[],
+  below: readonly PlacedText[],
+): boolean {
+  const [from, , to] = areaOf(below.map(boxOf));
+  const size = below[0]?.size ?? 0;
+  return (
+    below.length <= overlinedMax &&
+    Math.max(Math.abs(from - left), Math.abs(to - right)) < 0.15 * size &&
+    below.every(({ baseline }) => baseline - y > 0.45 * size && baseline - y < 1.1 * size) &&
+    (below[0]?.baseline ?? 0) - y < 0.92 * size &&
+    above.every(({ baseline }) => y - baseline > 0.25 * size)
+  );
 }
 
 /** The border of a cell meets another line. */

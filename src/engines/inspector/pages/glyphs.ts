@@ -34,6 +34,8 @@ export const rightToLeftLetter = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
 export const garbled = /[\p{Cc}\p{Co}\ufffd\uffff]/u;
 /** TeX's fonts of large operators and brackets, whose glyphs hang below their baseline. */
 const hangingFont = /cmex|mathextension|[tp]xex|mtex|esint/i;
+/** TeX's font of extra symbols has none of the characters that it may be read as. These two are common. */
+const extraSymbols: Readonly<Record<string, string>> = { 6: "≤", ">": "≥" };
 /** Accents that TeX draws as glyphs of their own, and their combining forms. */
 const accents = new Map(
   [..."`´ˆ^˜~¯ˉ˘˙¨˚˝ˇ¸˛"].map((accent, at) => [
@@ -82,8 +84,10 @@ function decoded(glyph: PlacedText): PlacedText {
     };
   }
   if (/dings|dingbats/i.test(font.name)) return { ...glyph, text: dingbatOf(glyph) };
-  if (/^[!-~]$/.test(glyph.text)) return glyph;
-  const text = glyph.text
+  const isAscii = /^[!-~]$/.test(glyph.text);
+  const isExtraSymbol = isAscii && /^msam/i.test(font.name);
+  if (isAscii && !isExtraSymbol) return glyph;
+  const text = (isExtraSymbol ? (extraSymbols[glyph.text] ?? "\ufffd") : glyph.text)
     .replace(/[\uf020-\uf0ff]/g, (code) => inFont(font.name, code))
     // Word names each letter of a formula twice.
     .replace(/^([\u{1d400}-\u{1d7ff}])\1$/u, "$1")

@@ -1,9 +1,10 @@
 /** Reads the text that a student sees on the pages of a PDF. */
 import type { PDFDocumentProxy, PDFPageProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
-import { drawingOf, type Glyph } from "../visible/pdf-drawing.ts";
+import { type Area, drawingOf, type Glyph } from "../visible/pdf-drawing.ts";
 import { hasRoom, sortedGlyphs } from "../visible/pdf-page.ts";
 import { type Box, contains, overlaps } from "../visible/pdf-paths.ts";
-import { studentSight } from "../visible/sight.ts";
+import { graderSight, studentSight, white } from "../visible/sight.ts";
+import { withComposedSigns } from "./composed-signs.ts";
 import { boxOf } from "./glyphs.ts";
 import type { Line } from "./layout.ts";
 import { linesOf } from "./pdf-text.ts";
@@ -16,6 +17,8 @@ export interface OpenPdf {
 
 /** A scan can have a little real text, such as a stamp of the scanner's app. */
 export const scanCharactersMax = 100;
+/** The letters of a line. */
+const outlinesMax = 200;
 
 /** Returns a function that reads one page after the other. `hidden` is what it left out. */
 export function pageReader(pdf: OpenPdf, layers: { isVisible(layer: object): boolean }) {
@@ -35,15 +38,29 @@ export function pageReader(pdf: OpenPdf, layers: { isVisible(layer: object): boo
     }
     // Scanners put invisible text over the picture of each word, and so do slides with effects.
     const pictures = drawing.areas.filter(({ color }) => color === null);
-    const { rules } = drawing;
+    const { rules, areas } = drawing;
     const isOnPicture = ({ center }: Glyph) => isScan || pictures.some(({ box }) => contains(box, center));
     const { layer = [], rest = [] } = Object.groupBy(hidden, (glyph) =>
-      (isInkless(glyph) ? isOnPicture(glyph) : isOnHatching(glyph, rules)) ? "layer" : "rest",
+      (isInkless(glyph) ? isOnPicture(glyph) || isOutlined(glyph, areas) : isOnHatching(glyph, rules))
+        ? "layer"
+        : "rest",
     );
     wasScan = shown.length < scanCharactersMax && layer.length > scanCharactersMax;
     const glyphs = [...shown, ...layer].sort((a, b) => a.order - b.order);
-    return { lines: linesOf(glyphs, rules, number), hidden: rest };
+    return { lines: linesOf(withComposedSigns(glyphs, rules, drawing.slants), rules, number), hidden: rest };
   };
+}
+
+/** Chrome draws bold type that a font doesn't have as shapes, and then writes the text over them without ink. */
+function isOutlined(glyph: Glyph, areas: readonly Area[]): boolean {
+  const { center, size, depth } = glyph;
+  return areas.slice(Math.max(0, depth - outlinesMax), depth).some(({ box, color, isSolid }) => {
+    const height = (box[3] - box[1]) / size;
+    const isInk = !isSolid && color !== null && !graderSight.blendsIn(color, white);
+    return (
+      isInk && height > 0.3 && height < 1.5 && overlaps(box, [glyph.left, center[1], glyph.right, center[1]])
+    );
+  });
 }
 
 /** Some programs draw a gradient as hundreds of thin lines. */

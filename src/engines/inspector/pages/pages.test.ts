@@ -1,39 +1,10 @@
 /** What is read from a PDF is what its page shows. Most cases are faults that people reported about other products. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { getDocument } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { readPagePicture, readPlace } from "#base/place-address.ts";
-import { passagesOfBlocks } from "../passages/passages.ts";
-import { type Printed, printedPdf } from "../sample-pdfs.ts";
-import { blocksOfPages, type PrintedPage } from "./layout.ts";
-import { pageReader } from "./page-reader.ts";
+import type { Printed } from "../sample-pdfs.ts";
+import { grid, lines, passagesOf, rule, shown } from "./sample-pages.ts";
 
-async function passagesOf(pages: readonly (readonly Printed[])[], catalog = "") {
-  const loading = getDocument({ data: new Uint8Array(printedPdf(pages, catalog)), verbosity: 0 });
-  const document = await loading.promise;
-  const pdf = { withoutPictures: document, withPictures: async () => document };
-  const read = pageReader(pdf, await document.getOptionalContentConfig());
-  const labels = await document.getPageLabels();
-  const printed: PrintedPage[] = [];
-  for (let number = 1; number <= pages.length; number++)
-    printed.push({
-      number,
-      label: labels?.[number - 1],
-      lines: (await read(number)).lines,
-      outline: new Map(),
-    });
-  await loading.destroy();
-  return [...passagesOfBlocks(blocksOfPages(printed))];
-}
-
-const shown = async (...page: Printed[]) =>
-  (await passagesOf([page])).map(({ markdown }) => markdown).join("\n\n");
-const lines = (texts: readonly string[], x = 60, y = 100) =>
-  texts.map((text, at): Printed => [x, y + 13 * at, text]);
-const rule = (x: number, y: number, toX: number, toY = y) =>
-  `0.5 w ${x} ${842 - y} m ${toX} ${842 - toY} l S`;
-const grid = (rows: readonly (readonly string[])[]) =>
-  rows.flatMap((row, y) => row.map((cell, x): Printed => [60 + 120 * x, 110 + 16 * y, cell]));
 const backwards = (text: string) => [...text].reverse().join("");
 
 const peat = [

@@ -8,6 +8,7 @@ import { type Line, titleKey } from "./layout.ts";
 import { lineOf, type PageFacts } from "./line-text.ts";
 import { inReadingOrder } from "./reading-order.ts";
 import { isRightToLeft } from "./right-to-left.ts";
+import { ruledTablesIn, withTable } from "./ruled-tables.ts";
 import type { Cell, Stretch } from "./tables.ts";
 
 /** A larger picture wouldn't fit a quotation. */
@@ -29,7 +30,8 @@ export function linesOf(
     const layout = { rules: angle === 0 ? rules : [], isRightToLeft: page.isRightToLeft };
     const write = (part: readonly PlacedText[]) => lineOf(part, page).text;
     const characters = withFractions(charactersOf(some, layout.rules), layout.rules, write);
-    const stretches = inReadingOrder(fragmentsOf(characters, page.isRightToLeft), layout);
+    const { tables, rest } = ruledTablesIn(characters, layout);
+    const stretches = tables.reduce(withTable, inReadingOrder(fragmentsOf(rest, page.isRightToLeft), layout));
     return groupedFormulas(stretches).flatMap((group) => linesOfGroup(group, page));
   });
 }

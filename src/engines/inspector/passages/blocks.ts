@@ -32,20 +32,29 @@ const columnsMax = 40;
 /** The head is repeated for every row, so a long one would multiply the text. */
 const headCharactersMax = 80;
 
-/** The rows of a table whose first row, after any titles, is its head. */
+/** Whether a row is a label and its value, as in "Room: | B12". A head looks the same in both of its cells. */
+function isLabeled(cells: readonly string[]): boolean {
+  const [first, second] = cells.map((cell) => /(?::|\*\*)$/.test(cell));
+  return cells.length === 2 && first === true && !second && cells[1] !== "";
+}
+
+/** The rows of a table whose first row, after any titles, is its head. A table of labels and values has none. */
 export function* rowBlocks(
   rows: Iterable<{ readonly place: string; readonly cells: readonly string[] }>,
 ): Generator<Block> {
   let head: readonly string[] | null = null;
   let lone: Block | null = null;
+  let hasLabels = false;
   for (const row of rows) {
     const { place } = row;
     const cells = row.cells.slice(0, columnsMax).map((cell) => cell.replace(/\s+/g, " ").trim());
     const filled = cells.filter((cell) => cell !== "");
     if (filled.length === 0) continue;
-    const asText: Block = { kind: "text", place, markdown: filled.join("; ") };
+    const asText = { kind: "text", place, markdown: filled.join("; ") } as const;
     const isTitle = filled.length === 1 && cells.length > (cells[0] === "" ? 2 : 1);
-    if (head !== null) {
+    hasLabels ||= head === null && isLabeled(cells);
+    if (hasLabels) yield { ...asText, markdown: filled.join(/:\**$/.test(filled[0] ?? "") ? " " : ": ") };
+    else if (head !== null) {
       lone = null;
       yield { kind: "row", place, head, cells };
     } else if (isTitle || cells.some((cell) => cell.length > headCharactersMax)) yield asText;

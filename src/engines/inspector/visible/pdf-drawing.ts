@@ -1,8 +1,18 @@
 /** Follows the drawing commands of a page (ISO 32000-1, 8.4 and 9.4), because pdf.js's text has no colors. */
 import { OPS, type PDFPageProxy, Util } from "pdfjs-dist/legacy/build/pdf.mjs";
+import { withActualText } from "../pages/actual-text.ts";
 import type { PlacedText } from "../pages/glyphs.ts";
 import { type DrawnGlyph, placedText } from "./pdf-glyphs.ts";
-import { type Box, boxAround, contains, isRectangle, isRule, pointAt, segmentsOf } from "./pdf-paths.ts";
+import {
+  type Box,
+  boxAround,
+  contains,
+  isRectangle,
+  isRule,
+  pointAt,
+  type Segment,
+  segmentsOf,
+} from "./pdf-paths.ts";
 
 /** A color is null for a picture or a pattern. */
 interface Paint {
@@ -36,6 +46,8 @@ export interface Drawing {
   readonly areas: Area[];
   /** Thin lines across or down the page: borders, fraction bars and strikes. */
   readonly rules: Box[];
+  /** Straight lines in other directions, such as those of a root sign. */
+  readonly slants: Segment[];
   /** How many numbers describe its lines and shapes. */
   pathLength: number;
 }
@@ -91,11 +103,13 @@ export async function drawingOf(
   isLayerShown: (layer: object) => boolean,
 ): Promise<Drawing> {
   const { fnArray, argsArray } = await page.getOperatorList();
-  const drawing: Drawing = { glyphs: [], areas: [], rules: [], pathLength: 0 };
+  const drawing: Drawing = { glyphs: [], areas: [], rules: [], slants: [], pathLength: 0 };
   let state = firstState(page);
   const saved: (typeof state)[] = [];
   const layers: boolean[] = [];
   let line = { matrix: identity, x: 0 };
+  /** The glyphs from here on stand for this text. */
+  let span: { text: string; from: number; depth: number } | null = null;
   let isClipping = false;
   let isAfterSpace = false;
   const change = (some: Partial<typeof state>) => Object.assign(state, some);
@@ -128,6 +142,13 @@ export async function drawingOf(
     if (isRule(box) && drawing.rules.length < rulesMax && !layers.includes(false)) drawing.rules.push(box);
   }
 
+  function addLine(points: readonly Segment[0][]): void {
+    addRule(boxOf(boxAround(points)));
+    const [from, to] = points.map(([x, y]) => pointAt(state.matrix, x, y)).sort(([a], [b]) => a - b);
+    const isSlanted = from && to && to[0] - from[0] > 0.5 && Math.abs(to[1] - from[1]) > 0.5;
+    if (isSlanted && drawing.slants.length < rulesMax) drawing.slants.push([from, to]);
+  }
+
   function drawPath(operator: number, [path]: (Float32Array | null)[], bounds: Box | null): void {
     if (operator !== OPS.endPath) drawing.pathLength += path?.length ?? 0;
     if (path && bounds) {
@@ -137,7 +158,7 @@ export async function drawingOf(
       const isThick = state.lineWidth * Math.max(Math.hypot(a, b), Math.hypot(c, d)) >= coveringLineMin;
       for (const points of withoutStroke.includes(operator) ? [] : segmentsOf(path))
         if (isThick) paint(boxOf(boxAround(points, state.lineWidth / 2)), state.stroke);
-        else if (points.length === 2) addRule(boxOf(boxAround(points)));
+        else if (points.length === 2) addLine(points);
       if (isClipping) change({ clip: boxOf(bounds), isClipShaped: state.isClipShaped || !fillsBox });
     }
     isClipping = false;
@@ -254,9 +275,17 @@ export async function drawingOf(
     [OPS.paintImageMaskXObject]: stencil,
     [OPS.paintSolidColorImageMask]: stencil,
     [OPS.beginMarkedContent]: () => layers.push(true),
-    [OPS.beginMarkedContentProps]: (tag: string, layer: object) =>
-      layers.push(tag !== "OC" || isLayerShown(layer)),
-    [OPS.endMarkedContent]: () => layers.pop(),
+    [OPS.beginMarkedContentProps](tag: string, layer: object, text?: string) {
+      if (text) span = { text, from: drawing.glyphs.length, depth: layers.length };
+      layers.push(tag !== "OC" || isLayerShown(layer));
+    },
+    [OPS.endMarkedContent]() {
+      layers.pop();
+      if (span?.depth !== layers.length) return;
+      for (const glyph of withActualText(drawing.glyphs.splice(span.from), span.text))
+        drawing.glyphs.push(glyph);
+      span = null;
+    },
     [OPS.setFont]: (font: string, fontSize: number) => change({ font, fontSize }),
     [OPS.setTextRenderingMode]: (mode: number) => change({ mode }),
     [OPS.setCharSpacing]: (letterGap: number) => change({ letterGap }),

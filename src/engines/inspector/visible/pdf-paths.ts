@@ -3,6 +3,8 @@
 /** In points from the top left corner. */
 export type Box = readonly [left: number, top: number, right: number, bottom: number];
 type Point = readonly [x: number, y: number];
+/** A straight line, from its left end to its right end. */
+export type Segment = readonly [from: Point, to: Point];
 
 /** For move, line, cubic curve, quadratic curve and close. */
 const pointCounts = [1, 1, 3, 2, 0];

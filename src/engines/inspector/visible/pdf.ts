@@ -1,6 +1,7 @@
 /** A PDF as a person sees it: without white, tiny, covered, invisible and off-page text, and with its scans. */
 import type { PDFDocumentProxy, PDFPageProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { isTimeShort } from "../far-side.ts";
+import { withComposedSigns } from "../pages/composed-signs.ts";
 import { garbled } from "../pages/glyphs.ts";
 import { blocksOfPages, type PrintedPage } from "../pages/layout.ts";
 import { recognize } from "../pages/ocr.ts";
@@ -27,7 +28,7 @@ export async function seenInPdf(document: PDFDocumentProxy): Promise<Seen> {
     const drawing = await drawingOf(page, (layer) => layers.isVisible(layer));
     const { areas, rules, pathLength } = drawing;
     const { shown, hidden } = sortedGlyphs(drawing, graderSight);
-    const lines = linesOf(shown, rules);
+    const lines = linesOf(withComposedSigns(shown, rules, drawing.slants), rules);
     const isSparse = shown.length < scanCharactersMax;
     const scans = isSparse ? await scansOf(page) : [];
     const isDrawn =
