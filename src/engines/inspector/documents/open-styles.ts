@@ -52,7 +52,7 @@ export function stylesOf(content: Xml, shared: Xml | null) {
 
   return {
     property,
-    /** Whether an element is switched off, by itself or by its layer. */
+    /** Whether an element or its layer is switched off. */
     isSwitchedOff(node: Xml): boolean {
       const isMarked = (each: Xml) => attributeOf(each, "is-hidden") === "true";
       return (

@@ -116,7 +116,7 @@ function unescaped(text: Xml): string {
 function colorOf(color: Xml | undefined): string | null {
   const { rgb = "", theme, indexed, tint = "0" } = color?.attribs ?? {};
   const hex = /[\da-f]{6}$/i.exec(rgb)?.[0];
-  // Higher indexes stand for "automatic".
+  // Higher indexes mean "automatic".
   if (hex === undefined && theme === undefined && !(Number(indexed) < 64)) return null;
   const name = `${hex} ${theme} ${indexed} ${Number(tint).toFixed(2)}`;
   if (Number(tint)) return name;

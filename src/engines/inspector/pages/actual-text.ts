@@ -1,5 +1,5 @@
 /**
- * A PDF can say which characters a group of glyphs stands for (`ActualText`, ISO 32000-1, 14.9.4). Chrome and LibreOffice
+ * A PDF can say which characters a group of glyphs shows (`ActualText`, ISO 32000-1, 14.9.4). Chrome and LibreOffice
  * do that for the syllables of Indic scripts, whose glyphs are joined and reordered, and can't be read otherwise.
  */
 import { registerHooks } from "node:module";
@@ -30,7 +30,7 @@ export async function keepActualText(): Promise<void> {
   hooks.deregister();
 }
 
-/** One glyph in place of a group that stands for `text`. Glyphs that can be read stay, because they are what is seen. */
+/** One glyph in place of a group that shows `text`. Glyphs that can be read stay, because they are what is seen. */
 export function withActualText<Glyph extends PlacedText>(
   group: readonly Glyph[],
   text: string,

@@ -108,7 +108,7 @@ export async function drawingOf(
   const saved: (typeof state)[] = [];
   const layers: boolean[] = [];
   let line = { matrix: identity, x: 0 };
-  /** The glyphs from here on stand for this text. */
+  /** The glyphs from here on show this text. */
   let span: { text: string; from: number; depth: number } | null = null;
   let isClipping = false;
   let isAfterSpace = false;
