@@ -46,12 +46,20 @@ export function newItem(key: string, kind: FoundItem["kind"], title: string): Fo
   };
 }
 
+/** For an item that only some students could open, or only at some times. */
+export function markRestricted(item: FoundItem): void {
+  item.isPublished = false;
+  item.notes.push("Its access restrictions aren't imported, so it's a draft.");
+}
+
 export class FoundCourse {
   title = "";
   /** What belongs to no item and isn't imported. */
   readonly ignored = new Set<string>();
   /** Images that were written into a text as `data:` addresses, by hash. */
   readonly inlineImages = new Map<string, Buffer>();
+  /** The keys of files outside the outline that students couldn't open, whatever links to them. */
+  readonly lockedFiles = new Set<string>();
   readonly #items = new Map<string, FoundItem>();
   readonly #looseFiles = new Map<string, { readonly item: FoundItem; readonly isListed: boolean }>();
   readonly #imageHashes = new Map<string, string>();
@@ -216,7 +224,7 @@ export class FoundCourse {
     return [...this.#looseFiles.values()].flatMap(({ item, isListed }) => {
       const isWanted = linked.has(item.key) || (isListed && !shown.has(item.file?.sha256 ?? ""));
       if (!isWanted || this.#items.has(item.key)) return [];
-      const isPublished = item.isPublished && openings.has(item.key);
+      const isPublished = item.isPublished && openings.has(item.key) && !this.lockedFiles.has(item.key);
       return this.add({ ...item, isPublished, opensAt: openings.get(item.key) ?? 0 });
     });
   }

@@ -5,7 +5,12 @@ import type { FoundItem } from "./found-item.ts";
 /** A question by its key, or a random draw from a category. Null is a question that can't be imported. */
 export type FoundSlot =
   | { readonly key: string | null; readonly points: number }
-  | { readonly category: readonly string[]; readonly count: number; readonly points: number };
+  | {
+      readonly category: readonly string[];
+      readonly tags?: readonly string[];
+      readonly count: number;
+      readonly points: number;
+    };
 
 const questionsMax = 200;
 
@@ -28,7 +33,13 @@ export function setSlots(quiz: FoundItem, found: readonly FoundSlot[], { shuffle
     slots.push(
       "key" in slot
         ? { itemId: slot.key, points }
-        : { draw: { pool: { category: [...slot.category] }, count: wanted }, points },
+        : {
+            draw: {
+              pool: { category: [...slot.category], ...(slot.tags?.length && { tags: [...slot.tags] }) },
+              count: wanted,
+            },
+            points,
+          },
     );
   }
   quiz.settings.sections = [{ shuffle, slots }];

@@ -62,8 +62,16 @@ function readCourse(course: FoundCourse, all: ReadonlyMap<string, PackedFile>): 
       "This isn't a course package. Lyceum reads Common Cartridge, Canvas exports, Moodle backups and SCORM.",
     );
   const manifest = files.get("imsmanifest.xml");
-  if (!/scormtype\s*=|<schema>\s*ADL SCORM/i.test(documentText(manifest)))
-    return readCartridge(course, files);
+  const text = documentText(manifest);
+  // They look like cartridges, but keep their quizzes, and what students may see, in files of their own.
+  if (
+    /"(course|resource)\/x-bb-|d2l_2p0:material_type=/.test(text) &&
+    !/<schema>[^<]{0,20}Cartridge/.test(text)
+  )
+    throw new Unconvertible(
+      "This is Blackboard's or Brightspace's own format. Export the course again, as Common Cartridge.",
+    );
+  if (!/scormtype\s*=|<schema>\s*ADL SCORM/i.test(text)) return readCartridge(course, files);
   course.title = documentXml(manifest).all("organization")[0]?.value("title") ?? "";
   // Authoring tools reuse identifiers, so only equal content is the same package.
   const key = keyFrom("scorm", ...[...files.values()].map(({ sha256 }) => sha256).sort());

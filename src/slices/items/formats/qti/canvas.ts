@@ -103,7 +103,8 @@ export function canvasBlank(labels: readonly Xml[], feedbackOf: (label: Xml) => 
   });
   return {
     kind: "text",
-    answers,
+    // Canvas also exports the answer fields that were left empty.
+    answers: answers.filter(({ text }) => text !== ""),
     isCaseSensitive: labels[0]?.attribute("ignore_case") === "false",
     typos: numberOf(labels[0]?.attribute("levenshtein_distance"), 0),
   };

@@ -15,6 +15,8 @@ export interface Resource {
   readonly path: string;
   /** Its files, and those of the resources that it depends on. */
   readonly paths: readonly string[];
+  /** The standard's way to hide something from students. */
+  readonly isForInstructors: boolean;
 }
 
 export type Cartridge = ReturnType<typeof openCartridge>;
@@ -63,12 +65,16 @@ export function openCartridge(course: FoundCourse, files: ReadonlyMap<string, Pa
     const identifier = element.attribute("identifier") ?? "";
     const [path = ""] = pathsOf(element);
     const paths = [element, ...referred(element, "dependency")].flatMap(pathsOf);
+    const roles = [listed, element]
+      .flatMap((each) => each.all("intendedEndUserRole"))
+      .map((role) => role.value("value")?.toLowerCase());
     resources.set(name, {
       identifier,
       key: keyOf(identifier, path),
       type: element.attribute("type") ?? "",
       path,
       paths,
+      isForInstructors: roles.includes("instructor") && !roles.includes("learner"),
     });
   }
   const byPath = new Map([...resources.values()].map((resource) => [resource.path, resource]));

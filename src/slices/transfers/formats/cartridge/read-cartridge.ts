@@ -49,7 +49,7 @@ export function readCartridge(course: FoundCourse, files: ReadonlyMap<string, Pa
     : "common_cartridge";
 }
 
-/** Canvas locks single files, and folders with all that is in them. */
+/** What students couldn't open. Canvas also locks single files, and folders with all that is in them. */
 function readLocks({ optionalXml }: Cartridge): (resource: Resource) => boolean {
   const settings = optionalXml("course_settings/files_meta.xml");
   const locked = (name: string) =>
@@ -58,7 +58,8 @@ function readLocks({ optionalXml }: Cartridge): (resource: Resource) => boolean 
     );
   const files = new Set(locked("file").map((file) => file.attribute("identifier")));
   const folders = locked("folder").map((folder) => `web_resources/${folder.attribute("path")}/`.normalize());
-  return ({ identifier, path }) => files.has(identifier) || folders.some((folder) => path.startsWith(folder));
+  return ({ identifier, path, isForInstructors }) =>
+    isForInstructors || files.has(identifier) || folders.some((folder) => path.startsWith(folder));
 }
 
 const canvasParts = {
@@ -95,7 +96,9 @@ function readOutline(
     const settings = canvasSettings.get(identifier);
     const children = entry.children("item");
     const reference = entry.attribute("identifierref");
-    const isPublished = settings?.value("workflow_state") !== "unpublished";
+    const isPublished =
+      settings?.value("workflow_state") !== "unpublished" &&
+      entry.attribute("isvisible")?.toLowerCase() !== "false";
     if (reference !== undefined || settings?.value("url") !== undefined) {
       const item = contentOf(
         resources.get(reference ?? ""),
@@ -118,7 +121,8 @@ function readOutline(
       const notes = hasRules(settings)
         ? ["Its opening date and prerequisites aren't imported, so it's a draft."]
         : [];
-      course.add({ ...module, notes, isPublished: isPublished && notes.length === 0 }, completeModule);
+      const isOpen = isPublished && notes.length === 0 && parent?.isPublished !== false;
+      course.add({ ...module, notes, isPublished: isOpen }, completeModule);
       for (const child of children) readEntry(child, course.get(module.key) ?? null);
     }
   }

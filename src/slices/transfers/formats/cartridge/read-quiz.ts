@@ -10,7 +10,8 @@ import { readColumn } from "./read-grading.ts";
 
 interface Pool {
   readonly category: readonly string[];
-  readonly size: number;
+  /** A refused question has no key. */
+  readonly questions: readonly { readonly ident: string | undefined; readonly key: string | null }[];
 }
 
 /** The banks that quizzes can draw from, by identifier. */
@@ -37,10 +38,23 @@ function readPool(
   { course, addressesIn }: Cartridge,
 ): Pool {
   const images = course.images(addressesIn(path).file);
-  const keys = parent
-    .all("item")
-    .flatMap((item) => course.addQuestion(readV1Item(item, images, category), { canShare: false }) ?? []);
-  return { category, size: new Set(keys).size };
+  const questions = parent.all("item").map((item) => {
+    const key = course.addQuestion(readV1Item(item, images, category), { canShare: false });
+    return { ident: item.attribute("ident"), key };
+  });
+  return { category, questions };
+}
+
+/** Canvas asks all the questions of a pool that has too few. Those that we couldn't import are missing. */
+function drawFrom(pool: Pool | undefined, wanted: number, points: number): FoundSlot[] {
+  if (!pool?.questions.length) return [{ key: null, points }];
+  const usable = new Set(pool.questions.flatMap(({ key }) => key ?? []));
+  const count = Math.min(wanted, usable.size);
+  const missing = Array.from({ length: Math.min(wanted, pool.questions.length) - count }, () => ({
+    key: null,
+    points,
+  }));
+  return count === 0 ? missing : [{ category: pool.category, count, points }, ...missing];
 }
 
 export function readQuiz(quiz: FoundItem, resource: Resource, cartridge: Cartridge, banks: Banks): void {
@@ -57,20 +71,26 @@ export function readQuiz(quiz: FoundItem, resource: Resource, cartridge: Cartrid
 
   function slotsIn(parent: Xml): FoundSlot[] {
     return parent.children("section", "item", "bankentry_item").flatMap((child): FoundSlot | FoundSlot[] => {
-      if (child.name === "bankentry_item") return { key: null, points: 0 };
+      if (child.name === "bankentry_item") {
+        const { questions = [] } = banks.get(child.attribute("sourcebank_ref") ?? "") ?? {};
+        const { key = null } = questions.find(({ ident }) => ident === child.attribute("item_ref")) ?? {};
+        return { key, points: Number(child.attribute("points_possible") ?? 1) };
+      }
       if (child.name === "item") {
         const read = readV1Item(child, images, [name]);
         return { key: course.addQuestion(read, { canShare: true }), points: read.item?.points ?? 0 };
       }
       const selection = child.child("selection_ordering")?.child("selection");
-      const wanted = Number(selection?.value("selection_number"));
+      const bank = selection?.value("sourcebank_ref");
+      // New Quizzes leave the number empty to ask all the questions of a bank.
+      const wanted = Number(
+        selection?.value("selection_number") ?? (bank === undefined ? 0 : Number.POSITIVE_INFINITY),
+      );
       if (selection === undefined || !(wanted > 0)) return slotsIn(child);
-      const bank = selection.value("sourcebank_ref");
       const group = `${++groups}. ${excerpt(child.attribute("title") ?? "Group")}`;
       const pool = bank === undefined ? readPool(child, [name, group], path, cartridge) : banks.get(bank);
-      const count = Math.min(wanted, pool?.size ?? 0);
       const points = Number(selection.child("selection_extension")?.value("points_per_item") ?? 1);
-      return { category: pool?.category ?? [], count, points };
+      return drawFrom(pool, wanted, points);
     });
   }
 

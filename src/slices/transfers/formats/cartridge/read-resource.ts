@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import type { JsonObject } from "#base/json.ts";
 import { escaped, Unconvertible, type Xml } from "#slices/items/formats/api.ts";
-import { documentText, documentXml, setLink } from "../found-course.ts";
+import { documentText, documentXml, markRestricted, setLink } from "../found-course.ts";
 import type { FoundItem } from "../found-item.ts";
 import { addHtml, headOf } from "../page-text.ts";
 import { roundPoints } from "../quiz-slots.ts";
@@ -45,6 +45,7 @@ function readPage(item: FoundItem, { path }: Resource, { course, files, addresse
   const { title, meta } = headOf(html);
   if (title !== "" && item.title === posix.basename(path)) item.title = title;
   if (meta.get("workflow_state") === "unpublished") item.isPublished = false;
+  if (meta.get("unlock_at") || meta.get("only_visible_to_overrides") === "true") markRestricted(item);
   addHtml(course, item, html, addressesIn(path));
 }
 
@@ -100,6 +101,8 @@ function readDiscussion(item: FoundItem, { path, paths }: Resource, cartridge: C
       "This is an announcement to the earlier class. Post it again if it still applies.",
     );
   if (isUnpublished(settings)) item.isPublished = false;
+  for (const each of [settings, settings?.child("assignment")])
+    if (each?.value("unlock_at") || each?.value("only_visible_to_overrides") === "true") markRestricted(item);
   if (settings?.child("assignment") !== undefined)
     item.notes.push("It was graded. In Lyceum, add an assignment to grade a discussion.");
 }

@@ -24,6 +24,10 @@ export interface StoredFile {
 /** Which files belong to a text. What is left out can be anything. */
 export type FileArea = Partial<Pick<StoredFile, "context" | "component" | "area" | "itemId">>;
 
+/** Since Moodle 4, for an address that was copied from another activity. Other areas can have students' work. */
+const otherActivityFile =
+  /^\$@PLUGINFILEBYCONTEXT\*(\d+)@\$\/(mod_(?:folder|label|page|resource))\/(content|intro)(\/.*)/s;
+
 export type Backup = ReturnType<typeof openBackup>;
 
 export function openBackup(course: FoundCourse, files: ReadonlyMap<string, PackedFile>) {
@@ -68,6 +72,12 @@ export function openBackup(course: FoundCourse, files: ReadonlyMap<string, Packe
     const decoded = percentDecoded(
       address.replaceAll("$@SLASH@$", "/").replace(/([?#]|\$@FORCEDOWNLOAD@\$).*/s, ""),
     );
+    const [, context, component, name = "", rest = ""] = otherActivityFile.exec(decoded) ?? [];
+    if (context !== undefined && component !== undefined) {
+      // A number before the path only keeps browsers from showing an old version.
+      const path = name === "intro" ? rest : rest.replace(/^\/\d+/, "");
+      return byPath.get(path.normalize())?.find(isIn({ context, component, area: name }));
+    }
     const [, base, path = ""] = /^(@@PLUGINFILE@@|\$@FILEPHP@\$)(.*)/s.exec(decoded) ?? [];
     return byPath.get(path.normalize())?.find(isIn(base === "@@PLUGINFILE@@" ? area : { area: "legacy" }));
   }

@@ -22,7 +22,10 @@ export interface QuestionBank {
   /** The names that lead to each category. */
   readonly categories: Map<string, readonly string[]>;
   /** Before Moodle 4.0, a random draw was a question in the category that it draws from. */
-  readonly drawnCategories: Map<string, string>;
+  readonly oldDraws: Map<string, { readonly categoryId: string; readonly hasSubcategories: boolean }>;
+  /** The imported questions that a draw can pick, by key. Tags are in lower case. */
+  readonly drawable: Map<string, { readonly category: readonly string[]; readonly tags: readonly string[] }>;
+  readonly tagNames: Map<string, string>;
 }
 
 export function readQuestions(backup: Backup): QuestionBank {
@@ -31,36 +34,48 @@ export function readQuestions(backup: Backup): QuestionBank {
     keysById: new Map(),
     keysByEntry: new Map(),
     categories: categoriesOf(backup),
-    drawnCategories: new Map(),
+    oldDraws: new Map(),
+    drawable: new Map(),
+    tagNames: new Map(),
   };
+  // Moodle hides a deleted question that a quiz still names. In its own category, it would be drawn again.
+  const hiddenCategory = [course.newCategory("Hidden in Moodle")];
   const source = { images: course.images((path) => files.get(path)), ignore: () => {} };
   for (const element of recordsAt("questions.xml", "question_category")) {
     const categoryId = element.attribute("id") ?? "";
-    const category = [...(bank.categories.get(categoryId) ?? [])];
     const byId = new Map(element.all("question").map((each) => [each.attribute("id") ?? "", each]));
 
-    function add(question: Xml | undefined): string | null {
+    function add(question: Xml | undefined, status = "ready"): string | null {
       const id = question?.attribute("id") ?? "";
-      if (question?.value("qtype") === "random") bank.drawnCategories.set(id, categoryId);
+      if (question?.value("qtype") === "random")
+        bank.oldDraws.set(id, { categoryId, hasSubcategories: question.value("questiontext") === "1" });
       // The gaps of a cloze question are questions with a parent.
-      if (question === undefined || bank.drawnCategories.has(id) || question.value("parent") !== "0")
-        return null;
+      if (question === undefined || bank.oldDraws.has(id) || question.value("parent") !== "0") return null;
+      const isHidden = status !== "ready" || question.value("hidden") === "1";
+      const category = isHidden ? hiddenCategory : [...(bank.categories.get(categoryId) ?? [])];
       const [read] = readMoodleXml(parseXml(tag("quiz", {}, asMoodleXml(question, byId, backup))), source);
       const key =
         read &&
         course.addQuestion({ ...read, item: read.item && { ...read.item, category } }, { canShare: false });
       bank.keysById.set(id, key ?? null);
+      if (key && !isHidden)
+        bank.drawable.set(key, { category, tags: read?.item?.tags.map((name) => name.toLowerCase()) ?? [] });
+      for (const each of question.all("tag"))
+        bank.tagNames.set(each.attribute("id") ?? "", each.value("rawname") ?? "");
       return key ?? null;
     }
 
     const entries = element.all("question_bank_entry");
-    if (entries.length === 0) byId.forEach(add);
+    if (entries.length === 0) for (const question of byId.values()) add(question);
     for (const entry of entries) {
       const versions = entry
         .all("question_versions")
         .sort((one, other) => Number(one.value("version")) - Number(other.value("version")));
       const latest = versions.findLast((each) => each.value("status") !== "draft") ?? versions.at(-1);
-      bank.keysByEntry.set(entry.attribute("id") ?? "", add(latest?.all("question")[0]));
+      bank.keysByEntry.set(
+        entry.attribute("id") ?? "",
+        add(latest?.all("question")[0], latest?.value("status")),
+      );
     }
   }
   return bank;

@@ -4,6 +4,7 @@ import type { FoundItem } from "../found-item.ts";
 import { type FoundSlot, roundPoints, setSlots } from "../quiz-slots.ts";
 import { moodleTime } from "./backup.ts";
 import type { ActivitySource } from "./read-activity.ts";
+import { type Draw, drawOf, questionIdOf } from "./read-draw.ts";
 import type { QuestionBank } from "./read-questions.ts";
 
 const gradeMethods = ["highest", "average", "first", "latest"];
@@ -35,7 +36,7 @@ export function readQuiz(quiz: FoundItem, { activity, bank }: ActivitySource): v
   const oldOrder = activity.value("questions")?.split(",") ?? [];
   const placeOf = (slot: Xml) => Number(slot.value("slot") ?? oldOrder.indexOf(questionIdOf(slot)));
   const listed = activity.all("question_instance").sort((one, other) => placeOf(one) - placeOf(other));
-  const slots = listed.map((slot) => slotOf(slot, bank)).reduce(joinDraws, []);
+  const slots = slotsOf(quiz, listed, bank).reduce(joinDraws, []);
   const shuffle = [activity, ...activity.all("section")].some(
     (each) => each.value("shufflequestions") === "1",
   );
@@ -57,24 +58,31 @@ function reviewTime(bits = "0"): string {
   return Number(bits) & 0x10 ? "after_close" : "never";
 }
 
-const questionIdOf = (slot: Xml) => slot.value("questionid") ?? slot.value("question") ?? "";
+function slotsOf(quiz: FoundItem, listed: readonly Xml[], bank: QuestionBank): FoundSlot[] {
+  const drawn = new Map<string, number>();
 
-function slotOf(slot: Xml, bank: QuestionBank): FoundSlot {
-  const points = Number(slot.value("maxmark") ?? slot.value("grade") ?? 1);
-  const entry = slot.child("question_reference")?.value("questionbankentryid");
-  const filter = slot.child("question_set_reference")?.value("filtercondition") ?? "";
-  const categoryId =
-    /(?:"questioncategoryid":|"category":\{[^}]*?"values":\[)"?(\d+)/.exec(filter)?.[1] ??
-    slot.value("questioncategoryid") ??
-    bank.drawnCategories.get(questionIdOf(slot));
-  if (categoryId === undefined)
-    return {
-      key:
-        (entry === undefined ? bank.keysById.get(questionIdOf(slot)) : bank.keysByEntry.get(entry)) ?? null,
-      points,
-    };
-  const category = bank.categories.get(categoryId);
-  return category === undefined ? { key: null, points } : { category, count: 1, points };
+  function drawSlot({ category, tags, size, isWider }: Draw, points: number): FoundSlot {
+    const pool = JSON.stringify([category, tags]);
+    const count = (drawn.get(pool) ?? 0) + 1;
+    drawn.set(pool, count);
+    if (count > size) return { key: null, points };
+    if (isWider) {
+      quiz.isPublished = false;
+      quiz.notes.push(
+        "Its random draws can pick other questions than in Moodle, such as those in subcategories, so it's a draft.",
+      );
+    }
+    return { category, tags, count: 1, points };
+  }
+
+  return listed.map((slot) => {
+    const points = Number(slot.value("maxmark") ?? slot.value("grade") ?? 1);
+    const draw = drawOf(slot, bank);
+    if (draw !== undefined) return drawSlot(draw, points);
+    const entry = slot.child("question_reference")?.value("questionbankentryid");
+    const key = entry === undefined ? bank.keysById.get(questionIdOf(slot)) : bank.keysByEntry.get(entry);
+    return { key: key ?? null, points };
+  });
 }
 
 /** Moodle has a slot for each random question. */
@@ -85,6 +93,7 @@ function joinDraws(slots: FoundSlot[], slot: FoundSlot): FoundSlot[] {
     "category" in last &&
     "category" in slot &&
     last.category === slot.category &&
+    String(last.tags) === String(slot.tags) &&
     last.points === slot.points;
   return isSame ? slots.with(-1, { ...last, count: last.count + 1 }) : [...slots, slot];
 }
