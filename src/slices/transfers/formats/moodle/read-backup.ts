@@ -31,7 +31,7 @@ export function readBackup(course: FoundCourse, files: ReadonlyMap<string, Packe
     each.value("sectionid"),
   );
   const unread = new Set(contents?.child("sections")?.children());
-  // Since Moodle 4.5, an activity can stand for a subsection, which is listed after all the sections.
+  // Since Moodle 4.5, a subsection is listed twice: as an activity in its place, and after all the sections.
   const subsections = new Map([...unread].map((each) => [each.value("parentcmid"), each]));
 
   function readWithSubsections(listed: Xml | undefined, parent: Place | null): void {
