@@ -36,9 +36,22 @@ export const isItem = (question: FrozenQuestion): question is FrozenItem => "ite
 
 const playableType = ({ type }: ItemContent) => playableTypes.find((each) => each === type);
 
+const typeOfGap = { dropdown: "single_choice", text: "short_text", number: "numeric" } as const;
+
+/** A text with one gap, as most generated questions are, becomes a question with a blank and the gap's key. */
+function withoutSingleGap(content: ItemContent): ItemContent {
+  const [gap, second] = content.gaps;
+  if (gap === undefined || second !== undefined) return content;
+  const { id, kind, weight: _weight, ...key } = gap;
+  const text = content.text.replace(`[[${id}]]`, "___");
+  return { ...content, ...key, type: typeOfGap[kind], text, gaps: [] };
+}
+
 /** Whether a game can ask this item. */
-export const isPlayable = (content: ItemContent): boolean =>
-  playableType(content) !== undefined && content.options.length <= optionsMax;
+export function isPlayable(content: ItemContent): boolean {
+  const asked = withoutSingleGap(content);
+  return playableType(asked) !== undefined && asked.options.length <= optionsMax;
+}
 
 /** Loads the questions with their keys. */
 export async function loadQuestions(
@@ -55,9 +68,9 @@ export async function loadQuestions(
 
 /** The question for a playable item. */
 export function itemQuestion(content: ItemContent, seed: number): Question {
-  const variant = variantOf(content, seed);
+  const variant = variantOf(withoutSingleGap(content), seed);
   const { text, options, unit, needsUnit } = show(variant, { shuffle: true });
-  const type = present(playableType(content), "games only have playable items");
+  const type = present(playableType(variant), "games only have playable items");
   return { shown: { type, text, options, unit, needsUnit }, variant };
 }
 

@@ -1,11 +1,12 @@
 /** Points, names, distributions and standings. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { plainText } from "#base/plain-text.ts";
 import { ItemContent } from "#slices/items/api.ts";
 import { distributionOf } from "./distribution.ts";
 import { requireAllowedName } from "./names.ts";
 import { scoreAnswer } from "./points.ts";
-import { itemQuestion, pollQuestion } from "./questions.ts";
+import { isPlayable, itemQuestion, pollQuestion } from "./questions.ts";
 import { rank, rankTeams } from "./standings.ts";
 
 const question = (content: object) => itemQuestion(ItemContent.parse({ text: "Which?", ...content }), 1);
@@ -46,6 +47,30 @@ test("points follow the credit, the time, the streak and the way of scoring", ()
       JSON.stringify(circumstances),
     );
   }
+});
+
+test("a text with one gap is asked as a choice, a short text or a number", () => {
+  const withGaps = (...gaps: object[]) =>
+    ItemContent.parse({ type: "gap_text", text: "Orion has [[1]].", gaps });
+  const options = [
+    { id: "a", text: "a belt", credit: 1 },
+    { id: "b", text: "a ring" },
+  ];
+  const dropdown = { id: "1", kind: "dropdown", options };
+  for (const [gap, type, right, wrong] of [
+    [dropdown, "single_choice", chosen("a"), chosen("b")],
+    [{ id: "1", kind: "text", answers: [{ text: "stars" }] }, "short_text", typed("Stars"), typed("moons")],
+    [{ id: "1", kind: "number", numbers: [{ value: "7" }] }, "numeric", typed("7"), typed("8")],
+  ] as const) {
+    assert.ok(isPlayable(withGaps(gap)), type);
+    const asked = itemQuestion(withGaps(gap), 1);
+    assert.deepEqual([asked.shown.type, plainText(asked.shown.text)], [type, "Orion has ___."]);
+    assert.deepEqual(
+      [right, wrong].map((answer) => scoreAnswer(asked, answer, usual).points),
+      [1_000, 0],
+    );
+  }
+  assert.ok(!isPlayable(withGaps(dropdown, { ...dropdown, id: "2" })));
 });
 
 test("an answer must fit its question, and come within the player's own time", () => {

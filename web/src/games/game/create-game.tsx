@@ -127,7 +127,7 @@ function Preview({ preview }: { readonly preview: ReadOutput<"games.previewGame"
   const text = useText();
   const { questionCount, skipped, examsInProgress, upcomingExams } = preview;
   const title = examsInProgress[0] ?? upcomingExams[0];
-  const titles = skipped.slice(0, 3).join(", ") + (skipped.length > 3 ? ", …" : "");
+  const titles = [...skipped.slice(0, 3), ...(skipped.length > 3 ? ["…"] : [])].join(" · ");
   if (questionCount + skipped.length === 0) return null;
   return (
     <>
