@@ -97,10 +97,15 @@ eachCourse("handing in", [materialsSlice, assignmentsSlice], (built) => {
     const assignment = await setting(built(), { acceptsText: true });
     const desk = deskOf(built(), assignment);
     await desk.write("From the library.", 0);
-    assert.match(
-      await desk.code("saveDraft", { text: "From the bus.", version: 0 }),
-      /^stale_version: .*another window/,
-    );
+    const later = await built().test.call(built().people.student.token, "assignments.saveDraft", {
+      assignmentId: assignment.assignmentId,
+      text: "From the bus.",
+      version: 0,
+    });
+    assert("failure" in later);
+    // After a conflict, the page shows both texts. After any other refusal, it stops saving.
+    assert.deepEqual([later.failure.code, later.failure.kind], ["stale_version", "conflict"]);
+    assert.match(later.failure.message, /another window/);
     assert.equal((await desk.mine()).draft.text, "From the library.");
     const both = await Promise.all([
       desk.code("submitDraft", { version: 1 }),

@@ -37,7 +37,9 @@ export const decideGrade = operation({
     if (!hasRubric && points === undefined) throw invalidField("points", "Enter the points.");
     const origin = seenProposal(entry, runId);
     if (runId !== undefined && origin === null)
-      throw new Refusal("proposal_outdated", "This proposal is out of date. Look at the answer again.");
+      throw new Refusal("proposal_outdated", "This proposal is out of date. Look at the answer again.", {
+        kind: "conflict",
+      });
     await decide(context, task, {
       entry: { ...entry, version },
       grade: { points: points ?? 0, levels, feedback },
