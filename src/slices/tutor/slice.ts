@@ -11,7 +11,7 @@ import { listConversations } from "./conversations/list-conversations.ts";
 import { rateAnswer } from "./conversations/rate-answer.ts";
 import { renameConversation } from "./conversations/rename-conversation.ts";
 import { storeTurn } from "./conversations/store-turn.ts";
-import { approvedCourseAnswers } from "./course-answers/course-answers.ts";
+import { approvedCourseAnswers, courseAnswerParts } from "./course-answers/course-answers.ts";
 import { createCourseAnswer } from "./course-answers/create-course-answer.ts";
 import { getCourseAnswer } from "./course-answers/get-course-answer.ts";
 import { indexedCourseAnswers } from "./course-answers/indexed.ts";
@@ -81,6 +81,7 @@ export const tutorSlice = {
   contributes: [
     indexedCourseAnswers,
     approvedCourseAnswers,
+    courseAnswerParts,
     launchableTutor,
     conversationRetention,
     closedBooks(closedBooksAmong),

@@ -30,6 +30,10 @@ export async function fromAChapter(stage: Stage): Promise<void> {
     await instructor.getByRole("button", { name: new RegExp(`^${say("generation.accept")}`) }).click();
   }
   await button(instructor, "generation.createQuiz", { count: 10 }).click();
+  await instructor
+    .getByRole("dialog")
+    .getByRole("button", { name: say("quiz.create") })
+    .click();
   await confirm(instructor, "quiz.publish");
   const quizId = idInAddress(instructor);
   await teach("quizzes.updateQuiz", {

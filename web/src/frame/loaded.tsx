@@ -1,7 +1,8 @@
 /** Shows a placeholder while data loads, and an error if it fails. */
 import type { ReactNode } from "react";
+import { CallError } from "../client.ts";
 import { Button } from "../ui/button.tsx";
-import { ErrorNotice } from "../ui/notice.tsx";
+import { ErrorNotice, Notice } from "../ui/notice.tsx";
 import { Skeleton } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 
@@ -17,8 +18,16 @@ export interface LoadedProps<Data> {
 
 export function Loaded<Data>({ of, lines, children }: LoadedProps<Data>) {
   if (of.data !== undefined) return children(of.data);
-  if (of.error !== null) return <ErrorNotice error={of.error} onRetry={() => void of.refetch()} />;
+  if (of.error !== null) return <NotLoaded of={of} />;
   return <Skeleton {...(lines === undefined ? {} : { lines })} />;
+}
+
+/** Without a network, it's no error that something isn't on the device, and trying again doesn't help. */
+function NotLoaded({ of: { error, refetch } }: Pick<LoadedProps<unknown>, "of">) {
+  const text = useText();
+  if (error instanceof CallError && error.status === 0 && !navigator.onLine)
+    return <Notice>{text("error.notSaved")}</Notice>;
+  return <ErrorNotice error={error} onRetry={() => void refetch()} />;
 }
 
 export interface PagedProps<Page extends { readonly items: readonly unknown[] }> {
@@ -39,12 +48,7 @@ export function Paged<Page extends { readonly items: readonly unknown[] }>({
   children,
 }: PagedProps<Page>) {
   const text = useText();
-  if (of.data === undefined)
-    return of.error !== null ? (
-      <ErrorNotice error={of.error} onRetry={() => void of.refetch()} />
-    ) : (
-      <Skeleton />
-    );
+  if (of.data === undefined) return of.error !== null ? <NotLoaded of={of} /> : <Skeleton />;
   return (
     <div className="stack">
       {children(of.data.pages.flatMap((page) => page.items))}

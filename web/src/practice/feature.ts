@@ -4,7 +4,7 @@ import type { Feature } from "../feature.ts";
 export const feature: Feature = {
   tabs: {
     practice: { path: "/practice", place: "study", order: 20, shownTo: "participants" },
-    practiceRules: { path: "/practice/setup", place: "study", order: 75, shownTo: "staff" },
+    practiceRules: { path: "/practice/setup", place: "study", order: 25, shownTo: "staff" },
   },
   pages: { goals: { path: "/goals", shownTo: "everyone" } },
   copyChoices: { practice: { order: 36, isDefault: true } },

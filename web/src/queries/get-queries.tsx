@@ -29,7 +29,7 @@ function QueriesTab({ course }: { readonly course: Course }) {
   const text = useText();
   const { courseId, mayTeach } = course;
   const search = useLocation({ select: (location) => location.search as Record<string, unknown> });
-  const [shown, setShown] = useState<Shown>(mayTeach ? "open" : "all");
+  const [shown, setShown] = useShown(course);
   const [categoryId, setCategoryId] = useState<string>();
   const [isSettingUp, setSettingUp] = useState(false);
   const settings = useForumSettings(courseId);
@@ -115,6 +115,16 @@ function QueriesTab({ course }: { readonly course: Course }) {
       />
     </section>
   );
+}
+
+/** Staff start with the unanswered questions. If there are none, they see all threads, so the forum doesn't look empty. */
+function useShown({ courseId, mayTeach }: Course): [Shown, (shown: Shown) => void] {
+  const [shown, setShown] = useState<Shown | null>(mayTeach ? null : "all");
+  const open = usePages("queries.getQueries", { courseId, ...filters.open }, { enabled: shown === null });
+  // Decided once, so that the list doesn't switch when a question arrives or is answered.
+  if (shown === null && open.isSuccess && !open.isFetching)
+    setShown(open.data.pages[0]?.items.length === 0 ? "all" : "open");
+  return [shown ?? "open", setShown];
 }
 
 /** Questions from all of the person's courses. */

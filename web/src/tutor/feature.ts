@@ -5,7 +5,13 @@ export const feature: Feature = {
   pages: { tutorRules: { path: "/tutor-rules", shownTo: "admins" } },
   tabs: {
     tutor: { path: "/tutor", place: "study", order: 10, shownTo: "participants" },
-    tutorAnswers: { path: "/tutor/answers", place: "study", order: 60, shownTo: "participants" },
+    tutorAnswers: {
+      path: "/tutor/answers",
+      place: "study",
+      order: 60,
+      shownTo: "participants",
+      needs: ["course_answers"],
+    },
     tutorInsights: { path: "/tutor/insights", place: "study", order: 70, shownTo: "staff" },
     tutorRules: { path: "/tutor/rules", place: "study", order: 80, shownTo: "managers" },
   },

@@ -28,6 +28,9 @@ test("a kept module opens without a network, and a question asked there arrives 
   await page.goto(`/courses/${courseId}`);
   const otherModules = page.locator(".contents-module").filter({ hasNotText: say("keep.kept") });
   await otherModules.getByText(say("offline.unsaved")).first().waitFor();
+  const unsaved = otherModules.getByRole("listitem").filter({ hasText: say("offline.unsaved") });
+  await unsaved.getByRole("link").first().click();
+  await page.getByText(say("error.notSaved")).waitFor();
   await page.goto(`/courses/${courseId}/queries/new`);
   await page.getByText(say("offline.banner")).waitFor();
   await page.getByLabel(say("title"), { exact: true }).fill(title);

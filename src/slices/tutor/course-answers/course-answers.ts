@@ -3,7 +3,7 @@ import { z } from "zod";
 import { tablesOf } from "#engines/store/port.ts";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
-import { approvedAnswers, courseRow, idField, onlyStaff } from "#slices/courses/api.ts";
+import { approvedAnswers, courseParts, courseRow, idField, onlyStaff } from "#slices/courses/api.ts";
 import { hasTeachingTables } from "../rules/stored-rules.ts";
 import type { CourseAnswersTable, TutorTables } from "../tables.ts";
 
@@ -57,6 +57,17 @@ export const approvedCourseAnswers = approvedAnswers(async (database, courseId) 
     .orderBy("id")
     .execute();
   return rows.map((row) => ({ ...row, studentIds: [] }));
+});
+
+export const courseAnswerParts = courseParts(async (database, courseId) => {
+  if (!(await hasTeachingTables(database))) return { course_answers: false };
+  const first = await tablesOf<TutorTables>(database)
+    .selectFrom("course_answers")
+    .select("id")
+    .where("course_id", "=", courseId)
+    .limit(1)
+    .executeTakeFirst();
+  return { course_answers: first !== undefined };
 });
 
 export const copiedAnswers = coursePartFor<TutorTables>()({

@@ -16,30 +16,27 @@ export function Receipt(props: { readonly receipt: SubmissionReceipt; readonly t
     <Notice tone="good" title={text("submit.receipt")}>
       <p className="soft">{text("submit.receiptLine", { attempt: receipt.attempt, when })}</p>
       {receipt.files.map(({ fileName, bytes, sha256 }) => (
-        <div key={`${fileName} ${sha256}`}>
-          <p>
-            {fileName} · {bytesText(bytes)}
-          </p>
-          <p className="faint mono hash">SHA-256 {sha256}</p>
-        </div>
+        <p key={`${fileName} ${sha256}`}>
+          {fileName} · {bytesText(bytes)}
+        </p>
       ))}
-      {receipt.textSha256 !== null && (
-        <div>
-          <p>{text("submit.answer")}</p>
-          <p className="faint mono hash">SHA-256 {receipt.textSha256}</p>
+      {receipt.textSha256 !== null && <p>{text("submit.answer")}</p>}
+      <details>
+        <summary>{text("submit.showReceipt")}</summary>
+        <div className="stack-tight">
+          <p className="faint">{text("submit.receiptKeep")}</p>
+          <SignedReceipt
+            receipt={receipt.receipt}
+            name={`receipt-${receipt.submissionId}-${receipt.attempt}`}
+            json={receipt}
+          />
         </div>
-      )}
-      <ReceiptActions
-        receipt={receipt.receipt}
-        name={`receipt-${receipt.submissionId}-${receipt.attempt}`}
-        json={receipt}
-      />
-      <p className="faint">{text("submit.receiptKeep")}</p>
+      </details>
     </Notice>
   );
 }
 
-export interface ReceiptActionsProps {
+export interface SignedReceiptProps {
   /** The signed text. */
   readonly receipt: string;
   /** The file name without its extension. */
@@ -47,33 +44,36 @@ export interface ReceiptActionsProps {
   readonly json?: object;
 }
 
-export function ReceiptActions({ receipt, name, json }: ReceiptActionsProps) {
+export function SignedReceipt({ receipt, name, json }: SignedReceiptProps) {
   const text = useText();
   return (
-    <div className="row">
-      <Button
-        icon="copy"
-        onPress={() =>
-          void navigator.clipboard.writeText(receipt).then(
-            () => toast(text("submit.copied")),
-            () => save(receipt, `${name}.txt`),
-          )
-        }
-      >
-        {text("submit.copy")}
-      </Button>
-      <Button icon="download" onPress={() => save(receipt, `${name}.txt`)}>
-        {text("submit.save")}
-      </Button>
-      {json !== undefined && (
-        <Button look="quiet" onPress={() => save(JSON.stringify(json, null, 2), `${name}.json`)}>
-          {text("submit.saveJson")}
+    <>
+      <pre className="receipt-text">{receipt}</pre>
+      <div className="row">
+        <Button
+          icon="copy"
+          onPress={() =>
+            void navigator.clipboard.writeText(receipt).then(
+              () => toast(text("submit.copied")),
+              () => save(receipt, `${name}.txt`),
+            )
+          }
+        >
+          {text("submit.copy")}
         </Button>
-      )}
-      <Button look="quiet" onPress={() => printText(receipt)}>
-        {text("submit.print")}
-      </Button>
-    </div>
+        <Button icon="download" onPress={() => save(receipt, `${name}.txt`)}>
+          {text("submit.save")}
+        </Button>
+        {json !== undefined && (
+          <Button look="quiet" onPress={() => save(JSON.stringify(json, null, 2), `${name}.json`)}>
+            {text("submit.saveJson")}
+          </Button>
+        )}
+        <Button look="quiet" onPress={() => printText(receipt)}>
+          {text("submit.print")}
+        </Button>
+      </div>
+    </>
   );
 }
 

@@ -23,7 +23,7 @@ import { DraftDesk } from "../drafts/draft-desk.tsx";
 import { assignmentPath, useQueuedWork } from "../drafts/queued-work.ts";
 import { GradebookGrade, MyGrade } from "../grading/my-grade.tsx";
 import { NotArrived } from "./not-arrived.tsx";
-import { Receipt, ReceiptActions } from "./receipt.tsx";
+import { Receipt, SignedReceipt } from "./receipt.tsx";
 import "../messages.ts";
 import "../assignments.css";
 
@@ -311,10 +311,7 @@ function Attempt({ assignment, submissionId, attempt: each }: AttemptProps) {
                 </div>
               )}
               {receipt !== null && (
-                <>
-                  <pre className="receipt-text">{receipt}</pre>
-                  <ReceiptActions receipt={receipt} name={`receipt-${submissionId}-${attempt}`} />
-                </>
+                <SignedReceipt receipt={receipt} name={`receipt-${submissionId}-${attempt}`} />
               )}
             </div>
           </details>

@@ -3,6 +3,7 @@ import { useState } from "react";
 import type { ReadOutput } from "../../contract.ts";
 import { useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { SystemPath } from "../../shared/system-path.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { Form } from "../../ui/forms/form.tsx";
@@ -20,6 +21,7 @@ export function ChatSettingsPage() {
     <>
       <PageHead
         title={text("rooms.settings")}
+        path={<SystemPath />}
         lead={<p className="soft prose">{text("rooms.settingsLead")}</p>}
       />
       <Loaded of={settings}>{(data) => <SettingsForm settings={data} />}</Loaded>

@@ -69,25 +69,29 @@ export function ClassForm({ courseId, edited, onClose }: ClassFormProps) {
         timeZone={timeZone}
         isRequired
       />
-      <NumberField
-        label={text("classes.minutes")}
-        name="minutes"
-        min={1}
-        max={12 * 60}
-        defaultValue={String(edited === null ? 60 : Math.ceil((edited.endsAt - edited.startsAt) / minuteMs))}
-        isRequired
-      />
-      {edited === null && (
+      <div className="field-row">
         <NumberField
-          label={text("classes.weeks")}
-          hint={text("classes.weeksHint")}
-          name="weeks"
+          label={text("classes.minutes")}
+          name="minutes"
           min={1}
-          max={53}
-          defaultValue="1"
+          max={12 * 60}
+          defaultValue={String(
+            edited === null ? 60 : Math.ceil((edited.endsAt - edited.startsAt) / minuteMs),
+          )}
           isRequired
         />
-      )}
+        {edited === null && (
+          <NumberField
+            label={text("classes.weeks")}
+            hint={text("classes.weeksHint")}
+            name="weeks"
+            min={1}
+            max={53}
+            defaultValue="1"
+            isRequired
+          />
+        )}
+      </div>
       <TextField
         label={text("classes.description")}
         name="description"

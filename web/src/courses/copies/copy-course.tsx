@@ -95,7 +95,7 @@ function Wizard({ course }: { readonly course: Course }) {
               maxLength={200}
               isRequired
             />
-            <div className="course-fields">
+            <div className="field-row">
               <TextField
                 label={text("courses.code")}
                 name="code"

@@ -44,7 +44,7 @@ export function CreateCourseDialog({ isOpen, onClose, term }: CreateCourseDialog
         {({ isPending }) => (
           <>
             <TextField label={text("title")} name="title" maxLength={200} isRequired autoFocus />
-            <div className="course-fields">
+            <div className="field-row">
               <TextField
                 label={text("courses.code")}
                 hint={text("courses.codeHint")}

@@ -88,7 +88,7 @@ function CourseForm({ course, onClose }: { readonly course: Course; readonly onC
             />
           )}
           <TextField label={text("title")} {...field("title")} maxLength={200} isRequired />
-          <div className="course-fields">
+          <div className="field-row">
             <TextField label={text("courses.code")} {...field("code")} maxLength={32} isRequired />
             <TextField label={text("courses.term")} {...field("term")} maxLength={40} isRequired />
           </div>

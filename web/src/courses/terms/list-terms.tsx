@@ -169,7 +169,7 @@ function TermDialog({ edited, onClose }: { readonly edited: Edited; readonly onC
               isRequired
               autoFocus
             />
-            <div className="course-fields">
+            <div className="field-row">
               <TextField
                 label={text("terms.firstDay")}
                 name="firstDay"

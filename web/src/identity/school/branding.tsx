@@ -1,5 +1,6 @@
 /** The school's logo and color. Each change is saved right away. */
 import { useState } from "react";
+import { FileTrigger } from "react-aria-components/FileTrigger";
 import type { School } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
 import { Button } from "../../ui/button.tsx";
@@ -35,15 +36,14 @@ export function BrandingSection({ school }: { readonly school: School }) {
     <section className="section" aria-labelledby="branding">
       <h2 id="branding">{text("branding.title")}</h2>
       <div className="card prose stack">
-        <label className="field">
-          <strong>{text("branding.logo")}</strong>
-          <input
-            type="file"
-            className="input"
-            accept="image/png,image/jpeg,image/webp"
-            onChange={({ target }) => target.files?.[0] && void upload(target.files[0])}
-          />
-        </label>
+        <div>
+          <FileTrigger
+            acceptedFileTypes={["image/png", "image/jpeg", "image/webp"]}
+            onSelect={(files) => files?.[0] && void upload(files[0])}
+          >
+            <Button icon="upload">{text("branding.logo")}</Button>
+          </FileTrigger>
+        </div>
         {isUnreadable && <Notice tone="warm" title={text("branding.unreadable")} />}
         <div className="row">
           <label className="row">

@@ -25,8 +25,7 @@ import "../messages.ts";
 import "../two-step/second-step-messages.ts";
 import { KeysSection } from "./rotate-keys.tsx";
 
-/** The other admin pages. */
-const machinery = [
+const adminPages = [
   { to: "/integrations", title: "nav.integrations", hint: "school.integrationsHint" },
   { to: "/school-privacy", title: "school.privacy", hint: "school.privacyHint" },
   { to: "/models", title: "school.models", hint: "school.modelsHint" },
@@ -48,24 +47,30 @@ export function SchoolPage() {
   return (
     <>
       <PageHead title={text("school.title")} />
-      <Loaded of={school}>{(data) => <Settings school={data} onReload={() => school.refetch()} />}</Loaded>
-      {school.data && <BrandingSection school={school.data} />}
-      <section className="section" aria-labelledby="behind">
-        <h2 id="behind">{text("school.behind")}</h2>
-        <ul className="list">
-          {machinery.map(({ to, title, hint }) => (
-            <li key={to}>
-              <div className="grow">
-                <Link to={to} className="item-title">
-                  {text(title)}
-                </Link>
-                <p className="faint">{text(hint)}</p>
-              </div>
-            </li>
-          ))}
-        </ul>
-      </section>
-      <KeysSection />
+      <div className="split">
+        <div>
+          <Loaded of={school}>
+            {(data) => <Settings school={data} onReload={() => school.refetch()} />}
+          </Loaded>
+          {school.data && <BrandingSection school={school.data} />}
+          <KeysSection />
+        </div>
+        <section className="section" aria-labelledby="behind">
+          <h2 id="behind">{text("school.behind")}</h2>
+          <ul className="list">
+            {adminPages.map(({ to, title, hint }) => (
+              <li key={to}>
+                <div className="grow">
+                  <Link to={to} className="item-title">
+                    {text(title)}
+                  </Link>
+                  <p className="faint">{text(hint)}</p>
+                </div>
+              </li>
+            ))}
+          </ul>
+        </section>
+      </div>
     </>
   );
 }

@@ -25,11 +25,12 @@ const presets = {
 interface CreateQuizProps {
   readonly courseId: string;
   /** The questions that it starts with. */
-  readonly items?: readonly ListedItem[];
+  readonly items?: readonly Pick<ListedItem, "itemId" | "points">[];
+  readonly suggestedTitle?: string;
   readonly onClose: () => void;
 }
 
-export function CreateQuiz({ courseId, items = [], onClose }: CreateQuizProps) {
+export function CreateQuiz({ courseId, items = [], suggestedTitle = "", onClose }: CreateQuizProps) {
   const text = useText();
   const router = useRouter();
   const create = useCommand("quizzes.createQuiz");
@@ -47,7 +48,7 @@ export function CreateQuiz({ courseId, items = [], onClose }: CreateQuizProps) {
         router.history.push(quizPath({ courseId, quizId }));
       }}
     >
-      <TextField label={text("title")} name="title" isRequired autoFocus />
+      <TextField label={text("title")} name="title" defaultValue={suggestedTitle} isRequired autoFocus />
       <Select
         label={text("quiz.preset")}
         name="preset"

@@ -17,7 +17,6 @@ import { Segments } from "../../ui/segments.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import type { ListedItem } from "../item-types.ts";
-import { BankPath } from "./bank-path.tsx";
 import { CopyItemsDialog } from "./copy-items.tsx";
 import { CreateQuiz } from "./create-quiz.tsx";
 import { copyTo, organize } from "./in-batches.ts";
@@ -42,7 +41,6 @@ export function BankPage() {
     <>
       <PageHead
         title={text("bank.title")}
-        path={<BankPath courseId={courseId} isBank />}
         actions={
           bank.data && (
             <>

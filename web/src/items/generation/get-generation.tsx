@@ -1,5 +1,6 @@
 /** A set of drafts: its progress, its review, and the step from there to a quiz. */
-import { useParams, useRouter } from "@tanstack/react-router";
+import { useParams } from "@tanstack/react-router";
+import { useState } from "react";
 import { useCommand } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { JobProgress, useJob } from "../../job.tsx";
@@ -10,8 +11,8 @@ import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { EmptyState, PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
-import { toast } from "../../ui/toast.tsx";
 import { BankPath } from "../bank/bank-path.tsx";
+import { CreateQuiz } from "../bank/create-quiz.tsx";
 import { type Generation, Review } from "./review-draft.tsx";
 import "./messages.ts";
 
@@ -22,30 +23,17 @@ const formPath = ({ courseId, generationId }: Pick<Generation, "courseId" | "gen
 export function GenerationPage() {
   const { courseId = "", generationId = "" } = useParams({ strict: false });
   const text = useText();
-  const { history } = useRouter();
   const found = useJob("items.getGeneration", { generationId });
-  const create = useCommand("quizzes.createQuiz");
+  const [isCreatingQuiz, setCreatingQuiz] = useState(false);
   const { title = "", drafts = [], job = null } = found.data ?? {};
   const slots = drafts.flatMap(({ itemId, item }) =>
     itemId === null ? [] : { itemId, points: item.points },
   );
   const isDone = job === null && slots.length > 0 && drafts.every(({ state }) => state !== "waiting");
 
-  async function createQuiz() {
-    const quiz = await create.run({ courseId, title, sections: [{ slots }] }).catch(() => null);
-    if (quiz === null) return;
-    toast(text("generation.quizCreated"));
-    history.push(`/courses/${courseId}/quizzes/${quiz.quizId}`);
-  }
-
   const quizButton = slots.length > 0 && (
     <IfOpen>
-      <Button
-        look={isDone ? "primary" : "plain"}
-        autoFocus={isDone}
-        isPending={create.isPending}
-        onPress={() => void createQuiz()}
-      >
+      <Button look={isDone ? "primary" : "plain"} autoFocus={isDone} onPress={() => setCreatingQuiz(true)}>
         {text("generation.createQuiz", { count: slots.length })}
       </Button>
     </IfOpen>
@@ -70,7 +58,6 @@ export function GenerationPage() {
       <Loaded of={found}>
         {(generation) => (
           <div className="stack">
-            <ErrorNotice error={create.error} />
             {isDone && (
               <Notice tone="good" title={text("generation.done")}>
                 <p>{text("generation.doneHint")}</p>
@@ -82,6 +69,14 @@ export function GenerationPage() {
           </div>
         )}
       </Loaded>
+      {isCreatingQuiz && (
+        <CreateQuiz
+          courseId={courseId}
+          items={slots}
+          suggestedTitle={title}
+          onClose={() => setCreatingQuiz(false)}
+        />
+      )}
     </>
   );
 }

@@ -54,7 +54,6 @@ export function ItemSummary(props: ItemSummaryProps) {
           {isPublished && props.isInRemovedModule && (
             <Badge tone="warm">{text("materials.moduleRemoved")}</Badge>
           )}
-          {!isLocked && <UnsavedBadge id={props.id} kind={kind} material={material} />}
         </p>
         {material !== null && material.description !== "" && (
           <p className="soft contents-about">
@@ -64,7 +63,9 @@ export function ItemSummary(props: ItemSummaryProps) {
         {isLocked ? (
           <LockReasons material={material} />
         ) : (
-          <p className="faint number">{facts.filter(Boolean).join(" · ")}</p>
+          <p className="faint number">
+            {facts.filter(Boolean).join(" · ")} <UnsavedBadge id={props.id} kind={kind} material={material} />
+          </p>
         )}
         {indexingProblem !== undefined && <IndexingProblem problem={indexingProblem} />}
       </div>

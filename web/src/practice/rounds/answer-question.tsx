@@ -90,7 +90,8 @@ export function AnswerQuestion(props: AnswerProps) {
       <div className="practice-column practice-body">
         <div className="row practice-label">
           <StepHeading>
-            <bdi>{skillTitle || text("practice.question")}</bdi>
+            {/* The skill's title is often the answer. */}
+            <bdi>{(result !== null && skillTitle) || text("practice.question")}</bdi>
           </StepHeading>
           {tag && <Badge tone={tag === "new" ? "accent" : "warm"}>{text(`practice.tag.${tag}`)}</Badge>}
         </div>
