@@ -125,7 +125,11 @@ function Group({
               const column = columnOf.get(columnId);
               if (column?.work == null || isObserved) return column?.title;
 
-              return <PlaceLink href={column.work.path}>{column.title}</PlaceLink>;
+              return (
+                <PlaceLink href={column.work.path}>
+                  <bdi>{column.title}</bdi>
+                </PlaceLink>
+              );
             },
           },
           {

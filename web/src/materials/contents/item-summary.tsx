@@ -1,5 +1,6 @@
 /** What a row of the contents says about its item: its icon, title, status and a line of facts. */
 
+import { Fragment } from "react";
 import { plainText } from "../../../../src/base/plain-text.ts";
 import type { Material } from "../../contract.ts";
 import { iconOf } from "../../features.ts";
@@ -56,15 +57,21 @@ export function ItemSummary(props: ItemSummaryProps) {
           )}
         </p>
         {material !== null && material.description !== "" && (
-          <p className="soft contents-about">
-            <bdi>{plainText(material.description)}</bdi>
+          <p className="soft contents-about" dir="auto">
+            {plainText(material.description)}
           </p>
         )}
         {isLocked ? (
           <LockReasons material={material} />
         ) : (
           <p className="faint number">
-            {facts.filter(Boolean).join(" · ")} <UnsavedBadge id={props.id} kind={kind} material={material} />
+            {facts.filter(Boolean).map((fact, at) => (
+              <Fragment key={String(fact)}>
+                {at > 0 && " · "}
+                <bdi>{fact}</bdi>
+              </Fragment>
+            ))}{" "}
+            <UnsavedBadge id={props.id} kind={kind} material={material} />
           </p>
         )}
         {indexingProblem !== undefined && <IndexingProblem problem={indexingProblem} />}
