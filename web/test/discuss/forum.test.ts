@@ -56,3 +56,12 @@ test("a student reports a reply, and a moderator hides it from the queue", async
   await student.getByText(say("forum.hiddenReply")).waitFor();
   assert.equal(await rude.count(), 0);
 });
+
+test("without unanswered questions, an instructor starts with all threads", async () => {
+  const course = { title: "Comets", code: "SKY-150", term: "Spring" };
+  const { courseId } = await demo.call<{ courseId: string }>("ines", "courses.createCourse", course);
+  const title = "Introduce yourself";
+  await demo.call("ines", "queries.startDiscussion", { courseId, title, body: "Who are you?" });
+  const teacher = await demo.openAs("ines", `/courses/${courseId}/queries`);
+  await teacher.getByRole("link", { name: title }).waitFor();
+});
