@@ -28,8 +28,7 @@ test("a kept module opens without a network, and a question asked there arrives 
   await page.goto(`/courses/${courseId}`);
   const otherModules = page.locator(".contents-module").filter({ hasNotText: say("keep.kept") });
   await otherModules.getByText(say("offline.unsaved")).first().waitFor();
-  const unsaved = otherModules.getByRole("listitem").filter({ hasText: say("offline.unsaved") });
-  await unsaved.getByRole("link").first().click();
+  await otherModules.getByRole("link", { name: "Shadow lengths of last year" }).click();
   await page.getByText(say("error.notSaved")).waitFor();
   await page.goto(`/courses/${courseId}/queries/new`);
   await page.getByText(say("offline.banner")).waitFor();
