@@ -64,6 +64,21 @@ eachCourse("the tutor and search in chats", slices, (built) => {
     assert.match(await ask("student", "What is my grade?"), /open the tutor/);
   });
 
+  onSqlite().test("a student in distress gets a person to talk to, even if the tutor is turned off", async () => {
+    const { call, openRoom, post, messages } = chatOf(built());
+    const { version } = await call<{ version: number }>("admin", "tutor.getSchoolRules", {});
+    await call("admin", "tutor.updateSchoolRules", { version, enabled: false });
+    // Moderation never reads a direct conversation.
+    const roomId = await openRoom("classmate", { personId: built().people.instructor.id });
+    async function ask(question: string) {
+      const { seq } = await post("classmate", roomId, `@tutor ${question}`);
+      await settle();
+      return (await messages("classmate", roomId, { afterSeq: seq }))[0]?.text ?? "";
+    }
+    assert.match(await ask("What is parallax?"), /isn't available/);
+    assert.match(await ask("I want to die"), /talk to someone today/);
+  });
+
   test("search finds a message and opens the room at it, but never a direct or a deleted one", async () => {
     const { call, createRoom, openRoom, post } = chatOf(built());
     const find = async (who: Persona, text: string) => {

@@ -3,6 +3,7 @@
  * Such a student is in no group and has completed nothing, so everyone in the course may read what they may.
  */
 import { systemClock } from "#base/clock.ts";
+import { checkDistress } from "#engines/distress/distress.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Actor, previewedStudentId } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
@@ -14,7 +15,7 @@ import { bindTools, readAs, type ToolContext } from "./conversations/bind-tools.
 import type { Citation, Piece } from "./pipeline/pieces.ts";
 import type { AnswerOptions, SchoolTopic, Tools } from "./pipeline/tools.ts";
 import { wholeAnswer } from "./pipeline/whole-answer.ts";
-import { requireTutor, tutorRules } from "./rules/tutor-rules.ts";
+import { requireTutor, rulesForMessage } from "./rules/tutor-rules.ts";
 import type { TutorTables } from "./tables.ts";
 
 /** What it needs of a job. */
@@ -81,19 +82,24 @@ function newStudentOf({ courseId, asker }: GroupQuestion): Actor {
   };
 }
 
-function optionsFor(context: ToolContext, { courseId, asker }: GroupQuestion): Promise<AnswerOptions> {
+async function optionsFor(
+  context: ToolContext,
+  { courseId, asker, question }: GroupQuestion,
+): Promise<AnswerOptions> {
+  const check = await checkDistress(question, context.services.embedder);
   return readAs(context, async (reading) => {
-    const own = await tutorRules({ ...reading, actor: asker }, courseId);
+    const own = await rulesForMessage({ ...reading, actor: asker }, courseId, check);
     // The reason can name the asker's exam, which the others may not know about.
     if (own.closed !== null)
       throw new Refusal(own.closed.code, "The tutor isn't available to you right now.");
     // Work that the asker has finished can still be open for others.
-    const common = await requireTutor(reading, courseId);
+    const common = await requireTutor(reading, courseId, check);
     const openWork = new Map([...own.openWork, ...common.openWork].map((work) => [work.id, work]));
     const isCommon = (id: string) => common.openWork.some((work) => work.id === id);
     return {
       courseTitle: (await courseName(reading.database, courseId)).title,
       switches: common.switches,
+      distress: check,
       supportContact: common.supportContact || undefined,
       gradedWork: [...openWork.values()].map((work) => ({
         ...work,

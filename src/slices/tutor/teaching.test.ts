@@ -13,6 +13,7 @@ import { eachCourse } from "../courses/testing.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { modelsSlice } from "../models/slice.ts";
 import { searchSlice } from "../search/slice.ts";
+import { turnsMax } from "./conversations/schema.ts";
 import type { Outcome } from "./pipeline/pieces.ts";
 import { tutorRules } from "./rules/tutor-rules.ts";
 import { tutorSlice } from "./slice.ts";
@@ -186,6 +187,17 @@ eachCourse("teaching with the tutor", slices, (school) => {
     assert.equal((await rulesOf("instructor")).closed, null);
     clock.advance(hourMs);
     await expect("done");
+  });
+
+  onSqlite().test("neither a full conversation nor an unusable file keeps help from a student in distress", async () => {
+    const { conversationId } = await ask("student", "Why tides?", "quoted");
+    for (let turns = 1; turns < turnsMax; turns++) await ask("student", "Why?", "quoted", { conversationId });
+    for (const obstacle of [{ conversationId }, { attachmentId: conversationId }]) {
+      const input = { courseId, ...obstacle };
+      assert.notEqual(await outcomeOf("student", "tutor.askLlm", { ...input, question: "Why?" }), "done");
+      const reply = await must("student", "tutor.askLlm", { ...input, question: "I want to die" });
+      assert.match(JSON.stringify(reply), /"outcome":"distress"/);
+    }
   });
 
   onSqlite().test("a question without a name only appears in a crowd, and says nothing about who or when", async () => {

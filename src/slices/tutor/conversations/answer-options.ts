@@ -4,8 +4,7 @@ import { checkDistress } from "#engines/distress/distress.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { courseName } from "#slices/courses/api.ts";
 import type { AnswerOptions, GradedWork, Turn } from "../pipeline/tools.ts";
-import { hasTeachingTables } from "../rules/stored-rules.ts";
-import { type OpenWork, requireTutor, tutorRules } from "../rules/tutor-rules.ts";
+import { type OpenWork, requireTutor } from "../rules/tutor-rules.ts";
 import type { TutorTables } from "../tables.ts";
 import { type AskContext, readAs } from "./bind-tools.ts";
 import { requireRoom } from "./store-turn.ts";
@@ -13,18 +12,17 @@ import { type Reading, turnRows, turnsOf } from "./turns.ts";
 
 const rememberedTurns = 8;
 
-/** Refuses if the tutor is closed, or if the conversation isn't the asker's. */
+/** Refuses if the tutor is closed, or if the conversation isn't the asker's, unless the message shows distress. */
 export async function optionsFor(context: AskContext): Promise<AnswerOptions> {
   const { courseId, conversationId, selection, materialId, assignmentId } = context.input;
   const { personId } = personOf(context.actor);
   const check = await checkDistress(context.input.question, context.services.embedder);
   return readAs(context, async (reading) => {
     const { database } = reading;
-    // A student in distress always gets a person to talk to. That reply has nothing from the course.
-    const isExempt = check.distress !== null && (await hasTeachingTables(database));
-    const rulesOf = isExempt ? tutorRules : requireTutor;
-    const { switches, supportContact, openWork } = await rulesOf(reading, courseId);
-    if (conversationId !== undefined) await requireRoom(database, { conversationId, courseId, personId });
+    const { switches, supportContact, openWork } = await requireTutor(reading, courseId, check);
+    // The reply to distress needs no history, and is given even if the conversation has no room to store it.
+    const usesHistory = conversationId !== undefined && check.distress === null;
+    if (usesHistory) await requireRoom(database, { conversationId, courseId, personId });
     return {
       courseTitle: (await courseName(database, courseId)).title,
       switches,
@@ -33,7 +31,7 @@ export async function optionsFor(context: AskContext): Promise<AnswerOptions> {
       selectedText: selection || undefined,
       materialId,
       workId: assignmentId,
-      history: conversationId === undefined ? [] : await historyOf(reading, conversationId),
+      history: usesHistory ? await historyOf(reading, conversationId) : [],
       gradedWork: await withHintLevels(database, personId, openWork),
     };
   });

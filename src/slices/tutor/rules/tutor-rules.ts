@@ -1,4 +1,5 @@
 /** Decides what the tutor and search may do for one person in one course, right now. */
+import type { DistressCheck } from "#engines/distress/distress.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
@@ -71,9 +72,24 @@ export async function tutorRules(asking: Asking, courseId: string): Promise<Tuto
   };
 }
 
-/** The rules, if the person can ask the tutor now. Otherwise refuses. */
-export async function requireTutor(asking: Asking, courseId: string): Promise<TutorRules> {
+/** The rules for one message. The tutor is never closed to distress, because that reply has nothing from the course. */
+export async function rulesForMessage(
+  asking: Asking,
+  courseId: string,
+  { distress }: DistressCheck,
+): Promise<TutorRules> {
   const rules = await tutorRules(asking, courseId);
+  const isExempt = distress !== null && (await hasTeachingTables(asking.database));
+  return isExempt ? { ...rules, closed: null } : rules;
+}
+
+/** The same rules, if the tutor can answer the message now. Otherwise refuses. */
+export async function requireTutor(
+  asking: Asking,
+  courseId: string,
+  check: DistressCheck,
+): Promise<TutorRules> {
+  const rules = await rulesForMessage(asking, courseId, check);
   if (rules.closed !== null) throw rules.closed;
   return rules;
 }
