@@ -205,7 +205,7 @@ eachStage("Lyceum as a tool", (stage) => {
     assert.equal(codeOf(await kernel.call(null, "lti.completeLaunch", await launch())), "enrolment_ended");
   });
 
-  test("an instructor selects a quiz, and its grades go back once, also after an outage", async () => {
+  test("an instructor selects a quiz, and the grades of current students go back once, also after an outage", async () => {
     const { enter, connect, kernel, origin, routes, send } = await withPlatform(stage());
     const { courseId, connectionId, teach } = await connect();
     const { itemId } = await teach<{ itemId: string }>("items.createItem", {
@@ -235,15 +235,30 @@ eachStage("Lyceum as a tool", (stage) => {
     const scores: unknown[] = [];
     routes.set("/token", () => Response.json({ access_token: "secret" }));
     const grades = { scope: [scope.scores], lineitem: `${origin}/column?type=1` };
-    const { token } = await enter({ [claim.custom]: item?.custom ?? {}, [claim.grades]: grades });
-    const { attemptId } = await kernel.must<{ attemptId: string }>(token, "quizzes.startAttempt", { quizId });
-    await kernel.must(token, "quizzes.saveAnswer", {
-      attemptId,
-      position: 0,
-      sequence: 1,
-      response: { text: "Sun" },
+    async function takeQuiz(sub: string) {
+      const { token, person } = await enter({
+        sub,
+        [claim.custom]: item?.custom ?? {},
+        [claim.grades]: grades,
+      });
+      const { attemptId } = await kernel.must<{ attemptId: string }>(token, "quizzes.startAttempt", {
+        quizId,
+      });
+      const answer = { attemptId, position: 0, sequence: 1, response: { text: "Sun" } };
+      await kernel.must(token, "quizzes.saveAnswer", answer);
+      await kernel.must(token, "quizzes.submitAttempt", { attemptId });
+      return person;
+    }
+    await takeQuiz("student-1");
+    const { email } = await takeQuiz("removed");
+    const { enrolmentId } = await teach<{ enrolmentId: string }>("courses.enrolPerson", {
+      courseId,
+      email,
+      role: "student",
     });
-    await kernel.must(token, "quizzes.submitAttempt", { attemptId });
+    await teach("courses.endEnrolment", { enrolmentId });
+    const { id: personId } = await takeQuiz("deactivated");
+    await kernel.must(stage().school.admin.token, "identity.setPersonActive", { personId, active: false });
     const problemAfter = async (minutes: number) => {
       kernel.clock.advance(minutes * minuteMs);
       await kernel.kernel.settle();

@@ -9,7 +9,8 @@ import { dayMs, hourMs, minuteMs } from "#base/time-units.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { ScheduleRun } from "#kernel/declare/slice-schedule.ts";
 import { logDisclosure } from "#slices/consent/api.ts";
-import { gradeColumns, isLiveCourse, launchable, markKey } from "#slices/courses/api.ts";
+import { gradeColumns, isLiveCourse, launchable, markKey, rolesIn } from "#slices/courses/api.ts";
+import { peopleByIds } from "#slices/identity/api.ts";
 import { askPlatform } from "../platforms/requests.ts";
 import { jwtBearer, scope } from "../protocol/claims.ts";
 import { addFirstKey, selectKeys, signMessage } from "../protocol/keys.ts";
@@ -133,18 +134,20 @@ async function changedScores({ read, services, now }: Run, passback: LtiPassback
     after = await read(async (db) => {
       const rows = await selectStudents(db, passback).where("person_id", ">", from).execute();
       if (rows.length === 0) return undefined;
-      const marks = await graded.source.marks(db, {
-        courseId,
-        studentIds: rows.map((row) => row.person_id),
-        now,
-      });
+      const studentIds = rows.map((row) => row.person_id);
+      const marks = await graded.source.marks(db, { courseId, studentIds, now });
+      const roles = await rolesIn(db, courseId, studentIds);
+      const people = await peopleByIds(db, studentIds);
       for (const row of rows) {
         const mark = marks.get(markKey(activityId, row.person_id));
         const sent =
           mark?.isReleased && mark.hundredths !== null
             ? `${mark.hundredths}/${graded.column.hundredthsMax}`
             : null;
-        if (sent !== row.sent) changed.push({ ...row, sent });
+        // Someone who has lost access gets no new grade, but one that is hidden again is still withdrawn.
+        const hasAccess =
+          roles.get(row.person_id) === "student" && people.get(row.person_id)?.active === true;
+        if (sent !== row.sent && (hasAccess || sent === null)) changed.push({ ...row, sent });
       }
       return rows.at(-1)?.person_id;
     });
