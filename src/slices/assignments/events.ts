@@ -26,11 +26,10 @@ export const submissionReceived = eventType<WorkFacts & { hidesNames: boolean }>
 export const submissionWithdrawn = eventType<WorkFacts>("submission.withdrawn");
 /** Graded for the first time or again. The student doesn't see the grade before its release. */
 export const submissionGraded = eventType<SubmissionFacts>("submission.graded");
-export const gradeReleased = eventType<AssignmentFacts & { submissionId: string; studentId: string }>(
-  "grade.released",
-);
 
-type GradeFacts = AssignmentFacts & { submissionId: string; studentId: string };
+/** With `hidesNames`, the student's id must not leave the school: graders know whose grade they have just handled. */
+export type GradeFacts = AssignmentFacts & { submissionId: string; studentId: string; hidesNames: boolean };
+export const gradeReleased = eventType<GradeFacts>("grade.released");
 /** A released grade has changed. */
 export const gradeChanged = eventType<GradeFacts>("grade.changed");
 /** A released grade is hidden again. */

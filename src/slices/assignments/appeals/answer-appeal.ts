@@ -4,6 +4,7 @@ import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { changedBy, versionField } from "#slices/courses/api.ts";
 import { appealAnswered } from "../events.ts";
+import { gradeFacts } from "../grading/grade-facts.ts";
 import { appealIdField, appealRows, gradesAppeal } from "../grading/grading-policy.ts";
 import { Appeal, AppealOutcome, reasonField } from "../grading/grading-schema.ts";
 import type { AppealsTable } from "../grading/grading-tables.ts";
@@ -41,13 +42,7 @@ export const answerAppeal = operation({
       answered_by: by,
       answered_at: now,
     });
-    emit(appealAnswered, {
-      assignmentId: row.assignment_id,
-      courseId: row.course_id,
-      submissionId: row.submission_id,
-      studentId: row.student_id,
-      appealId: row.id,
-    });
+    emit(appealAnswered, { ...(await gradeFacts(tx, row)), appealId: row.id });
     return present((await appealsForGraders(tx, [updated]))[0], "one row makes one appeal");
   },
 });

@@ -3,6 +3,7 @@ import { present } from "#base/assert.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { appealOpened } from "../events.ts";
+import { gradeFacts } from "../grading/grade-facts.ts";
 import { ownsGrade } from "../grading/grading-policy.ts";
 import { Appeal, reasonField } from "../grading/grading-schema.ts";
 import { gradingRow } from "../grading/grading-settings.ts";
@@ -60,13 +61,7 @@ export const openAppeal = operation({
       updated_at: now,
     } as const;
     await tx.insertInto("appeals").values(row).execute();
-    emit(appealOpened, {
-      assignmentId: grade.assignment_id,
-      courseId: grade.course_id,
-      submissionId,
-      studentId,
-      appealId: row.id,
-    });
+    emit(appealOpened, { ...(await gradeFacts(tx, row)), appealId: row.id });
     return present((await appealsForStudent(tx, [row]))[0], "one row makes one appeal");
   },
 });

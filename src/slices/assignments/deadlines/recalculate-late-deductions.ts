@@ -3,6 +3,7 @@ import { jobFor } from "#kernel/declare/job.ts";
 import { changedBy, versionField } from "#slices/courses/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { gradeChanged } from "../events.ts";
+import { gradeFacts } from "../grading/grade-facts.ts";
 import { addChange, type GradeContext } from "../grading/grade-writer.ts";
 import { assignmentRows, teachesAssignment } from "../policy.ts";
 import { refuseWhileApplying, rubricsInForce } from "../rubrics/rubrics.ts";
@@ -101,13 +102,7 @@ async function recalculate(
       from: grade.points_hundredths,
       reason,
     });
-    if (grade.released_at !== null)
-      emit(gradeChanged, {
-        assignmentId: grade.assignment_id,
-        courseId: grade.course_id,
-        submissionId: grade.submission_id,
-        studentId: grade.student_id,
-      });
+    if (grade.released_at !== null) emit(gradeChanged, await gradeFacts(tx, grade));
   }
   // Graders who have the old grade open notice that it has changed.
   const touched = [...new Set(step.map(({ grade }) => grade.submission_id))];

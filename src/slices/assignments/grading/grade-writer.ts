@@ -17,6 +17,7 @@ import { type Choice, pointsOfChoices } from "../rubrics/rubric.ts";
 import { levelsColumn, refuseWhileApplying, rubricsInForce } from "../rubrics/rubrics.ts";
 import { grade } from "../submissions/submission.ts";
 import type { AssignmentsTable, AssignmentsTables, GradesTable, SubmissionsTable } from "../tables.ts";
+import { gradeFacts } from "./grade-facts.ts";
 import type { GradeChangesTable } from "./grading-tables.ts";
 import { toHundredths } from "./points.ts";
 import type { NameView } from "./pseudonyms.ts";
@@ -228,14 +229,15 @@ export async function putGrades(context: GradeContext, planned: PlannedGrade): P
       from: earlier?.points_hundredths ?? null,
       reason: planned.reason,
     });
-    const facts = {
+    emit(submissionGraded, {
       assignmentId: work.assignment_id,
       courseId: work.course_id,
       submissionId: work.id,
       studentId,
-    };
-    emit(submissionGraded, { ...facts, attempt: work.attempt });
-    if (earlier !== undefined && earlier.released_at !== null) emit(gradeChanged, facts);
+      attempt: work.attempt,
+    });
+    if (earlier !== undefined && earlier.released_at !== null)
+      emit(gradeChanged, await gradeFacts(tx, earlier));
   }
 }
 
@@ -245,18 +247,16 @@ export async function putFeedback(
   work: SubmissionsTable,
   feedback: string,
 ): Promise<void> {
-  const { id: submissionId, assignment_id: assignmentId, course_id: courseId } = work;
   const grades = await context.tx
     .updateTable("grades")
     .set({ feedback })
-    .where("submission_id", "=", submissionId)
+    .where("submission_id", "=", work.id)
     .where("attempt", "=", work.attempt)
     .returningAll()
     .execute();
   for (const grade of grades) {
     await addChange(context, { kind: "graded", grade, from: grade.points_hundredths, reason: "" });
-    if (grade.released_at !== null)
-      context.emit(gradeChanged, { assignmentId, courseId, submissionId, studentId: grade.student_id });
+    if (grade.released_at !== null) context.emit(gradeChanged, await gradeFacts(context.tx, grade));
   }
 }
 

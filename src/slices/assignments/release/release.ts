@@ -5,6 +5,7 @@ import { jobFor } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { gradeHidden, gradeReleased, namesShown } from "../events.ts";
+import { gradeFacts } from "../grading/grade-facts.ts";
 import { addChange, type GradeContext } from "../grading/grade-writer.ts";
 import { type GradeRelease, undoMs } from "../grading/grading-schema.ts";
 import type { GradeReleasesTable } from "../grading/grading-tables.ts";
@@ -27,7 +28,7 @@ async function showGrades(
     await setShown(tx, row, { released_at: now, release_id: release.id });
     const { reason } = release;
     await addChange(context, { kind: "released", grade: row, from: row.points_hundredths, reason });
-    emit(gradeReleased, factsOf(row));
+    emit(gradeReleased, await gradeFacts(tx, row));
   }
 }
 
@@ -42,7 +43,7 @@ async function hideGradesOf(
     await setShown(tx, row, { released_at: null, release_id: null });
     const { reason } = release;
     await addChange(context, { kind: "hidden", grade: row, from: row.points_hundredths, reason });
-    emit(gradeHidden, factsOf(row));
+    emit(gradeHidden, await gradeFacts(tx, row));
   }
 }
 
@@ -57,15 +58,6 @@ async function setShown(
     .where("submission_id", "=", row.submission_id)
     .where("student_id", "=", row.student_id)
     .execute();
-}
-
-function factsOf(row: GradesTable) {
-  return {
-    assignmentId: row.assignment_id,
-    courseId: row.course_id,
-    submissionId: row.submission_id,
-    studentId: row.student_id,
-  };
 }
 
 /** The grades that are left to show or hide. Only those that existed when the release was created. */

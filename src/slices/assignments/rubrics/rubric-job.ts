@@ -5,6 +5,7 @@ import { jobFor } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { gradeChanged, rubricChanged } from "../events.ts";
+import { gradeFacts } from "../grading/grade-facts.ts";
 import { addChange, afterLateness } from "../grading/grade-writer.ts";
 import type { RubricsTable } from "../grading/grading-tables.ts";
 import type { AssignmentsTables, GradesTable } from "../tables.ts";
@@ -116,13 +117,7 @@ async function moveGrades(
         { tx, now, by: job.by, newId },
         { kind: "rubric", grade, from: row.points_hundredths, reason },
       );
-      if (row.released_at !== null)
-        emit(gradeChanged, {
-          assignmentId: row.assignment_id,
-          courseId: row.course_id,
-          submissionId: row.submission_id,
-          studentId: row.student_id,
-        });
+      if (row.released_at !== null) emit(gradeChanged, await gradeFacts(tx, row));
     }
     await tx
       .updateTable("grades")

@@ -14,6 +14,11 @@ const impersonalTypes = new Set(["quiz.accommodation-granted", "submission.grade
 /** How someone studies on their own. Unlike a submission or a grade, it's only of use for analyzing them. */
 const studyTypes = new Set(["material.read", "practice_question.answered", "mastery.updated"]);
 
+/** Nothing about direct messages is sent. Together, their events would show who writes to whom, and when. */
+export function mayLeave({ data }: LoggedEvent): boolean {
+  return data.roomKind !== "direct";
+}
+
 /** The ids of the people that an event is about. */
 export function peopleIn(data: JsonObject): string[] {
   return (

@@ -11,7 +11,7 @@ import { logDisclosureOutside } from "#slices/consent/api.ts";
 import { schedule } from "../tables.ts";
 import { optedOutAmong } from "../training/examples.ts";
 import { deliver, openDelivery } from "./delivery.ts";
-import { disclosed, peopleIn } from "./disclosure.ts";
+import { disclosed, mayLeave, peopleIn } from "./disclosure.ts";
 
 /** Well below the 1 MB that a broker accepts by default. */
 const batchEventsMax = 500;
@@ -32,9 +32,9 @@ export const streamEvents = schedule({
     const people = new Set(events.flatMap(({ data }) => peopleIn(data)));
     const optedOut = await optedOutAmong({ read: run.read, slices }, [...people]);
     const source = `urn:lyceum:${restoredCopy.copyId}`;
-    const sent = events.map((event) => disclosed(event, optedOut));
+    const sent = events.filter(mayLeave).map((event) => disclosed(event, optedOut));
     const isDelivered = await deliver(run, row, async () => {
-      await kafka.send(sent.flatMap((event) => messagesFor(event, source)));
+      if (sent.length > 0) await kafka.send(sent.flatMap((event) => messagesFor(event, source)));
       const personIds = sent.flatMap(({ data }) => peopleIn(data));
       await logDisclosureOutside(
         { ...run, command: run.services.command },
