@@ -64,6 +64,23 @@ eachCourse(
       assert.equal((await look(gameId)).stage.phase, "question");
     });
 
+    test("a game with an exam's questions is paused while the student has attempts left", async () => {
+      const { gameId, itemIds } = await buildGame(built(), { settings });
+      await start(gameId);
+      const exam = { timeLimitMinutes: 60, attemptsMax: 2 };
+      const quizId = await buildQuiz(built(), [{ itemId: itemIds[0] ?? "" }], exam);
+      const attemptId = await buildAttempt(built(), quizId, { isOpen: true });
+      // The game's points would tell whether a guess was right.
+      await assert.rejects(answer(gameId, 1, "11"), /Submit “Planets” first/);
+      await call("quizzes.submitAttempt", { attemptId }, "student");
+      await assert.rejects(look(gameId), /can still work on “Planets”/);
+      await assert.rejects(answer(gameId, 1, "11"), /can still work on “Planets”/);
+      await start(gameId, "classmate");
+      await start((await buildGame(built(), { settings })).gameId);
+      await buildAttempt(built(), quizId);
+      assert.equal((await look(gameId)).stage.phase, "question");
+    });
+
     test("students can't get an exam's answers, or its title, by asking for practice", async () => {
       const closesAt = built().test.clock.now() + dayMs;
       const { gameId, itemIds } = await buildGame(built(), { settings, closesAt });

@@ -9,7 +9,14 @@ import { answerRefusals, scoreAnswer, tooLate } from "../rules/points.ts";
 import { GameAnswer } from "../rules/views.ts";
 import { gameIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { delayMs, loadProgress, numberField, playRefusals, requireNotOver } from "./progress.ts";
+import {
+  delayMs,
+  loadProgress,
+  numberField,
+  playRefusals,
+  requireNoOwnExam,
+  requireNotOver,
+} from "./progress.ts";
 
 /** `getHomework` then shows the reveal. */
 export const answerHomework = operation({
@@ -21,13 +28,15 @@ export const answerHomework = operation({
   policy: playsHomework,
   refusals: {
     ...answerRefusals,
-    game_over: playRefusals.game_over,
+    ...playRefusals,
     too_early: "failed_precondition",
     already_answered: "failed_precondition",
   },
   async handle({ input: { number, answer }, found: { row }, actor, tx, now, emit, skipAudit }) {
     requireNotOver(row, now);
-    const progress = await loadProgress(tx, row, personOf(actor).personId, now);
+    const { personId } = personOf(actor);
+    await requireNoOwnExam(tx, row, personId, now);
+    const progress = await loadProgress(tx, row, personId, now);
     if (progress === null || number > progress.player.number)
       throw new Refusal("too_early", "This question isn't open yet.");
     const { player, phase, question, streak } = progress;
@@ -46,7 +55,7 @@ export const answerHomework = operation({
       .execute();
     if (number === row.question_count)
       await tx.updateTable("game_players").set({ finished_at: now }).where("id", "=", player.id).execute();
-    emit(homeworkAnswered, { gameId: row.id, courseId: row.course_id, studentId: personOf(actor).personId });
+    emit(homeworkAnswered, { gameId: row.id, courseId: row.course_id, studentId: personId });
     skipAudit();
     return {};
   },

@@ -3,7 +3,7 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { examsInProgress } from "#slices/quizzes/api.ts";
+import { examsInProgress, unfinishedExams } from "#slices/quizzes/api.ts";
 import { frozenQuestions, isOver, itemIdsIn, settingsOf } from "../game/games.ts";
 import { answerRows, playerRow } from "../game/players.ts";
 import { streakAfter } from "../rules/points.ts";
@@ -73,7 +73,7 @@ export function requireNotOver(game: GamesTable, now: number): void {
   if (isOver(game, now)) throw new Refusal("game_over", "This game is over.");
 }
 
-/** Refuses while the student is taking a graded quiz whose answers the game would show them. */
+/** Refuses while the student is taking a graded quiz whose answers the game would show them, or can retake such an exam. */
 export async function requireNoOwnExam(
   db: Db,
   game: GamesTable,
@@ -81,7 +81,11 @@ export async function requireNoOwnExam(
   now: number,
 ): Promise<void> {
   const itemIds = itemIdsIn(frozenQuestions(game));
-  const [title] = await examsInProgress(db, { courseId: game.course_id, itemIds, now, studentId });
+  const question = { courseId: game.course_id, itemIds, now, studentId };
+  const [title] = await examsInProgress(db, question);
   if (title !== undefined)
     throw new Refusal("exam_in_progress", `Submit “${title}” first. Then you can go on here.`);
+  const [exam] = await unfinishedExams(db, question);
+  if (exam !== undefined)
+    throw new Refusal("exam_in_progress", `This game is paused while you can still work on “${exam}”.`);
 }

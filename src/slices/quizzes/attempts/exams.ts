@@ -7,6 +7,7 @@ import { quizzesIn, sectionsOf } from "../quiz/quizzes.ts";
 import type { QuizSlot } from "../quiz/section-schema.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 import { isRunning } from "./holder.ts";
+import { isExam, openQuizzes } from "./open-work.ts";
 
 interface ExamQuestion {
   readonly courseId: string;
@@ -48,14 +49,32 @@ export async function upcomingExams(
   { courseId, itemIds, now, changedAfter = 0 }: ExamQuestion & { readonly changedAfter?: number },
 ): Promise<string[]> {
   const rules = await loadClassRules(tablesOf<QuizzesTables>(database), [courseId]);
-  const items = [...(await listedItems(database, courseId, itemIds)).values()];
-  const canAsk = ({ itemId, draw }: QuizSlot) =>
-    draw === null ? itemIds.includes(itemId ?? "") : poolHasAny(draw.pool, items);
+  const canAsk = await loadCanAsk(database, courseId, itemIds);
   return (await publishedExams(database, courseId))
     .filter((quiz) => quiz.updated_at > changedAfter)
     .filter((quiz) => quiz.closes_at === null || Math.max(...rules.closingDates(quiz)) > now)
-    .filter((quiz) => sectionsOf(quiz).some(({ slots }) => slots.some(canAsk)))
+    .filter(canAsk)
     .map(({ title }) => title);
+}
+
+/** The titles of exams that a student has begun and not finished for good, and that ask one of the items or can draw it. */
+export async function unfinishedExams(
+  database: Database,
+  { itemIds, ...student }: ExamQuestion & { readonly studentId: string },
+): Promise<string[]> {
+  const exams = (await openQuizzes(tablesOf<QuizzesTables>(database), student))
+    .filter(({ quiz, endsAt }) => isExam(quiz) && student.now <= (endsAt ?? student.now))
+    .map(({ quiz }) => quiz);
+  if (exams.length === 0) return [];
+  return exams.filter(await loadCanAsk(database, student.courseId, itemIds)).map(({ title }) => title);
+}
+
+/** Returns whether a quiz asks one of the items or can draw it. */
+async function loadCanAsk(database: Database, courseId: string, itemIds: readonly string[]) {
+  const items = [...(await listedItems(database, courseId, itemIds)).values()];
+  const canAsk = ({ itemId, draw }: QuizSlot) =>
+    draw === null ? itemIds.includes(itemId ?? "") : poolHasAny(draw.pool, items);
+  return (quiz: QuizzesTable) => sectionsOf(quiz).some(({ slots }) => slots.some(canAsk));
 }
 
 async function publishedExams(database: Database, courseId: string): Promise<QuizzesTable[]> {

@@ -31,33 +31,12 @@ export const attemptedQuizzes = attemptedWork({
   /** From the first attempt until none is left. Otherwise a student could submit, look it all up and start again. */
   async open({ database, actor, now }, courseId) {
     const db = tablesOf<QuizzesTables>(database);
-    const { personId: studentId } = personOf(actor);
-    const attempts = await db
-      .selectFrom("quiz_attempts")
-      .selectAll()
-      .where("student_id", "=", studentId)
-      .where("course_id", "=", courseId)
-      .orderBy("id")
-      .execute();
-    if (attempts.length === 0) return [];
-    const byQuiz = Map.groupBy(attempts, (attempt) => attempt.quiz_id);
-    const accommodations = await accommodationsOf(db, { studentId });
-    const quizzes = await visibleToStudents(db, await quizzesByIds(db, [...byQuiz.keys()]));
+    const open = await openQuizzes(db, { courseId, studentId: personOf(actor).personId, now });
     const budget = { bytesLeft: loadedBytesMax };
-    // The quiz that is being taken comes first, then the most recent ones.
-    const recency = ({ id }: QuizzesTable) => {
-      const last = byQuiz.get(id)?.at(-1);
-      return (last?.started_at ?? 0) + (last?.submitted_at === null ? now : 0);
-    };
-    return quizzes
-      .toSorted((one, other) => recency(other) - recency(one))
-      .flatMap((quiz) => {
-        const own = byQuiz.get(quiz.id) ?? [];
-        const period = openPeriod(quiz, { rules: rulesFor(quiz, accommodations), attempts: own, now });
-        return period === null
-          ? []
-          : { ...workOf(quiz, period.endsAt), loadText: () => askedTexts(db, own, budget) };
-      });
+    return open.map(({ quiz, attempts, endsAt }) => ({
+      ...workOf(quiz, endsAt),
+      loadText: () => askedTexts(db, attempts, budget),
+    }));
   },
   async coursesWithExams({ database, actor }, courseIds) {
     const rows = await tablesOf<QuizzesTables>(database)
@@ -71,6 +50,40 @@ export const attemptedQuizzes = attemptedWork({
     return rows.filter(isExam).map((row) => row.course_id);
   },
 });
+
+/** The quizzes that a student is taking or can take again, each with their attempts and the end of its open period. */
+export async function openQuizzes(
+  db: Kysely<QuizzesTables>,
+  {
+    courseId,
+    studentId,
+    now,
+  }: { readonly courseId: string; readonly studentId: string; readonly now: number },
+) {
+  const all = await db
+    .selectFrom("quiz_attempts")
+    .selectAll()
+    .where("student_id", "=", studentId)
+    .where("course_id", "=", courseId)
+    .orderBy("id")
+    .execute();
+  if (all.length === 0) return [];
+  const byQuiz = Map.groupBy(all, (attempt) => attempt.quiz_id);
+  const accommodations = await accommodationsOf(db, { studentId });
+  const quizzes = await visibleToStudents(db, await quizzesByIds(db, [...byQuiz.keys()]));
+  // The quiz that is being taken comes first, then the most recent ones.
+  const recency = ({ id }: QuizzesTable) => {
+    const last = byQuiz.get(id)?.at(-1);
+    return (last?.started_at ?? 0) + (last?.submitted_at === null ? now : 0);
+  };
+  return quizzes
+    .toSorted((one, other) => recency(other) - recency(one))
+    .flatMap((quiz) => {
+      const attempts = byQuiz.get(quiz.id) ?? [];
+      const period = openPeriod(quiz, { rules: rulesFor(quiz, accommodations), attempts, now });
+      return period === null ? [] : { quiz, attempts, ...period };
+    });
+}
 
 function workOf(quiz: QuizzesTable, endsAt: number | null): AttemptedWork {
   return { id: quiz.id, title: quiz.title, isGraded: quiz.graded === 1, isExam: isExam(quiz), endsAt };
