@@ -190,7 +190,9 @@ eachCourse("rules of quizzes", others, (built) => {
     const roomId = await chat.createRoom();
     const directId = await chat.openRoom("student", { personId: built().people.instructor.id });
     const question = { ...inCourse(), title: "Question 1", body: "Is it Mars?" };
-    const shared = await call("queries.createQuery", { ...question, visibility: "class" }, "classmate");
+    const mention = `[@Ada](#person=${built().people.student.id})`;
+    const hint = { ...inCourse(), title: "The answer is Mars", body: mention, visibility: "class" } as const;
+    const shared = await call("queries.createQuery", hint, "classmate");
     const listener = await chat.listen("student", roomId);
     const quizId = await newQuiz({ timeLimitMinutes: 60, attemptsMax: 1 });
     const attemptId = await buildAttempt(built(), quizId, { isOpen: true });
@@ -219,7 +221,14 @@ eachCourse("rules of quizzes", others, (built) => {
       ["queries.startDiscussion", question],
     ];
     for (const [name, input] of ways) assert.equal(await outcome(name, input), "closed_book", name);
+    async function notifiedTitles() {
+      await settle();
+      const { items } = await call("notices.listNotices", {}, "student");
+      return [shared.queryId, queryId].map((id) => items.find(({ subjectId }) => subjectId === id)?.title);
+    }
+    assert.deepEqual(await notifiedTitles(), [null, question.title]);
     await call("quizzes.submitAttempt", { attemptId }, "student");
+    assert.deepEqual(await notifiedTitles(), [hint.title, question.title]);
     for (const [name, input] of ways) assert.equal(await outcome(name, input), "ok", name);
   });
 

@@ -85,6 +85,7 @@ export {
   type AttemptedWork,
   attemptedWork,
   type ClosedBook,
+  closedAmong,
   closedBooks,
 } from "./contributions/open-work.ts";
 export { courseParts } from "./contributions/parts.ts";

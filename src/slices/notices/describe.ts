@@ -2,7 +2,13 @@
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { courseNames, coursesOf, type NotificationKind, type Viewing } from "#slices/courses/api.ts";
+import {
+  closedAmong,
+  courseNames,
+  coursesOf,
+  type NotificationKind,
+  type Viewing,
+} from "#slices/courses/api.ts";
 import type { Person } from "#slices/identity/api.ts";
 import { kindNamed } from "./kinds.ts";
 import { subjectFields } from "./older-clients.ts";
@@ -41,6 +47,14 @@ export async function describe(
   const rows = stored.map((row) => ({ ...row, declared: kindNamed(slices, row.kind) }));
   const { own, seen } = await subjectsSeen(viewing, rows);
   const courses = await courseNames(database, [...new Set(own.map((row) => row.course_id))]);
+  // Otherwise a classmate could pass answers into an exam in the titles of threads.
+  const discussions = own.filter(({ id }) => seen.get(id)?.isClassDiscussion);
+  const closed = await closedAmong(
+    { ...viewing, slices },
+    discussions.map((row) => ({ courseId: row.course_id })),
+  );
+  for (const row of discussions)
+    if (closed.some(({ courseId }) => courseId === row.course_id)) seen.delete(row.id);
   const visible = own.filter(({ id }) => seen.get(id) !== undefined);
   const due = await lookUp(
     Map.groupBy(visible, ({ declared }) => declared.dueFor),
@@ -68,7 +82,7 @@ export async function describe(
 async function lookUp<Source, Found>(
   groups: ReadonlyMap<Source, readonly NoticeRow[]>,
   ask: (source: Source, ids: readonly string[]) => Promise<ReadonlyMap<string, Found>> | undefined,
-): Promise<ReadonlyMap<string, Found | undefined>> {
+): Promise<Map<string, Found | undefined>> {
   return new Map(
     await gather([...groups], async ([source, rows]) => {
       const found = await ask(source, [...new Set(rows.map((row) => row.subject_id))]);

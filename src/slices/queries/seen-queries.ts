@@ -10,6 +10,8 @@ export interface SeenQuery {
   readonly title: string;
   /** Identifies this version of the question's text, for search. */
   readonly edition: string;
+  /** Whether the whole class sees it. */
+  readonly isClassDiscussion: boolean;
 }
 
 /** The questions that `actor` may read. */
@@ -31,11 +33,14 @@ export async function queriesSeenBy(
     rows.map((row) => row.course_id),
   );
   return new Map(
-    rows
-      .filter(viewer.sees)
-      .map((row) => [
-        row.id,
-        { courseId: row.course_id, title: row.title, edition: editionOf(row.title, row.body) },
-      ]),
+    rows.filter(viewer.sees).map((row) => [
+      row.id,
+      {
+        courseId: row.course_id,
+        title: row.title,
+        edition: editionOf(row.title, row.body),
+        isClassDiscussion: row.visibility === "class",
+      },
+    ]),
   );
 }

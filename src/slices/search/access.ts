@@ -10,11 +10,11 @@ import {
   audienceOfCourse,
   audienceOfPerson,
   audienceOfStaff,
+  closedAmong,
   coursesOf,
   loadCourseAccess,
   teaches,
 } from "#slices/courses/api.ts";
-import { closedAmong } from "./closed-books.ts";
 import type { SearchEngines } from "./rank.ts";
 
 export interface Search extends SearchEngines {

@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { encodeCursor, offsetOf, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
-import { coursesOf } from "#slices/courses/api.ts";
+import { closedAmong, coursesOf } from "#slices/courses/api.ts";
 import type { Search } from "./access.ts";
-import { closedAmong, closedBookRefusals, requireOpenBook } from "./closed-books.ts";
+import { closedBookRefusals, requireOpenBook } from "./closed-books.ts";
 import { find, placed, progressOf, resultsOf, type Scope, scopeOf } from "./find.ts";
 import { searches } from "./policy.ts";
 import { IndexProgress, inCourseField, kindsField, SearchResult, textField } from "./schema.ts";

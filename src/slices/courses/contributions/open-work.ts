@@ -1,6 +1,6 @@
 /** While a student has graded work open, the tutor and search follow the rules of that work. */
 import type { Database } from "#engines/store/port.ts";
-import { type Contributors, contributionPoint } from "#kernel/contributions/point.ts";
+import { type Contributors, contributionPoint, gather } from "#kernel/contributions/point.ts";
 import type { Subject, Viewing } from "./subject.ts";
 
 export interface AttemptedWork {
@@ -43,3 +43,15 @@ export const closedBooks =
       courseIds: readonly string[],
     ) => Promise<readonly ClosedBook[]>
   >();
+
+/** Those of the courses that are closed to the person now. */
+export async function closedAmong(
+  asking: Viewing & { readonly slices: Contributors },
+  things: Iterable<{ readonly courseId: string }>,
+): Promise<ClosedBook[]> {
+  const courseIds = [...new Set(Array.from(things, ({ courseId }) => courseId))];
+  // Jobs that write questions or slides read as Lyceum itself, which takes no exams.
+  return courseIds.length === 0 || asking.actor.kind !== "person"
+    ? []
+    : gather(closedBooks.of(asking.slices), (among) => among(asking, courseIds));
+}

@@ -21,6 +21,8 @@ export interface SeenSubject {
   readonly title: string;
   /** The thing that it is part of, if it is shown on a page of that. */
   readonly parentId?: string;
+  /** Whether the whole class writes there. Notifications then leave out the title during closed-book work. */
+  readonly isClassDiscussion?: boolean;
 }
 
 export interface Subject {

@@ -1,8 +1,13 @@
 import { z } from "zod";
 import { dayMs } from "#base/time-units.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { attendedCourses, courseIdField, onlyMembers, optionalCoursePolicy } from "#slices/courses/api.ts";
-import { closedAmong } from "#slices/search/api.ts";
+import {
+  attendedCourses,
+  closedAmong,
+  courseIdField,
+  onlyMembers,
+  optionalCoursePolicy,
+} from "#slices/courses/api.ts";
 import { isPersonalized } from "#slices/skills/api.ts";
 import { Week } from "../schema.ts";
 import { operation } from "../tables.ts";
