@@ -12,6 +12,7 @@ import { isListening, startChildServer } from "#app/cluster/local/child-server.t
 import { findPrograms } from "#app/fleet/local/programs.ts";
 import { freePorts } from "#base/free-ports.ts";
 import { readEvents } from "#kernel/events/event-log.ts";
+import { mayLeave } from "#slices/predictions/deliveries/disclosure.ts";
 import type { ProofOptions } from "../run.ts";
 import { createSchool, openSchoolWith } from "./school.ts";
 
@@ -62,8 +63,8 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   await start();
   await school.deliveryWhen(({ waitingCount }) => waitingCount === 0);
 
-  const { value: logged } = await school.kernel.store.read((db) =>
-    readEvents(db, { after: 0, limit: 100_000 }),
+  const { value: logged } = await school.kernel.store.read(async (db) =>
+    (await readEvents(db, { after: 0, limit: 100_000 })).filter(mayLeave),
   );
   const received = await readTopic(kafka.plainPort);
   const firstCopies = [...new Map(received.map((message) => [message.id, message])).values()];
