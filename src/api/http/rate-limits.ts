@@ -1,12 +1,14 @@
 /** Limits how often a client can send requests, with headers that tell clients when to slow down. */
 
 import rateLimit, { type FastifyRateLimitStore } from "@fastify/rate-limit";
-import type { FastifyInstance } from "fastify";
+import type { FastifyInstance, FastifyRequest } from "fastify";
+import { networkOf } from "#base/network.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { CallRequest } from "#kernel/run/call.ts";
 import { type RequestCounts, windowMs } from "./request-counts.ts";
 import type { SessionCookies } from "./session-cookie.ts";
 
+/** All addresses of one IPv6 network count as one. */
 export interface RateLimits {
   /** Requests per minute for a session: far more than a person needs, but not enough to affect others. */
   readonly sessionPerMinuteMax: number;
@@ -48,7 +50,7 @@ export async function addRateLimits(
       const token = request.routeOptions.config.hasOwnCredentials
         ? null
         : cookies.credentialsOf(request).token;
-      return callerOf(token, request.ip);
+      return callerOf(token, networkOfRequest(request));
     },
     max: (_request, caller) => limitOf(caller, limits),
     errorResponseBuilder: (_request, { ttl }) => tooMany(ttl),
@@ -56,7 +58,7 @@ export async function addRateLimits(
   const ofAddress = app.createRateLimit({
     max: limits.addressPerMinuteMax,
     timeWindow: windowMs,
-    keyGenerator: (request) => request.ip,
+    keyGenerator: networkOfRequest,
   });
   app.addHook("onRequest", async (request) => {
     if (request.routeOptions.config.rateLimit === false) return;
@@ -71,13 +73,16 @@ export function countCall(
   requests: RequestCounts,
   { token, origin }: Pick<CallRequest, "token" | "origin">,
 ): void {
-  const address = origin.address ?? "";
+  const address = networkOf(origin.address ?? "");
   const caller = callerOf(token, address);
   const ofAddress = requests.count(address);
   if (ofAddress.current > limits.addressPerMinuteMax) throw tooMany(ofAddress.ttl);
   const ofCaller = requests.count(caller);
   if (ofCaller.current > limitOf(caller, limits)) throw tooMany(ofCaller.ttl);
 }
+
+/** A connection that has already closed has no address, whatever the type says. */
+const networkOfRequest = ({ ip = "" }: FastifyRequest) => networkOf(ip);
 
 /** The end of the token's authentication tag: enough to recognize the client, and safe in a log. */
 function callerOf(token: string | null, address: string): string {

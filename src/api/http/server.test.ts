@@ -322,6 +322,19 @@ test("whoever asks too often is told when to come back", async (t) => {
   assert.equal((await door.get("/healthz")).status, 200, "a probe is never limited");
 });
 
+test("all addresses of one IPv6 network share their limits", async (t) => {
+  const limits = { sessionPerMinuteMax: 9, anonymousPerMinuteMax: 2, addressPerMinuteMax: 4 };
+  const door = await openTestDoor({ settings: { limits, trustedProxies: ["127.0.0.1"] } });
+  t.after(() => door.close());
+  const isLimited = async (address: string, headers: Record<string, string> = {}) =>
+    (await door.get("/api/v1/notes/echo", { "x-forwarded-for": address, ...headers })).status === 429;
+  const limited: boolean[] = [];
+  for (const host of [1, 2, 3]) limited.push(await isLimited(`2001:db8:0:1::${host}`));
+  for (const host of [1, 2, 3, 4, 5])
+    limited.push(await isLimited(`2001:db8:0:2::${host}`, { authorization: `Bearer made-up-${host}` }));
+  assert.deepEqual(limited, [false, false, true, false, false, false, false, true]);
+});
+
 test("a few requests can be sent without waiting for answers, and too many end the connection", async (t) => {
   const door = await openTestDoor();
   t.after(() => door.close());

@@ -1,6 +1,8 @@
 /** LDAP and Active Directory: a service account finds the person's entry, and a bind as that entry checks the password. */
 import { isIP } from "node:net";
 import type { Client, Entry } from "ldapts";
+import { currentCaller } from "../caller.ts";
+import { createLimiter } from "../limiter.ts";
 import type { Outbound } from "../outbound/port.ts";
 import { claimsOf, firstValue, type Profile, ProviderFailure } from "./port.ts";
 
@@ -23,6 +25,14 @@ export interface Directory {
 const timeoutMs = 10_000;
 const standardAttributes = ["entryUUID", "objectGUID", "uid", "cn", "displayName", "mail", "memberOf"];
 
+/** Anyone can try a name, and guesses are only counted once its entry is found. A whole school can be one caller. */
+const connections = createLimiter({
+  atOnceMax: 32,
+  ownMax: 16,
+  waitingMax: 1_024,
+  busy: "Too many people are signing in right now. Reload this page in a moment.",
+});
+
 /** Checks the filter, the connection, the service account and the base DN. */
 export async function checkDirectory(directory: Directory): Promise<void> {
   const { FilterParser } = await import("ldapts");
@@ -34,7 +44,8 @@ export async function checkDirectory(directory: Directory): Promise<void> {
 
 /**
  * The profile of the person with this user name and password, or null. `beforeBind` can stop guesses. It gets the
- * entry's id if there is one, because a directory finds the same entry under many spellings.
+ * entry's id if there is one, because a directory finds the same entry under many spellings. Throws `Unavailable` if
+ * too many are waiting.
  */
 export async function bindAs(
   directory: Directory,
@@ -45,7 +56,7 @@ export async function bindAs(
   if (password === "" || password.includes("\0")) return null;
   const { InvalidCredentialsError } = await import("ldapts");
   const filter = await filterFor(directory, username);
-  return connected(directory, async (client) => {
+  const check = async (client: Client) => {
     const { searchEntries } = await client.search(directory.baseDn, {
       filter,
       sizeLimit: 2,
@@ -63,7 +74,8 @@ export async function bindAs(
       if (error instanceof InvalidCredentialsError) return null;
       throw error;
     }
-  });
+  };
+  return connections.take(currentCaller(), () => connected(directory, check));
 }
 
 /** Escapes the name (RFC 4515 §3), so that it can't change the filter. */

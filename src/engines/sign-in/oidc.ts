@@ -28,7 +28,7 @@ export interface Handshake {
 const tokenClaims = ["exp", "iat", "nbf", "jti", "nonce", "at_hash", "auth_time", "sid", "typ", "azp"];
 
 /** Each also remembers its provider's keys, so most sign-ins don't ask for those or the metadata. */
-const configurations = new LRUCache<string, Configuration>({ max: 50, ttl: 10 * minuteMs });
+const configurations = new LRUCache<string, Promise<Configuration>>({ max: 50, ttl: 10 * minuteMs });
 
 /** The provider's metadata. The library refuses it if it names another issuer. */
 export async function discover(outbound: Outbound, issuer: string): Promise<ServerMetadata> {
@@ -127,12 +127,16 @@ export async function exchangeCode(
   }
 }
 
-async function configurationOf(client: OauthClient): Promise<Configuration> {
+/** Anyone can begin to sign in, so all who wait share one request. */
+function configurationOf(client: OauthClient): Promise<Configuration> {
   const key = JSON.stringify([client.redirectUri, client.issuer, client.clientId, client.clientSecret]);
   const known = configurations.get(key);
   if (known !== undefined) return known;
-  const configuration = await configure(client, await discover(client.outbound, client.issuer));
+  const configuration = discover(client.outbound, client.issuer).then((metadata) =>
+    configure(client, metadata),
+  );
   configurations.set(key, configuration);
+  configuration.catch(() => configurations.delete(key));
   return configuration;
 }
 

@@ -1,4 +1,5 @@
 /** Who makes a request. Every policy starts from one of these three. */
+import { networkOf } from "#base/network.ts";
 
 export const schoolRoles = ["admin", "instructor", "student"] as const;
 export type SchoolRole = (typeof schoolRoles)[number];
@@ -77,9 +78,9 @@ export function actorKey(actor: Actor): string {
   }
 }
 
-/** Whose limits a request counts toward. People who aren't signed in are told apart by their address. */
+/** Whose limits a request counts toward. People who aren't signed in are told apart by their network. */
 export function callerKey(actor: Actor, address: string | null): string {
-  return actor.kind === "anonymous" ? `address:${address}` : actorKey(actor);
+  return actor.kind === "anonymous" ? `address:${address && networkOf(address)}` : actorKey(actor);
 }
 
 /** Who to record as the author of a change: a person's id, or `system` for Lyceum itself. */

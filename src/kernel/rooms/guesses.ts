@@ -6,6 +6,7 @@
  */
 import { LRUCache } from "lru-cache";
 import type { Clock } from "#base/clock.ts";
+import { networkOf } from "#base/network.ts";
 import { type Bus, everyNode } from "#engines/bus/port.ts";
 import { Refusal } from "../declare/errors.ts";
 
@@ -54,13 +55,13 @@ export class Guesses {
 
   /** Records that someone at this address is allowed in the room, such as its host. */
   know(address: string, roomId: string): void {
-    this.#known.set(`${network(address)} ${roomId}`, true);
+    this.#known.set(`${networkOf(address)} ${roomId}`, true);
   }
 
   /** Counts an attempt that found this room, or none. Throws if the client may not learn which it was. */
   count(address: string, roomId: string | null): void {
     const now = this.#clock.monotonic();
-    const key = network(address);
+    const key = networkOf(address);
     const buckets = this.#bucketsOf(key);
     const wrong = takeToken(buckets.wrong, wrongCodes, now);
     if (wrong !== null) {
@@ -78,12 +79,4 @@ export class Guesses {
       retryAfterMs: 2 * wrongCodes.everyMs,
     });
   }
-}
-
-/** With IPv6, everyone has a whole /64 network. */
-function network(address: string): string {
-  if (address.includes(".")) return address.slice(address.lastIndexOf(":") + 1);
-  const [start = [], end = []] = address.split("::").map((half) => half.split(":").filter(Boolean));
-  const zeros = Array.from({ length: Math.max(0, 8 - start.length - end.length) }, () => "0");
-  return [...start, ...zeros, ...end].slice(0, 4).join(":");
 }

@@ -3,6 +3,7 @@
  * real origin, and it must not be the school's. They get a host of their own, where no one can sign in. It serves nothing
  * but packages and their player, and no other host serves those.
  */
+import { once } from "node:events";
 import { pipeline, Readable } from "node:stream";
 import { json } from "node:stream/consumers";
 import { createInflateRaw } from "node:zlib";
@@ -11,6 +12,8 @@ import { LRUCache } from "lru-cache";
 import mime from "mime";
 import type { Clock } from "#base/clock.ts";
 import type { Blobs } from "#engines/blobs/port.ts";
+import { createLimiter } from "#engines/limiter.ts";
+import { anonymous, callerKey } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { TokenSealer } from "#kernel/declare/services.ts";
 import {
@@ -59,7 +62,7 @@ export function keepHostsApart(app: FastifyInstance, contentUrl: string | null):
 export function addPackages(
   app: FastifyInstance,
   parts: {
-    readonly blobs: Blobs;
+    readonly blobs: Pick<Blobs, "open">;
     readonly tokens: TokenSealer;
     readonly clock: Clock;
     readonly contentUrl: string | null;
@@ -74,6 +77,13 @@ export function addPackages(
       // Packages are made on systems that ignore case.
       return new Map(files.map((file) => [file.path.toLowerCase(), file]));
     },
+  });
+
+  // A compressed file is unpacked from its start, so asking for its last byte costs us much and the client nothing.
+  const seeks = createLimiter({
+    atOnceMax: 2,
+    waitingMax: 256,
+    busy: "Too many people are loading lessons right now. Try again in a moment.",
   });
 
   // For the web app. The origin is null if there is no such host.
@@ -104,10 +114,11 @@ export function addPackages(
       if (file === undefined) throw new Refusal("not_found", "The package doesn't have this file.");
       const asked = rangeOf(request.headers.range, file.bytes);
       const range = asked === null || asked === "unsatisfiable" ? { start: 0, end: file.bytes - 1 } : asked;
+      const open = () => openPart(blobs, served.archiveSha256, file, range);
       const body =
-        file.packedBytes === 0 || file.bytes === 0
-          ? Buffer.alloc(0)
-          : await openPart(blobs, served.archiveSha256, file, range);
+        file.isDeflated && range.start > 0
+          ? await seeks.take(callerKey(anonymous, request.ip), async () => withFirstBytes(await open()))
+          : await open();
       if (range === asked)
         reply.code(206).header("content-range", `bytes ${range.start}-${range.end}/${file.bytes}`);
       return sandboxed(reply)
@@ -123,11 +134,12 @@ export function addPackages(
 const sandboxed = (reply: FastifyReply) => reply.header("content-security-policy", policy);
 
 async function openPart(
-  blobs: Blobs,
+  blobs: Pick<Blobs, "open">,
   sha256: string,
   file: PackagedFile,
   range: ByteRange,
 ): Promise<Readable> {
+  if (file.packedBytes === 0 || file.bytes === 0) return Readable.from([]);
   if (!file.isDeflated)
     return blobs.open(sha256, { start: file.start + range.start, end: file.start + range.end });
   const packed = await blobs.open(sha256, { start: file.start, end: file.start + file.packedBytes - 1 });
@@ -139,6 +151,12 @@ async function openPart(
     ),
     { objectMode: false },
   );
+}
+
+/** The same stream, once it has something to read or has ended. */
+async function withFirstBytes(stream: Readable): Promise<Readable> {
+  await once(stream, "readable");
+  return stream;
 }
 
 /** Stops at the end of the range, even if the file unpacks to more than it claims. */

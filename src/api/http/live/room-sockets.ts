@@ -7,6 +7,7 @@ import { type IncomingMessage, STATUS_CODES } from "node:http";
 import type { Socket } from "node:net";
 import proxyAddress from "@fastify/proxy-addr";
 import type { Clock } from "#base/clock.ts";
+import { networkOf } from "#base/network.ts";
 import { failureTable, Refusal, toFailure } from "#kernel/declare/errors.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import type { Client } from "#kernel/rooms/connection.ts";
@@ -51,7 +52,7 @@ export function roomSockets(clients: Clients, parts: RoomSocketParts): Upgrade {
   }
 
   function admit(request: IncomingMessage): Client {
-    const address = proxyAddress(request, isTrusted) ?? "";
+    const address = networkOf(proxyAddress(request, isTrusted) ?? "");
     const { current, ttl } = requests.count(address);
     if (current > limits.addressPerMinuteMax)
       throw new Refusal("rate_limited", "Too many requests.", { retryAfterMs: ttl });

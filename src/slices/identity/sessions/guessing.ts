@@ -19,7 +19,7 @@
  * Successful attempts don't count, so a class can sign in at 9:00 from one address.
  */
 
-import { isIPv6 } from "node:net";
+import { networkOf } from "#base/network.ts";
 import { dayMs, minuteMs } from "#base/time-units.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { AttemptLimiter } from "#kernel/declare/services.ts";
@@ -107,20 +107,9 @@ function countersOf(
   ];
 }
 
-/** The network of an address: the address itself, or the /64 of an IPv6 address, because its owner has all of them. */
+/** Where a call comes from: its network, or this machine if it has no address. */
 export function placeOf(address: string | null): string {
-  if (address === null) return "here";
-  const plain = address.replace(/%.*$/, "").toLowerCase();
-  const mapped = /^::ffff:(\d+\.\d+\.\d+\.\d+)$/.exec(plain);
-  if (mapped?.[1] !== undefined) return mapped[1];
-  if (!isIPv6(plain)) return plain;
-  const [head = "", tail] = plain.split("::");
-  const first = head === "" ? [] : head.split(":");
-  const last = tail === undefined || tail === "" ? [] : tail.split(":");
-  // An IPv4 ending replaces two groups, so this skips more zeros than needed. The first four groups are still right.
-  const skipped = tail === undefined ? 0 : Math.max(0, 8 - first.length - last.length);
-  const groups = [...first, ...Array<string>(skipped).fill("0"), ...last].slice(0, 4);
-  return `${groups.map((group) => Number.parseInt(group, 16).toString(16)).join(":")}::/64`;
+  return address === null ? "here" : networkOf(address);
 }
 
 /** The refusal, with the time to wait in words. */

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { foldText } from "#base/folding.ts";
 import { bindAs } from "#engines/sign-in/ldap.ts";
 import { asProviderFailure, type Profile } from "#engines/sign-in/port.ts";
-import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { invalidField, Refusal, Unavailable } from "#kernel/declare/errors.ts";
 import type { PrepareContext } from "#kernel/declare/operation.ts";
 import { anyone, type Policy, personOf } from "#kernel/declare/policy.ts";
 import {
@@ -93,7 +93,7 @@ function beginning<const Name extends string>(
           throw new Refusal("wrong_credentials", "Wrong user name or password.", { kind });
         return { ...begun, url: null, answer: { profile } };
       } catch (error) {
-        if (error instanceof Refusal) throw error;
+        if (error instanceof Refusal || error instanceof Unavailable) throw error;
         const failure = asProviderFailure(error);
         if (purpose === "test") return { ...begun, url: null, answer: { failure } };
         throw providerFailed(provider, provider.protocol === "ldap" ? "unreachable" : failure.kind);
