@@ -45,6 +45,10 @@ test("texts that the code has joined or nested are translated one by one", () =>
 test("titles and quotations stay as people wrote them", () => {
   assert.equal(translate("3 of 40"), "3 von 40");
   assert.equal(translate("- Theory of Mind"), "- Theory of Mind");
+  assert.equal(
+    translate("Opens when you've read “Week 3 of 5”."),
+    "Öffnet, wenn du „Week 3 of 5“ gelesen hast.",
+  );
   assert.equal(translate("> Look. Try again."), "> Look. Try again.");
 });
 

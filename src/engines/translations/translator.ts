@@ -59,8 +59,11 @@ export function createTranslator(language: Language, english: Catalog, translate
     const readings = values.map((value, at): Reading => {
       // Other values that look like numbers may be versions or titles.
       const isNumber = /count|points/i.test(names[at] ?? "") && !Number.isNaN(numberIn(value));
+      if (isNumber) return { text: numbers.format(numberIn(value)), weight: 0 };
       // A value can be a text of the server too, such as the reason for a failure.
-      return isNumber ? { text: numbers.format(numberIn(value)), weight: 0 } : read(value, known);
+      const reading = read(value, known);
+      // Someone typed a title, so it stays. It keeps its weight, or cutting it off and translating it would win.
+      return names[at] === "title" ? { ...reading, text: value } : reading;
     });
     return {
       text: translation.replaceAll(placeholder, (_whole, name: string) =>
