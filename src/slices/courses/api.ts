@@ -49,6 +49,7 @@ export {
   type TaskAddress,
 } from "./contributions/gradable.ts";
 export {
+  type ColumnQuestion,
   type GradeStanding,
   gradebookFacts,
   type TotalsQuestion,

@@ -1,8 +1,9 @@
-/** Who is excused, which columns are hidden, and totals, for progress reports. */
+/** Who is excused, which columns are hidden, totals and single grades, for other slices. */
 import type { Kysely } from "kysely";
 import { batchesOf } from "#base/batches.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import {
+  type ColumnQuestion,
   type GradeStanding,
   markKey,
   type TotalsQuestion,
@@ -40,6 +41,23 @@ export async function hiddenColumns(
     .where("posted", "=", 0)
     .execute();
   return new Set(rows.map(({ id }) => id));
+}
+
+/** What these students see in one column, in hundredths of a point. Not for those who are excused. */
+export async function shownGrades(
+  database: Database,
+  { courseId, columnId, studentIds, now, slices }: ColumnQuestion,
+): Promise<ReadonlyMap<string, number>> {
+  const db = tablesOf<GradesTables>(database);
+  const book = await loadBook(db, courseId, slices);
+  const columns = book.columns.filter((column) => column.columnId === columnId);
+  const sources = book.sources.filter(({ about }) => about.kind === columns[0]?.work?.kind);
+  const lines = await loadLines(db, { ...book, columns, sources }, { studentIds, reader: "own", now });
+  const grades = new Map<string, number>();
+  for (const [studentId, { cells }] of lines)
+    for (const { points, isExcused } of cells)
+      if (points !== null && !isExcused) grades.set(studentId, Math.round(points * 100));
+  return grades;
 }
 
 const linesAtOnce = 200;

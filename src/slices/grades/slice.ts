@@ -6,10 +6,11 @@ import { gradebookFacts } from "#slices/courses/api.ts";
 import { addGradeColumn } from "./add-grade-column.ts";
 import { gradesLife } from "./course-life.ts";
 import { gradeParts } from "./course-parts.ts";
+import { cellChanged, columnUpdated } from "./events.ts";
 import { exportGradebook } from "./export-gradebook.ts";
 import { getGradebook } from "./get-gradebook.ts";
 import { getStudentGrades } from "./get-student-grades.ts";
-import { excusedIn, hiddenColumns, totalsOfStudents } from "./gradebook-facts.ts";
+import { excusedIn, hiddenColumns, shownGrades, totalsOfStudents } from "./gradebook-facts.ts";
 import { applyGradeImport } from "./imports/apply-grade-import.ts";
 import { cancelGradeImport } from "./imports/cancel-grade-import.ts";
 import { getGradeImport } from "./imports/get-grade-import.ts";
@@ -66,7 +67,13 @@ export const gradesSlice = {
     gradesWebhooks,
     gradeParts,
     portableCategories,
-    gradebookFacts({ excused: excusedIn, hiddenColumns, totals: totalsOfStudents }),
+    gradebookFacts({
+      excused: excusedIn,
+      hiddenColumns,
+      totals: totalsOfStudents,
+      shownGrades,
+      gradeEvents: [cellChanged, columnUpdated],
+    }),
     actsOn({
       kind: "course",
       acts: [

@@ -232,7 +232,7 @@ eachStage("Lyceum as a tool", (stage) => {
       ["opaque", { label: "Stars", scoreMaximum: 1, resourceId: quizId }],
     );
 
-    const scores: unknown[] = [];
+    const scores: unknown[][] = [];
     routes.set("/token", () => Response.json({ access_token: "secret" }));
     const grades = { scope: [scope.scores], lineitem: `${origin}/column?type=1` };
     async function takeQuiz(sub: string) {
@@ -249,7 +249,7 @@ eachStage("Lyceum as a tool", (stage) => {
       await kernel.must(token, "quizzes.submitAttempt", { attemptId });
       return person;
     }
-    await takeQuiz("student-1");
+    const person = await takeQuiz("student-1");
     const { email } = await takeQuiz("removed");
     const { enrolmentId } = await teach<{ enrolmentId: string }>("courses.enrolPerson", {
       courseId,
@@ -273,6 +273,25 @@ eachStage("Lyceum as a tool", (stage) => {
     assert.equal(await problemAfter(6), null);
     await problemAfter(20);
     assert.deepEqual(scores, [["?type=1", "Bearer secret", "student-1", 1]]);
+
+    const sentAfter = async (name: string, input: JsonObject) => {
+      scores.length = 0;
+      await teach(name, { courseId, ...input });
+      await kernel.kernel.settle();
+      await problemAfter(1);
+      return scores.map((score) => score.at(-1));
+    };
+    const setCell = (version: number, points: number, excused: boolean) =>
+      sentAfter("grades.setGradeCells", {
+        cells: [{ columnId: quizId, studentId: person.id, version, points, excused }],
+      });
+    const setPosted = (posted: boolean) =>
+      sentAfter("grades.updateGradeColumn", { columnId: quizId, posted });
+    assert.deepEqual(await setCell(1, 0.5, false), [0.5], "an override");
+    assert.deepEqual(await setPosted(false), [undefined], "a hidden column");
+    assert.deepEqual(await setPosted(true), [0.5]);
+    assert.deepEqual(await setCell(2, 0.5, true), [undefined], "an excused student");
+
     await teach("lti.disconnectCourse", { connectionId });
     await problemAfter(20);
     assert.equal((await enter()).arrival.next, "wait");

@@ -1,10 +1,15 @@
-/** What a gradebook knows beyond the grades in its columns. The progress slice reads it. */
+/** What a gradebook knows beyond the grades in its columns. Progress reports and other LMSs get it from here. */
 import type { Database } from "#engines/store/port.ts";
 import { type Contributors, contributionPoint } from "#kernel/contributions/point.ts";
+import type { EventType } from "#kernel/declare/event.ts";
 import type { ClassQuestion } from "./work.ts";
 
 export interface TotalsQuestion extends Omit<ClassQuestion, "excused"> {
   readonly slices: Contributors;
+}
+
+export interface ColumnQuestion extends TotalsQuestion {
+  readonly columnId: string;
 }
 
 /** One student in one column of the gradebook, with the times that say what was known when. In milliseconds UTC. */
@@ -38,4 +43,11 @@ export const gradebookFacts = contributionPoint<{
   hiddenColumns(database: Database, courseIds: readonly string[]): Promise<ReadonlySet<string>>;
   /** By student. */
   totals(database: Database, question: TotalsQuestion): Promise<ReadonlyMap<string, GradeStanding>>;
+  /**
+   * The grades that these students see in one column, in hundredths of a point, including overrides. Students without
+   * one are left out, and so are those who are excused.
+   */
+  shownGrades(database: Database, question: ColumnQuestion): Promise<ReadonlyMap<string, number>>;
+  /** After which those may have changed, although the activity's own grades haven't. */
+  readonly gradeEvents: readonly EventType<{ courseId: string; columnId: string }>[];
 }>();

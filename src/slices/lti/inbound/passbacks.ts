@@ -1,10 +1,11 @@
 /** Which grades platforms are waiting for. `send-scores.ts` sends them. */
 
 import { tablesOf } from "#engines/store/port.ts";
+import type { EventType } from "#kernel/declare/event.ts";
 import { hasMigration } from "#kernel/declare/has-migration.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
-import { launchable } from "#slices/courses/api.ts";
+import { gradebookFacts, launchable } from "#slices/courses/api.ts";
 import { lti } from "../migrations/0001-lti.ts";
 import { claim, scope } from "../protocol/claims.ts";
 import type { LtiTables } from "../tables.ts";
@@ -57,7 +58,10 @@ export async function followGrades(
 export const onGrades: ClusterSubscriber = {
   where: "once",
   name: "lti.onGrades",
-  events: (slices) => launchable.of(slices).flatMap(({ gradeEvents }) => gradeEvents),
+  events: (slices) =>
+    [...launchable.of(slices), ...gradebookFacts.of(slices)].flatMap(
+      ({ gradeEvents }): readonly EventType[] => gradeEvents,
+    ),
   async take({ database, event }) {
     // During an upgrade, the tables may not exist yet. Then no platform is waiting for grades.
     if (!(await hasMigration(database, lti.name))) return;

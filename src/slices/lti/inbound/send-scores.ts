@@ -1,15 +1,17 @@
 /**
- * Sends released grades to the platforms that launched their activities. It compares the grades with what was sent, so
- * regrades, late releases and outages need no special handling, and a score that is sent twice does no harm.
+ * Sends the grades that students see in the gradebook to the platforms that launched their activities. It compares them
+ * with what was sent, so regrades, late releases and outages need no special handling, and a score that is sent twice
+ * does no harm.
  */
 
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { dayMs, hourMs, minuteMs } from "#base/time-units.ts";
+import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { ScheduleRun } from "#kernel/declare/slice-schedule.ts";
 import { logDisclosure } from "#slices/consent/api.ts";
-import { gradeColumns, isLiveCourse, launchable, markKey, rolesIn } from "#slices/courses/api.ts";
+import { gradebookFacts, gradeColumns, isLiveCourse, launchable, rolesIn } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { askPlatform } from "../platforms/requests.ts";
 import { jwtBearer, scope } from "../protocol/claims.ts";
@@ -124,7 +126,7 @@ async function changedScores({ read, services, now }: Run, passback: LtiPassback
     for (const source of await gradeColumns.ready(db, services.slices)) {
       const columns = kinds.includes(source.about.kind) ? await source.columns(db, courseId) : [];
       const column = columns.find(({ id }) => id === activityId);
-      if (column !== undefined && column.hundredthsMax > 0) return { source, column };
+      if (column !== undefined && column.hundredthsMax > 0) return column;
     }
     return null;
   });
@@ -135,15 +137,14 @@ async function changedScores({ read, services, now }: Run, passback: LtiPassback
       const rows = await selectStudents(db, passback).where("person_id", ">", from).execute();
       if (rows.length === 0) return undefined;
       const studentIds = rows.map((row) => row.person_id);
-      const marks = await graded.source.marks(db, { courseId, studentIds, now });
+      const question = { courseId, columnId: activityId, studentIds, now, slices: services.slices };
+      const gradebooks = await gradebookFacts.ready(db, services.slices);
+      const grades = new Map(await gather(gradebooks, ({ shownGrades }) => shownGrades(db, question)));
       const roles = await rolesIn(db, courseId, studentIds);
       const people = await peopleByIds(db, studentIds);
       for (const row of rows) {
-        const mark = marks.get(markKey(activityId, row.person_id));
-        const sent =
-          mark?.isReleased && mark.hundredths !== null
-            ? `${mark.hundredths}/${graded.column.hundredthsMax}`
-            : null;
+        const hundredths = grades.get(row.person_id);
+        const sent = hundredths === undefined ? null : `${hundredths}/${graded.hundredthsMax}`;
         // Someone who has lost access gets no new grade, but one that is hidden again is still withdrawn.
         const hasAccess =
           roles.get(row.person_id) === "student" && people.get(row.person_id)?.active === true;
@@ -190,7 +191,7 @@ interface Destination {
   readonly token: string;
 }
 
-/** A score without points withdraws a grade that is hidden again. */
+/** A score without points withdraws a grade that is hidden again, or excused. */
 async function send(run: Run, { platform, passback, token }: Destination, row: LtiPassbackScoresTable) {
   const [scoreGiven, scoreMaximum] = row.sent?.split("/").map((hundredths) => Number(hundredths) / 100) ?? [];
   const url = new URL(passback.line_item_url);
