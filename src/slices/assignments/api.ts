@@ -2,7 +2,12 @@
 
 export { assignmentsSeenBy } from "./assignment/seen-assignments.ts";
 export { dueAtField, pointsMaxField } from "./assignment/settings-schema.ts";
-export { createTextAssignment, submitText, type TextSubmitting } from "./assignment/text-work.ts";
+export {
+  createTextAssignment,
+  submitText,
+  type TextSubmitting,
+  textRefusals,
+} from "./assignment/text-work.ts";
 export {
   ChosenLevel,
   ChosenLevelInput,

@@ -20,6 +20,9 @@ type Command = Omit<Step<never>, "tx"> & { readonly tx: Database; readonly actor
 /** The same, with the result of `signerOf` from its `prepare`. */
 export type TextSubmitting = Command & { readonly facts: { readonly sign: Sign } };
 
+/** What `submitText` can refuse with. */
+export const textRefusals = { not_open: handInRefusals.not_open } as const;
+
 const Settings = z.object(newSettingsFields);
 
 /** Publishes an assignment that accepts only text, and returns its id. The caller's policy has allowed it. */
@@ -37,6 +40,7 @@ export async function createTextAssignment(
 /**
  * Submits `text` as the actor's next attempt, if the assignment accepts one. Otherwise nothing happens. The student
  * didn't ask for this, so it never makes earlier work late, replaces a group's work, or reveals anonymous work.
+ * Refuses before the assignment opens, because the student would later be missing work that they have done.
  */
 export async function submitText(command: TextSubmitting, assignmentId: string, text: string): Promise<void> {
   const { actor, now } = command;
@@ -52,6 +56,7 @@ export async function submitText(command: TextSubmitting, assignmentId: string, 
     await takeAttempt({ ...command, tx }, submitter, actor.personId, work, command.facts.sign);
   } catch (error) {
     // These come before anything is written.
-    if (!(error instanceof Refusal && error.code in handInRefusals)) throw error;
+    if (!(error instanceof Refusal && error.code in handInRefusals) || error.code in textRefusals)
+      throw error;
   }
 }

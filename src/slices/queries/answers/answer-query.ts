@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import { signerOf } from "#slices/assignments/api.ts";
+import { signerOf, textRefusals } from "#slices/assignments/api.ts";
 import { changedBy, teaches } from "#slices/courses/api.ts";
 import { queryAnswered } from "../events.ts";
 import { submitReplies } from "../forum/graded-replies.ts";
@@ -42,6 +42,7 @@ export const answerQuery = operation({
   output: QueryThread,
   policy: answersQuery,
   refusals: {
+    ...textRefusals,
     query_closed: "failed_precondition",
     query_merged: "failed_precondition",
     too_many_answers: "failed_precondition",

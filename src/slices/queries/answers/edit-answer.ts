@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { signerOf } from "#slices/assignments/api.ts";
+import { signerOf, textRefusals } from "#slices/assignments/api.ts";
 import { versionField } from "#slices/courses/api.ts";
 import { editRefusals, keepRevision, requireEditable, requireNotHidden } from "../edits.ts";
 import { queryChanged } from "../events.ts";
@@ -19,7 +19,7 @@ export const editAnswer = operation({
   input: z.strictObject({ answerId: answerIdField, version: versionField("the answer"), body: bodyField }),
   output: QueryThread,
   policy: wroteAnswer,
-  refusals: { ...editRefusals, query_closed: "failed_precondition" },
+  refusals: { ...textRefusals, ...editRefusals, query_closed: "failed_precondition" },
   prepare: async ({ services }) => ({ sign: signerOf(services) }),
   async handle(context) {
     const { input, actor, tx, now, newId, emit } = context;

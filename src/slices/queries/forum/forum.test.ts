@@ -146,6 +146,18 @@ eachCourse("the forum", slices, (built) => {
     assert.doesNotMatch(submitted, /Afterthought|"late":true/);
   });
 
+  onSqlite().test("a reply that can't be submitted yet is refused, so that it isn't missing later", async () => {
+    const { clock } = built().test;
+    const { queryId, assignmentId } = await start("instructor", { grading: { pointsMax: 5 } });
+    await call("instructor", "assignments.updateAssignment", {
+      assignmentId: assignmentId ?? "",
+      version: 1,
+      availableFrom: clock.now() + dayMs,
+    });
+    await reply("instructor", { queryId, body: "We start tomorrow." });
+    await assert.rejects(reply("student", { queryId, body: "Early." }), /isn't open yet/);
+  });
+
   onSqlite().test("an anonymous author appears in nothing that a classmate gets, and in no event", async () => {
     const { test: kernel, people } = built();
     const position = (await kernel.events()).at(-1)?.position ?? 0;
