@@ -5,10 +5,12 @@ import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
+import { mergeInSlice } from "#kernel/testing/merge-in-slice.ts";
 import { dueWork } from "#slices/courses/api.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { buildGame, numberQuestion } from "#slices/games/fixtures.ts";
+import { gamesSlice } from "#slices/games/slice.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
 
 const used = ["materials", "grades", "items", "quizzes", "games"];
@@ -188,6 +190,50 @@ eachCourse(
         correct: 1,
         isFinished: true,
       });
+    });
+
+    test("once someone has played, only instructors take a game out of the gradebook", async () => {
+      const { gameId } = await buildGame(built(), { settings, isGraded: true });
+      const setGraded = (version: number, isGraded: boolean, as: Persona) =>
+        call("games.updateGame", { gameId, version, isGraded }, as);
+      await setGraded(1, false, "assistant");
+      await setGraded(2, true, "assistant");
+      await play(gameId, "student", "11");
+      await assert.rejects(setGraded(3, false, "assistant"), /only an instructor/);
+      await setGraded(3, false, "instructor");
+    });
+
+    test("extra time that is given during homework counts from the next question", async () => {
+      const { course, people } = built();
+      const { gameId } = await buildGame(built(), { settings });
+      await start(gameId, "classmate");
+      await call("quizzes.setAccommodation", {
+        courseId: course.courseId,
+        studentId: people.classmate.id,
+        timeFactor: 2,
+      });
+      await call("games.continueHomework", { gameId, number: 1 }, "classmate");
+      await wait(70_000);
+      await answer(gameId, 2, "22", "classmate");
+    });
+
+    // Last, because the tests share their course.
+    test("when two accounts that played the same game are merged, the better result counts", async () => {
+      const { test, people } = built();
+      const plays = [
+        { student: [], classmate: ["11", "22", "0"], correct: 2 },
+        { student: ["11", "22", "33"], classmate: ["11", "0", "0"], correct: 3 },
+      ];
+      const games = [];
+      for (const { student, classmate, correct } of plays) {
+        const { gameId } = await buildGame(built(), { settings, isGraded: true });
+        await play(gameId, "student", ...student);
+        await play(gameId, "classmate", ...classmate);
+        games.push({ gameId, correct });
+      }
+      await mergeInSlice(test, gamesSlice, { from: people.classmate.id, into: people.student.id });
+      for (const { gameId, correct } of games)
+        assert.equal((await call("games.getGame", { gameId }, "student")).own?.correct, correct);
     });
   },
 );

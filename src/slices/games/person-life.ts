@@ -1,9 +1,10 @@
 /** A player's name and answers belong to them. Guests have no account, so theirs go with the game. */
+import type { Kysely } from "kysely";
 import { personLifeFor, rowErasureFor } from "#kernel/declare/person-life.ts";
-import { dropPlayer, playerRow } from "./game/players.ts";
+import { answerRows, dropPlayer, playerRow } from "./game/players.ts";
 import { gameRoom } from "./live/room.ts";
 import { exportedPlays } from "./results/export-plays.ts";
-import type { GamesTables } from "./tables.ts";
+import type { GamePlayersTable, GamesTables } from "./tables.ts";
 
 const erasePlayer = rowErasureFor<GamesTables>()(async ({ tx, count }, [id = ""]) => {
   const player = await tx.selectFrom("game_players").selectAll().where("id", "=", id).executeTakeFirst();
@@ -12,6 +13,19 @@ const erasePlayer = rowErasureFor<GamesTables>()(async ({ tx, count }, [id = ""]
   await gameRoom.reload(tx, player.game_id);
   return false;
 });
+
+/** By what counts in the gradebook. With the same number of correct answers, finished homework wins. */
+async function didBetter(
+  db: Kysely<GamesTables>,
+  one: GamePlayersTable,
+  other: GamePlayersTable,
+): Promise<boolean> {
+  if (one.removed !== other.removed) return one.removed === 0;
+  const correct = async (player: GamePlayersTable) =>
+    (await answerRows(db, player)).reduce((sum, { fraction }) => sum + (fraction ?? 0), 0);
+  const lead = (await correct(one)) - (await correct(other));
+  return lead === 0 ? one.finished_at !== null && other.finished_at === null : lead > 0;
+}
 
 const ofPlayer = { theirs: ["person_id"], shown: { by: exportedPlays.name } } as const;
 
@@ -22,7 +36,7 @@ export const gamesPerson = personLifeFor<GamesTables>()({
     game_players: { ...ofPlayer, key: ["id"], unique: [["person_id", "game_id"]], erase: erasePlayer },
     game_answers: { ...ofPlayer, key: ["game_id", "player_id", "number"] },
   },
-  /** One game at a time, so that its room can be told. If both accounts played it, the one that is kept counts. */
+  /** One game at a time, so that its room can be told. If both accounts played it, the better result counts. */
   async merge({ tx }, { from, into }) {
     const player = await tx
       .selectFrom("game_players")
@@ -30,7 +44,8 @@ export const gamesPerson = personLifeFor<GamesTables>()({
       .where("person_id", "=", from)
       .executeTakeFirst();
     if (player === undefined) return false;
-    if ((await playerRow(tx, player.game_id, into)) !== undefined) await dropPlayer(tx, player);
+    const kept = await playerRow(tx, player.game_id, into);
+    if (kept !== undefined) await dropPlayer(tx, (await didBetter(tx, player, kept)) ? kept : player);
     for (const table of ["game_players", "game_answers"] as const)
       await tx
         .updateTable(table)

@@ -50,7 +50,7 @@ export interface GamePlayersTable {
   simulated: 0 | 1;
   /** From 0, or null without teams. */
   team: number | null;
-  /** The accommodation when they joined. 150 is time and a half. */
+  /** The accommodation when they last connected, or got a question of their homework. 150 is time and a half. */
   time_percent: number;
   /** Whether the host has removed them. They can't come back, and count nowhere. */
   removed: 0 | 1;

@@ -8,6 +8,7 @@ export { excerptOf } from "./bank/rows.ts";
 export { fitTogether, leadingItems } from "./bank/total-size.ts";
 export { type ItemUse, itemUses, type UseState } from "./bank/uses.ts";
 export { itemsChanged } from "./events.ts";
+export { escapeMarkdown } from "./formats/markup/markdown.ts";
 export { contentOf as contentOfQuestion } from "./generation/writing/content-of.ts";
 export { questionsFromText } from "./generation/writing/from-text.ts";
 export { visibleText } from "./generation/writing/model-text.ts";

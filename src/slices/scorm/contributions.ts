@@ -3,11 +3,11 @@ import type { Database } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import { actsOn, type ThingKind } from "#kernel/declare/things.ts";
 import { courseContents, gradeColumns, markKey, type StudentMark, unmarked } from "#slices/courses/api.ts";
-import { visibleToStudents } from "#slices/materials/api.ts";
+import { loadVisibility } from "#slices/materials/api.ts";
 import { loadResults } from "./attempts/results.ts";
 import { packageDeleted, packageFinished, packageSaved } from "./events.ts";
 import { getScormPackage } from "./package/get-scorm-package.ts";
-import { packagesIn, selectPackages } from "./package/packages.ts";
+import { hasAttempts, packagesIn, selectPackages } from "./package/packages.ts";
 import { updateScormPackage } from "./package/update-scorm-package.ts";
 import { packageSubject as about } from "./subjects.ts";
 
@@ -48,9 +48,13 @@ export const packagesInContents = courseContents({
   ],
 });
 
+/** Those that students can see, and those that they have started: hiding a package must not change anyone's total. */
 async function gradedPackages(database: Database, courseId: string) {
   const graded = (await packagesIn(database, courseId)).filter((row) => row.points_max_hundredths > 0);
-  return visibleToStudents(database, graded);
+  const isVisible = await loadVisibility(database, graded);
+  const counted: typeof graded = [];
+  for (const row of graded) if (isVisible(row) || (await hasAttempts(database, row))) counted.push(row);
+  return counted;
 }
 
 /** A package shows its score itself, so there is nothing to release. */

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
+import { mergeInSlice } from "#kernel/testing/merge-in-slice.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { gradesSlice } from "#slices/grades/slice.ts";
 import { materialsSlice } from "#slices/materials/slice.ts";
@@ -97,5 +98,25 @@ eachCourse("SCORM packages", [observersSlice, materialsSlice, gradesSlice, scorm
     await assert.rejects(as("instructor", "deleteScormPackage"), /Students have started/);
     await as("instructor", "updateScormPackage", { version: 1, published: false });
     await assert.rejects(as("student", "openScormPackage"), /doesn't exist/);
+    const own = await school.must(people.student.token, "grades.getStudentGrades", {
+      courseId: course.courseId,
+    });
+    assert.match(JSON.stringify(own), /"points":8\.5/, "hiding a package changes no total");
+  });
+
+  // Last, because the tests share their course.
+  test("when two accounts are merged, the best score of both counts", async () => {
+    const { test: school, people, course } = built();
+    const sample = { courseId: course.courseId, title: "Waves", isPublished: true, number: 2 };
+    const packageId = await addSamplePackage(school.kernel, sample);
+    const save = (who: "student" | "classmate", values: Record<string, string>) =>
+      school.must(people[who].token, "scorm.saveScormAttempt", { packageId, values: valuesOf(values) });
+    await save("classmate", { "core.lesson_status": "passed", "core.score.raw": "90" });
+    await save("student", { suspend_data: "page 1" });
+    await mergeInSlice(school, scormSlice, { from: people.classmate.id, into: people.student.id });
+    const kept = await school.must<ScormPackage>(people.student.token, "scorm.getScormPackage", {
+      packageId,
+    });
+    assert.equal(kept.points, 9);
   });
 });

@@ -2,6 +2,7 @@
 import { personLifeFor } from "#kernel/declare/person-life.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { getScormAttempt } from "./attempts/get-scorm-attempt.ts";
+import { mergeAttempts } from "./attempts/merge-attempts.ts";
 import { saveScormAttempt } from "./attempts/save-scorm-attempt.ts";
 import { packageActs, packageColumns, packagesInContents, packageThing } from "./contributions.ts";
 import { scormLife } from "./course-life.ts";
@@ -30,6 +31,7 @@ export const scormSlice = {
   things: [packageThing],
   course: scormLife,
   person: personLifeFor<ScormTables>()({
+    merge: mergeAttempts,
     tables: {
       scorm_packages: { key: ["id"], authored: ["updated_by"] },
       scorm_attempts: {

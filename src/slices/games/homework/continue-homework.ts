@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { personOf } from "#kernel/declare/policy.ts";
+import { courseTimeFactor } from "#slices/quizzes/api.ts";
 import { playerRow } from "../game/players.ts";
 import { playsHomework } from "../policy.ts";
 import { gameIdField } from "../schema.ts";
@@ -17,13 +18,15 @@ export const continueHomework = operation({
   refusals: { game_over: playRefusals.game_over },
   async handle({ input: { number }, found: { row }, actor, tx, now, skipAudit }) {
     requireNotOver(row, now);
-    const player = await playerRow(tx, row.id, personOf(actor).personId);
+    const { personId } = personOf(actor);
+    const player = await playerRow(tx, row.id, personId);
     skipAudit();
     if (player?.number !== number || number > row.question_count) return {};
     const finishedAt = number === row.question_count ? (player.finished_at ?? now) : null;
+    const timePercent = Math.round(100 * (await courseTimeFactor(tx, row.course_id, personId)));
     await tx
       .updateTable("game_players")
-      .set({ number: number + 1, active_at: now, finished_at: finishedAt })
+      .set({ number: number + 1, active_at: now, finished_at: finishedAt, time_percent: timePercent })
       .where("id", "=", player.id)
       .execute();
     return {};

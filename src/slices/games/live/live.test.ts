@@ -278,6 +278,18 @@ eachCourse("live games", [materialsSlice, itemsSlice, quizzesSlice, gamesSlice],
     assert.deepEqual([isOver, scoredCount, own?.points], [true, 1, 1_000]);
   });
 
+  test("extra time that is given after a student has joined counts, also after a takeover", async () => {
+    const { courseId, join, next, answer } = await openGame();
+    const ada = await join("Ada", "student");
+    await call("quizzes.setAccommodation", { courseId, studentId: built().people.student.id, timeFactor: 2 });
+    await wait(5_000);
+    await ada.until(() => ada.me.player?.timeFactor === 2);
+    await next();
+    await restartRooms(built().test.kernel);
+    await wait(70_000);
+    assert.equal(await answer(ada, "11"), null);
+  });
+
   test("deleting a game sends its players away", async () => {
     const { gameId, join } = await openGame();
     const guest = await join("Guest");

@@ -78,9 +78,11 @@ async function saveChanges(
       .insertInto("game_players")
       .values([...players.values()])
       .onConflict((conflict) =>
-        conflict
-          .column("id")
-          .doUpdateSet(({ ref }) => ({ team: ref("excluded.team"), removed: ref("excluded.removed") })),
+        conflict.column("id").doUpdateSet(({ ref }) => ({
+          team: ref("excluded.team"),
+          removed: ref("excluded.removed"),
+          time_percent: ref("excluded.time_percent"),
+        })),
       )
       .execute();
   const answers = changes.filter((change) => change.kind === "answer").map(({ row }) => row);

@@ -36,13 +36,15 @@ type Room = RoomContext<Change>;
 
 const removedMessage = "The host has removed you from this game.";
 
+const timePercentOf = (profile: Profile | null) => Math.round(100 * (profile?.timeFactor ?? 1));
+
 /** Changes the game in place. A refusal changes nothing. */
 export function step(game: LiveGame, input: GameInput, room: Room): void {
   if (input.type === "answer") answer(game, input, room);
   else if (input.type === "join") join(game, input.member, input.data.name, room);
   else if (input.type === "chooseTeam")
     chooseTeam(game, requirePlayer(game, input.member), input.data.team, room);
-  else if (input.type === "connected") connect(game, input.member);
+  else if (input.type === "connected") connect(game, input.member, room);
   else if (input.type === "disconnected") disconnect(game, input.member);
   else if (input.type === "timer") tick(game, room);
   else control(game, input, room);
@@ -62,13 +64,19 @@ function tick(game: LiveGame, room: Room): void {
   if ((advancesAt(game) ?? Infinity) <= room.now) advance(game, room);
 }
 
-function connect(game: LiveGame, { id, profile }: Member<Profile>): void {
+/** People also connect again when their profile changes, such as when they get an accommodation. */
+function connect(game: LiveGame, { id, profile }: Member<Profile>, room: Room): void {
   const player = game.members.get(id);
   if (profile?.isHost) game.presentHosts.add(id);
   else if (player === undefined) requireOpen(game);
   else if (player.row.removed === 1) throw new Refusal("removed", removedMessage);
   game.present.add(id);
-  if (player?.row.removed === 0) awaitAnswer(game, player);
+  if (player?.row.removed !== 0) return;
+  if (player.row.time_percent !== timePercentOf(profile)) {
+    stopAwaiting(game, player);
+    updatePlayer(player, { time_percent: timePercentOf(profile) }, room);
+  }
+  awaitAnswer(game, player);
 }
 
 function disconnect({ present, presentHosts }: LiveGame, { id }: Member<Profile>): void {
@@ -101,7 +109,7 @@ function join(game: LiveGame, member: Member<Profile>, name: string, room: Room)
     person_id: profile === null ? null : member.id,
     name,
     team: teamSizes.length === 0 ? null : teamSizes.indexOf(Math.min(...teamSizes)),
-    time_percent: Math.round(100 * (profile?.timeFactor ?? 1)),
+    time_percent: timePercentOf(profile),
     active_at: room.now,
   });
   awaitAnswer(game, addPlayer(game, row));

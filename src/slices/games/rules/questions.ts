@@ -1,7 +1,9 @@
 /** The questions of a game: how they are frozen, shown and scored. The key and the scoring are the question bank's. */
 import { present } from "#base/assert.ts";
+import { parseShortText } from "#base/short-text.ts";
 import type { Database } from "#engines/store/port.ts";
 import {
+  escapeMarkdown,
   type ItemContent,
   type ItemResponse,
   isBlank,
@@ -77,7 +79,11 @@ export function itemQuestion(content: ItemContent, seed: number): Question {
 /** The question for a poll or a word cloud. */
 export function pollQuestion({ type, text, options }: Omit<GamePoll, "isFirst">): Question {
   const listed = options.map((option, at) => ({ id: `${at + 1}`, text: option }));
-  return { shown: { type, text, options: listed, unit: "", needsUnit: false }, variant: null };
+  // It was typed on one line without a preview, so it follows the rule for short texts, like its options.
+  const markdown = parseShortText(text)
+    .map((part) => (part.kind === "text" ? escapeMarkdown(part.text) : part.source))
+    .join("");
+  return { shown: { type, text: markdown, options: listed, unit: "", needsUnit: false }, variant: null };
 }
 
 /** The time for a question without accommodations, or null for no limit. */

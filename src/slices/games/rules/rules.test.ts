@@ -157,3 +157,11 @@ test("equal points share a place, and a small team can beat a large one", () => 
     { team: 0, size: 3, points: 367, place: 2 },
   ]);
 });
+
+test("a poll's question is shown as typed, like its options", () => {
+  const markdown = (text: string) => pollQuestion({ type: "word_cloud", text, options: [] }).shown.text;
+  for (const text of ["# of moons?", "> 5 or not?", "Is it _this_ or ~~that~~?", "\\* or \\\\?", "$5 and $6"])
+    assert.equal(plainText(markdown(text)), text);
+  assert.equal(markdown("- 5 is what?"), "\\- 5 is what?");
+  assert.equal(markdown("Is $x_1$ **really** `a*b`?"), "Is $x_1$ **really** `a*b`?");
+});

@@ -25,14 +25,21 @@ export async function insertPackage(
   await tx.insertInto("scorm_packages").values(row).execute();
 }
 
-/** Refuses with `package_has_attempts` if a student has started it. */
-export async function dropPackage({ tx, blobs }: Step<ScormTables>, row: ScormPackagesTable): Promise<void> {
-  const attempts = tx
+/** Whether any student has started it. */
+export async function hasAttempts(database: Database, row: ScormPackagesTable): Promise<boolean> {
+  const attempt = await tablesOf<ScormTables>(database)
     .selectFrom("scorm_attempts")
     .select("id")
     .where("course_id", "=", row.course_id)
-    .where("package_id", "=", row.id);
-  if ((await attempts.limit(1).executeTakeFirst()) !== undefined)
+    .where("package_id", "=", row.id)
+    .limit(1)
+    .executeTakeFirst();
+  return attempt !== undefined;
+}
+
+/** Refuses with `package_has_attempts` if a student has started it. */
+export async function dropPackage({ tx, blobs }: Step<ScormTables>, row: ScormPackagesTable): Promise<void> {
+  if (await hasAttempts(tx, row))
     throw new Refusal(
       "package_has_attempts",
       "Students have started this package, so it stays. To hide it, unpublish it.",
