@@ -1,4 +1,4 @@
-/** Limits count networks, not addresses: whoever has one IPv6 address has all of its /64 (RFC 4291 §2.5.4). */
+/** Limits count networks, not addresses: anyone who has one IPv6 address has all of its /64 (RFC 4291 §2.5.4). */
 import { isIPv6 } from "node:net";
 
 /** The network of an address: an IPv4 address itself, or the /64 of an IPv6 address. */

@@ -43,7 +43,7 @@ export async function hiddenColumns(
   return new Set(rows.map(({ id }) => id));
 }
 
-/** What these students see in one column, in hundredths of a point. Not for those who are excused. */
+/** What these students see in one column, in hundredths of a point. Excused students are left out. */
 export async function shownGrades(
   database: Database,
   { courseId, columnId, studentIds, now, slices }: ColumnQuestion,

@@ -45,7 +45,7 @@ export const gradebookFacts = contributionPoint<{
   totals(database: Database, question: TotalsQuestion): Promise<ReadonlyMap<string, GradeStanding>>;
   /**
    * The grades that these students see in one column, in hundredths of a point, including overrides. Students without
-   * one are left out, and so are those who are excused.
+   * one are left out, and so are excused students.
    */
   shownGrades(database: Database, question: ColumnQuestion): Promise<ReadonlyMap<string, number>>;
   /** After which those may have changed, although the activity's own grades haven't. */
