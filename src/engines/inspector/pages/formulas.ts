@@ -5,12 +5,16 @@
 import { pagePictureId } from "#base/place-address.ts";
 import { asMarkdown } from "../passages/blocks.ts";
 import { type Box, boxAround } from "../visible/pdf-paths.ts";
+import type { Fragment } from "./fragments.ts";
 import { boxOf, middleOf, type PlacedText } from "./glyphs.ts";
 
 const mathFont = /math|cmmi|cmsy|cmex|ms[ab]m|mt ?extra|mt(mi|sy)|[tp]x(mi|sy)|^symbol/i;
 /** More rules than this are a chart or a grid. */
 const barsMax = 400;
 const overlinedMax = 6;
+/** A picture must fit one passage, with its text. */
+const pictureWordsMax = 200;
+const pictureCharactersMax = 1_200;
 
 export function isMath({ text, font, doubt }: PlacedText): boolean {
   if (doubt !== undefined) return text !== "\ufffd";
@@ -35,6 +39,14 @@ export function areaOf(boxes: readonly Box[], margin = 0): Box {
     boxes.flatMap(([left, top, right, bottom]) => [[left, top] as const, [right, bottom] as const]),
     margin,
   );
+}
+
+export function fitsPicture(texts: readonly Fragment[]): boolean {
+  const glyphs = texts.flatMap((text) => text.glyphs);
+  const words = glyphs.filter(
+    ({ left, size }, at) => Math.abs(left - (glyphs[at - 1]?.right ?? 0)) > 0.1 * size,
+  );
+  return words.length <= pictureWordsMax && glyphs.length <= pictureCharactersMax;
 }
 
 /** Markdown that shows a part of a page, and reads as `text`. */

@@ -1,7 +1,8 @@
 /** Finds headings, paragraphs and code in printed pages, which only say where each line is. */
 import { pagePlace } from "#base/place-address.ts";
 import { type Block, rowBlocks } from "../passages/blocks.ts";
-import { type JoinLines, lineJoiner } from "./hyphens.ts";
+import { withCodeMarked } from "./code-lines.ts";
+import { type JoinLines, lineJoiner, splitKoreanLines } from "./hyphens.ts";
 import { printedNumbers } from "./page-numbers.ts";
 
 /** Positions are in points from the top left corner. */
@@ -14,7 +15,10 @@ export interface Line {
   /** The size of its font. */
   readonly size: number;
   readonly isMonospace: boolean;
-  readonly isFormula?: boolean;
+  /** Whether the file draws a space before it, as some do where they break a line between words. */
+  readonly isAfterSpace?: boolean;
+  /** What it is, if it's only shown as a picture of the page. */
+  readonly picture?: "formula" | "figure";
   /** For a row of a table, the lines of each cell in Markdown. */
   readonly cells?: readonly (readonly string[])[];
   /** Whether it's the first row of its table. */
@@ -62,13 +66,14 @@ export function blocksOfPages(printed: readonly PrintedPage[]): Block[] {
   const bodySize = usualSize(prose);
   const margins = marginLines(pages, bodySize);
   const running = runningLines(margins, pages.length);
-  const labels = printedNumbers(pages, margins);
+  const labels = printedNumbers(pages, new Set([...margins, ...aboveStamps(pages, bodySize)]));
   const join = lineJoiner(prose.map(({ text }) => text));
+  const split = splitKoreanLines(prose);
   const spacing = usualSpacing(prose);
   const blocks: Block[] = [];
   for (const page of pages) {
-    const lines = page.lines.filter((line) => !running.has(line));
-    const setting = { page, place: pagePlace(page.number, labels.get(page.number)), bodySize, join };
+    const lines = withCodeMarked(page.lines.filter((line) => !running.has(line)));
+    const setting = { page, place: pagePlace(page.number, labels.get(page.number)), bodySize, join, split };
     const [first, ...rest] = paragraphsOf(lines, spacing, page).flatMap((each, at) =>
       each[0].cells ? tableOf(each, setting, at === 0 ? blocks.at(-1) : undefined) : blockOf(each, setting),
     );
@@ -87,7 +92,9 @@ function isTypewritten(lines: readonly Line[]): boolean {
 /** Lines at the top or bottom, apart from the text. */
 function marginLines(pages: readonly PrintedPage[], bodySize: number): Set<Line> {
   const outer = pages.flatMap(({ lines, outline }) => {
-    const down = lines.filter(({ cells }) => !cells).toSorted((a, b) => a.baseline - b.baseline);
+    const down = lines
+      .filter(({ cells, picture }) => !cells && picture !== "figure")
+      .toSorted((a, b) => a.baseline - b.baseline);
     return [down, down.toReversed()]
       .flatMap((from) => {
         const isApart = (line: Line, at: number) =>
@@ -98,6 +105,18 @@ function marginLines(pages: readonly PrintedPage[], bodySize: number): Set<Line>
       .filter(({ text }) => !sentenceEnd.test(text) || /©|copyright/i.test(text));
   });
   return new Set(outer);
+}
+
+/** A library stamps its downloads at the very bottom, below the footer that has the page number. */
+function aboveStamps(pages: readonly PrintedPage[], bodySize: number): Line[] {
+  const upward = pages.map(({ lines }) => lines.toSorted((a, b) => b.baseline - a.baseline));
+  if (pages.length < 2 || new Set(upward.map(([stamp]) => stamp?.text)).size > 1) return [];
+  return upward
+    .flatMap((lines) => lines.slice(1, 2))
+    .filter(
+      ({ size, text, cells, picture }) =>
+        size < bodySize && !cells && !picture && /^\d+ |(?:^| )\d+$/.test(text),
+    );
 }
 
 /** Those that other pages have at the same height. Numbers may differ. */
@@ -111,10 +130,15 @@ function runningLines(margins: ReadonlySet<Line>, pageCount: number): Set<Line> 
 
 /** The distance between the lines of a paragraph, in font sizes. */
 function usualSpacing(lines: readonly Line[]): number {
+  // Scripts without capitals only show by the line above that a sentence goes on.
+  const goesOn = ({ text }: Line, above: Line) =>
+    /^\p{Ll}/u.test(text) ||
+    (/^\p{Lo}/u.test(text) && above.right - above.left > 15 * above.size && !sentenceEnd.test(above.text));
   const steps = lines
-    .map((line, at) =>
-      /^\p{Ll}/u.test(line.text) ? (line.baseline - (lines[at - 1] ?? line).baseline) / line.size : 0,
-    )
+    .map((line, at) => {
+      const above = lines[at - 1] ?? line;
+      return goesOn(line, above) ? (line.baseline - above.baseline) / line.size : 0;
+    })
     .filter((step) => step > 0.8 && step < 2.6)
     .sort((a, b) => a - b);
   return steps[steps.length >> 1] ?? 1.3;
@@ -136,10 +160,12 @@ function paragraphsOf(lines: readonly Line[], spacing: number, { outline }: Prin
 function continues(paragraph: Paragraph, line: Line, spacing: number): boolean {
   const [first] = paragraph;
   if (first.cells || line.cells) return first.cells !== undefined && line.isHead === false;
-  if (first.isFormula || line.isFormula) return false;
+  if (first.picture || line.picture) return false;
   const above = paragraph.at(-1) ?? first;
   const step = (line.baseline - above.baseline) / first.size;
-  if (first.isMonospace) return line.isMonospace && step > 0 && step < 4;
+  // An empty line of a listing has only its number.
+  const isNextNumber = line.text === String(Number.parseInt(above.text, 10) + 1) && step < 2;
+  if (first.isMonospace) return (line.isMonospace || isNextNumber) && step > 0 && step < 4;
   const isOpen = !sentenceEnd.test(above.text);
   const isClose = step > 0 && step < spacing * 1.2;
   // The last line of a paragraph can be nothing but a name from the code.
@@ -157,6 +183,8 @@ interface Setting {
   readonly place: string;
   readonly bodySize: number;
   readonly join: JoinLines;
+  /** The lines that end in the middle of a word, without a hyphen. */
+  readonly split: ReadonlySet<Line>;
 }
 
 /** A table that goes on from the page before keeps its head, whether or not that is repeated. */
@@ -172,9 +200,9 @@ function tableOf(lines: Paragraph, { place, join }: Setting, before: Block | und
   ];
 }
 
-function blockOf(lines: Paragraph, { page, place, bodySize, join }: Setting): Block {
-  const [{ size, isMonospace, isFormula }] = lines;
-  if (isFormula) return { kind: "text", place, markdown: lines[0].markdown };
+function blockOf(lines: Paragraph, { page, place, bodySize, join, split }: Setting): Block {
+  const [{ size, isMonospace, picture }] = lines;
+  if (picture) return { kind: "text", place, markdown: lines[0].markdown };
   const title = join(lines.map(({ text }) => text));
   const listed = isMonospace && size < bodySize ? undefined : page.outline.get(titleKey(title));
   const isLarge = !isMonospace && size >= bodySize * headingScaleMin && !title.endsWith(".");
@@ -183,7 +211,8 @@ function blockOf(lines: Paragraph, { page, place, bodySize, join }: Setting): Bl
   if (isTitle && (isLarge || (listed !== undefined && !title.endsWith("."))))
     return { kind: "heading", place, level: (listed ?? 9) / 100 - size, title };
   if (isMonospace) return { kind: "code", place, language: "", code: codeOf(lines) };
-  const markdown = join(lines.map((line) => line.markdown));
+  const isSplit = (line: Line) => split.has(line) && line !== lines.at(-1);
+  const markdown = join(lines.map((line) => line.markdown + (isSplit(line) ? "\u00ad" : "")));
   return {
     kind: "text",
     place,
@@ -194,9 +223,11 @@ function blockOf(lines: Paragraph, { page, place, bodySize, join }: Setting): Bl
 /** Indentation and empty lines are only distances on the page. */
 function codeOf(lines: Paragraph): string {
   const edge = lines.reduce((least, { left }) => Math.min(least, left), lines[0].left);
+  const widths = lines.map(({ text, left, right }) => (right - left) / text.length).sort((a, b) => a - b);
+  const characterWidth = Math.max(1, widths[widths.length >> 1] ?? 1);
   return lines
-    .map(({ text, left, right, baseline, size }, at) => {
-      const indent = Math.round((left - edge) / Math.max(1, (right - left) / text.length));
+    .map(({ text, left, baseline, size }, at) => {
+      const indent = Math.round((left - edge) / characterWidth);
       const isApart = baseline - (lines[at - 1]?.baseline ?? baseline) > 2 * size;
       return (isApart ? "\n" : "") + " ".repeat(Math.min(indent, 80)) + text;
     })

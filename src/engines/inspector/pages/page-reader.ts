@@ -47,7 +47,8 @@ export function pageReader(pdf: OpenPdf, layers: { isVisible(layer: object): boo
     );
     wasScan = shown.length < scanCharactersMax && layer.length > scanCharactersMax;
     const glyphs = [...shown, ...layer].sort((a, b) => a.order - b.order);
-    return { lines: linesOf(withComposedSigns(glyphs, rules, drawing.slants), rules, number), hidden: rest };
+    const signs = withComposedSigns(glyphs, rules, drawing.slants);
+    return { lines: linesOf(signs, rules, number, drawing.shapes), hidden: rest };
   };
 }
 

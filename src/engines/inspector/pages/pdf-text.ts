@@ -1,37 +1,51 @@
 /** The lines and the outline of a PDF. */
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
-import type { Box } from "../visible/pdf-paths.ts";
+import type { Box, Shape } from "../visible/pdf-paths.ts";
+import { type Figure, figuresIn } from "./figures.ts";
 import { areaOf, asPicture, isMath, isWordless, withFractions } from "./formulas.ts";
 import { type Fragment, fragmentsOf } from "./fragments.ts";
 import { boxOf, charactersOf, type PlacedText } from "./glyphs.ts";
-import { type Line, titleKey } from "./layout.ts";
+import { type Line, titleKey, usualSize } from "./layout.ts";
 import { lineOf, type PageFacts } from "./line-text.ts";
-import { inReadingOrder } from "./reading-order.ts";
+import { inReadingOrder, withInset } from "./reading-order.ts";
 import { isRightToLeft } from "./right-to-left.ts";
-import { ruledTablesIn, withTable } from "./ruled-tables.ts";
+import { ruledTablesIn } from "./ruled-tables.ts";
 import type { Cell, Stretch } from "./tables.ts";
 
 /** A larger picture wouldn't fit a quotation. */
 const formulaLinesMax = 12;
 
 /**
- * The lines of a page in reading order. Text at other angles, such as the label of an axis, comes last. `rules` are its
- * thin lines. With the page's `number`, formulas become pictures.
+ * The lines of a page in reading order. Text at other angles comes last. `rules` are its thin lines. With the page's
+ * `number`, formulas become pictures, and so do the figures that its `shapes` make.
  */
 export function linesOf(
   glyphs: readonly PlacedText[],
   rules: readonly Box[] = [],
   number: number | null = null,
+  shapes: readonly Shape[] = [],
 ): Line[] {
   const byAngle = [...Map.groupBy(glyphs, ({ angle }) => angle)].sort(([, a], [, b]) => b.length - a.length);
-  return byAngle.flatMap(([angle, some]) => {
+  const directions = byAngle.map(([angle, some]) => {
     // Rules and pictures are on the upright page.
     const page = { number: angle === 0 ? number : null, isRightToLeft: isRightToLeft(some) };
     const layout = { rules: angle === 0 ? rules : [], isRightToLeft: page.isRightToLeft };
     const write = (part: readonly PlacedText[]) => lineOf(part, page).text;
-    const characters = withFractions(charactersOf(some, layout.rules), layout.rules, write);
-    const { tables, rest } = ruledTablesIn(characters, layout);
-    const stretches = tables.reduce(withTable, inReadingOrder(fragmentsOf(rest, page.isRightToLeft), layout));
+    return { page, layout, characters: withFractions(charactersOf(some, layout.rules), layout.rules, write) };
+  });
+  const upright = directions.find(({ page }) => page.number !== null);
+  const all = directions.flatMap(({ characters }) => characters);
+  const figures = upright ? figuresIn(all, shapes, upright.layout) : [];
+  const inFigures = new Set(figures.flatMap(({ labels }) => glyphsOf(labels)));
+  return directions.flatMap(({ page, layout, characters }) => {
+    const { tables, rest } = ruledTablesIn(
+      characters.filter((glyph) => !inFigures.has(glyph)),
+      layout,
+    );
+    let stretches = inReadingOrder(fragmentsOf(rest, page.isRightToLeft), layout);
+    for (const { table, area } of tables) stretches = withInset(stretches, { table }, area);
+    if (page === upright?.page)
+      for (const figure of figures) stretches = withInset(stretches, { figure }, figure.area);
     return groupedFormulas(stretches).flatMap((group) => linesOfGroup(group, page));
   });
 }
@@ -54,9 +68,10 @@ function groupedFormulas(stretches: readonly Stretch[]): Stretch[][] {
 }
 
 function linesOfGroup(group: readonly Stretch[], page: PageFacts): Line[] {
-  const lines = group.flatMap((each) =>
-    "row" in each ? lineOf(glyphsOf(each.row), page) : linesOfTable(each.table, page),
-  );
+  const lines = group.flatMap((each) => {
+    if ("row" in each) return lineOf(glyphsOf(each.row), page);
+    return "table" in each ? linesOfTable(each.table, page) : linesOfFigure(each.figure, page);
+  });
   const rows = group.flatMap((each) => ("row" in each ? [glyphsOf(each.row)] : []));
   const math = rows.flat().filter(isMath);
   const isFormula = rows.every(isWordless) && (math.length >= 2 || math.some(({ doubt }) => doubt));
@@ -64,7 +79,20 @@ function linesOfGroup(group: readonly Stretch[], page: PageFacts): Line[] {
   if (!isFormula || first === undefined || page.number === null) return lines;
   const text = lines.map((line) => line.text).join(" ");
   const area = areaOf(rows.flat().map(boxOf), 0.25 * first.size);
-  return [{ ...first, text, markdown: asPicture(text, page.number, area), isMonospace: false, isFormula }];
+  return [
+    { ...first, text, markdown: asPicture(text, page.number, area), isMonospace: false, picture: "formula" },
+  ];
+}
+
+function linesOfFigure({ area, labels }: Figure, page: PageFacts): Line[] {
+  const lines = labels.map(({ glyphs }) => lineOf(glyphs, page));
+  if (page.number === null) return lines;
+  const [left, , right, baseline] = area;
+  const text = lines.map((line) => line.text).join("; ");
+  const markdown = asPicture(text, page.number, area);
+  return [
+    { text, markdown, left, right, baseline, size: usualSize(lines), isMonospace: false, picture: "figure" },
+  ];
 }
 
 function linesOfTable(table: readonly (readonly Cell[])[], page: PageFacts): Line[] {

@@ -48,6 +48,38 @@ export function inReadingOrder(fragments: readonly Fragment[], layout: PageLayou
   ];
 }
 
+/** Puts a table or a figure that covers `area` next to the nearer of the texts above and below it. */
+export function withInset(stretches: readonly Stretch[], inset: Stretch, area: Box): Stretch[] {
+  const [from, top, to, bottom] = area;
+  const all = stretches.map(fragmentsIn);
+  const heightOf = (at: number) => all[at]?.at(-1)?.baseline ?? Number.NaN;
+  const inColumn = [...all.keys()].filter((at) =>
+    all[at]?.some(({ left, right }) => left < to && right > from),
+  );
+  let above = inColumn.findLast((at) => heightOf(at) < top) ?? -1;
+  let below = inColumn.find((at) => heightOf(at) > top) ?? stretches.length;
+  // Short lines may not reach its column.
+  while (heightOf(above + 1) > heightOf(above) && heightOf(above + 1) < top) above++;
+  while (heightOf(below - 1) < heightOf(below) && heightOf(below - 1) > bottom) below--;
+  const isNearerBelow = above < 0 || heightOf(below) - bottom < top - heightOf(above);
+  // If it spans two columns, the nearest text can be a header or footer that is read between them.
+  const misplaced = (place: number) => inColumn.filter((at) => at < place !== heightOf(at) < top).length;
+  let [place = 0] = (isNearerBelow ? [below, above + 1] : [above + 1, below]).sort(
+    (a, b) => misplaced(a) - misplaced(b),
+  );
+  // A paragraph can run past it.
+  const stepTo = (at: number) => (heightOf(at) - heightOf(at - 1)) / (all[at]?.[0]?.size ?? 0);
+  while (stepTo(place) > 0 && stepTo(place) < 1.5) place++;
+  return stretches.toSpliced(place, 0, inset);
+}
+
+function fragmentsIn(stretch: Stretch): readonly Fragment[] {
+  if ("row" in stretch) return stretch.row;
+  if ("table" in stretch) return stretch.table.flat(3);
+  const [left, , right, baseline] = stretch.figure.area;
+  return [{ glyphs: [], left, right, baseline, size: 0 }];
+}
+
 const inDrawingOrder = (fragments: readonly Fragment[]) =>
   fragments.toSorted((a, b) => (a.glyphs[0]?.order ?? 0) - (b.glyphs[0]?.order ?? 0));
 
@@ -127,7 +159,8 @@ function areColumns(rows: readonly Row[], x: number, layout: PageLayout): boolea
   const isShort = (side: readonly Fragment[]) => side.every((each) => each.right - each.left < 8 * each.size);
   const isGrid = pairs >= 3 && pairs >= 0.75 * rows.length && (isShort(lefts) || isShort(rights));
   if (Math.min(lefts.length, rights.length) === 1) return true;
-  if (turns <= 1 + rows.length / 12) return !isGrid || tablesIn(rows, layout).every((each) => "row" in each);
+  if (turns <= 1 + rows.length / 12)
+    return !isGrid || tablesIn(rows, layout).every((each) => !("table" in each));
   const [top = 0, bottom = 0] = [rows[0]?.[0].baseline, rows.at(-1)?.[0].baseline];
   const across = layout.rules.filter(
     ([left, y, right]) => left < x - 1 && right > x && y > top && y < bottom,

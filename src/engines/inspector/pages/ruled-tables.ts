@@ -4,7 +4,7 @@ import { type Fragment, fragmentsOf, rowsOf } from "./fragments.ts";
 import { middleOf, type PlacedText } from "./glyphs.ts";
 import { type Grid, gridsIn, hasBorder } from "./grids.ts";
 import type { PageLayout } from "./reading-order.ts";
-import type { Cell, Stretch } from "./tables.ts";
+import type { Cell } from "./tables.ts";
 
 interface RuledTable {
   readonly area: Box;
@@ -48,23 +48,6 @@ export function ruledTablesIn(glyphs: readonly PlacedText[], layout: PageLayout)
     rest = outside;
   }
   return { tables: tables.sort((a, b) => a.area[1] - b.area[1]), rest };
-}
-
-/** Puts a table next to the nearer of the texts above and below it. */
-export function withTable(stretches: readonly Stretch[], { area, table }: RuledTable): Stretch[] {
-  const [from, top, to, bottom] = area;
-  const all = stretches.map((stretch) => ("row" in stretch ? stretch.row : stretch.table.flat(3)));
-  const heightOf = (at: number) => all[at]?.at(-1)?.baseline ?? Number.NaN;
-  const inColumn = [...all.keys()].filter((at) =>
-    all[at]?.some(({ left, right }) => left < to && right > from),
-  );
-  let above = inColumn.findLast((at) => heightOf(at) < top) ?? -1;
-  let below = inColumn.find((at) => heightOf(at) > top) ?? stretches.length;
-  // Short lines may not reach the table's column.
-  while (heightOf(above + 1) > heightOf(above) && heightOf(above + 1) < top) above++;
-  while (heightOf(below - 1) < heightOf(below) && heightOf(below - 1) > bottom) below--;
-  const isNearerBelow = above < 0 || heightOf(below) - bottom < top - heightOf(above);
-  return stretches.toSpliced(isNearerBelow ? below : above + 1, 0, { table });
 }
 
 /** By row and column. */

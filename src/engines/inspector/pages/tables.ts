@@ -1,16 +1,24 @@
 /** Finds the cells of tables on a printed page, by how their texts line up and by the lines between them. */
-import { isMath, isWordless } from "./formulas.ts";
+import type { Figure } from "./figures.ts";
+import { areaOf, fitsPicture, isMath, isWordless } from "./formulas.ts";
 import { type Fragment, lettersOf, listMark, type Row } from "./fragments.ts";
+import { boxOf } from "./glyphs.ts";
 import { lookOf } from "./line-text.ts";
 import type { PageLayout } from "./reading-order.ts";
 
 /** The lines of a cell, from top to bottom. */
 export type Cell = Fragment[][];
 
-/** A line of text, or a table by rows and columns. */
-export type Stretch = { readonly row: Row } | { readonly table: readonly (readonly Cell[])[] };
+/** A line of text, a table by rows and columns, or what only a picture can show. */
+export type Stretch =
+  | { readonly row: Row }
+  | { readonly table: readonly (readonly Cell[])[] }
+  | { readonly figure: Figure };
 
 type Column = Pick<Fragment, "left" | "right">;
+
+/** In font sizes. Wider cells hold sentences, which are quoted better as text. */
+const cellWidthMax = 25;
 
 /** Splits rows that share a gutter into tables and the lines between them. */
 export function tablesIn(rows: readonly Row[], layout: PageLayout): Stretch[] {
@@ -30,8 +38,41 @@ export function tablesIn(rows: readonly Row[], layout: PageLayout): Stretch[] {
   }
   return groups.flatMap((group): Stretch[] => {
     const table = tableOf(group, layout);
-    return table === null ? group.map((row) => ({ row })) : [{ table }];
+    if (table !== null) return [{ table }];
+    return isUnresolved(group) ? [{ figure: figureOf(group) }] : group.map((row) => ({ row }));
   });
+}
+
+/** Short texts in columns whose head we can't tell. As lines, they would run together. */
+function isUnresolved(rows: readonly Row[]): boolean {
+  const full = rows.filter(({ length }) => length > 1).length;
+  const isShort = rows.flat().every(({ left, right, size }) => right - left < cellWidthMax * size);
+  const [first = 0, ...sizes] = rows.map(([{ size }]) => size);
+  const hasHeading = sizes.every((size) => first > 1.15 * size);
+  return full >= 3 && !hasHeading && isShort && !readsAsLines(rows) && fitsPicture(rows.flat());
+}
+
+function figureOf(rows: readonly Row[]): Figure {
+  const labels = rows.map((row) => ({ ...row[0], glyphs: row.flatMap(({ glyphs }) => glyphs) }));
+  return {
+    area: areaOf(
+      labels.flatMap(({ glyphs }) => glyphs.map(boxOf)),
+      3,
+    ),
+    labels,
+  };
+}
+
+/** Code, formulas, lists and tables of contents have wide gaps too. */
+function readsAsLines(rows: readonly Row[]): boolean {
+  const [head = []] = rows;
+  const cells = rows.flat();
+  const glyphs = cells.flatMap((cell) => cell.glyphs);
+  const isCode = glyphs.filter((glyph) => lookOf(glyph) === "monospace").length > 0.8 * glyphs.length;
+  const isFormula = cells.every((cell) => isWordless(cell.glyphs)) && glyphs.some(isMath);
+  const isList = head.filter((cell) => listMark.test(lettersOf(cell))).length > head.length / 2;
+  const isContents = cells.some((cell) => lettersOf(cell).includes("....."));
+  return isContents || isCode || isFormula || isList;
 }
 
 /** Whether at least three upright lines pass the row: a frame has only two. */
@@ -104,17 +145,11 @@ function columnsOf(rows: readonly Row[]): Column[] {
 /** The first row of a table names every cell below it, so in doubt, lines stay lines. */
 function isTable(rows: readonly Row[], columns: readonly Column[], layout: PageLayout): boolean {
   const [head] = rows;
-  const cells = rows.flat();
   const full = rows.filter(({ length }) => length > 1).length;
   if (head === undefined || full < 2 || columns.length < 2) return false;
   if (rows.every((row) => isBoxed(row, layout))) return true;
-  const glyphs = cells.flatMap((cell) => cell.glyphs);
-  const isCode = glyphs.filter((glyph) => lookOf(glyph) === "monospace").length > 0.8 * glyphs.length;
-  const isFormula = cells.every((cell) => isWordless(cell.glyphs)) && glyphs.some(isMath);
-  const isList = head.filter((cell) => listMark.test(lettersOf(cell))).length > head.length / 2;
   const isForm = lettersOf(head[0]).endsWith(":");
-  const isContents = cells.some((cell) => lettersOf(cell).includes("....."));
-  if (isContents || isCode || isFormula || isList || isForm || head.length < columns.length / 2) return false;
+  if (readsAsLines(rows) || isForm || head.length < columns.length / 2) return false;
   if (columns.length > 2) return full >= 3 || rows.every(({ length }) => length === columns.length);
   const isBold = (row: Row | undefined) =>
     row?.every((cell) => cell.glyphs.every((each) => lookOf(each) === "bold"));

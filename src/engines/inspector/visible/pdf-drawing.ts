@@ -7,12 +7,15 @@ import {
   type Box,
   boxAround,
   contains,
+  isBent,
   isRectangle,
   isRule,
   pointAt,
   type Segment,
+  type Shape,
   segmentsOf,
 } from "./pdf-paths.ts";
+import { white } from "./sight.ts";
 
 /** A color is null for a picture or a pattern. */
 interface Paint {
@@ -48,6 +51,8 @@ export interface Drawing {
   readonly rules: Box[];
   /** Straight lines in other directions, such as those of a root sign. */
   readonly slants: Segment[];
+  /** What could be part of a figure. */
+  readonly shapes: Shape[];
   /** How many numbers describe its lines and shapes. */
   pathLength: number;
 }
@@ -66,6 +71,7 @@ const withoutStroke: readonly number[] = [OPS.fill, OPS.eoFill, OPS.endPath];
 const coveringLineMin = 3;
 const glyphsMax = 100_000;
 const rulesMax = 3_000;
+const shapesMax = 10_000;
 /** With these, dark text stays dark. */
 const plainBlends: readonly unknown[] = ["source-over", "multiply", "darken"];
 
@@ -103,8 +109,9 @@ export async function drawingOf(
   isLayerShown: (layer: object) => boolean,
 ): Promise<Drawing> {
   const { fnArray, argsArray } = await page.getOperatorList();
-  const drawing: Drawing = { glyphs: [], areas: [], rules: [], slants: [], pathLength: 0 };
+  const drawing: Drawing = { glyphs: [], areas: [], rules: [], slants: [], shapes: [], pathLength: 0 };
   let state = firstState(page);
+  const [, , pageWidth, pageHeight] = state.clip;
   const saved: (typeof state)[] = [];
   const layers: boolean[] = [];
   let line = { matrix: identity, x: 0 };
@@ -149,6 +156,16 @@ export async function drawingOf(
     if (isSlanted && drawing.slants.length < rulesMax) drawing.slants.push([from, to]);
   }
 
+  /** What reaches the edge of the page, or across it, is its background. */
+  function addShape(path: Float32Array, box: Box): void {
+    const [left, top, right, bottom] = box;
+    const isBackground =
+      Math.min(left, top, pageWidth - right, pageHeight - bottom) < 2 || right - left > 0.9 * pageWidth;
+    const isShown = left <= right && top <= bottom && !layers.includes(false);
+    if (isShown && !isBackground && drawing.shapes.length < shapesMax)
+      drawing.shapes.push({ box, isBent: isBent(path) });
+  }
+
   function drawPath(operator: number, [path]: (Float32Array | null)[], bounds: Box | null): void {
     if (operator !== OPS.endPath) drawing.pathLength += path?.length ?? 0;
     if (path && bounds) {
@@ -159,6 +176,9 @@ export async function drawingOf(
       for (const points of withoutStroke.includes(operator) ? [] : segmentsOf(path))
         if (isThick) paint(boxOf(boxAround(points, state.lineWidth / 2)), state.stroke);
         else if (points.length === 2) addLine(points);
+      const hasInk =
+        !withoutStroke.includes(operator) || (fills.includes(operator) && state.fill.color !== white);
+      if (hasInk) addShape(path, boxOf(bounds));
       if (isClipping) change({ clip: boxOf(bounds), isClipShaped: state.isClipShaped || !fillsBox });
     }
     isClipping = false;

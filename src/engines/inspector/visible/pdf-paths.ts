@@ -6,6 +6,13 @@ type Point = readonly [x: number, y: number];
 /** A straight line, from its left end to its right end. */
 export type Segment = readonly [from: Point, to: Point];
 
+/** A path that is painted. */
+export interface Shape {
+  readonly box: Box;
+  /** Whether much of it is curved or slanted, unlike a box with rounded corners. */
+  readonly isBent: boolean;
+}
+
 /** For move, line, cubic curve, quadratic curve and close. */
 const pointCounts = [1, 1, 3, 2, 0];
 /** Five corners with three numbers each, and the end. */
@@ -49,6 +56,18 @@ export function segmentsOf(path: Float32Array): Point[][] {
     last = points.at(-1) ?? start;
   }
   return segments;
+}
+
+/** Whether a third of a path's length is curved or slanted. */
+export function isBent(path: Float32Array): boolean {
+  let [bent, all] = [0, 0];
+  for (const points of segmentsOf(path)) {
+    const [left, top, right, bottom] = boxAround(points);
+    const length = Math.hypot(right - left, bottom - top);
+    all += length;
+    if (Math.min(right - left, bottom - top) > 0.05 * length) bent += length;
+  }
+  return bent > all / 3;
 }
 
 /** Whether a path goes once around its own box. */
