@@ -160,3 +160,21 @@ test("two rows of heads become one, also next to an open corner", async () => {
   ]);
   assert.match(await shown(...cells, ...borders), /\| Depth 1990 \| Depth 2020 \|/);
 });
+
+test("the bullet of LaTeX's slides, a star and a transpose sign aren't read as the characters in their places", () => {
+  const glyph = { left: 0, right: 8, baseline: 9, size: 10, angle: 0, order: 0, isAfterSpace: false };
+  const read = (name: string, text: string) =>
+    charactersOf([{ ...glyph, text, font: { name, isMonospace: false, isType3: false } }], [])[0]?.text;
+  assert.deepEqual(
+    [read("MSAM10", "I"), read("CMMI10", "?"), read("LMMathSymbols8-Regular", ">"), read("CMMI10", ">")],
+    ["▶", "⋆", "⊤", ">"],
+  );
+});
+
+test("a small fraction is found close under the line above it", async () => {
+  const fraction: Printed[] = [[102, 95.5, "n", 7], rule(102, 97, 105.5), [102, 103, "2", 7]];
+  const [passage] = await passagesOf([
+    [[60, 87.5, "To save some time,"], [60, 100, "count to"], ...fraction, [109, 100, "only."]],
+  ]);
+  assert.equal(passage?.body, "To save some time, count to n/2 only.");
+});

@@ -67,3 +67,19 @@ test("a table across two columns doesn't come between them", async () => {
   ];
   assert.match(await shown(...page), /Dry land\n\n\| Year/);
 });
+
+test("a flow chart is a figure, even if a few of its boxes look like a table", async () => {
+  const boxes = [
+    ...[98, 114, 130].map((y) => rule(55, y, 300)),
+    ...[55, 175, 300].map((x) => rule(x, 98, x, 130)),
+  ];
+  const cells = grid([
+    ["Rain", "Moss"],
+    ["Wind", "Sand"],
+  ]);
+  const steps = [...lines(["Waterlogged"], 80, 170), ...lines(["Compressed"], 200, 220)];
+  assert.match(
+    await shown(...cells, ...boxes, ...steps, rule(60, 130, 290, 240)),
+    /^!\[[^\]]*\]\(image:[^)]*\)$/,
+  );
+});

@@ -65,7 +65,8 @@ export function figuresIn(
     const covered = labels.reduce((sum, { box }) => sum + surfaceOf(box), 0);
     if (labels.length < labelsMin || covered > textShareMax * surfaceOf(area) || hasTitle(labels)) continue;
     const upright = labels.flatMap((label) => label.glyphs).filter(({ angle }) => angle === 0);
-    if (!fitsPicture(labels) || ruledTablesIn(upright, layout).tables.length > 0) continue;
+    const isTable = ruledTablesIn(upright, layout).rest.length < upright.length / 2;
+    if (isTable || !fitsPicture(labels)) continue;
     figures.push({ area, labels });
     free = free.filter((text) => !labels.includes(text));
   }

@@ -34,8 +34,14 @@ export const rightToLeftLetter = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
 export const garbled = /[\p{Cc}\p{Co}\ufffd\uffff]/u;
 /** TeX's fonts of large operators and brackets, whose glyphs hang below their baseline. */
 const hangingFont = /cmex|mathextension|[tp]xex|mtex|esint/i;
-/** TeX's font of extra symbols has none of the characters that it may be read as. These two are common. */
-const extraSymbols: Readonly<Record<string, string>> = { 6: "≤", ">": "≥" };
+/** TeX's font of extra symbols has none of the characters that it may be read as. */
+const extraSymbolFont = /^msam/i;
+/** Common signs of TeX's fonts, by the characters in their places. */
+const texSigns: readonly (readonly [font: RegExp, signs: Readonly<Record<string, string>>])[] = [
+  [extraSymbolFont, { 6: "≤", ">": "≥", I: "▶" }],
+  [/^(?:cmmi|lmmathitalic)/i, { "?": "⋆", "`": "ℓ" }],
+  [/^(?:cmsy|lmmathsymbols)/i, { ">": "⊤", "?": "⊥" }],
+];
 /** Accents that TeX draws as glyphs of their own, and their combining forms. */
 const accents = new Map(
   [..."`´ˆ^˜~¯ˉ˘˙¨˚˝ˇ¸˛"].map((accent, at) => [
@@ -85,9 +91,11 @@ function decoded(glyph: PlacedText): PlacedText {
   }
   if (/dings|dingbats/i.test(font.name)) return { ...glyph, text: dingbatOf(glyph) };
   const isAscii = /^[!-~]$/.test(glyph.text);
-  const isExtraSymbol = isAscii && /^msam/i.test(font.name);
+  const sign = texSigns.find(([name, signs]) => isAscii && signs[glyph.text] && name.test(font.name));
+  if (sign !== undefined) return { ...glyph, text: sign[1][glyph.text] ?? "" };
+  const isExtraSymbol = isAscii && extraSymbolFont.test(font.name);
   if (isAscii && !isExtraSymbol) return glyph;
-  const text = (isExtraSymbol ? (extraSymbols[glyph.text] ?? "\ufffd") : glyph.text)
+  const text = (isExtraSymbol ? "\ufffd" : glyph.text)
     .replace(/[\uf020-\uf0ff]/g, (code) => inFont(font.name, code))
     // Word names each letter of a formula twice.
     .replace(/^([\u{1d400}-\u{1d7ff}])\1$/u, "$1")
