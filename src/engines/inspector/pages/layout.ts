@@ -112,10 +112,12 @@ function aboveStamps(pages: readonly PrintedPage[], bodySize: number): Line[] {
   const upward = pages.map(({ lines }) => lines.toSorted((a, b) => b.baseline - a.baseline));
   if (pages.length < 2 || new Set(upward.map(([stamp]) => stamp?.text)).size > 1) return [];
   return upward
-    .flatMap((lines) => lines.slice(1, 2))
+    .flatMap(([stamp, ...lines]) =>
+      lines.slice(0, 2).filter(({ baseline, size }) => (stamp?.baseline ?? 0) - baseline < 7 * size),
+    )
     .filter(
       ({ size, text, cells, picture }) =>
-        size < bodySize && !cells && !picture && /^\d+ |(?:^| )\d+$/.test(text),
+        size <= bodySize && !cells && !picture && /^\d+ |(?:^| )\d+$/.test(text),
     );
 }
 

@@ -232,7 +232,8 @@ test("the number of a page is found on a single page, and above a library's stam
   assert.deepEqual(await placesOf([...lines(peat), [290, 800, "2024"]]), [undefined]);
   const stamped = ["912", "913", "914"].map((number): Printed[] => [
     ...lines(peat),
-    [290, 780, `Soil Science ${number}`, 8],
+    [290, 770, `Soil Science ${number}`],
+    [290, 795, "All rights reserved"],
     [20, 820, "Downloaded from the library", 11],
   ]);
   assert.deepEqual(await placesOf(...stamped), ["912", "913", "914"]);
