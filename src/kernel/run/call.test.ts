@@ -48,7 +48,7 @@ const notes: Slice = {
       input: z.strictObject({ body: z.string().min(1).max(100) }),
       output: Note,
       policy: signedIn,
-      refusals: { too_rude: "failed_precondition" },
+      refusals: { too_rude: "forbidden" },
       async handle({ input, actor, tx, newId, emit }) {
         const noteId = newId();
         await tx
@@ -189,6 +189,7 @@ eachEngine("call()", (engine) => {
       const [before, events] = [await countNotes(), (await school.events()).length];
       const first = await school.call(ada, "notes.writeNote", { body: "rude" }, { key: "k2" });
       assert.equal("failure" in first && first.failure.code, "too_rude");
+      assert.equal("failure" in first && first.failure.kind, "forbidden", "the kind that it declares");
       assert.equal((await trail())[0]?.outcome, "too_rude");
       assert.deepEqual(await school.call(ada, "notes.writeNote", { body: "rude" }, { key: "k2" }), first);
       assert.equal(await countNotes(), before);

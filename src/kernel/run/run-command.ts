@@ -15,7 +15,7 @@ import {
   type Outcome,
 } from "../audit/idempotency-records.ts";
 import { type Actor, actorKey } from "../declare/actor.ts";
-import { asRefusal, invalidField, Refusal, refusalOf, toFailure } from "../declare/errors.ts";
+import { asRefusal, type Failure, invalidField, Refusal, refusalOf, toFailure } from "../declare/errors.ts";
 import type { CommandContext, Identified } from "../declare/operation.ts";
 import { refusalOfDecision } from "../declare/policy.ts";
 import { stepIn } from "../declare/step.ts";
@@ -197,8 +197,14 @@ async function runHandler(
     return { outcome: { output }, events, who, isAudited };
   } catch (error) {
     if (!(error instanceof Refusal) || !isWritten(error)) throw error;
-    return { outcome: { refusal: toFailure(error) }, events: [], who: null, isAudited: true };
+    return { outcome: { refusal: asDeclared(operation, error) }, events: [], who: null, isAudited: true };
   }
+}
+
+/** A refusal with the default kind gets the one that its command declares, so that the status is the documented one. */
+function asDeclared({ refusals }: RegisteredOperation, refusal: Refusal): Failure {
+  const declared = refusal.kind === "failed_precondition" ? refusals[refusal.code] : undefined;
+  return { ...toFailure(refusal), kind: declared ?? refusal.kind };
 }
 
 /**
