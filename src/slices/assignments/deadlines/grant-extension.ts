@@ -53,7 +53,6 @@ export const grantExtension = operation({
       throw new Refusal(
         "stale_version",
         "Someone else changed this extension in the meantime. Nothing was saved. Check the latest version, then try again.",
-        { kind: "conflict" },
       );
     const changes = {
       due_at: given.dueAt,

@@ -59,7 +59,6 @@ export function requireDraftVersion(row: SubmissionDraftsTable | undefined, vers
     throw new Refusal(
       "stale_version",
       "This draft was changed or submitted in another window or on another device. Nothing was overwritten. Reload to see the latest version.",
-      { kind: "conflict" },
     );
 }
 

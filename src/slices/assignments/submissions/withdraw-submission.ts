@@ -49,7 +49,6 @@ export const withdrawSubmission = operation({
       throw new Refusal(
         "stale_version",
         `Attempt ${row.attempt} was submitted in the meantime. Check it first.`,
-        { kind: "conflict" },
       );
     const allowance = await allowanceOf(tx, assignment, extension, dates, row);
     const next = withdrawn(submitter, await stateOf(tx, row), allowance, now);

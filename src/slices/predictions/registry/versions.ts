@@ -52,7 +52,7 @@ export async function requireVersion(
     .where("id", "=", versionId)
     .executeTakeFirst();
   if (row === undefined) throw new Refusal("not_found", "There is no such version.");
-  if (row.status !== status) throw new Refusal("version_changed", statusSentence(row), { kind: "conflict" });
+  if (row.status !== status) throw new Refusal("version_changed", statusSentence(row));
   return row;
 }
 

@@ -37,9 +37,7 @@ export const decideGrade = operation({
     if (!hasRubric && points === undefined) throw invalidField("points", "Enter the points.");
     const origin = seenProposal(entry, runId);
     if (runId !== undefined && origin === null)
-      throw new Refusal("proposal_outdated", "This proposal is out of date. Look at the answer again.", {
-        kind: "conflict",
-      });
+      throw new Refusal("proposal_outdated", "This proposal is out of date. Look at the answer again.");
     await decide(context, task, {
       entry: { ...entry, version },
       grade: { points: points ?? 0, levels, feedback },

@@ -29,9 +29,7 @@ export const gradeGroup = operation({
     const graded = requireEntry(entries, input.answerId);
     const { grade } = graded;
     if (grade === null || graded.version !== input.version)
-      throw new Refusal("stale_version", "This answer has no grade, or it has changed. Look at it again.", {
-        kind: "conflict",
-      });
+      throw new Refusal("stale_version", "This answer has no grade, or it has changed. Look at it again.");
     return eachUnchanged(context, groupOf(task, graded, entries), async (entry) => {
       await decide(context, task, { entry, grade, origin: { source: "group", model: null, grade } });
       return true;

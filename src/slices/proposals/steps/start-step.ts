@@ -67,9 +67,7 @@ export const startStep = operation({
     }),
   async handle({ input, facts, found: { row, courseId }, tx, actor, now, enqueue }) {
     if ((await activeJob(tx, row)) !== null)
-      throw new Refusal("step_running", "Another step is still running. Wait for it, or cancel it.", {
-        kind: "conflict",
-      });
+      throw new Refusal("step_running", "Another step is still running. Wait for it, or cancel it.");
     const jobId = await enqueue(stepJob, { ...input, ...facts, courseId, personId: changedBy(actor) });
     await changeTask(tx, row.id, { step: input.step, job_id: jobId, started_at: now, problem: null });
     return { jobId };

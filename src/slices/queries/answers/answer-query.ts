@@ -67,7 +67,6 @@ export const answerQuery = operation({
       throw new Refusal(
         "answered_meanwhile",
         "Someone else answered while you were writing. Read their answer, then decide whether to send yours.",
-        { kind: "conflict" },
       );
     if (input.anonymous && (role === "staff" || (role === "asker" && row.anonymous === 0)))
       throw invalidField("anonymous", "You can't reply anonymously here.");

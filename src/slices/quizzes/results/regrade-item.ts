@@ -26,7 +26,6 @@ export const regradeItem = operation({
       throw new Refusal(
         "stale_version",
         "The question was edited after your preview. Check the preview again.",
-        { kind: "conflict" },
       );
     await quizRows.update({ tx, actor, now }, row, { corrections: correctionsAfter(row, input) });
     const version = action === "current_key" ? itemVersion : null;

@@ -57,7 +57,7 @@ export const addWebsite = operation({
     const places = await keptWebsites(tx).where("course_id", "in", [courseId, inLibrary]).execute();
     const others = places.filter((each) => each.course_id === courseId);
     if (others.some((each) => each.url === url))
-      throw new Refusal("website_exists", "This address has already been added.", { kind: "conflict" });
+      throw new Refusal("website_exists", "This address has already been added.");
     const max = websitesMax[courseId === inLibrary ? "library" : "course"];
     if (others.length >= max)
       throw new Refusal("too_many_websites", `You can add at most ${max} websites here. Remove one first.`);
