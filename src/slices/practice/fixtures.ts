@@ -10,6 +10,7 @@ export async function buildCard(
   { kernel }: TestKernel,
   courseId: string,
   materialId: string,
+  { id = "cell", position = 0 } = {},
 ): Promise<string> {
   const key = { course_id: courseId, material_id: materialId };
   const text = { prompt: "Cell", content: "The unit of life.", quote: "A cell is the unit of life." };
@@ -24,8 +25,8 @@ export async function buildCard(
       .execute();
     await db
       .insertInto("practice_extracts")
-      .values({ ...key, ...text, id: "cell", kind: "card", position: 0, heading: "", place: "" })
+      .values({ ...key, ...text, id, kind: "card", position, heading: "", place: "" })
       .execute();
   });
-  return "cell";
+  return id;
 }

@@ -38,7 +38,11 @@ export function recentAnswers({ db, courseId, studentId }: Practicing) {
 }
 
 /** The skills of the student's next round of this kind. Empty if there is nothing to ask. */
-export function slotsFor(student: Student, recent: Recent, { kind, skillId }: RoundWish): Slot[] {
+export function slotsFor(
+  student: Pick<Student, "learner" | "questions" | "isPersonalized">,
+  recent: Recent,
+  { kind, skillId }: RoundWish,
+): Slot[] {
   const { learner, questions, isPersonalized } = student;
   if (kind === "placement") return planPlacement(learner.skills);
   if (skillId !== undefined) {

@@ -2,7 +2,16 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { dayMs } from "#base/time-units.ts";
-import { type PlannedSkill, planOutlineRound, planPlacement, planRound, type Slot } from "./plan-round.ts";
+import {
+  activeSkills,
+  offersPlacement,
+  type PlannedSkill,
+  planOutlineRound,
+  planPlacement,
+  planRound,
+  planTestOut,
+  type Slot,
+} from "./plan-round.ts";
 import { type SkillAnswer, standingsOf } from "./standing.ts";
 
 const skill = (id: string, more: Partial<PlannedSkill> = {}): PlannedSkill => ({
@@ -66,4 +75,48 @@ test("without personalization, rounds go through the outline and around again", 
 test("placement samples the whole course", () => {
   const slots = planPlacement([..."abcdefghij"].map((id) => skill(id)));
   assert.equal(slots.map(({ skillId }) => skillId).join(""), "aacceeggii");
+});
+
+test("a mastered skill comes back after 1, 3, 7, 14, 30 and 60 days, and then every 60", () => {
+  const answers: SkillAnswer[] = [];
+  let day = 1;
+  for (const gap of [1, 3, 7, 14, 30, 60, 60]) {
+    answers.push(answer("a", day, answers.length + 2));
+    day += gap;
+    assert.doesNotMatch(plan([skill("a")], answers, day - 0.001), /review/);
+    assert.match(plan([skill("a")], answers, day), /^a review/);
+  }
+});
+
+test("a slip in a mastered skill doesn't lock the skills that build on it", () => {
+  const skills = [skill("a"), skill("b", { prerequisiteIds: ["a"] })];
+  assert.match(plan(skills, [answer("a", 1, 2), answer("a", 2, 0)], 2), /b new/);
+  assert.doesNotMatch(plan(skills, [answer("a", 1, 1), answer("a", 2, 0)], 2), /b new/);
+});
+
+test("a student works on five skills at a time, with a pinned one first until it's mastered", () => {
+  const skills = [..."abcdefg"].map((id) => skill(id, { isPinned: id === "g" }));
+  const active = (...answers: SkillAnswer[]) =>
+    activeSkills({ skills, standings: standingsOf(answers), now: dayMs }).map(({ id }) => id);
+  assert.deepEqual(active(), [..."gabcd"]);
+  assert.deepEqual(active(answer("g", 1, 2)), [..."abcde"]);
+});
+
+test("with nothing left to learn, reviews fill the round, the most overdue first", () => {
+  const skills = [..."abcdef"].map((id) => skill(id));
+  const answers = [..."fedcba"].map((id, at) => answer(id, at + 1, 2));
+  assert.equal(plan(skills, answers, 9), "f review, e review, d review, c review, b review");
+});
+
+test("testing out takes two or three questions", () => {
+  const lengths = [1, 2, 3, 4].map((questionCount) => planTestOut(skill("a", { questionCount })).length);
+  assert.deepEqual(lengths, [0, 2, 3, 3]);
+});
+
+test("placement is offered until the first answer, if two skills can be tested", () => {
+  const isOffered = (second: PlannedSkill, ...answers: SkillAnswer[]) =>
+    offersPlacement({ skills: [skill("a"), second], standings: standingsOf(answers), now: dayMs });
+  assert.equal(isOffered(skill("b")), true);
+  assert.equal(isOffered(skill("b"), answer("a", 1, 0)), false);
+  assert.equal(isOffered(skill("b", { questionCount: 1 })), false);
 });

@@ -94,13 +94,14 @@ export function planRound(learner: Learner): Slot[] {
   return slots;
 }
 
-/** Without personalization: pinned skills, then the outline, from the skill after the one that was asked last. */
+/** Without personalization: a pinned skill, then the outline, from the skill after the one that was asked last. */
 export function planOutlineRound(skills: readonly PlannedSkill[], lastSkillId: string | null): Slot[] {
   const next = skills.findIndex(({ id }) => id === lastSkillId) + 1;
   const rotated = [...skills.slice(next), ...skills.slice(0, next)];
+  // Further pins count as the outline, or a round full of them would never move on.
   const pinned = rotated.filter(({ isPinned }) => isPinned).slice(0, 1);
   return [...new Set([...pinned, ...rotated])]
-    .flatMap((skill) => repeated(skill, rightInARowToMaster, skill.isPinned ? "pinned" : "outline"))
+    .flatMap((skill) => repeated(skill, rightInARowToMaster, pinned.includes(skill) ? "pinned" : "outline"))
     .slice(0, roundLength);
 }
 

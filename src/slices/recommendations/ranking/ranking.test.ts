@@ -47,3 +47,34 @@ test("one interest doesn't fill the list", () => {
     ["a", "x"],
   );
 });
+
+test("signals add up, and the one that adds most is the reason", () => {
+  const signals: Signal[] = [
+    { reason: { kind: "next", about: null }, weight: 1, scores: new Map(Object.entries({ a: 0.6, b: 0.3 })) },
+    { reason: { kind: "similar", about: "Loops" }, weight: 2, scores: new Map([["b", 0.2]]) },
+  ];
+  assert.deepEqual(recommend([..."ab"], signals, 1), [
+    { id: "b", reason: { kind: "similar", about: "Loops" } },
+  ]);
+});
+
+test("only candidates are recommended, however popular the rest is, and equals keep their order", () => {
+  const ids = recommend([..."ba"], [popularSignal(useOf([50, "x"], [5, "ab"]))], 9).map(({ id }) => id);
+  assert.deepEqual(ids, [..."ba"]);
+});
+
+test("five people are enough to count, and four aren't", () => {
+  assert.deepEqual([...useOf([5, "a"], [4, "b"]).keys()], ["a"]);
+});
+
+test("what others opened next counts more than what they opened before, and much later doesn't count", () => {
+  const near = new Map(useOf([5, "abcdefghijklmnop"]).get("b")?.neighbors);
+  for (const weaker of "ad") assert((near.get("c") ?? 0) > (near.get(weaker) ?? 1), weaker);
+  assert.equal(near.has("p"), false);
+});
+
+test("what the student opened last counts most", () => {
+  const recent = [..."ba"].map((id) => ({ id, title: id }));
+  const [first] = recommend([..."xy"], behaviorSignals(recent, useOf([5, "ax"], [5, "by"])), 1);
+  assert.deepEqual(first, { id: "y", reason: { kind: "used_together", about: "b" } });
+});
