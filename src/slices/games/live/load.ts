@@ -1,9 +1,9 @@
 /** Builds a live game from its rows, at the first connection and after a takeover. */
 import type { Kysely } from "kysely";
-import { frozenQuestions, gameById, settingsOf } from "../game/games.ts";
+import { frozenQuestions, type GameHead, gameById, settingsOf } from "../game/games.ts";
 import { loadTotals, storedAnswer } from "../game/players.ts";
-import { loadQuestions } from "../rules/questions.ts";
-import type { GamesTable, GamesTables } from "../tables.ts";
+import { loadQuestions, type Question } from "../rules/questions.ts";
+import type { GamesTables } from "../tables.ts";
 import { expectAnswers, rankPlayers, settleQuestion } from "./phases.ts";
 import { addPlayer, currentQuestion, type LiveGame } from "./state.ts";
 
@@ -13,7 +13,7 @@ type Db = Kysely<GamesTables>;
 export async function loadGame(db: Db, id: string): Promise<LiveGame | null> {
   const row = await gameById(db, id);
   if (row === undefined || row.pace === "homework") return null;
-  const game = await emptyGame(db, row);
+  const game = emptyGame(row, await loadQuestions(db, frozenQuestions(row)));
   const players = await db
     .selectFrom("game_players")
     .selectAll()
@@ -33,12 +33,13 @@ export async function loadGame(db: Db, id: string): Promise<LiveGame | null> {
   return game;
 }
 
-async function emptyGame(db: Db, row: GamesTable): Promise<LiveGame> {
+/** A game without its players. */
+export function emptyGame(row: GameHead, questions: readonly Question[]): LiveGame {
   const settings = settingsOf(row);
   return {
     row,
     settings,
-    questions: await loadQuestions(db, frozenQuestions(row)),
+    questions,
     members: new Map(),
     names: new Map(),
     players: [],

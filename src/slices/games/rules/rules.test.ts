@@ -6,7 +6,7 @@ import { ItemContent } from "#slices/items/api.ts";
 import { distributionOf } from "./distribution.ts";
 import { requireAllowedName } from "./names.ts";
 import { scoreAnswer } from "./points.ts";
-import { isPlayable, itemQuestion, pollQuestion } from "./questions.ts";
+import { isPlayable, itemQuestion, pollQuestion, timeLimitMs } from "./questions.ts";
 import { rank, rankTeams } from "./standings.ts";
 
 const question = (content: object) => itemQuestion(ItemContent.parse({ text: "Which?", ...content }), 1);
@@ -164,4 +164,57 @@ test("a poll's question is shown as typed, like its options", () => {
     assert.equal(plainText(markdown(text)), text);
   assert.equal(markdown("- 5 is what?"), "\\- 5 is what?");
   assert.equal(markdown("Is $x_1$ **really** `a*b`?"), "Is $x_1$ **really** `a*b`?");
+});
+
+const numbered = (length: number) =>
+  Array.from({ length }, (_, at) => ({ id: `o${at}`, text: `Moon ${at}` }));
+const ordering = question({ type: "ordering", options: numbered(3) });
+const shortText = question({ type: "short_text", answers: [{ text: "anus" }] });
+
+test("a game asks questions with up to 8 options", () => {
+  const withOptions = (count: number) =>
+    ItemContent.parse({ type: "ordering", text: "Sort.", options: numbered(count) });
+  assert.deepEqual([8, 9].map(withOptions).map(isPlayable), [true, false]);
+});
+
+test("typing and ordering get twice as long as choosing", () => {
+  assert.deepEqual(
+    [choice, shortText, ordering].map((asked) => timeLimitMs(asked, { seconds: 15 })),
+    [15_000, 30_000, 30_000],
+  );
+});
+
+test("a partly correct answer ends a streak", () => {
+  assert.equal(scoreAnswer(choice, chosen("b"), { ...usual, streak: 4 }).streak, 0);
+});
+
+test("the reveal counts each option, and shows all that earn full credit as correct", () => {
+  const options = numbered(3).map((option, at) => ({ ...option, credit: at === 2 ? 0.5 : 1 }));
+  const asked = question({ type: "single_choice", options });
+  const { correct, counts } = distributionOf(
+    asked,
+    ["o1", "o1", "o2"].map((id) => scoreAnswer(asked, chosen(id), usual)),
+  );
+  assert.equal(correct, 2);
+  assert.deepEqual(
+    Object.fromEntries(counts.map(({ value, count, isCorrect }) => [value, [count, isCorrect]])),
+    { o0: [0, true], o1: [2, true], o2: [1, false] },
+  );
+});
+
+test("the reveal of an ordering question counts who put each option in its place", () => {
+  const answers = [chosen("o0", "o1", "o2"), chosen("o0", "o2", "o1")];
+  const { counts } = distributionOf(
+    ordering,
+    answers.map((answer) => scoreAnswer(ordering, answer, usual)),
+  );
+  assert.deepEqual(
+    counts.map(({ count }) => count),
+    [2, 1, 1],
+  );
+});
+
+test("a correct answer is shown even if the filter finds it rude", () => {
+  const answers = ["anus", "shit"].map((text) => scoreAnswer(shortText, typed(text), usual));
+  assert.deepEqual(distributionOf(shortText, answers).counts, [{ value: "anus", count: 1, isCorrect: true }]);
 });
