@@ -15,6 +15,10 @@ export const samplePart: Part = {
   passingScore: null,
 };
 
+/** What a part reports, from names without `cmi.`. */
+export const valuesOf = (values: Record<string, string>) =>
+  Object.entries(values).map(([name, value]) => ({ name: `cmi.${name}`, value }));
+
 /** A manifest with one part, which starts at `index.html`. */
 export function sampleManifest(title: string, version: "1.2" | "2004 4th Edition" = "1.2"): string {
   return `<manifest xmlns:adlcp="http://www.adlnet.org/xsd/adlcp_rootv1p2">

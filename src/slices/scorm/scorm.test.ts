@@ -8,13 +8,10 @@ import { gradesSlice } from "#slices/grades/slice.ts";
 import { materialsSlice } from "#slices/materials/slice.ts";
 import { observersSlice } from "#slices/observers/slice.ts";
 import { gradeShare, progressOf } from "./attempts/progress.ts";
-import { addSamplePackage, sampleManifest, samplePart } from "./fixtures.ts";
+import { addSamplePackage, sampleManifest, samplePart, valuesOf } from "./fixtures.ts";
 import { readManifest } from "./package/read-manifest.ts";
 import type { ScormPackage } from "./schema.ts";
 import { scormSlice } from "./slice.ts";
-
-const valuesOf = (values: Record<string, string>) =>
-  Object.entries(values).map(([name, value]) => ({ name: `cmi.${name}`, value }));
 
 test("both versions report a status and a score, each in its own way", () => {
   const progress = (values: Record<string, string>, passingScore: number | null = null) =>
