@@ -103,6 +103,8 @@ export class Progress {
   alive(lastIndex: number): void {
     this.#isProbeSent = false;
     if (this.matchIndex < lastIndex) this.isPoked = true;
+    // An empty round. Otherwise a slow one would count until the next write, which an idle cluster may never make.
+    else this.catchUpTicks = 0;
   }
 
   offeredSnapshot(index: number): void {
