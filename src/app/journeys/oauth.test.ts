@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
-import { after, test } from "node:test";
+import { after, before, test } from "node:test";
 import * as oauth from "openid-client";
 import { runAt, runInScript } from "../testing/run-cli.ts";
 import { adminEmail, openTestNode, password } from "../testing/test-node.ts";
@@ -27,8 +27,12 @@ const askToken = (form: Record<string, string>) =>
   json(fetch(`${url}/oauth/token`, { method: "POST", body: new URLSearchParams(form) }));
 
 const admin = { name: "Rowan", email: adminEmail, password };
-const setUp = { ...admin, setUpToken: await node.setUpToken(), schoolName: "Lindenhof" };
-const { token = "" } = await json(post("identity/set-up-school", null, setUp));
+let token = "";
+// Not while the file loads: some tests need a recent sign-in, and other files may run first.
+before(async () => {
+  const setUp = { ...admin, setUpToken: await node.setUpToken(), schoolName: "Lindenhof" };
+  token = (await json(post("identity/set-up-school", null, setUp))).token ?? "";
+});
 
 test("an OAuth library gets tokens with client credentials, until the client is revoked", async () => {
   const input = { name: "Reports", oauthClient: true, readOnly: true };
