@@ -1,6 +1,6 @@
 /** A live class without a store, for tests of its state machine. */
 import type { Member } from "#kernel/declare/room.ts";
-import { RoomDriver } from "#slices/games/testing/room-driver.ts";
+import { RoomDriver } from "#kernel/rooms/testing/room-driver.ts";
 import { classRoom } from "./room.ts";
 import type { ClassState, Profile } from "./state.ts";
 import { personalView, view } from "./views.ts";

@@ -9,7 +9,7 @@ import type { Profile } from "../live/state.ts";
 import { personalView, view } from "../live/views.ts";
 import { itemQuestion, type Question } from "../rules/questions.ts";
 import { GameSettings } from "../schema.ts";
-import { RoomDriver } from "./room-driver.ts";
+import { RoomDriver } from "#kernel/rooms/testing/room-driver.ts";
 
 /** Its answer is 7, and it's open for 40 seconds by default. */
 export const seven = itemQuestion(ItemContent.parse(numberQuestion(7)), 1);

@@ -1,6 +1,6 @@
 /** Runs any room's state machine without a store or connections. Refusals are thrown. */
 import { present } from "#base/assert.ts";
-import type { Member, Room, RoomContext } from "#kernel/declare/room.ts";
+import type { Member, Room, RoomContext } from "../../declare/room.ts";
 
 export class RoomDriver {
   /** The ids of the members whom the room has sent away. */
