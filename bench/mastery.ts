@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { monitorEventLoopDelay } from "node:perf_hooks";
 import { setTimeout as sleep } from "node:timers/promises";
 import { openNode } from "#app/compose.ts";
-import { DemoCaller } from "#app/demo/history/demo-caller.ts";
+import { DemoCaller } from "#app/demo/demo-caller.ts";
 import { readConfig } from "#app/settings/config.ts";
 import { withoutModel } from "#app/testing/environment.ts";
 import { tablesOf } from "#engines/store/port.ts";

@@ -1,18 +1,22 @@
 // Runs at the end of `npm ci` and `npm install`.
 import { existsSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
-import { pinnedNode, root } from "./pinned-node.js";
+import { pinnedNode, precompileOnce, root } from "./pinned-node.js";
 
-linkPinnedNode();
+const node = pinnedNode();
+if (node !== null) {
+  linkPinnedNode();
+  // Otherwise the first `npm start` would spend several seconds on it.
+  precompileOnce(node);
+}
 
 /**
  * Makes `npx node FILE.ts` use the pinned Node. npm 11 creates this link itself. npm 10 removes it again with the packages
  * for other platforms, which have the same command.
  */
 function linkPinnedNode() {
-  const node = pinnedNode();
   const commands = join(root, "node_modules", ".bin");
-  if (node === null || !existsSync(commands)) return;
+  if (!existsSync(commands)) return;
   const target = relative(commands, node);
   if (process.platform === "win32") {
     writeFileSync(join(commands, "node.cmd"), `@"%~dp0${target}" %*\r\n`);

@@ -38,9 +38,7 @@ export function runPinnedNode(words, { environment = {}, isServer = false } = {}
   const node = chooseNode();
   // The path is for programs with "#!/usr/bin/env node".
   const env = { ...environment, ...compileCache(), ...process.env, ...pathWith(dirname(node)) };
-  // A release is JavaScript already, and doesn't have this program.
-  if (isServer && existsSync(precompile) && claimPrecompiling(env.NODE_COMPILE_CACHE))
-    spawnSync(node, [quickImports, precompile], { env, stdio: "ignore" });
+  if (isServer) precompileOnce(node);
   if (isServer && process.execve !== undefined && process.platform !== "win32")
     process.execve(node, [node, quickImports, ...words], {
       ...env,
@@ -57,6 +55,14 @@ export function runPinnedNode(words, { environment = {}, isServer = false } = {}
   child.on("exit", (code, signal) =>
     process.exit(signal === null ? (code ?? 1) : 128 + (constants.signals[signal] ?? 0)),
   );
+}
+
+/** Compiles the server for this Node, unless that has been done since the last installation. */
+export function precompileOnce(node) {
+  const env = { ...compileCache(), ...process.env };
+  // A release is JavaScript already, and doesn't have this program.
+  if (existsSync(precompile) && claimPrecompiling(env.NODE_COMPILE_CACHE))
+    spawnSync(node, [quickImports, precompile], { env, stdio: "ignore" });
 }
 
 /**

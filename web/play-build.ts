@@ -20,7 +20,11 @@ export function playBuild(): Plugin {
   return {
     name: "lyceum-play-build",
     apply: "build",
-    configResolved({ root, logLevel = "info", build: { outDir, target, assetsInlineLimit } }) {
+    configResolved({
+      root,
+      logLevel = "info",
+      build: { outDir, target, assetsInlineLimit, chunkSizeWarningLimit },
+    }) {
       config = {
         root,
         logLevel,
@@ -32,6 +36,7 @@ export function playBuild(): Plugin {
           outDir,
           target,
           assetsInlineLimit,
+          chunkSizeWarningLimit,
           emptyOutDir: false,
           modulePreload: { polyfill: false },
           rolldownOptions: {

@@ -1,6 +1,6 @@
 /** A course with 40 skills, in which every student has answered 1,000 quiz questions over 100 days. */
 import { type RawBuilder, sql } from "kysely";
-import type { DemoCaller } from "#app/demo/history/demo-caller.ts";
+import type { DemoCaller } from "#app/demo/demo-caller.ts";
 import { dayMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 
@@ -22,7 +22,7 @@ export async function buildLargeClass(caller: DemoCaller, students: number) {
     title: "Large",
     term: "Bench",
   });
-  await caller.addStudent(admin, { name: "Student", email: student });
+  await caller.addPerson(admin, { name: "Student", email: student });
   await call("courses.enrolPerson", { courseId, email: student, role: "student" });
   const skillIds: string[] = [];
   for (let number = 0; number < skillCount; number++)

@@ -1,9 +1,11 @@
 /** The demo school of a checkout, started the way people start it. */
+
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { untilDemoReady } from "#app/testing/until-demo-ready.ts";
 import { present } from "#base/assert.ts";
 
 export const password = "seven quiet otters";
@@ -36,6 +38,8 @@ export async function startSchool(checkout: string, data: string): Promise<Runni
   for await (const line of createInterface(child.stdout)) {
     const url = /"publicUrl":"([^"]+)"/.exec(line)?.[1];
     if (url === undefined) continue;
+    // An older checkout only listens once its demo is complete.
+    if (existsSync(join(data, "demo-unfinished"))) await untilDemoReady(url);
     return {
       url,
       megabytes: () => megabytesFrom(present(child.pid, "the launcher's id")),

@@ -59,6 +59,8 @@ export interface NodeParts {
   readonly log: Log;
   /** The built web app, or null for a node without pages. */
   readonly webRoot: string | null;
+  /** The name in the node's own address. Default: the host that it listens on. */
+  readonly hostName?: string | undefined;
   readonly clock?: Clock;
   readonly random?: Random;
   /** Other rate limits, for measurements. */
@@ -77,6 +79,8 @@ export interface Node {
   readonly publicUrl: () => string;
   /** Resolves with the reason once this node should stop: it has left its cluster, or the school has moved. */
   readonly left: Promise<string>;
+  /** Aborted when the node begins to close. */
+  readonly closing: AbortSignal;
   /** How long `close` waits for the load balancer before it closes the ports. */
   readonly drainMs: number;
   /** Opens the doors that its roles need. Null without the role web: then it has no address for people or programs. */
@@ -102,7 +106,9 @@ export async function openNode(parts: NodeParts): Promise<Node> {
     noteDeparture().then(() => left.resolve("this node is no longer a member of its cluster"));
   // Everything that is opened is closed again in reverse order, when a later step fails or the node stops.
   const opened: (() => Promise<void> | void)[] = [];
+  const closing = new AbortController();
   const closeAll = async () => {
+    closing.abort();
     const failures: unknown[] = [];
     for (const close of opened.splice(0).reverse()) {
       try {
@@ -159,9 +165,9 @@ export async function openNode(parts: NodeParts): Promise<Node> {
     const blobs: BlobStore = group?.blobs.store ?? ownBlobs;
     if (group !== null && cluster !== null) {
       opened.push(logLeadership(cluster, log));
-      const closing = new AbortController();
-      opened.push(() => closing.abort());
-      untilRemoved({ cluster, clock, signal: closing.signal })
+      const watching = new AbortController();
+      opened.push(() => watching.abort());
+      untilRemoved({ cluster, clock, signal: watching.signal })
         .then(async (isRemoved) => {
           if (isRemoved) await depart();
         })
@@ -290,6 +296,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       publicUrl,
       drainMs,
       left: left.promise,
+      closing: closing.signal,
       async listen() {
         if (needs.serves !== "monitoring" && config.tlsCert !== null && config.tlsKey !== null) {
           const files = { cert: config.tlsCert, key: config.tlsKey };
@@ -297,7 +304,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
           opened.push(() => certificate?.close());
         }
         const tls = () => certificate?.pair ?? null;
-        const { webRoot, limits } = parts;
+        const { webRoot, limits, hostName } = parts;
         const doors = await openDoors({
           kernel,
           bus,
@@ -307,6 +314,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
           random,
           webRoot,
           limits,
+          hostName,
           tls: tls(),
           // Many schools never use gRPC. But in a cluster, a pause at the first call could cause an election.
           isGrpcLazy: membership === null,

@@ -15,6 +15,7 @@ export interface DoorsOptions
   readonly config: Config;
   readonly tls: TlsPair | null;
   readonly limits: RateLimits | undefined;
+  readonly hostName?: string | undefined;
   readonly isGrpcLazy: boolean;
 }
 
@@ -33,6 +34,7 @@ export async function openDoors({
   bus,
   tls,
   limits = defaultRateLimits,
+  hostName,
   isGrpcLazy,
   ...options
 }: DoorsOptions): Promise<Doors> {
@@ -47,6 +49,7 @@ export async function openDoors({
     settings: {
       serves,
       host: config.host,
+      hostName,
       port: config.httpPort,
       publicUrl: config.publicUrl,
       contentUrl: config.contentUrl,

@@ -5,9 +5,11 @@
  */
 import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
-import { createReadStream, createWriteStream, existsSync } from "node:fs";
+import { createReadStream, createWriteStream, existsSync, readFileSync } from "node:fs";
 import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
+import { availableParallelism } from "node:os";
 import { join, relative, resolve } from "node:path";
+import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { constants, createBrotliCompress, createGzip } from "node:zlib";
 
@@ -97,7 +99,8 @@ async function hashOfInputs(): Promise<string> {
     hash
       .update(relative(root, file))
       .update("\0")
-      .update(await readFile(file))
+      // Thousands of small files, before each start: waiting for each in turn takes several times as long.
+      .update(readFileSync(file))
       .update("\0");
   return hash.digest("hex");
 }
@@ -125,16 +128,18 @@ function runVite(outDir: string): Promise<void> {
 }
 
 async function compressAll(folder: string): Promise<void> {
-  for (const file of await filesUnder(folder)) {
-    if (!compressible.test(file)) continue;
-    const { size } = await stat(file);
-    if (size < compressBytesMin) continue;
-    const brotli = createBrotliCompress({
-      params: { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_SIZE_HINT]: size },
-    });
-    await pipeline(createReadStream(file), brotli, createWriteStream(`${file}.br`));
-    await pipeline(createReadStream(file), createGzip({ level: 9 }), createWriteStream(`${file}.gz`));
-  }
+  const files = (await filesUnder(folder)).filter((file) => compressible.test(file));
+  await Readable.from(files).forEach(compress, { concurrency: availableParallelism() });
+}
+
+async function compress(file: string): Promise<void> {
+  const { size } = await stat(file);
+  if (size < compressBytesMin) return;
+  const brotli = createBrotliCompress({
+    params: { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_SIZE_HINT]: size },
+  });
+  await pipeline(createReadStream(file), brotli, createWriteStream(`${file}.br`));
+  await pipeline(createReadStream(file), createGzip({ level: 9 }), createWriteStream(`${file}.gz`));
 }
 
 if (import.meta.main) await builtWeb((line) => void process.stdout.write(`${line}\n`));

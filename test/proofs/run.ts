@@ -38,12 +38,12 @@ const { values, positionals } = parseArgs({
 });
 const count = Number(values.count ?? (values.sample ? 8 : 500));
 const seed = Number(values.seed ?? Date.now() % 1_000_000);
-const proofs = globSync(["*.ts", "servers/*.ts"], { cwd: import.meta.dirname })
+const named = globSync(["*.ts", "servers/*.ts"], { cwd: import.meta.dirname })
   .filter((file) => file !== "run.ts" && !file.endsWith(".test.ts"))
   .sort()
   .map((file) => ({ file, name: basename(file, ".ts") }))
-  .filter(({ name }) => positionals.length === 0 || positionals.some((prefix) => name.startsWith(prefix)))
-  .filter(({ name }) => !values.except.some((prefix) => name.startsWith(prefix)));
+  .filter(({ name }) => positionals.length === 0 || positionals.some((prefix) => name.startsWith(prefix)));
+const proofs = named.filter(({ name }) => !values.except.some((prefix) => name.startsWith(prefix)));
 
 let failed = 0;
 let held = 0;
@@ -63,4 +63,5 @@ for (const { file, name } of proofs) {
   }
 }
 console.log(`\n${held} proofs held, ${failed} broken`);
-process.exitCode = failed > 0 || held === 0 ? 1 : 0;
+// A name that matches nothing is a mistake. But CI excludes all proofs if a change affects none.
+process.exitCode = failed > 0 || (held === 0 && proofs.length === named.length) ? 1 : 0;

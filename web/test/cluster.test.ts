@@ -1,43 +1,21 @@
 /** What people in a browser notice when the node that served their page dies: a pause, and a line that says so. */
 import assert from "node:assert/strict";
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { after, before, test } from "node:test";
 import type { Browser, BrowserContext, Page } from "playwright-core";
-import type { ChildNode } from "../../src/app/cluster/local/child-node.ts";
-import { type LocalCluster, startLocalCluster } from "../../src/app/cluster/local/local-cluster.ts";
 import { schoolClient } from "../../src/app/cluster/school-client.ts";
 import { people } from "../../src/app/demo/school.ts";
-import { copyDemoSchoolForCluster } from "../../src/app/testing/demo-school.ts";
+import { startDemoCluster } from "../../src/app/testing/demo-cluster.ts";
+import { demoPassword } from "../../src/app/testing/demo-school.ts";
 import { beginningOf, say } from "./app-text.ts";
 import { launchBrowser } from "./browser.ts";
 import { goTo } from "./navigation/go-to.ts";
 
-let folder: string;
 let browser: Browser;
-let cluster: LocalCluster;
-const children: ChildNode[] = [];
 
 before(async () => {
-  folder = await mkdtemp(join(tmpdir(), "lyceum-cluster-"));
   browser = await launchBrowser();
-  await copyDemoSchoolForCluster(folder);
-  cluster = await startLocalCluster({
-    parent: folder,
-    count: 3,
-    shared: { "embedding-model": "off" },
-    demoPassword: null,
-    signal: new AbortController().signal,
-    say: () => {},
-    onStarted: (child) => children.push(child),
-  });
 });
-after(async () => {
-  await browser?.close();
-  await Promise.all(children.map((child) => child.stop()));
-  await rm(folder, { recursive: true, force: true });
-});
+after(() => browser?.close());
 
 async function openAs(who: "ines" | "rowan", url: string, path: string): Promise<[Page, BrowserContext]> {
   const context = await browser.newContext({
@@ -48,7 +26,7 @@ async function openAs(who: "ines" | "rowan", url: string, path: string): Promise
   });
   const response = await context.request.post("/api/v1/identity/sign-in", {
     headers: { "lyceum-session": "cookie", origin: url },
-    data: { email: people[who].email, password: cluster.password },
+    data: { email: people[who].email, password: demoPassword },
   });
   assert.equal(response.status(), 200);
   const page = await context.newPage();
@@ -59,7 +37,8 @@ async function openAs(who: "ines" | "rowan", url: string, path: string): Promise
   return [page, context];
 }
 
-test("work in a browser goes on at another node when its own is killed, and happens once", async () => {
+test("work in a browser goes on at another node when its own is killed, and happens once", async (t) => {
+  const cluster = await startDemoCluster(t);
   const [first, second] = cluster.nodes;
   assert.ok(first && second);
   const [teacher, context] = await openAs("ines", first.child.url, "/courses");

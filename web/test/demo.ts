@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, BrowserContext, Page } from "playwright-core";
 import { openNode } from "../../src/app/compose.ts";
+import { DemoCaller } from "../../src/app/demo/demo-caller.ts";
 import { seedHistory } from "../../src/app/demo/history/seed-history.ts";
 import { type PersonKey, people } from "../../src/app/demo/school.ts";
 import { readConfig } from "../../src/app/settings/config.ts";
@@ -67,7 +68,7 @@ export async function openDemo(
   const flags = { data, "http-port": String(port), "grpc-port": "0" };
   const { config } = readConfig({ flags, environment, file: null });
   const node = await openNode({ config, log: () => {}, webRoot, slices: [...slices, ...moreSlices] });
-  if (withHistory) await seedHistory(node.kernel, { password: demoPassword, now: Date.now() });
+  if (withHistory) await seedHistory(new DemoCaller(node.kernel, demoPassword));
   const addresses = await node.listen();
   if (addresses === null) throw new Error("the demo's node listens");
   node.start();

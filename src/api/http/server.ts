@@ -74,6 +74,8 @@ export interface HttpSettings {
   readonly port: number;
   /** The address that people use, without a slash at the end. Null for the address that the door listens on. */
   readonly publicUrl: string | null;
+  /** The name in the door's own address. Default: `host`. */
+  readonly hostName?: string | undefined;
   /** The host that only serves packages. Default: none, except on localhost. */
   readonly contentUrl?: string | null;
   readonly tls: TlsPair | null;
@@ -389,7 +391,7 @@ function notFound(path: string): never {
 
 function addressOf(app: FastifyInstance, settings: HttpSettings): HttpAddress {
   const { port } = app.server.address() as AddressInfo;
-  const host = settings.host.includes(":") ? `[${settings.host}]` : settings.host;
+  const host = settings.hostName ?? (settings.host.includes(":") ? `[${settings.host}]` : settings.host);
   return { host: settings.host, port, url: `${settings.tls === null ? "http" : "https"}://${host}:${port}` };
 }
 

@@ -54,6 +54,8 @@ interface DemoSubmission {
   readonly by: PersonKey;
   readonly file: string;
   readonly fileName: string;
+  /** How long before a past due date it arrived. Without this, it arrives now. */
+  readonly hoursEarly?: number;
   /** Null if it isn't graded yet. */
   readonly grade: DemoGrade | null;
 }
@@ -269,6 +271,7 @@ export const courses: readonly DemoCourse[] = [
             by: "mira",
             file: "work/eratosthenes-mira.pdf",
             fileName: "measuring-the-earth-mira.pdf",
+            hoursEarly: 20,
             grade: {
               levels: [
                 { level: "Someone could repeat it" },
@@ -306,6 +309,7 @@ export const courses: readonly DemoCourse[] = [
             by: "jonas",
             file: "work/eratosthenes-jonas.pdf",
             fileName: "size of the earth.pdf",
+            hoursEarly: 1,
             grade: {
               levels: [
                 { level: "Incomplete" },

@@ -3,11 +3,7 @@ import type { JsonObject } from "#base/json.ts";
 import type { PersonKey } from "./school.ts";
 import type { DemoCalls } from "./seed-talk.ts";
 
-export async function seedChat(
-  { call, idOf }: DemoCalls & { idOf: (who: PersonKey) => string },
-  code: string,
-  courseId: string,
-): Promise<void> {
+export async function seedChat({ call, idOf }: DemoCalls, code: string, courseId: string): Promise<void> {
   if (code !== "SKY-101") return;
   const open = async (who: PersonKey, whose: JsonObject = {}) =>
     (await call<{ roomId: string }>(who, "chat.openRoom", { courseId, ...whose })).roomId;

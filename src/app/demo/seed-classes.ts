@@ -1,14 +1,8 @@
 /** Three kinds of live classes: one from last week, one that is live when the demo starts, and weekly ones to come. */
 import { dayMs, hourMs, minuteMs } from "#base/time-units.ts";
-import type { Kernel } from "#kernel/kernel.ts";
 import { playRoom } from "./play-room.ts";
 import { type PersonKey, people } from "./school.ts";
 import type { DemoCalls } from "./seed-talk.ts";
-
-interface ClassCalls extends DemoCalls {
-  readonly kernel: Kernel;
-  idOf(who: PersonKey): string;
-}
 
 const name = "classes.class";
 const [black, red, blue] = ["#1c2421", "#c62828", "#1565c0"];
@@ -34,7 +28,7 @@ const sketch = [
   label("result", black, [760, 480], "50 × 800 km = 40,000 km"),
 ];
 
-export async function seedClasses(calls: ClassCalls, code: string, courseId: string): Promise<void> {
+export async function seedClasses(calls: DemoCalls, code: string, courseId: string): Promise<void> {
   if (code !== "SKY-101") return;
   const { call, upload, now } = calls;
   const thisHour = now - (now % hourMs);
@@ -71,11 +65,11 @@ export async function seedClasses(calls: ClassCalls, code: string, courseId: str
   });
 }
 
-function member({ idOf }: ClassCalls, who: PersonKey) {
+function member({ idOf }: DemoCalls, who: PersonKey) {
   return { id: idOf(who), profile: { name: people[who].name, isHost: who === "ines" } };
 }
 
-async function hold(calls: ClassCalls, classId: string, startsAt: number): Promise<void> {
+async function hold(calls: DemoCalls, classId: string, startsAt: number): Promise<void> {
   const { call } = calls;
   await call("ines", "classes.startClass", { classId });
   await playRoom(calls.kernel, { name, id: classId }, (play) => {

@@ -3,7 +3,6 @@
 import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
 import type { StoredItem } from "#slices/items/api.ts";
-import type { PersonKey } from "./school.ts";
 import type { DemoCalls } from "./seed-talk.ts";
 
 const fixed = [
@@ -67,7 +66,7 @@ const attempts = [
 ] as const;
 
 export async function seedQuiz(
-  { call, now, idOf }: DemoCalls & { idOf: (who: PersonKey) => string },
+  { call, now, idOf }: DemoCalls,
   code: string,
   courseId: string,
 ): Promise<void> {

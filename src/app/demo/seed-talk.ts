@@ -1,27 +1,19 @@
-/** Creates the demo school's terms, draft course, announcements and class questions. */
+/** Creates the demo school's announcements and class questions. */
 
 import { basename } from "node:path";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
+import type { Kernel } from "#kernel/kernel.ts";
 import type { PersonKey } from "./school.ts";
-import { announcements, classQueries, draftCourse, terms } from "./talk.ts";
+import { announcements, classQueries } from "./talk.ts";
 
 /** How the demo is created: calls as its people, and uploads of its files. */
 export interface DemoCalls {
+  readonly kernel: Kernel;
   readonly now: number;
+  idOf(who: PersonKey): string;
   call<Output>(who: PersonKey, operation: string, input: JsonObject): Promise<Output>;
   upload(who: PersonKey, file: string, fileName: string): Promise<string>;
-}
-
-export async function seedTerms({ call }: DemoCalls): Promise<void> {
-  for (const term of terms) await call("rowan", "courses.createTerm", { ...term });
-  const { by, modules, welcome, ...course } = draftCourse;
-  const { courseId } = await call<{ courseId: string }>(by, "courses.createCourse", {
-    ...course,
-    published: false,
-  });
-  for (const title of modules) await call(by, "courses.createModule", { courseId, title });
-  await call(by, "courses.postAnnouncement", { courseId, ...welcome });
 }
 
 export async function seedAnnouncements(calls: DemoCalls, code: string, courseId: string): Promise<void> {

@@ -1,6 +1,5 @@
 /** Earlier questions to the tutor and a course answer, so that the demo's insights have something to show. */
 import { placeAddress } from "#base/place-address.ts";
-import type { Kernel } from "#kernel/kernel.ts";
 import { materialSubject } from "#slices/materials/api.ts";
 import type { Piece } from "#slices/tutor/pipeline/pieces.ts";
 import type { DemoCourse, PersonKey } from "./school.ts";
@@ -55,7 +54,7 @@ const asked: readonly {
 
 /** Stores the turns directly. Really asking would make the first start wait until every file is read. */
 export async function seedTutor(
-  { kernel, call, now, idOf }: DemoCalls & { kernel: Kernel; idOf: (who: PersonKey) => string },
+  { kernel, call, now, idOf }: DemoCalls,
   course: DemoCourse,
   { courseId, materialIds }: { readonly courseId: string; readonly materialIds: readonly string[] },
 ): Promise<void> {

@@ -1,6 +1,7 @@
 /** Creates the demo school's assignments, submissions and grades. One student requests a regrade. */
 import { randomUUID } from "node:crypto";
-import { dayMs } from "#base/time-units.ts";
+import { dayMs, hourMs } from "#base/time-units.ts";
+import { backdateSubmission } from "./backdate.ts";
 import type { DemoAssignment, DemoCourse } from "./school.ts";
 import type { DemoCalls } from "./seed-talk.ts";
 
@@ -38,12 +39,14 @@ export async function seedAssignment(
   }
   const released: string[] = [];
   const appeals: (() => Promise<unknown>)[] = [];
-  for (const { by, file, fileName, grade } of assignment.submissions) {
+  for (const { by, file, fileName, hoursEarly, grade } of assignment.submissions) {
     const uploadId = await upload(by, file, fileName);
     const { submissionId } = await call<{ submissionId: string }>(by, "assignments.submitAssignment", {
       assignmentId,
       uploadId,
     });
+    if (hoursEarly !== undefined)
+      await backdateSubmission(calls.kernel, submissionId, { at: dueAt - hoursEarly * hourMs, dueAt });
     if (grade === null) continue;
     const { levels, feedback, appeal, annotations = [] } = grade;
     const { sha256 } = await call<{ sha256: string }>(by, "assignments.downloadSubmission", { submissionId });

@@ -1,12 +1,15 @@
 /** `lyceum serve` runs a school in production. */
 
+import { existsSync } from "node:fs";
 import { setTimeout } from "node:timers/promises";
 import { Unavailable } from "#engines/errors.ts";
+import type { Log } from "#kernel/declare/log.ts";
 import { setUpToken } from "#slices/identity/api.ts";
 import { openNode } from "../compose.ts";
 import { createLog } from "../log.ts";
 import { defaultProcessCount } from "../processes/process-count.ts";
 import type { Config } from "../settings/config.ts";
+import { dataPathsOf } from "../settings/data-paths.ts";
 import { refuseClearText, refuseLonelyRoles } from "../settings/exposure.ts";
 import { needsOfRoles } from "../settings/roles.ts";
 import { openTracing } from "../telemetry/open-tracing.ts";
@@ -39,10 +42,21 @@ export async function serve(config: Config): Promise<number> {
       error: error instanceof Error ? error.message : String(error),
     }),
   );
+  finishDemo(node, config, log).catch((err: unknown) =>
+    log("error", "couldn't finish the demo school", { err }),
+  );
   return stopped.finally(tracing.close);
 }
 
 type OpenNode = Awaited<ReturnType<typeof openNode>>;
+
+/** Otherwise the pages of an interrupted demo would say forever that its courses are being added. */
+async function finishDemo(node: OpenNode, config: Config, log: Log): Promise<void> {
+  if (!existsSync(dataPathsOf(config).demoUnfinished)) return;
+  const { resumeDemo } = await import("../demo/first-start.ts");
+  const demo = await resumeDemo({ node, config, log, say: (line) => log("info", line.trim()) });
+  await demo?.finish();
+}
 
 /**
  * Explains how to set up a school without an admin. A node that starts before the others can't know this yet, so it

@@ -1,7 +1,7 @@
 /** `npm start` runs the demo school on this machine and prints how to sign in. The first start creates it. */
 import { readFile } from "node:fs/promises";
 import { openNode } from "../compose.ts";
-import { clearUnfinishedDemo, ensureDemo } from "../demo/first-start.ts";
+import { beginDemo } from "../demo/first-start.ts";
 import { people, shownAccounts } from "../demo/school.ts";
 import { createLog } from "../log.ts";
 import type { Config } from "../settings/config.ts";
@@ -22,15 +22,17 @@ export async function start(config: Config): Promise<number> {
 
   const tracing = await openTracing(config, log);
   const webRoot = config.webRoot ?? (await builtWeb(say));
-  await clearUnfinishedDemo(config);
-  const node = await openNode({ config, log, webRoot });
+  // Browsers don't create passkeys for an IP address.
+  const hostName = config.host === "127.0.0.1" ? "localhost" : undefined;
+  const node = await openNode({ config, log, webRoot, hostName });
   const closing = async (error: unknown) => {
     await node.close();
     throw error;
   };
-  await ensureDemo(node.kernel, config, say).catch(closing);
+  const demo = await beginDemo({ node, config, log, say }).catch(closing);
   const { addresses, stopped } = await goLive(node, log).catch(closing);
   if (addresses !== null) say(await banner(config, node.publicUrl(), addresses.grpc));
+  void demo?.finish();
   return stopped.finally(tracing.close);
 }
 

@@ -43,8 +43,7 @@ async function makeDemoSchool(): Promise<string> {
   const flags = { data, "http-port": "0", "grpc-port": "0" };
   const { config } = readConfig({ flags, environment: withoutModel, file: null });
   const node = await openNode({ config, log: () => {}, webRoot: null });
-  await seedDemoSchool(node.kernel, { password: demoPassword, now: Date.now(), progress: () => {} });
-  await node.kernel.settle();
+  await seedDemoSchool(node.kernel, demoPassword);
   await node.close();
   return data;
 }

@@ -143,7 +143,6 @@ export {
   draftCourseIds,
   isLiveCourse,
   liveCourseIds,
-  startDemoEnrolmentsAt,
 } from "./course/look-ups.ts";
 export {
   courseCopied,

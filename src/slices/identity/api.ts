@@ -12,7 +12,7 @@ import { postMail } from "./mail/mails.ts";
 import { foldEmail } from "./people/names.ts";
 import { findPerson, hasPassword, peopleWhere, personIdOfEmail } from "./people/people.ts";
 import type { Person } from "./schema.ts";
-import { findSchool, schoolId, sealSetUp } from "./school/school.ts";
+import { findSchool, sealSetUp } from "./school/school.ts";
 import { beginPreview, beginView } from "./sessions/views.ts";
 import type { IdentityTables } from "./tables.ts";
 
@@ -54,6 +54,7 @@ export { foldEmail, inOrderOfName, nameKey } from "./people/names.ts";
 export { signedInThemselves } from "./policy.ts";
 export type { Person, TaughtCourse } from "./schema.ts";
 export { credentialFields, emailField, nameField, roleField, SignedIn, tokenField } from "./schema.ts";
+export { markAsDemo, setMissingDemoCourses } from "./school/demo.ts";
 export { actorOfPerson, actorOfSession, createAuthenticator } from "./sessions/authenticator.ts";
 export { signInSecrets } from "./sessions/finish-sign-in.ts";
 export { tooManyAttempts } from "./sessions/guessing.ts";
@@ -147,15 +148,6 @@ export async function schoolDay(database: Database, at: number): Promise<string>
 /** The token for the setup link that the server prints until there is an admin. */
 export function setUpToken(tokens: TokenSealer, now: number): Promise<string> {
   return sealSetUp(tokens, now);
-}
-
-/**
- * Marks the school as a demo, whose sign-in page lists these people's accounts. Must run in a command's transaction.
- */
-export async function markAsDemo(database: Database, personIds: readonly string[]): Promise<void> {
-  const db = tablesOf<IdentityTables>(database);
-  await db.updateTable("school").set({ demo: 1 }).where("id", "=", schoolId).execute();
-  for (const id of personIds) await db.updateTable("people").set({ demo: 1 }).where("id", "=", id).execute();
 }
 
 /** What `mailPerson` needs. Both commands and background steps have it. */

@@ -58,6 +58,7 @@ const scenarios: readonly Scenario[] = [
         instructorsCreateCourses: true,
         twoStepRequiredFor: "nobody",
         demoAccounts: [],
+        missingDemoCourses: [],
         version: 1,
         timeZone: "Europe/Vienna",
         language: "en",

@@ -89,6 +89,14 @@ export const StorageLimits = z.object({
 });
 export type StorageLimits = z.output<typeof StorageLimits>;
 
+const MissingDemoCourse = z
+  .object({
+    title: z.string(),
+    hasFailed: z.boolean().meta({ description: "True if adding it failed. It won't be tried again." }),
+  })
+  .meta({ id: "MissingDemoCourse" });
+export type MissingDemoCourse = z.output<typeof MissingDemoCourse>;
+
 export const School = z
   .object({
     name: z.string().meta({ description: "Empty until the school is set up." }),
@@ -101,6 +109,9 @@ export const School = z
         .object({ name: z.string(), email: z.string(), roles: z.array(roleField) })
         .meta({ id: "DemoAccount" }),
     ),
+    missingDemoCourses: z
+      .array(MissingDemoCourse)
+      .meta({ description: "The courses that a new demo school is still adding, in order." }),
     version: z.int().meta({ description: "Send this back when you make a change." }),
     sendsMail: z
       .boolean()

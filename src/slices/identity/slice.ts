@@ -39,6 +39,7 @@ import { storageLimits } from "./migrations/0014-storage-limits.ts";
 import { branding } from "./migrations/0015-branding.ts";
 import { externalIdentities } from "./migrations/0016-external-identities.ts";
 import { languages } from "./migrations/0017-languages.ts";
+import { missingDemoCourses } from "./migrations/0018-missing-demo-courses.ts";
 import { authorizeCli } from "./oauth/authorize-cli.ts";
 import { oauthEndpoints } from "./oauth/endpoints.ts";
 import { issueClientToken } from "./oauth/issue-client-token.ts";
@@ -78,6 +79,7 @@ import { mergePeopleJob } from "./personal-data/merge-people-job.ts";
 import { identityPerson } from "./personal-data/person-life.ts";
 import { previewErasure } from "./personal-data/preview-erasure.ts";
 import { previewMerge } from "./personal-data/preview-merge.ts";
+import { demoReady } from "./school/demo.ts";
 import { getSchool } from "./school/get-school.ts";
 import { rotateKeys } from "./school/rotate-keys.ts";
 import { setUpSchool } from "./school/set-up-school.ts";
@@ -192,7 +194,7 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
       authorizeCli,
       redeemCliCode,
     ],
-    endpoints: oauthEndpoints,
+    endpoints: [...oauthEndpoints, demoReady],
     migrations: [
       identity0001,
       timeZone,
@@ -212,6 +214,7 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
       branding,
       externalIdentities,
       languages,
+      missingDemoCourses,
     ],
     tables: identityTables,
     things: identityThings,

@@ -30,6 +30,8 @@ export interface SchoolTable {
   logo?: string | null | undefined;
   /** Null for English, and missing during the upgrade that adds it. */
   language?: Language | null | undefined;
+  /** A JSON list of `MissingDemoCourse`. Null in a real school. */
+  missing_demo_courses?: string | null | undefined;
 }
 
 export interface PeopleTable {

@@ -68,7 +68,9 @@ export async function openShell(machine: number): Promise<Shell> {
     async serve(text) {
       writeFileSync(`${files}/served`, "");
       await ask(`{ ${text}\n} </dev/null >${folder}/served 2>&1 & echo $!`);
-      return { status: 0, said: await hear(untilUp) };
+      const said = await hear(untilUp);
+      if (said.includes("Creating the demo school")) await hear(/demo school is complete/);
+      return { status: 0, said };
     },
     hear,
     async interrupt() {

@@ -64,7 +64,11 @@ const runDemo: Step = async (docker, image, print) => {
   // The demo refuses to listen for other machines, so it's only created here, and then served like any school.
   const demo = ["start", "--host=127.0.0.1", `--demo-password=${password}`, "--demo-size=small"];
   await docker("run", "--detach", `--name=${name}`, volume, ...lockedDown, image, ...demo);
-  await until("the demo is created", async () => (await docker("logs", name)).includes("running at"), 2_000);
+  await until(
+    "the demo is created",
+    async () => (await docker("logs", name)).includes("demo school is complete"),
+    2_000,
+  );
   await stopCleanly(docker);
 
   let url = "";

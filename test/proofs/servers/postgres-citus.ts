@@ -33,7 +33,7 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   print((await distribute()).trim().split("\n").at(-1) ?? "");
   assert.equal((await distribute()).match(/already distributed/g)?.length, distributionOf(slices).size);
 
-  await seedDemoSchool(school.node.kernel, { password, now: Date.now(), progress: () => {} });
+  await seedDemoSchool(school.node.kernel, password);
   await school.node.kernel.settle();
   print("the demo school was created");
   await using browser = await launchBrowser();

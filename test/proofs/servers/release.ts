@@ -2,6 +2,7 @@
  * The release installs in an empty folder and runs the demo school there. It then uses everything that is loaded late or
  * runs in another thread or process, because that is where a file can be missing. Needs npm's registry and `tar`.
  */
+
 import assert from "node:assert/strict";
 import { execSync, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -10,6 +11,7 @@ import { chmod, copyFile, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { untilDemoReady } from "#app/testing/until-demo-ready.ts";
 import { buildRelease } from "../../../release/build.ts";
 import type { ProofOptions } from "../run.ts";
 import { demoJourney } from "./release/demo-journey.ts";
@@ -46,8 +48,10 @@ export async function prove({ print }: ProofOptions): Promise<void> {
     print(`installed: ${megabytes(files) - megabytes(ofNode)} MB, and ${megabytes(ofNode)} MB of Node`);
 
     const first = await start(program, home);
-    print(`the first start, which creates the demo school: ${first.seconds} s`);
-    await demoJourney({ url: first.url, password, print }).finally(first.stop);
+    print(`the first start, until its port is open: ${first.seconds} s`);
+    await untilDemoReady(first.url)
+      .then(() => demoJourney({ url: first.url, password, print }))
+      .finally(first.stop);
     const second = await start(program, home);
     print(`the second start: ${second.seconds} s`);
     await second.stop();

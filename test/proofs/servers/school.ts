@@ -1,6 +1,7 @@
 /** A running node on a copy of the demo school, for the proofs with Kafka and MLflow. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { openNode } from "#app/compose.ts";
+import { DemoCaller } from "#app/demo/demo-caller.ts";
 import { seedHistory } from "#app/demo/history/seed-history.ts";
 import { type PersonKey, people } from "#app/demo/school.ts";
 import { readConfig } from "#app/settings/config.ts";
@@ -29,7 +30,7 @@ export async function eventually<Value>(
 export async function createSchool(data: string): Promise<void> {
   await copyDemoSchool(data);
   await using school = await openSchoolWith(data, {});
-  await seedHistory(school.kernel, { password: demoPassword, now: Date.now() });
+  await seedHistory(new DemoCaller(school.kernel, demoPassword));
 }
 
 export async function openSchoolWith(data: string, settings: Readonly<Record<string, string>>) {

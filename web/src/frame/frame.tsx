@@ -23,6 +23,7 @@ import { Avatar, Skeleton } from "../ui/pieces.tsx";
 import { type MessageKey, useText } from "../ui/text.ts";
 import { Toasts } from "../ui/toast.tsx";
 import { ClosedBanner, ClosedSchool } from "./closed-school.tsx";
+import { DemoBanner } from "./demo-banner.tsx";
 import { useKeptFocus } from "./kept-focus.ts";
 import { Loaded } from "./loaded.tsx";
 import { type Me, MeContext, useMe } from "./me.ts";
@@ -103,6 +104,7 @@ function FrameOf({ me }: { readonly me: Me }) {
         </div>
       </header>
       <div>
+        <DemoBanner />
         <ViewBanner />
         <ClosedBanner />
         <SecondStepBanner />

@@ -11,7 +11,7 @@ export interface ChildNode extends ChildServer {
   readonly url: string;
 }
 
-/** Starts the node. Its log goes to a file next to its folder. `environment` has more settings. With `start`, it creates the demo school if there is none. */
+/** Starts the node. Its log goes to a file next to its folder. `environment` has more settings. With `start`, it creates the demo school if there is none, and is ready once that is complete. */
 export function startChildNode(
   folder: NodeFolder,
   environment: NodeJS.ProcessEnv = {},
@@ -24,7 +24,7 @@ export function startChildNode(
     command: [process.execPath, program, command, "--data", folder.path],
     logFile: `${folder.path}.log`,
     spawnOptions: { env: { ...environmentOfChild(), ...environment } },
-    isReady: () => answers(`${url}/readyz`),
+    isReady: () => answers(`${url}${command === "start" ? "/demo/ready" : "/readyz"}`),
   });
   return Object.assign(child, { folder, url });
 }

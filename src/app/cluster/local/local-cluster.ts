@@ -7,7 +7,7 @@ import { mkdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { openNode } from "../../compose.ts";
-import { clearUnfinishedDemo, ensureDemo } from "../../demo/first-start.ts";
+import { beginDemo } from "../../demo/first-start.ts";
 import { people } from "../../demo/school.ts";
 import { createLog } from "../../log.ts";
 import { type Config, ConfigError } from "../../settings/config.ts";
@@ -109,9 +109,11 @@ async function makeFirst({ config, name }: NodeFolder, options: LocalClusterOpti
   const { say, signal, demoPassword, demoSize = "small" } = options;
   signal.throwIfAborted();
   if (existsSync(dataPathsOf(config).clusterNote)) return;
-  await clearUnfinishedDemo(config);
-  const node = await openNode({ config, log: createLog("warn"), webRoot: null });
-  await ensureDemo(node.kernel, { ...config, demoPassword, demoSize }, say).finally(() => node.close());
+  const log = createLog("warn");
+  const node = await openNode({ config, log, webRoot: null });
+  await beginDemo({ node, config: { ...config, demoPassword, demoSize }, log, say })
+    .then((demo) => demo?.finish())
+    .finally(() => node.close());
   signal.throwIfAborted();
   say(`${name} is creating the cluster…`);
   await initCluster(config);

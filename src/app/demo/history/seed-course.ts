@@ -3,9 +3,9 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { dayMs } from "#base/time-units.ts";
 import type { StoredItem } from "#slices/items/api.ts";
+import type { DemoCaller } from "../demo-caller.ts";
 import { people } from "../school.ts";
 import { weeks } from "./class.ts";
-import type { DemoCaller } from "./demo-caller.ts";
 
 export const instructor = people.ines.email;
 const contentFolder = join(import.meta.dirname, "../content/python");
@@ -84,8 +84,6 @@ export async function seedWeeks(
     );
     seeded.push({ startsAt, dueAt, materialId, quizId, questions, ...assignment });
   }
-  // The course materials learn about new activities from the event log.
-  await caller.kernel.settle();
   for (const placement of placements) await caller.call(instructor, "materials.placeAssignment", placement);
   return seeded;
 }

@@ -5,14 +5,14 @@
 
 import { dayMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import type { Kernel } from "#kernel/kernel.ts";
-import type { CoursesTables } from "#slices/courses/tables.ts";
 import type { MaterialsTables } from "#slices/materials/tables.ts";
 import type { NoticesTables } from "#slices/notices/tables.ts";
 import { updateSkillsNow } from "#slices/skills/api.ts";
+import { backdateEnrolments } from "../backdate.ts";
+import { createCourse } from "../create-course.ts";
+import type { DemoCaller } from "../demo-caller.ts";
 import { people } from "../school.ts";
 import { historyCourse, knownStudents, newStudents, startedDaysAgo } from "./class.ts";
-import { DemoCaller } from "./demo-caller.ts";
 import { instructor, type SeededWeek, seedWeeks } from "./seed-course.ts";
 import { seedHelp } from "./seed-help.ts";
 import { seedPractice } from "./seed-practice.ts";
@@ -28,18 +28,12 @@ export interface DemoHistory {
   readonly now: number;
 }
 
-export async function seedHistory(
-  kernel: Kernel,
-  { password, now }: { readonly password: string; readonly now: number },
-): Promise<DemoHistory> {
-  const caller = new DemoCaller(kernel, password);
+export async function seedHistory(caller: DemoCaller): Promise<void> {
+  const { kernel } = caller;
+  const now = Date.now();
   for (const { email } of [people.rowan, people.ines, ...knownStudents]) await caller.signIn(email);
-  for (const student of newStudents) await caller.addStudent(people.rowan.email, student);
-  const { courseId } = await caller.call<{ courseId: string }>(
-    instructor,
-    "courses.createCourse",
-    historyCourse,
-  );
+  for (const student of newStudents) await caller.addPerson(people.rowan.email, student);
+  const courseId = await createCourse(caller, instructor, historyCourse);
   const weeks = await seedWeeks(caller, courseId, now - startedDaysAgo * dayMs);
   const students = [...knownStudents, ...newStudents];
   for (const { email } of students)
@@ -56,16 +50,13 @@ export async function seedHistory(
   await seedPredictions(history);
   await seedHelp(history);
   await seedPrivacy(history);
-  return history;
 }
 
 /** Nothing of these weeks is news anymore. */
 async function backdateCourse({ caller, courseId, weeks, now }: DemoHistory): Promise<void> {
-  const { store } = caller.kernel;
-  await store.write(async ({ database }) => {
-    const db = tablesOf<CoursesTables & MaterialsTables & NoticesTables>(database);
-    const since = now - (startedDaysAgo + 2) * dayMs;
-    await db.updateTable("enrolments").set({ since }).where("course_id", "=", courseId).execute();
+  await backdateEnrolments(caller.kernel, courseId, now - (startedDaysAgo + 2) * dayMs);
+  await caller.kernel.store.write(async ({ database }) => {
+    const db = tablesOf<MaterialsTables & NoticesTables>(database);
     await db.deleteFrom("notices").where("course_id", "=", courseId).execute();
     for (const { materialId, startsAt } of weeks)
       await db

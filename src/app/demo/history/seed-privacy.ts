@@ -9,7 +9,7 @@ const nia = { name: "Nia Osei", email: "nia@lindenfeld.example" };
 export async function seedPrivacy({ caller, courseId, now }: DemoHistory): Promise<void> {
   const { rowan, ines, mira, jonas, kofi } = people;
   const dayIn = (days: number) => new Date(now + days * dayMs).toISOString().slice(0, 10);
-  await caller.addStudent(rowan.email, nia);
+  await caller.addPerson(rowan.email, nia);
   await caller.signIn(kofi.email);
   const minor = { personId: caller.idOf(nia.email) };
   await caller.call(rowan.email, "consent.setGuardians", {
@@ -32,6 +32,14 @@ export async function seedPrivacy({ caller, courseId, now }: DemoHistory): Promi
     day: dayIn(-12),
   });
 
+  await seedCorrections(caller);
+}
+
+async function seedCorrections(caller: DemoHistory["caller"]): Promise<void> {
+  const { rowan, mira, jonas } = people;
+  // They belong to no course, so an interrupted start may have left them.
+  const { items } = await caller.call<{ items: unknown[] }>(mira.email, "consent.listCorrections", {});
+  if (items.length > 0) return;
   const { correctionId } = await caller.call<{ correctionId: string }>(
     mira.email,
     "consent.requestCorrection",

@@ -6,8 +6,9 @@ import type { AssignmentsTables } from "#slices/assignments/tables.ts";
 import type { MaterialsTables } from "#slices/materials/tables.ts";
 import { sigmoid } from "#slices/predictions/api.ts";
 import type { QuizzesTables } from "#slices/quizzes/tables.ts";
+import { backdateSubmission } from "../backdate.ts";
+import type { DemoCaller } from "../demo-caller.ts";
 import { type DemoStudent, harderSkills } from "./class.ts";
-import type { DemoCaller } from "./demo-caller.ts";
 import { instructor, type SeededWeek } from "./seed-course.ts";
 
 /** What a student gains with a second attempt, in log-odds. */
@@ -91,6 +92,7 @@ export class SimulatedStudent {
         uploadId,
       },
     );
+    await backdateSubmission(this.#caller.kernel, submissionId, { at, dueAt });
     const levels = criteria.map(({ criterionId, title, levels: offered }) => ({
       criterionId,
       levelId:
@@ -110,13 +112,6 @@ export class SimulatedStudent {
     await this.#caller.kernel.store.write(async ({ database }) => {
       const db = tablesOf<AssignmentsTables>(database);
       const gradedAt = dueAt + 2 * dayMs;
-      // The signed receipt would have today's date.
-      const attempt = { received_at: at, late: at > dueAt ? 1 : 0, receipt_text: null } as const;
-      await db
-        .updateTable("submission_attempts")
-        .set(attempt)
-        .where("submission_id", "=", submissionId)
-        .execute();
       await db
         .updateTable("submissions")
         .set({ updated_at: gradedAt })

@@ -61,7 +61,10 @@ export async function prepareLocalFleet(folder: string, demoPassword: string | n
     ...nodes.map(({ config }) => config.httpPort),
   ]);
 
-  const passwordFile = dataPathsOf(present(nodes[0], "the first node").config).demoPassword;
+  const { demoPassword: passwordFile, demoUnfinished } = dataPathsOf(
+    present(nodes[0], "the first node").config,
+  );
+  const hasDemo = () => existsSync(passwordFile) && !existsSync(demoUnfinished);
   const environment = { ...engineSettings(layout), LYCEUM_DEMO_PASSWORD: demoPassword ?? undefined };
   const starters = new Map<string, () => Promise<ChildServer>>([
     ["postgres", () => startPostgres(programs.postgres, layout)],
@@ -71,7 +74,7 @@ export async function prepareLocalFleet(folder: string, demoPassword: string | n
   ]);
   for (const node of nodes)
     starters.set(node.name, async () =>
-      startChildNode(node, environment, existsSync(passwordFile) ? "serve" : "start"),
+      startChildNode(node, environment, node.name === firstNode && !hasDemo() ? "start" : "serve"),
     );
 
   const servers = new Map<string, ChildServer>();
@@ -91,7 +94,7 @@ export async function prepareLocalFleet(folder: string, demoPassword: string | n
     start,
     async startAll(say) {
       for (const names of steps) {
-        const isCreating = names.includes(firstNode) && !existsSync(passwordFile);
+        const isCreating = names.includes(firstNode) && !hasDemo();
         say(`Starting ${names.join(", ")}${isCreating ? " and creating the demo school" : ""}…`);
         await Promise.all(names.map(start));
       }

@@ -62,7 +62,10 @@ export interface EngineChoice {
 /** The engine whose tests are being declared. */
 let declaring: TestEngine | null = null;
 
-/** Defines the tests of `define` once for each engine, as `title (sqlite)` and `title (postgres)`. */
+/**
+ * Defines the tests of `define` once for each engine, as `title (sqlite)` and `title (postgres)`.
+ * The runner finds the tier `postgres` by that name.
+ */
 export function eachEngine(
   title: string,
   define: (engine: TestEngine) => void,

@@ -105,14 +105,6 @@ export async function coursesTaughtBy(database: Database, personId: string): Pro
   return rows;
 }
 
-/**
- * Gives everyone in the demo school the same earlier start, so that they can have missed a due date. Must run in a
- * command's transaction.
- */
-export async function startDemoEnrolmentsAt(database: Database, since: number): Promise<void> {
-  await tablesOf<CoursesTables>(database).updateTable("enrolments").set({ since }).execute();
-}
-
 /** The names of these courses, by id. */
 export async function courseNames(
   database: Database,

@@ -1,4 +1,5 @@
 /** Lyceum's commands as real processes, and a client for the HTTP API. */
+
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -6,6 +7,7 @@ import { join } from "node:path";
 import { people } from "#app/demo/school.ts";
 import { bareEnvironment } from "#app/testing/environment.ts";
 import { eventually } from "#app/testing/two-processes.ts";
+import { untilDemoReady } from "#app/testing/until-demo-ready.ts";
 import { credentials } from "./engines.ts";
 
 const program = join(import.meta.dirname, "../../../../src/app/main.ts");
@@ -51,6 +53,7 @@ export async function startNode(cleanUp: AsyncDisposableStack, environment: Envi
     ...environment,
   });
   const { url } = JSON.parse(await node.lineWith('"listening"')).http as { url: string };
+  if (command === "start") await untilDemoReady(url);
   return { ...node, url };
 }
 
