@@ -7,23 +7,33 @@ on:
 permissions:
   contents: read
 concurrency:
-  group: ci-${{ github.ref }}
+  group: ci-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
   test:
+    name: ${{ matrix.part }}
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [check, fast, postgres, system, browser, simulator, bench, cluster-proofs, other-proofs]
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v6
         with:
+          # With the history, to see what changed.
+          fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
           # The oldest that the README promises. Lyceum brings its own.
           node-version: 20
           cache: npm
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.part }}
+        env:
+          # Nightly runs and releases have no base, so they run every sample.
+          CI_BASE: ${{ github.event.pull_request.base.sha || (github.ref_type == 'branch' && github.event.before) || 'none' }}
 
   start:
     name: Install and start a release

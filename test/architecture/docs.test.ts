@@ -79,7 +79,7 @@ test("scripts that are named can be run", () => {
     scripts: Record<string, string>;
   };
   assert.deepEqual(
-    wrongIn(/npm run ([a-z]+)/g, (script) => script in scripts),
+    wrongIn(/npm run ([a-z]+(?::[a-z]+)?)/g, (script) => script in scripts),
     [],
   );
 });

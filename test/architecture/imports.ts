@@ -1,6 +1,6 @@
 /** Reads who imports whom, for the tests of the server's and the web app's boundaries. */
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 
 export const root = resolve(import.meta.dirname, "../..");
@@ -20,7 +20,7 @@ export function filesUnder(folder: string): string[] {
 
 /** What a file imports: paths relative to the root, or names of packages. */
 export function importsOf(file: string): Import[] {
-  const text = readFileSync(join(root, file), "utf8");
+  const text = readFileSync(resolve(root, file), "utf8");
   const found = text.matchAll(/^(?:import|export)\b[^;]*?\bfrom\s+"([^"]+)"|\bimport[( ]"([^"]+)"/gms);
   return [...found].map((match) => {
     const specifier = match[1] ?? match[2] ?? "";
@@ -31,6 +31,25 @@ export function importsOf(file: string): Import[] {
         : specifier;
     return { from: file, to, line: match[0].split("\n")[0] ?? "" };
   });
+}
+
+const loadedByFile = new Map<string, readonly string[]>();
+
+/** These files, and all of our TypeScript files that they load, directly or not. Types don't count. */
+export function reachableFrom(files: readonly string[]): Set<string> {
+  const found = new Set(files);
+  for (const file of found) {
+    const loaded =
+      loadedByFile.get(file) ??
+      importsOf(file)
+        .filter(
+          ({ to, line }) => to.endsWith(".ts") && !/^\w+ type /.test(line) && existsSync(join(root, to)),
+        )
+        .map(({ to }) => to);
+    loadedByFile.set(file, loaded);
+    for (const each of loaded) found.add(each);
+  }
+  return found;
 }
 
 /** Fails if a table of who may use whom contains a cycle, and names it. */

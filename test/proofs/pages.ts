@@ -2,7 +2,7 @@
 import type { ProofOptions } from "./run.ts";
 import { runTestFile } from "./test-files/run-test-file.ts";
 
-/** `npm test` is the sample. */
+/** `npm run test:all` is the sample. */
 export const hasSample = false;
 
 export async function prove({ print }: ProofOptions): Promise<void> {

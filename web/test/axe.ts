@@ -8,8 +8,9 @@ const axe = readFileSync(new URL(import.meta.resolve("axe-core/axe.min.js")), "u
 /** What axe finds, as `rule: element`; run through the debugger, which the page's own policy on scripts allows. */
 export async function findings(page: Page): Promise<string[]> {
   if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(axe);
-  const results = await page.evaluate(() =>
-    (
+  // Only the findings leave the page. All of axe's results take longer to send than many pages take to check.
+  return page.evaluate(async () => {
+    const { violations } = await (
       globalThis as unknown as { axe: { run(context: object, options: object): Promise<AxeResults> } }
     ).axe.run(
       // React Aria keeps an announcement for some seconds, even when the button that it names is gone.
@@ -19,9 +20,7 @@ export async function findings(page: Page): Promise<string[]> {
         // What passes is not written down.
         resultTypes: ["violations"],
       },
-    ),
-  );
-  return results.violations.flatMap(({ id, nodes }) =>
-    nodes.map((node) => `${id}: ${node.html.slice(0, 160)}`),
-  );
+    );
+    return violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.html.slice(0, 160)}`));
+  });
 }

@@ -1,6 +1,6 @@
 /**
  * On every page, axe has no findings, text is drawn, at most one button is filled, and nothing fails in the console. In
- * `npm test`, the pages take turns in the two looks. `npm run prove -- pages` checks each in both.
+ * `npm run test:all`, the pages take turns in the two looks. `npm run prove -- pages` checks each in both.
  */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";

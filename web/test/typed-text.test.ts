@@ -2,7 +2,7 @@
  * Nothing that was typed is lost. Goes over every form and dialog of the app in a real browser: types into all fields, presses
  * Escape, loads the page again, opens the form again, and expects to find everything. Forms are found by pressing every
  * button, with commands refused on the way, so that a new form is covered without being listed here. That takes
- * minutes, so `npm test` visits a few pages and `npm run prove -- pages` all of them.
+ * minutes, so `npm run test:all` visits a few pages and `npm run prove -- pages` all of them.
  */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";

@@ -60,6 +60,9 @@ test("changes that do not fit are made later, none of them by halves", async (t)
   assert.equal(writer.position(1), 2);
 });
 
+// Node ignores this signal. But another test file may have loaded signal-exit, which ends the process if no one else listens.
+process.on("SIGXFSZ", () => {});
+
 /** Limits the size of this process's files. Beyond it, Linux refuses writes as if the disk were full. */
 function limitFiles(bytes: number | "unlimited"): boolean {
   return spawnSync("prlimit", ["--pid", String(process.pid), `--fsize=${bytes}:`]).status === 0;

@@ -1,4 +1,4 @@
-/** Bugs that only show on PostgreSQL, where `npm test` runs fewer tests than on SQLite. */
+/** Bugs that only show on PostgreSQL, where `npm run test:all` runs fewer tests than on SQLite. */
 import type { Mutant } from "./mutants.ts";
 
 const folder = "src/engines/store/postgres";

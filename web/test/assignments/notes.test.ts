@@ -1,5 +1,5 @@
 /**
- * Notes on submitted work, in a real browser. `npm run prove -- thorough` grades 30 papers, and `npm test` grades 4.
+ * Notes on submitted work, in a real browser. `npm run prove -- thorough` grades 30 papers, and `npm run test:all` grades 4.
  */
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";

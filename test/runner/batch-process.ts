@@ -1,46 +1,25 @@
-/**
- * Test files share processes. Loading Lyceum and warming up V8 takes seconds, which is more than most files need for
- * their tests. Each file is a suite, so its hooks only apply to its own tests.
- */
+/** What runs inside the process of a batch. Each file is a suite, so its hooks only apply to its own tests. */
 import { type AsyncHook, createHook } from "node:async_hooks";
-import { dirname } from "node:path";
-import { describe, mock } from "node:test";
+import { appendFileSync } from "node:fs";
+import { after, describe, mock } from "node:test";
 import { pathToFileURL } from "node:url";
+import { cpuSeconds } from "./cpu-time.ts";
 
-/** Smaller batches spend too much of their time on loading. */
-const filesMin = 24;
-/** Browser tests take seconds each, so they come in smaller batches. */
-const browserFilesMax = 12;
-
-/**
- * Splits sorted files into batches of neighbors, which load the same code. The slowest kind comes first. The others get
- * smaller toward the end, so that all processes finish at about the same time.
- */
-export function inBatches(files: readonly string[]): string[][] {
-  const inBrowser = (file: string) => /^web.test$/.test(dirname(file));
-  const others = files.filter((file) => !inBrowser(file));
-  return [
-    ...split(files.filter(inBrowser), () => browserFilesMax),
-    ...split(others, (left) => Math.max(filesMin, Math.ceil(left / 4))),
-  ];
+/** A line of a batch's log, written when a file has finished. The last line has no file, and counts the loading. */
+export interface FileCost {
+  readonly file: string | null;
+  readonly cpuSeconds: number;
 }
 
-function split(files: string[], sizeOf: (filesLeft: number) => number): string[][] {
-  const batches: string[][] = [];
-  while (files.length > 0) batches.push(files.splice(0, sizeOf(files.length)));
-  return batches;
-}
-
-/** The text of a test file that runs a batch. */
-export function programOf(batch: readonly string[]): string {
-  return `import { describeFiles } from ${JSON.stringify(import.meta.url)};
-await describeFiles(${JSON.stringify(batch)});`;
-}
+const lingerMsMax = 60_000;
 
 /** Declares a suite for each file, named after it. They run one after the other. */
-export async function describeFiles(files: readonly string[]): Promise<void> {
+export async function describeFiles(files: readonly string[], log: string): Promise<void> {
   // Its hook cleans up after the whole process, so it must not become part of the first suite that imports it.
   const trackers = await hooksEnabledBy(() => import("#engines/store/testing/postgres-cluster.ts"));
+  const note = (cost: FileCost) => appendFileSync(log, `${JSON.stringify(cost)}\n`);
+  let loadingSeconds = 0;
+  let countedSeconds = 0;
   const loads: Promise<unknown>[] = [];
   const load = async (file: string) => {
     // Files that load at the same time would declare their tests in each other's suites.
@@ -52,10 +31,28 @@ export async function describeFiles(files: readonly string[]): Promise<void> {
       const loaded = load(file);
       loads.push(loaded);
       await loaded;
+      after(() => {
+        const earlier = countedSeconds;
+        countedSeconds = cpuSeconds();
+        note({ file, cpuSeconds: countedSeconds - earlier });
+      });
       // Loading blocks the process, which would disturb running tests.
       await Promise.allSettled(loads);
-      if (files.length > 1 && file === files.at(-1)) stopTracking(trackers);
+      if (file !== files.at(-1)) return;
+      loadingSeconds = cpuSeconds();
+      countedSeconds = loadingSeconds;
+      if (files.length > 1) stopTracking(trackers);
     });
+  after(() => {
+    note({ file: null, cpuSeconds: loadingSeconds });
+    // A test that has timed out may have left a server or a loop behind, which would keep the run from ever ending.
+    setTimeout(() => {
+      console.error(
+        `The tests are over, but these are still open: ${process.getActiveResourcesInfo().join(", ")}`,
+      );
+      process.exit(1);
+    }, lingerMsMax).unref();
+  });
 }
 
 /** The async hooks that `work` turns on. Node's runner turns on its own when it's first used. */

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 
-const runner = join(import.meta.dirname, "run-tests.ts");
+const runner = join(import.meta.dirname, "run.ts");
 const good = `import { test } from "node:test"; test("good", () => {});`;
 
 let folder: string;
@@ -84,3 +84,14 @@ for (const { kind, mark, status } of [
     assert.equal(run.status, status, run.stdout);
     assert.equal(run.stdout.includes("is flaky"), status === 0);
   });
+
+test("a misspelled file or tier is refused, even next to a right one", () => {
+  for (const words of [
+    [join(folder, "good.test.ts"), "typo.test.ts"],
+    ["--tier", "fast", "--tier", "typo"],
+  ]) {
+    const { status, stderr } = spawnSync(process.execPath, [runner, ...words], { encoding: "utf8" });
+    assert.equal(status, 64);
+    assert.match(stderr, /typo/);
+  }
+});

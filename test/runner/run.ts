@@ -1,0 +1,150 @@
+/**
+ * Runs tests. The tiers are in `tiers.ts`.
+ *
+ *   npm test                             the fast tier
+ *   npm test FILE…                       all tests in these files or folders, whatever their tier
+ *   npm run test:all                     every tier
+ *   npm run test:all -- --tier browser   only this tier; can be repeated
+ *
+ * `--verbose` lists each test, and `--enforce-budget` fails if the fast tier costs far too much.
+ */
+import { parseArgs } from "node:util";
+import { serverForTests } from "#engines/store/testing/postgres-server.ts";
+import { findBrowser, noBrowser } from "../../web/test/browser.ts";
+import { root } from "../architecture/imports.ts";
+import { inBatches, runBatch } from "./batches.ts";
+import { Report, say } from "./report.ts";
+import {
+  fastBudgetCpuSeconds,
+  type Selection,
+  selectionsByTier,
+  testFiles,
+  tiers,
+  usesBrowser,
+  usesDemo,
+} from "./tiers.ts";
+
+/** If more files than this fail, it isn't bad luck. */
+const retriedFilesMax = 3;
+/** The same tests can cost this many times as much on a shared machine, so only more than that is an error. */
+const budgetTolerance = 1.4;
+
+const { values: flags, positionals: named } = readArguments();
+const chosenTiers = flags.tier ?? (flags.all ? tiers : ["fast"]);
+const isFastTier = named.length === 0 && chosenTiers.join() === "fast";
+/** Fast tests wait for the disk so often that a third process fits on two cores. Browsers and clusters need more room. */
+const processCount = isFastTier ? 3 : 2;
+
+process.chdir(root);
+const selections = named.length > 0 ? [namedSelection()] : tierSelections();
+const skipped = await withoutTheirBrowser(selections.flatMap(({ files }) => files));
+const batches = selections.flatMap((each) =>
+  inBatches({ ...each, files: each.files.filter((file) => !skipped.includes(file)) }),
+);
+const fileCount = batches.flatMap(({ files }) => files).length;
+const report = new Report({ fileCount, listsTests: flags.verbose ?? named.length > 0 });
+
+if (isFastTier) say("Running the fast tests. For all of them, use: npm run test:all");
+// A few named files start what they need themselves.
+const postgres = named.length === 0 ? await serverForTests() : null;
+if (postgres !== null) process.env.LYCEUM_TEST_DATABASE_URL = postgres.url;
+let demo = named.length === 0 ? null : Promise.resolve();
+const failed = await runBatches(batches);
+const isFlaky = mayRetry(failed) && (await runBatches([{ files: failed, postgres: "with" }])).length === 0;
+await postgres?.stop();
+
+const budgetUsed = report.end(isFastTier ? fastBudgetCpuSeconds : null) / fastBudgetCpuSeconds;
+if (failed.length > 0 && !isFlaky) process.exitCode = 1;
+if (isFlaky)
+  for (const file of failed) say(`⚠ ${file} is flaky: it failed, and passed the second time. Please fix it.`);
+if (isFastTier && budgetUsed > 1) {
+  const isError = flags["enforce-budget"] && budgetUsed > budgetTolerance;
+  say(
+    `${isError ? "✖" : "⚠"} The fast tests are over their budget. Unless this machine is slow, make the files above cheaper.`,
+  );
+  if (isError) process.exitCode = 1;
+}
+if (skipped.length > 0)
+  say(
+    `The browser tests were skipped (${skipped.length} of ${fileCount + skipped.length} files). ${noBrowser}`,
+  );
+
+function readArguments() {
+  try {
+    return parseArgs({
+      allowPositionals: true,
+      options: {
+        all: { type: "boolean" },
+        tier: { type: "string", multiple: true },
+        verbose: { type: "boolean" },
+        "enforce-budget": { type: "boolean" },
+      },
+    });
+  } catch {
+    return refuse("Usage: npm test -- [--tier NAME]… [--verbose] [--enforce-budget] [FILE…]");
+  }
+}
+
+function namedSelection(): Selection {
+  const files = named.flatMap((name) => {
+    const found = testFiles([name, `${name}/**/*.test.ts`]).filter((file) => file.endsWith(".test.ts"));
+    return found.length > 0 ? found : refuse(`There are no tests in ${name}.`);
+  });
+  return { files: [...new Set(files)].sort(), postgres: "with" };
+}
+
+function tierSelections(): Selection[] {
+  const byTier = selectionsByTier(testFiles());
+  return [...new Set(chosenTiers)].flatMap((name) => {
+    const tier = tiers.find((each) => each === name);
+    return tier === undefined
+      ? refuse(`There is no tier named ${name}. Choose from: ${tiers.join(", ")}`)
+      : byTier[tier];
+  });
+}
+
+function refuse(message: string): never {
+  console.error(message);
+  process.exit(64);
+}
+
+/** Returns the files that failed. */
+async function runBatches(waiting: readonly Selection[]): Promise<string[]> {
+  const queue = waiting.values();
+  const files: string[] = [];
+  const work = async () => {
+    for (const batch of queue) {
+      if (batch.files.some(usesDemo)) {
+        // Loads most of the program, so the other batches don't wait for it.
+        demo ??= import("#app/testing/demo-school.ts").then(({ demoSchoolForRun }) => demoSchoolForRun());
+        await demo;
+      }
+      const result = await runBatch(batch, report.listenTo(batch));
+      report.add(batch, result);
+      files.push(...result.failed, ...result.unfinished);
+    }
+  };
+  await Promise.all(Array.from({ length: processCount }, work));
+  return [...new Set(files)];
+}
+
+/**
+ * We can't control a browser's timing, so a few of its files may run a second time, and are then reported as flaky. No
+ * other test may: there, a rare failure can be a race in the product.
+ */
+function mayRetry(files: readonly string[]): boolean {
+  return (
+    files.length > 0 &&
+    files.length <= retriedFilesMax &&
+    files.every((file) => file.endsWith(".test.ts") && usesBrowser(file))
+  );
+}
+
+/** Files whose tests can't run here because they need a browser and there is none. */
+async function withoutTheirBrowser(files: readonly string[]): Promise<readonly string[]> {
+  const inBrowser = files.filter(usesBrowser);
+  if (inBrowser.length === 0) return [];
+  const browser = await findBrowser();
+  await browser?.close();
+  return browser === null ? inBrowser : [];
+}

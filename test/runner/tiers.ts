@@ -1,0 +1,86 @@
+/** Every test is in exactly one tier. `npm test` runs the fast one, and `npm run test:all` runs them all. */
+import { globSync, readFileSync } from "node:fs";
+import { posix, resolve } from "node:path";
+import { reachableFrom, root } from "../architecture/imports.ts";
+
+/** The slowest files come first, so that no process is left working alone at the end. */
+export const tiers = ["browser", "system", "fast", "postgres"] as const;
+export type Tier = (typeof tiers)[number];
+
+/**
+ * What the fast tier may cost on a slow two-core server, with every process that it starts. If it's over, make the most
+ * expensive files cheaper before you think of raising this.
+ */
+export const fastBudgetCpuSeconds = 1_200;
+
+/** The only browser test in the fast tier. */
+const journey = "web/test/journey.test.ts";
+
+/** Tests of whole programs: they start Lyceum's commands or several nodes, or kill a process again and again. */
+export const systemTests = [
+  "src/app/cluster/{cluster,commands,find-cluster,uploads}.test.ts",
+  "src/app/commands/{models,restore}.test.ts",
+  "src/app/demo/first-start.test.ts",
+  "src/app/encryption/encryption.test.ts",
+  "src/app/fleet/fleet.test.ts",
+  "src/app/heavy-reads/heavy-reader.test.ts",
+  "src/app/journeys/{journey-cli,journey-grpc,restored-copy}.test.ts",
+  "src/app/lifecycle/{read-only-program,serve,stopping}.test.ts",
+  "src/app/move/move.test.ts",
+  "src/app/open-embedder.test.ts",
+  "src/app/processes/processes.test.ts",
+  "src/app/telemetry/tracing.test.ts",
+  "src/engines/blobs/local/crash.test.ts",
+  "test/runner/run.test.ts",
+];
+
+/** Elsewhere, the fast tier leaves the PostgreSQL half of `eachEngine` to the tier `postgres`. */
+const fastOnBothEngines = "src/{engines/store,kernel}/**";
+
+/** Files, and which of their tests to run. */
+export interface Selection {
+  readonly files: readonly string[];
+  readonly postgres: "with" | "without" | "only";
+}
+
+/** Sorted, relative to the root, and with forward slashes. */
+export function testFiles(patterns = ["{src,test,eval,sim,nemesis,web}/**/*.test.ts"]): string[] {
+  return globSync(patterns, { cwd: root })
+    .map((file) => file.replaceAll("\\", "/"))
+    .sort();
+}
+
+/** Divides these files' tests among the tiers. A new file is fast unless it uses a browser. */
+export function selectionsByTier(files: readonly string[]): Record<Tier, readonly Selection[]> {
+  const {
+    browser = [],
+    system = [],
+    onDemo = [],
+    onBoth = [],
+    others = [],
+  } = Object.groupBy(files, (file) => {
+    if (systemTests.some((pattern) => posix.matchesGlob(file, pattern))) return "system";
+    if (usesBrowser(file) && file !== journey) return "browser";
+    if (usesDemo(file)) return "onDemo";
+    return posix.matchesGlob(file, fastOnBothEngines) ? "onBoth" : "others";
+  });
+  const withEngines = others.filter((file) => loads(file, "src/engines/store/testing/postgres-cluster.ts"));
+  return {
+    browser: [{ files: browser, postgres: "with" }],
+    system: [{ files: system, postgres: "with" }],
+    fast: [
+      { files: onDemo, postgres: "with" },
+      { files: onBoth, postgres: "with" },
+      { files: others, postgres: "without" },
+    ],
+    postgres: [{ files: withEngines, postgres: "only" }],
+  };
+}
+
+export const usesBrowser = (file: string) =>
+  /\b(launchBrowser|openDemo)\b/.test(readFileSync(resolve(root, file), "utf8"));
+export const usesDemo = (file: string) => loads(file, "src/app/testing/demo-school.ts");
+
+function loads(file: string, module: string): boolean {
+  return reachableFrom([file]).has(module);
+}
