@@ -11,7 +11,7 @@ export interface FileCost {
   readonly cpuSeconds: number;
 }
 
-const lingerMsMax = 60_000;
+const lingerMsMax = 300_000;
 
 /** Declares a suite for each file, named after it. They run one after the other. */
 export async function describeFiles(files: readonly string[], log: string): Promise<void> {

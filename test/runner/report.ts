@@ -109,7 +109,9 @@ function reportFailure(
   if ("failureType" in error && error.failureType === "subtestsFailed") return;
   const title = parents === "" ? name : `${name}\n  in ${parents}`;
   outcome.failures.push(title);
-  say(`\n✖ ${title}\n${inspect(error.cause instanceof Error ? error.cause : error).replaceAll(/^/gm, "    ")}\n`);
+  say(
+    `\n✖ ${title}\n${inspect(error.cause instanceof Error ? error.cause : error).replaceAll(/^/gm, "    ")}\n`,
+  );
 }
 
 const sum = (numbers: readonly number[]) => numbers.reduce((total, each) => total + each, 0);

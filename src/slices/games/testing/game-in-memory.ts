@@ -1,5 +1,6 @@
 /** A live game without a store, for tests of its state machine. */
 import type { Member } from "#kernel/declare/room.ts";
+import { RoomDriver } from "#kernel/rooms/testing/room-driver.ts";
 import { ItemContent } from "#slices/items/api.ts";
 import { numberQuestion } from "../fixtures.ts";
 import type { GameHead } from "../game/games.ts";
@@ -9,7 +10,6 @@ import type { Profile } from "../live/state.ts";
 import { personalView, view } from "../live/views.ts";
 import { itemQuestion, type Question } from "../rules/questions.ts";
 import { GameSettings } from "../schema.ts";
-import { RoomDriver } from "#kernel/rooms/testing/room-driver.ts";
 
 /** Its answer is 7, and it's open for 40 seconds by default. */
 export const seven = itemQuestion(ItemContent.parse(numberQuestion(7)), 1);
