@@ -7,8 +7,10 @@ import { type Demo, openDemo } from "./demo.ts";
 import { openSettled } from "./settled.ts";
 
 let demo: Demo;
+let allPages: Awaited<ReturnType<typeof pagesOf>>;
 before(async () => {
   demo = await openDemo();
+  allPages = await pagesOf(demo);
 });
 after(() => demo?.close());
 
@@ -35,7 +37,7 @@ const noteReads = `{
 
 for (const [name, secondRound] of Object.entries(secondRounds))
   test(`${name} asks for its data and code before the app runs`, async () => {
-    const { who, path } = (await pagesOf(demo)).find((each) => each.name === name) ?? assert.fail(name);
+    const { who, path } = allPages.find((each) => each.name === name) ?? assert.fail(name);
     await using context = await demo.profileOf(who);
     const page = await context.newPage();
     await page.addInitScript(noteReads);
