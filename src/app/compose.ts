@@ -152,6 +152,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       log,
     });
     opened.push(() => store.close());
+    store.cluster?.setStarting(true);
     await untilSchoolIsHere(store, membership !== null, log);
     opened.push(watchForDeparture(store, clock, left.resolve));
     const { cluster } = store;
@@ -384,6 +385,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
         return { http: address, grpc };
       },
       start() {
+        cluster?.setStarting(false);
         if (needs.background) kernel.start();
         else if (needs.searchAndModels) kernel.startLocalWork();
         fleet?.start({ port: httpPort, load });

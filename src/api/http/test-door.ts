@@ -153,6 +153,7 @@ function amongSisters(kernel: Kernel, sisters: readonly string[]): Kernel {
     updateMember: refuse,
     removeMember: refuse,
     transferLeadership: refuse,
+    setStarting: () => {},
     onLeadership: () => () => undefined,
   };
   return { ...kernel, store: { ...kernel.store, cluster } };

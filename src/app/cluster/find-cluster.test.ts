@@ -53,7 +53,9 @@ function start(number: number, config = configOf(number)) {
     log: (_level, _message, facts) => waiting.resolve(String(facts?.reason)),
   });
   const started = found.then(async () => {
-    running.set(number, await openNode({ config, log: () => {}, webRoot: null }));
+    const node = await openNode({ config, log: () => {}, webRoot: null });
+    node.start();
+    running.set(number, node);
   });
   return { waiting: waiting.promise, started };
 }

@@ -141,6 +141,7 @@ export class SharedGroup {
         this.#change(`remove ${removed}`);
         this.removed.add(removed);
       },
+      setStarting: () => {},
       transferLeadership: async (to) => {
         const next = to ?? this.#ids.find((each) => each !== id) ?? id;
         this.changes.push(`transfer ${next}`);

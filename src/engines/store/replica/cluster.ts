@@ -57,6 +57,11 @@ export interface Cluster {
   removeMember(id: NodeId): Promise<void>;
   /** Resolves when `to` leads, or any other voter if `to` is null. */
   transferLeadership(to: NodeId | null): Promise<void>;
+  /**
+   * A node that is still loading its code can pause for longer than an election timeout. Until it has started, it isn't
+   * made a voter or asked to lead: in a cluster of two, its pause would cost the leader its quorum.
+   */
+  setStarting(isStarting: boolean): void;
   /** Calls `listener` whenever this node starts or stops leading (`isLeader`), or learns of another leader. */
   onLeadership(
     listener: (now: { readonly isLeader: boolean; readonly leaderId: NodeId | null }) => void,

@@ -43,10 +43,11 @@ export class GroupCluster implements Cluster {
   readonly #options: GroupClusterOptions;
   readonly #behind = new Behind();
   #isKeeping = false;
+  #isStarting = false;
 
   constructor(options: GroupClusterOptions) {
     this.#options = options;
-    options.peers?.answer(positionQuestion, async () => options.position());
+    options.peers?.answer(positionQuestion, async () => (this.#isStarting ? null : options.position()));
   }
 
   view(): ClusterView {
@@ -121,6 +122,10 @@ export class GroupCluster implements Cluster {
     }
   }
 
+  setStarting(isStarting: boolean): void {
+    this.#isStarting = isStarting;
+  }
+
   onLeadership(listener: (now: Leadership) => void): () => void {
     return this.#options.group.onLeadership(listener);
   }
@@ -144,7 +149,7 @@ export class GroupCluster implements Cluster {
       .then(settled, settled);
   }
 
-  /** Whether a node has applied nearly everything that is committed. One that does not answer has not. */
+  /** Whether a node has applied nearly everything that is committed. False if it is starting or silent. */
   async #isNear(id: NodeId): Promise<boolean> {
     const { group, peers, unappliedMax } = this.#options;
     const { commitIndex } = group;

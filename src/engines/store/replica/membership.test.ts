@@ -57,6 +57,21 @@ test("a newcomer learns the log, becomes a voter by itself, and its vote counts"
   assert.deepEqual((await next.store.read(noteIds)).value, ["a", "b"]);
 });
 
+test("a newcomer gets no vote while it is still starting", async (t) => {
+  const cluster = await TestCluster.of(1, t);
+  const first = await cluster.leading();
+  const newcomer = await cluster.start("n2");
+  newcomer.store.cluster?.setStarting(true);
+  await cluster.during(
+    first.store.cluster?.addMember({ id: "n2", about: aboutOf("n2") }) ?? Promise.reject(),
+  );
+  await cluster.during(newcomer.migrated);
+  await cluster.pass(3_000);
+  assert.equal(roleAt(first, "n2"), "learner");
+  newcomer.store.cluster?.setStarting(false);
+  await cluster.until(() => roleAt(first, "n2") === "voter", "the newcomer's vote");
+});
+
 test("a newcomer gets a vote, and leadership, only once it has applied nearly all of its log", async (t) => {
   // One entry at a time, so that applying the log takes much longer than storing it.
   const cluster = await TestCluster.of(1, t, { applyBatchMax: 1, unappliedMax: 10 });
