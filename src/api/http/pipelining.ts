@@ -2,6 +2,7 @@
  * A client can send requests without waiting for answers. Node would start them all, so one connection that never reads
  * could keep thousands of files open, each with its buffers. Here, they take turns.
  */
+import { AsyncResource } from "node:async_hooks";
 import type { Socket } from "node:net";
 import type { FastifyInstance } from "fastify";
 
@@ -16,9 +17,11 @@ export function takeRequestsInTurn(app: FastifyInstance): void {
     const count = (waiting.get(socket) ?? 0) + 1;
     waiting.set(socket, count);
     if (count > waitingMax) socket.destroy();
+    // The event comes from the request before, whose trace this one must not continue.
+    const start = AsyncResource.bind(done);
     response.once("socket", () => {
       waiting.set(socket, (waiting.get(socket) ?? 1) - 1);
-      done();
+      start();
     });
   });
 }
