@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtemp, rename, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, before, type TestContext, test } from "node:test";
+import { afterEach, beforeEach, type TestContext, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { OutputOf } from "../client-types.ts";
 import { schoolClient } from "../cluster/school-client.ts";
@@ -17,16 +17,16 @@ const password = "seven quiet otters";
 const limit = { timeout: 400_000 };
 let folder: string;
 
-before(async () => {
+beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), "lyceum-first-start-"));
 });
-after(() => rm(folder, { recursive: true, force: true, maxRetries: 5 }));
+afterEach(() => rm(folder, { recursive: true, force: true, maxRetries: 5 }));
 
-/** Each size has its own data folder. Resolves once the port is open and the admin has signed in. */
+/** Resolves once the port is open and the admin has signed in. */
 async function launch(t: TestContext, command: "start" | "serve", size: "small" | "full") {
   const flags = [
     "--data",
-    join(folder, size),
+    join(folder, "data"),
     "--web-root",
     import.meta.dirname,
     "--http-port=0",
@@ -59,10 +59,10 @@ async function launch(t: TestContext, command: "start" | "serve", size: "small" 
     ask,
     courses,
     untilCourse: (wanted: string) => until(async () => (await courses()).find(({ code }) => code === wanted)),
-    async stop(signal: NodeJS.Signals) {
+    async stop(signal: NodeJS.Signals, { hasErrors = false } = {}) {
       child.kill(signal);
       const [status] = await ended;
-      assert.doesNotMatch(output, /"level":"error"/);
+      assert.equal(output.includes('"level":"error"'), hasErrors, output);
       return status as number | null;
     },
   };
@@ -109,3 +109,18 @@ test(
     assert.equal(await school.stop("SIGINT"), 0);
   },
 );
+
+test("courses that failed because the disk did are added at the next start", limit, async (t) => {
+  const [blobs, aside] = [join(folder, "data/blobs"), join(folder, "aside")];
+  const first = await launch(t, "start", "small");
+  await rename(blobs, aside);
+  await writeFile(blobs, "");
+  await assert.rejects(untilDemoReady(first.url), /409/);
+  await first.stop("SIGKILL", { hasErrors: true });
+  await rm(blobs);
+  await rename(aside, blobs);
+
+  const second = await launch(t, "start", "small");
+  await untilDemoReady(second.url);
+  assert.equal(await second.stop("SIGINT"), 0);
+});

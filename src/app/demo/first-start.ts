@@ -13,7 +13,7 @@ import { type Config, ConfigError } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
 import { DemoCaller } from "./demo-caller.ts";
 import { schoolName } from "./school.ts";
-import { readSchool, seedCourses, seedPeople, setUpSchool } from "./seed.ts";
+import { forgetFailures, readSchool, seedCourses, seedPeople, setUpSchool } from "./seed.ts";
 
 interface DemoStart {
   readonly node: Pick<Node, "kernel" | "closing">;
@@ -73,6 +73,7 @@ export async function resumeDemo(start: DemoStart): Promise<UnfinishedDemo | nul
     if (school.name !== schoolName) return null;
     await seedPeople(caller, config.demoSize);
   }
+  await forgetFailures(caller);
   return {
     finish: () =>
       finish(start, caller).catch((err: unknown) => {
@@ -83,19 +84,24 @@ export async function resumeDemo(start: DemoStart): Promise<UnfinishedDemo | nul
 }
 
 async function finish({ config, log, say }: DemoStart, caller: DemoCaller): Promise<void> {
+  // A refusal means that someone has changed the school. Anything else, such as a full disk, may pass.
+  let isWorthRetrying = false;
   await seedCourses(caller, {
     onStart: (title) => say(`  Adding ${title}…`),
     onFailure(title, err) {
       say(`  Couldn't finish ${title}. ${err instanceof Refusal ? err.message : "The log has the reason."}`);
-      if (!(err instanceof Refusal)) log("error", "couldn't add a course of the demo school", { err });
+      if (err instanceof Refusal) return;
+      isWorthRetrying = true;
+      log("error", "couldn't add a course of the demo school", { err });
     },
   });
+  if (isWorthRetrying) return say("  The demo school isn't complete. The next start will try again.");
   await rm(dataPathsOf(config).demoUnfinished, { force: true });
   const isComplete = (await readSchool(caller)).missingDemoCourses.length === 0;
   say(
     isComplete
       ? "  The demo school is complete."
-      : "  The rest of the demo school is ready. To get all of it, start over.",
+      : "  The demo school isn't complete. To get all of it, start over.",
   );
 }
 

@@ -47,12 +47,19 @@ export async function seedPeople(caller: DemoCaller, size: Config["demoSize"]): 
   const planned = size === "full" ? [...courses, historyCourse] : courses;
   await caller.kernel.store.write(async ({ database }) => {
     await markAsDemo(database, shownIds);
-    await setMissingDemoCourses(
-      database,
-      planned.map(({ title }) => ({ title, hasFailed: false })),
-    );
+    await setMissingDemoCourses(database, asPending(planned));
   });
 }
+
+/** Gives the courses that failed another try. */
+export async function forgetFailures(caller: DemoCaller): Promise<void> {
+  const { missingDemoCourses: missing } = await readSchool(caller);
+  if (missing.some(({ hasFailed }) => hasFailed))
+    await caller.kernel.store.write(({ database }) => setMissingDemoCourses(database, asPending(missing)));
+}
+
+const asPending = (some: readonly { readonly title: string }[]) =>
+  some.map(({ title }) => ({ title, hasFailed: false }));
 
 /** The next term has a course that is still a draft. */
 async function seedTerms(caller: DemoCaller): Promise<void> {
@@ -74,12 +81,12 @@ interface SeedingReports {
 
 /**
  * Adds the missing courses. People may be using the school, and can get in the way by deleting a course or changing a
- * password. That course then stays as it is for good, and the others are still added. Without `reports`, it throws.
+ * password. That course then stays as it is, and the others are still added. Without `reports`, it throws.
  */
 export async function seedCourses(caller: DemoCaller, reports?: SeedingReports): Promise<void> {
   const { kernel, signal } = caller;
   let missing = (await readSchool(caller)).missingDemoCourses;
-  const pending = missing.filter(({ hasFailed }) => !hasFailed);
+  const pending = missing;
   for (const [at, { title }] of pending.entries()) {
     reports?.onStart(title);
     missing = missing.filter((each) => each.title !== title);
