@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import { mergeInSlice } from "#kernel/testing/merge-in-slice.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { gradesSlice } from "#slices/grades/slice.ts";
@@ -12,6 +13,7 @@ import { addSamplePackage, sampleManifest, samplePart, valuesOf } from "./fixtur
 import { readManifest } from "./package/read-manifest.ts";
 import type { ScormPackage } from "./schema.ts";
 import { scormSlice } from "./slice.ts";
+import type { ScormTables } from "./tables.ts";
 
 test("both versions report a status and a score, each in its own way", () => {
   const progress = (values: Record<string, string>, passingScore: number | null = null) =>
@@ -80,7 +82,13 @@ eachCourse("SCORM packages", [observersSlice, materialsSlice, gradesSlice, scorm
     assert.equal((await as<ScormPackage>("student", "getScormPackage")).points, null);
 
     await save({ "core.lesson_status": "passed", "core.score.raw": "85" });
+    const finishedAt = school.clock.now();
+    school.clock.advance(60_000);
     await save({ "core.lesson_status": "failed", "core.score.raw": "20" });
+    const attempt = await school.kernel.store.read((database) =>
+      tablesOf<ScormTables>(database).selectFrom("scorm_attempts").select("finished_at").executeTakeFirst(),
+    );
+    assert.equal(attempt.value?.finished_at, finishedAt, "a later visit doesn't move the date of the grade");
     assert.partialDeepStrictEqual(await as("student", "getScormPackage"), {
       points: 8.5,
       parts: [{ status: "passed", percent: 85 }],
