@@ -32,8 +32,8 @@ jobs:
           cache: npm
       - run: .ci/run ${{ matrix.part }}
         env:
-          # Nightly runs and releases have no base, so they run every sample.
-          CI_BASE: ${{ github.event.pull_request.base.sha || (github.ref_type == 'branch' && github.event.before) || 'none' }}
+          # Only pull requests skip samples. On main, the commit before may have failed them.
+          CI_BASE: ${{ github.event.pull_request.base.sha || 'none' }}
 
   start:
     name: Install and start a release

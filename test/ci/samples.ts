@@ -8,7 +8,12 @@ const storage = [
 ];
 const proofCode = ["{test/proofs,nemesis,bench}/**"];
 /** What every running node consists of. */
-const platform = [...storage, ...proofCode, "src/{kernel,api,app}/**"];
+const platform = [
+  ...storage,
+  ...proofCode,
+  "src/{kernel,api,app}/**",
+  "src/slices/{access,identity,courses}/**",
+];
 const everyOperation = [...proofCode, "{src,proto}/**", "test/all-slices/**"];
 const tutor = [
   ...platform,
@@ -25,12 +30,12 @@ export const coveredBy = {
   "bad-files": [...platform, "src/engines/**", "src/slices/{materials,search}/**"],
   blobs: [...storage, ...proofCode],
   blocking: everyOperation,
-  cluster: [...platform, "src/slices/{cluster,identity,courses,materials,assignments}/**"],
+  cluster: [...platform, "src/slices/{cluster,materials,assignments}/**"],
   decks: [...platform, "src/slices/decks/**"],
   documents: [...platform, "docs/operate/**", "deploy/**"],
   erase: everyOperation,
   fuzz: everyOperation,
-  games: [...platform, "src/slices/{games,items}/**"],
+  games: [...platform, "src/slices/{games,items,quizzes}/**"],
   injection: tutor,
   "journey-model": [...tutor, "web/**"],
   "live-reads": everyOperation,

@@ -49,7 +49,8 @@ export class Report {
       if (type !== "test:pass" && type !== "test:fail") return;
       const parents = names.slice(0, data.nesting).join(" › ");
       if (type === "test:fail") reportFailure(outcome, data, parents);
-      else if (data.nesting > 0 && data.details.type !== "suite") outcome[data.skip ? "skipped" : "passed"]++;
+      else if (data.nesting > 0 && data.details.type !== "suite")
+        outcome[data.skip || data.todo ? "skipped" : "passed"]++;
       if (type === "test:pass" && this.#listsTests)
         say(
           `${"  ".repeat(data.nesting)}${data.skip ? "-" : "✔"} ${data.name} (${Math.round(data.details.duration_ms)} ms)`,
@@ -89,11 +90,15 @@ export class Report {
     return total;
   }
 
+  get passed(): number {
+    return sum([...this.#outcomes.values()].map(({ passed }) => passed));
+  }
+
   #counts(): string {
     const count = (of: (outcome: Outcome) => number) => sum([...this.#outcomes.values()].map(of));
     const skipped = count((each) => each.skipped);
     return [
-      `${count((each) => each.passed)} passed`,
+      `${this.passed} passed`,
       `${count((each) => each.failures.length)} failed`,
       ...(skipped > 0 ? [`${skipped} skipped`] : []),
     ].join(", ");

@@ -55,16 +55,18 @@ for (const { name, text, says } of cases)
     if (says !== null) assert.match(stdout, says);
   });
 
-test("without a browser the run passes, and one line says what was skipped and what to install", async () => {
+test("without a browser, one line says what was skipped and what to install, and only CI fails", async () => {
   const file = join(folder, "page.test.ts");
   await writeFile(file, `${good} // launchBrowser`);
   const { NODE_TEST_CONTEXT: _ours, ...env } = process.env;
-  const { status, stdout } = spawnSync(process.execPath, [runner, join(folder, "good.test.ts"), file], {
-    env: { ...env, LYCEUM_TEST_BROWSER: join(folder, "no-browser") },
-    encoding: "utf8",
-  });
-  assert.equal(status, 0, stdout);
-  assert.match(stdout, /^The browser tests were skipped \(1 of 2 files\)\. .*Install one/m);
+  for (const [expected, CI] of ["", "true"].entries()) {
+    const { status, stdout } = spawnSync(process.execPath, [runner, join(folder, "good.test.ts"), file], {
+      env: { ...env, CI, LYCEUM_TEST_BROWSER: join(folder, "no-browser") },
+      encoding: "utf8",
+    });
+    assert.equal(status, expected, stdout);
+    assert.match(stdout, /^The browser tests were skipped \(1 of 2 files\)\. .*Install one/m);
+  }
 });
 
 for (const { kind, mark, status } of [

@@ -64,6 +64,8 @@ if (isFastTier && budgetUsed > 1) {
   );
   if (isError) process.exitCode = 1;
 }
+// A newcomer without a browser can still run the rest, but CI must not pass that way.
+if (report.passed === 0 || (skipped.length > 0 && process.env.CI)) process.exitCode = 1;
 if (skipped.length > 0)
   say(
     `The browser tests were skipped (${skipped.length} of ${fileCount + skipped.length} files). ${noBrowser}`,
