@@ -11,6 +11,9 @@ export class FinalFailure extends Error {
   override readonly name = "FinalFailure";
 }
 
+/** Thrown by a job that waits for other work. It's tried again as after any failure, but that isn't worth a warning. */
+export class NotYet extends Error {}
+
 /** Jobs only wait for other jobs in their own lane. */
 export interface Lane {
   readonly name: string;

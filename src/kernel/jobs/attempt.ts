@@ -6,7 +6,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { bucketsFor, histogram } from "#engines/telemetry/measurements.ts";
 import { startTrace } from "#engines/telemetry/spans.ts";
 import { passes } from "../cluster/failover.ts";
-import { type AnyNodeRun, FinalFailure, type Job, type JobRun } from "../declare/job.ts";
+import { type AnyNodeRun, FinalFailure, type Job, type JobRun, NotYet } from "../declare/job.ts";
 import type { Log } from "../declare/log.ts";
 import type { Services } from "../declare/services.ts";
 import { type StepParts, stepsOf } from "../declare/step.ts";
@@ -118,7 +118,8 @@ export class Attempt {
     }
     this.#outcome = "failed";
     const isFinal = attempt >= job.attemptsMax || err instanceof FinalFailure;
-    this.#options.log(isFinal ? "error" : "warn", "a job failed", { jobId, job: job.name, attempt, err });
+    if (isFinal || !(err instanceof NotYet))
+      this.#options.log(isFinal ? "error" : "warn", "a job failed", { jobId, job: job.name, attempt, err });
     return this.#deliver({
       kind: "fail",
       lease,

@@ -8,7 +8,7 @@ import { NoDiskSpace } from "#engines/errors.ts";
 import { type Migration, type Store, tablesOf } from "#engines/store/port.ts";
 import { eachEngine, type TestEngine } from "#engines/store/testing/each-engine.ts";
 import { eventType } from "../declare/event.ts";
-import { type EnqueueOptions, type Job, type JobRun, jobFor, lanes } from "../declare/job.ts";
+import { type EnqueueOptions, type Job, type JobRun, jobFor, lanes, NotYet } from "../declare/job.ts";
 import type { Services } from "../declare/services.ts";
 import { readEvents } from "../events/event-log.ts";
 import { jobQueuesMigration } from "../events/event-log-tables.ts";
@@ -401,6 +401,18 @@ eachEngine("jobs", (engine) => {
     clock.advance(5_000);
     await worker.settle();
     assert.deepEqual(await results(), [2]);
+  });
+
+  test("a job that waits for other work is only logged once it gives up", async (t) => {
+    const { clock, logged, runner, enqueue } = await setUp(t, engine);
+    await enqueue(1);
+    const worker = runner(doubling(() => Promise.reject(new NotYet())));
+    for (const attempt of [1, 2, 3]) {
+      assert.deepEqual(logged, []);
+      await worker.settle();
+      clock.advance(retryDelayMs(attempt));
+    }
+    assert.deepEqual(logged, ["a job failed"]);
   });
 
   test("failures are tried again later and later, then parked with the reason; retried, it can succeed", async (t) => {

@@ -1,4 +1,5 @@
 /** The text of chosen things, for jobs that write questions or slides from it. */
+import { NotYet } from "#kernel/declare/job.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import { readableOf, type Search, versionsOf } from "./access.ts";
 
@@ -6,7 +7,7 @@ import { readableOf, type Search, versionsOf } from "./access.ts";
 const passagesMax = 3_000;
 
 /** This node's index is behind. Try again in a moment. */
-export class StillReading extends Error {
+export class StillReading extends NotYet {
   override readonly name = "StillReading";
   override readonly message = "A file is still being read.";
 }
