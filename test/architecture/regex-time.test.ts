@@ -82,8 +82,7 @@ function slowTextFor(expression: RegExp): string | null {
     const text = `${before}${piece.repeat(length / piece.length)}\u0001`;
     const began = process.threadCpuUsage();
     text.replace(expression, "");
-    const { user, system } = process.threadCpuUsage(began);
-    return (user + system) / 1_000;
+    return cpuMsSince(began);
   };
   const attacks = attacksOn(expression);
   // Each time limit starts a thread, so all short texts share one. Those that it cuts off remain suspects.
@@ -102,17 +101,24 @@ function slowTextFor(expression: RegExp): string | null {
   return slow === undefined ? null : JSON.stringify(`${slow.before}${slow.piece.repeat(3)}…`);
 }
 
+function cpuMsSince(began: NodeJS.CpuUsage): number {
+  const { user, system } = process.threadCpuUsage(began);
+  return (user + system) / 1_000;
+}
+
 const context = createContext({ work: null });
 const doWork = new Script("work()");
 
 /** The result of `work`, or null if it had to be stopped. */
-function withinLimit<Result>(work: () => Result): Result | null {
+function withinLimit<Result>(work: () => Result, timeout = 2 * slowMs): Result | null {
+  const began = process.threadCpuUsage();
   context.work = work;
   try {
-    return doWork.runInContext(context, { timeout: 2 * slowMs });
+    return doWork.runInContext(context, { timeout });
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== "ERR_SCRIPT_EXECUTION_TIMEOUT") throw error;
-    return null;
+    // The limit goes by the clock, and on a busy machine the work may hardly have run.
+    return cpuMsSince(began) > slowMs ? null : withinLimit(work, 2 * timeout);
   }
 }
 
