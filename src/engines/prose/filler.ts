@@ -1,4 +1,4 @@
-/** Objectives and exercises sound just like students' questions, so they match best, and explain nothing. */
+/** What isn't content. Objectives, exercises, captions and teasers sound just like students' questions, and explain nothing. */
 import type { Part } from "./parts.ts";
 
 const goalsHeading = /^[\d. ]{0,9}(?:(?:learning )?objectives|learning (?:goals|outcomes))$/i;
@@ -9,20 +9,37 @@ const setsTask =
   /^(?:(?:given|using|then|next|in) ?[^.]{0,120}, )?(?:(?:write|implement|complete|improve|modify|update|rewrite|edit|fix|run) (?:an?|the|this|two) (?:\S{1,20} ){0,2}(?:program|functions?|class|code|script|essay)\b|(?:create|define) an? (?:\S{1,20} ){0,2}(?:program|function|class)(?:,| that| called| named))|^given [^.]{1,120}, (?:print|write|find|create|calculate) |\b(?:your task|(?:the|your) (?:program|output|answer) should)\b/i;
 const pointsElsewhere =
   /\b(?:the following questions?|questions? below)\b|^(?:in )?this (?:chapter|section|lecture|unit)\b|^(?:consider|given) the (?:following|code|example)|^(?:for each|which) of the following|^(?:please )?refer to\b/i;
+const credit =
+  /(?:^|\()(?:(?:photo|image) )?(?:credits?|sources?)(?: \S{1,12})?: |©|\bCC[ -]BY\b|\ball rights reserved\b/i;
+const teaser =
+  /\b(?:view|visit|watch|read|see|explore|check out|listen to) this (?:\S{1,20} ){0,3}(?:website|site|video|clip|link|animation|article|page)\b|\bclick here\b/i;
+/** "Figure 3.2 A cell" names a figure. "Figure 3.2 shows a cell" is a sentence about it. */
+const caption =
+  /^(?:Figure|Fig\.|Figura|Abbildung|Abb\.|Table|Tabla|Tabelle|Tableau) ?(?:\d[\d.-]{0,8}:?|:) \P{Ll}/u;
 
-/** The parts of a passage that are only quoted if there is nothing else. */
+/** The captions of figures and tables. They belong with their figure, but answer nothing alone. */
+export function captionsIn(parts: readonly Part[]): Part[] {
+  const blocks = [...Map.groupBy(parts, ({ block }) => block).values()];
+  return blocks
+    .filter((block) => block[0]?.kind === "sentence" && caption.test(block.map(({ text }) => text).join(" ")))
+    .flat()
+    .filter(({ text }) => !credit.test(text));
+}
+
+/** The parts of a passage that are never an answer. */
 export function fillerIn(parts: readonly Part[], heading: string): Set<Part> {
   if ([goalsHeading, fillerHeading].some((each) => each.test(lastOf(heading)))) return new Set(parts);
   const filler = parts.filter(
     ({ kind, text, markdown, block }, at) =>
       kind !== "code" &&
       (pointsElsewhere.test(text) ||
+        (kind !== "figure" && (credit.test(text) || teaser.test(text))) ||
         // A question in the middle of a paragraph is answered right away.
         (text.endsWith("?") && (kind === "item" || parts[at + 1]?.block !== block)) ||
         // Code from a table cell has lost its line breaks.
         markdown.includes("```")),
   );
-  filler.push(...announcedGoals(parts));
+  filler.push(...announcedGoals(parts), ...captionsIn(parts));
   const task = parts.findIndex(({ kind, text }) => kind !== "code" && setsTask.test(text));
   if (task >= 0) {
     // A few sentences before a task set its scene, unless they introduce a term.
