@@ -8,12 +8,10 @@ import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { present } from "#base/assert.ts";
 import { launchBrowser } from "../web/test/browser.ts";
-import { median, milliseconds } from "./cluster/figures.ts";
 import { type RunningSchool, startSchool } from "./pages/school.ts";
-import { type Visit, visitsOf } from "./pages/visits.ts";
+import { inTurns, timeText, warmUps } from "./pages/turns.ts";
+import { visitsOf } from "./pages/visits.ts";
 
-/** Browsers keep compiled code from the third visit on. */
-const warmUps = 3;
 const restMs = 70_000;
 
 export async function bench(options: {
@@ -52,20 +50,6 @@ export async function bench(options: {
   }
   await browser.close();
   await printMemory("after a restart and these visits", schools);
-}
-
-/** The times of each visit. They take turns at going first. */
-async function inTurns(visits: readonly Visit[], rounds: number): Promise<number[][]> {
-  const sides = visits.map((visit) => ({ visit, times: [] as number[] }));
-  for (let round = 0; round < rounds; round++)
-    for (const { visit, times } of round % 2 === 0 ? sides : sides.toReversed()) times.push(await visit());
-  return sides.map(({ times }) => times);
-}
-
-function timeText([ours = [], theirs]: readonly number[][]): string {
-  if (theirs === undefined) return milliseconds(median(ours));
-  const ratio = median(ours.map((ms, round) => ms / present(theirs[round], "its pair")));
-  return `${milliseconds(median(ours))} against ${milliseconds(median(theirs))}, median ratio ${ratio.toFixed(2)}`;
 }
 
 function memoryText(school: RunningSchool): string {

@@ -7,13 +7,22 @@ import { chunks } from "./chunks.ts";
 import { playBuild } from "./play-build.ts";
 import { reloadIfIncomplete } from "./reload-if-incomplete.ts";
 import { serviceWorkerBuild } from "./service-worker-build.ts";
+import { spokenLocales } from "./spoken-locales.ts";
 import { translationsBuild } from "./translations-build.ts";
 
 const root = fileURLToPath(new URL(".", import.meta.url));
 
 export default defineConfig({
   root,
-  plugins: [react(), chunks(), reloadIfIncomplete(), translationsBuild(), playBuild(), serviceWorkerBuild()],
+  plugins: [
+    react(),
+    chunks(),
+    spokenLocales(),
+    reloadIfIncomplete(),
+    translationsBuild(),
+    playBuild(),
+    serviceWorkerBuild(),
+  ],
   build: {
     outDir: "dist",
     emptyOutDir: true,

@@ -19,7 +19,11 @@ const stopwatch = `window.contentAt = new Promise((done) => {
 })`;
 
 /** The visits by the name of their page. */
-export async function visitsOf(browser: Browser, url: string): Promise<ReadonlyMap<string, Visit>> {
+export async function visitsOf(
+  browser: Browser,
+  url: string,
+  visit = visitInSameTab,
+): Promise<ReadonlyMap<string, Visit>> {
   const student = await signIn(browser, url, "mira");
   const instructor = await signIn(browser, url, "ines");
   const find = async (read: string, field: string, value: string) => {
@@ -42,17 +46,24 @@ export async function visitsOf(browser: Browser, url: string): Promise<ReadonlyM
 }
 
 async function signIn(browser: Browser, url: string, who: PersonKey): Promise<Page> {
-  const page = await browser.newPage({ baseURL: url, serviceWorkers: "block" });
+  const context = await browser.newContext({ baseURL: url, serviceWorkers: "block" });
+  const page = await context.newPage();
   await page.request.post("/api/v1/identity/sign-in", {
     headers: { "lyceum-session": "cookie" },
     data: { email: people[who].email, password },
     failOnStatusCode: true,
   });
-  await page.addInitScript(stopwatch);
+  await context.addInitScript(stopwatch);
   return page;
 }
 
-async function visit(page: Page, path: string): Promise<number> {
+/** A new tab shares the browser's cache with `beside`, but not its process. */
+export async function visitInNewTab(beside: Page, path: string): Promise<number> {
+  await using page = await beside.context().newPage();
+  return await visitInSameTab(page, path);
+}
+
+async function visitInSameTab(page: Page, path: string): Promise<number> {
   await page.goto(path, { waitUntil: "commit" });
   const ms = await page.evaluate<number>("contentAt");
   // What this page still does must not slow down the next one.

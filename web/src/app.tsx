@@ -15,6 +15,7 @@ import { openPagesWhereTheyAre } from "./late-pages.ts";
 import { lazyPart } from "./lazy-part.ts";
 import app from "./messages/en/app.json";
 import { pause } from "./patience.ts";
+import { temporalLoaded } from "./shared/dates/temporal.ts";
 import { isSignOutPending } from "./sign-out.ts";
 import { applyScheme } from "./ui/scheme.ts";
 import { addMessages, locale, markPage, translationsLoaded } from "./ui/text.ts";
@@ -40,7 +41,7 @@ const loaded = Promise.allSettled([
   ...(isInFrame ? loadFrame(cacheReader) : []),
   router.load(),
 ]);
-await Promise.all([translationsLoaded, Promise.race([loaded, pause(blankMsMax)])]);
+await Promise.all([translationsLoaded, temporalLoaded, Promise.race([loaded, pause(blankMsMax)])]);
 createRoot(root).render(
   <StrictMode>
     <I18nProvider locale={locale}>

@@ -157,7 +157,30 @@ export async function readOnce<Name extends ReadName>(
     for (const each of [value].flat())
       if (each !== undefined)
         query.append(field, typeof each === "object" ? JSON.stringify(each) : String(each));
-  const response = await responseTo(query.size === 0 ? pathOf(name) : `${pathOf(name)}?${query}`, {
+  const address = query.size === 0 ? pathOf(name) : `${pathOf(name)}?${query}`;
+  return (await fetchNext(address, signal)) as ReadAnswer<Name>;
+}
+
+export interface Fetched {
+  readonly output: unknown;
+  readonly digest: string | null;
+}
+
+let fetchNext = fetchRead;
+
+/** Uses `fetcher` for the first attempt of the reads that `start` makes. */
+export function fetchingWith<Result>(fetcher: typeof fetchRead, start: () => Result): Result {
+  fetchNext = fetcher;
+  try {
+    return start();
+  } finally {
+    fetchNext = fetchRead;
+  }
+}
+
+/** Sends one request for the read at this address. */
+export async function fetchRead(address: string, signal?: AbortSignal): Promise<Fetched> {
+  const response = await responseTo(address, {
     headers: { accept: "application/json", ...sessionHeaders, ...announced },
     signal: signal ?? null,
   });
@@ -196,7 +219,7 @@ export async function* stream<Name extends StreamName>(
   const response = await patiently(() => responseTo(pathOf(name), init), signal);
   for await (const { event, data } of eventsOf<StreamPiece<Name>>(response)) {
     if (event === "end") return readFrom(data.position);
-    if (event === "error") throw await problemOf(new Response(JSON.stringify(data), { status: data.status }));
+    if (event === "error") throw problemIn(data, { status: data.status, statusText: "" });
     yield data;
   }
   throw new CallError({ status: 0, code: "cut_off", message: "" });
@@ -239,7 +262,11 @@ export function offline(): CallError {
 
 /** What the server said about a failed request. */
 export async function problemOf(response: Response): Promise<CallError> {
-  const body: unknown = await response.json().catch(() => null);
+  return problemIn(await response.json().catch(() => null), response);
+}
+
+/** The same, for a body that has already been read. */
+export function problemIn(body: unknown, response: Pick<Response, "status" | "statusText">): CallError {
   const said = body !== null && typeof body === "object" ? (body as Partial<Record<string, unknown>>) : {};
   const text = (value: unknown) => (typeof value === "string" ? value : null);
   return new CallError({

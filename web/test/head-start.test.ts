@@ -14,13 +14,19 @@ before(async () => {
 });
 after(() => demo?.close());
 
-/** For each page, the reads that must wait for the person's role in the course. All others start immediately. */
-const secondRounds = {
-  "home-student": [],
-  "course-home-student": ["get-course-progress"],
-  "contents-student": [],
-  "assignment-to-do": ["get-my-submission", "get-student-grades"],
-  "grades-instructor": ["get-gradebook", "list-gradebook-rows", "list-group-sets"],
+/**
+ * For each page, its budget of JavaScript, and the reads that must wait for the person's role in the course. All others
+ * start immediately.
+ */
+const mainPages = {
+  "home-student": { kilobytesMax: 840, secondRound: [] },
+  "course-home-student": { kilobytesMax: 960, secondRound: ["get-course-progress"] },
+  "contents-student": { kilobytesMax: 910, secondRound: [] },
+  "assignment-to-do": { kilobytesMax: 1_120, secondRound: ["get-my-submission", "get-student-grades"] },
+  "grades-instructor": {
+    kilobytesMax: 940,
+    secondRound: ["get-gradebook", "list-gradebook-rows", "list-group-sets"],
+  },
 };
 /** No content waits for these. */
 const afterContent = ["get-leader", "list-groups"];
@@ -28,15 +34,24 @@ const afterContent = ["get-leader", "list-groups"];
 /** Runs in the page. Notes reads at the moment they're made, because the browser reports requests later. */
 const noteReads = `{
   window.reads = [];
+  window.requests = 0;
   const send = fetch;
   window.fetch = (address, options) => {
-    if (options?.method === undefined) reads.push(address);
+    const batch = new URL(address, location.href).searchParams.getAll("read");
+    if (options?.method === undefined) {
+      requests++;
+      reads.push(...(batch.length > 0 ? batch : [address]));
+    }
     return send(address, options);
   };
 }`;
 
-for (const [name, secondRound] of Object.entries(secondRounds))
-  test(`${name} asks for its data and code before the app runs`, async () => {
+/** Runs in the page. The size of all scripts that it has loaded, uncompressed. */
+const scriptBytes = `[...new Map(performance.getEntriesByType("resource").map((file) => [file.name, file.decodedBodySize]))]
+  .reduce((sum, [name, bytes]) => sum + (name.endsWith(".js") ? bytes : 0), 0)`;
+
+for (const [name, { secondRound, kilobytesMax }] of Object.entries(mainPages))
+  test(`${name} asks for its data and code before the app runs, and stays within its budget`, async (t) => {
     const { who, path } = allPages.find((each) => each.name === name) ?? assert.fail(name);
     await using context = await demo.profileOf(who);
     const page = await context.newPage();
@@ -55,6 +70,7 @@ for (const [name, secondRound] of Object.entries(secondRounds))
 
     await untilReads(page, 1);
     const [first, scriptsAtFirst] = [(await reads()).length, await scripts()];
+    assert.equal(await page.evaluate("requests"), 1, "The first reads are one request.");
     answer();
     await untilReads(page, first + secondRound.length);
     startApp();
@@ -63,6 +79,13 @@ for (const [name, secondRound] of Object.entries(secondRounds))
     const later = (await reads()).slice(first).filter((read) => !afterContent.includes(read));
     assert.deepEqual(later, secondRound, "Add the new read to the page's entry in head-starts.ts.");
     assert.equal(await scripts(), scriptsAtFirst, "Import the new code in head-starts.ts.");
+    const kilobytes = Math.round((await page.evaluate<number>(scriptBytes)) / 1_000);
+    t.diagnostic(`${name}: ${kilobytes} kB of JavaScript`);
+    assert(kilobytes > 300, "React is in there, so the count is of the real files.");
+    assert(
+      kilobytes <= kilobytesMax,
+      `${kilobytes} kB of JavaScript. Load what few people need with lazyPart.`,
+    );
   });
 
 /** Holds these requests until the returned function is called. */

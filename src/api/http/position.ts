@@ -18,7 +18,7 @@ export interface PositionCookies {
   readonly tell: (reply: FastifyReply, told: Told) => void;
 }
 
-interface Told {
+export interface Told {
   readonly position: number;
   readonly wanted: number | null;
   readonly sessionToken: string | null;

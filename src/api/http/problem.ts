@@ -51,28 +51,30 @@ export function sendProblem(
   error: unknown,
   onBug: (error: unknown) => void,
 ): FastifyReply {
+  const problem = problemFor(request, error, onBug);
+  if (error instanceof HttpRefusal) reply.headers(error.headers);
+  if (problem.status === 401) reply.header("www-authenticate", 'Bearer realm="lyceum"');
+  if (problem.retryAfterMs !== undefined)
+    reply.header("retry-after", String(Math.ceil(problem.retryAfterMs / 1_000)));
+  return reply
+    .code(problem.status)
+    .header("content-type", problemMediaType)
+    .header("cache-control", "no-store")
+    .send(JSON.stringify(problem));
+}
+
+/** Any error as a problem document in the language of the request. */
+export function problemFor(
+  request: FastifyRequest,
+  error: unknown,
+  onBug: (error: unknown) => void,
+): ProblemDocument {
   const known = fromServer(error, request);
   const failure = toFailure(known);
   if (failure.kind === "bug") onBug(error);
-  const row = failureTable[failure.kind];
-  const status = known instanceof HttpRefusal ? known.status : row.http;
-  if (known instanceof HttpRefusal) reply.headers(known.headers);
-  if (status === 401) reply.header("www-authenticate", 'Bearer realm="lyceum"');
-  if (failure.retryAfterMs !== null)
-    reply.header("retry-after", String(Math.ceil(failure.retryAfterMs / 1_000)));
-  return reply
-    .code(status)
-    .header("content-type", problemMediaType)
-    .header("cache-control", "no-store")
-    .send(
-      JSON.stringify(
-        problemDocument(
-          failure,
-          { status, title: row.title, requestId: request.id },
-          acceptedLanguage(request),
-        ),
-      ),
-    );
+  const { http, title } = failureTable[failure.kind];
+  const status = known instanceof HttpRefusal ? known.status : http;
+  return problemDocument(failure, { status, title, requestId: request.id }, acceptedLanguage(request));
 }
 
 /** A failure as a problem document. */

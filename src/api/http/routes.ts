@@ -69,12 +69,17 @@ export function addOperationRoutes(app: FastifyInstance, parts: RouteParts): voi
       },
       handler: answer,
       onResponse: (_request, reply, done) => {
-        countRequest({ operation: operation.name, status: reply.statusCode });
-        recordRequest({ operation: operation.name }, reply.elapsedTime);
+        measureRequest(operation, reply.statusCode, reply.elapsedTime);
         done();
       },
     });
   }
+}
+
+/** Adds an answered request to the metrics. */
+export function measureRequest({ name }: RegisteredOperation, status: number, elapsedMs: number): void {
+  countRequest({ operation: name, status });
+  recordRequest({ operation: name }, elapsedMs);
 }
 
 declare module "fastify" {
@@ -86,18 +91,14 @@ declare module "fastify" {
   }
 }
 
+export type Query = Record<string, string | string[]>;
 type Route = (request: FastifyRequest, reply: FastifyReply) => Promise<FastifyReply>;
 
 function readRoute(parts: RouteParts, operation: RegisteredOperation): Route {
   const inputOf = queryReader(operation.input);
   return async (request, reply) => {
-    const query = inputOf(request.query as Record<string, string | string[]>);
-    const input = (await parts.kernel.readInstants(operation, query)) as JsonObject;
-    const answer = await callFrom(parts, operation, request, reply, { input, idempotencyKey: null });
-    const ticketed = () => {
-      const { token } = parts.cookies.credentialsOf(request);
-      return parts.kernel.ticketedRead({ operation: operation.name, input, token }, answer.position);
-    };
+    const result = await runRead(parts, operation, reply, inputOf(request.query as Query));
+    const { answer, digest, ticketed } = result;
     if (operation.returns === "blob") {
       const file = answer.output as FileReference;
       return sendAddress(request, reply, await parts.fileUrl(file, await ticketed()), file);
@@ -107,13 +108,40 @@ function readRoute(parts: RouteParts, operation: RegisteredOperation): Route {
       const url = await archiveUrl({ tokens: services.tokens, store }, await ticketed(), parts.clock.now());
       return sendAddress(request, reply, url, answer.output as JsonObject);
     }
-    if (canBeWatched(operation)) reply.header("lyceum-digest", digestOf(operation, answer.output));
-    const output =
-      operation.returns === "blobs" ? await withUrls(parts, answer.output, await ticketed()) : answer.output;
+    if (digest !== null) reply.header("lyceum-digest", digest);
     return operation.returns === "text" && !prefersJson(request.headers.accept)
       ? sendText(request, reply, answer.output as TextFile)
-      : sendRead(request, reply, translatedFor(request, operation.output, output));
+      : sendRead(request, reply, await jsonOf(parts, request, result));
   };
+}
+
+/** Runs a read for the sender of a request. */
+export async function runRead(
+  parts: RouteParts,
+  operation: RegisteredOperation,
+  reply: FastifyReply,
+  query: JsonValue,
+) {
+  const { request } = reply;
+  const input = (await parts.kernel.readInstants(operation, query)) as JsonObject;
+  const answer = await callFrom(parts, operation, request, reply, { input, idempotencyKey: null });
+  const ticketed = () => {
+    const { token } = parts.cookies.credentialsOf(request);
+    return parts.kernel.ticketedRead({ operation: operation.name, input, token }, answer.position);
+  };
+  const digest = canBeWatched(operation) ? digestOf(operation, answer.output) : null;
+  return { operation, answer, digest, ticketed };
+}
+
+/** The output of a read as its sender gets it: translated, and with the addresses of its files. */
+export async function jsonOf(
+  parts: RouteParts,
+  request: FastifyRequest,
+  { operation, answer, ticketed }: Awaited<ReturnType<typeof runRead>>,
+): Promise<JsonValue> {
+  const output =
+    operation.returns === "blobs" ? await withUrls(parts, answer.output, await ticketed()) : answer.output;
+  return translatedFor(request, operation.output, output);
 }
 
 function commandRoute(parts: RouteParts, operation: RegisteredOperation): Route {
@@ -212,7 +240,7 @@ function moveToken(parts: RouteParts, reply: FastifyReply, answer: CallAnswer): 
 }
 
 /** Sends the output of a read, or 304 if the client already has it. */
-function sendRead(request: FastifyRequest, reply: FastifyReply, output: JsonValue): FastifyReply {
+export function sendRead(request: FastifyRequest, reply: FastifyReply, output: unknown): FastifyReply {
   return sendTagged(request, reply, "application/json; charset=utf-8", JSON.stringify(output));
 }
 

@@ -31,12 +31,13 @@ import type { Figures, MetricsPage } from "./metrics.ts";
 import { takeRequestsInTurn } from "./pipelining.ts";
 import { positionCookies } from "./position.ts";
 import { HttpRefusal, sendProblem } from "./problem.ts";
-import { addRateLimits, defaultRateLimits, type RateLimits } from "./rate-limits.ts";
+import { addRateLimits, countCall, defaultRateLimits, type RateLimits } from "./rate-limits.ts";
+import { addReadBatch } from "./read-batch.ts";
 import { addDocs } from "./reference/docs-page.ts";
 import { openApiDocument } from "./reference/openapi.ts";
 import { createRequestCounts, type RequestCounts } from "./request-counts.ts";
 import { addRequestSpans } from "./request-spans.ts";
-import { addOperationRoutes, publicOperations, type RouteParts } from "./routes.ts";
+import { addOperationRoutes, publicOperations, type RouteParts, originOf as senderOf } from "./routes.ts";
 import { type Headers, securityHeaders } from "./security-headers.ts";
 import { type SessionOperations, sessionCookies } from "./session-cookie.ts";
 import { addSisterNodes, connectingTo, sisterNodes } from "./sister-nodes.ts";
@@ -186,7 +187,7 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
       ? null
       : addLive(app, { kernel, cookies, positions, clock, sisters, requests, limits, trustedProxies });
   if (serves === "everything")
-    await addApiAndPages(app, options, { cookies, positions, headers, webApp, publicUrl });
+    await addApiAndPages(app, options, { cookies, positions, headers, webApp, publicUrl, limits, requests });
   else
     app.setNotFoundHandler(() => {
       const message =
@@ -245,6 +246,8 @@ interface ApiParts extends Pick<RouteParts, "cookies" | "positions"> {
   readonly headers: { readonly page: Headers };
   readonly webApp: Awaited<ReturnType<typeof addWebApp>>;
   readonly publicUrl: () => string;
+  readonly limits: RateLimits;
+  readonly requests: RequestCounts;
 }
 
 /** The routes that only a web node has. */
@@ -254,8 +257,8 @@ async function addApiAndPages(
   parts: ApiParts,
 ): Promise<void> {
   const { kernel, log, clock } = options;
-  const { cookies, positions, headers, webApp, publicUrl } = parts;
-  addOperationRoutes(app, {
+  const { cookies, positions, headers, webApp, publicUrl, limits, requests } = parts;
+  const routeParts = {
     kernel,
     cookies,
     positions,
@@ -263,6 +266,13 @@ async function addApiAndPages(
     log,
     clock,
     fileUrl: cachedFileUrls(kernel, clock),
+  };
+  addOperationRoutes(app, routeParts);
+  addReadBatch(app, {
+    ...routeParts,
+    countAgain: (request) =>
+      countCall(limits, requests, { token: cookies.credentialsOf(request).token, origin: senderOf(request) }),
+    onBug: (request, cause) => logBug(log, request, cause),
   });
   await addEndpoints(app, { kernel, cookies, positions, clock, publicUrl });
   addMcp(app, {

@@ -1,10 +1,13 @@
 /** Paging returns each row once and in order, for single and joined tables. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { uuidv7 } from "#base/ids.ts";
+import { seededRandom } from "#base/random.ts";
 import { type Database, type Migration, tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { Refusal } from "./errors.ts";
-import { encodeCursor, pageById } from "./paging.ts";
+import { encodeCursor, pageById, stableLimit } from "./paging.ts";
 
 interface Tables {
   books: { id: string; shelf: string };
@@ -96,4 +99,18 @@ eachEngine("pages by id", (engine) => {
     );
     await assert.rejects(asked, (error) => error instanceof Refusal && error.kind === "invalid_input");
   });
+});
+
+test("with stable limits, removing one of 500 rows usually changes one page", () => {
+  const random = seededRandom(1);
+  const all = Array.from({ length: 500 }, () => ({ id: uuidv7(0, random) }));
+  function pagesOf(rows: typeof all): string[] {
+    if (rows.length === 0) return [];
+    const limit = stableLimit(rows.slice(0, 101), 100);
+    return [JSON.stringify(rows.slice(0, limit)), ...pagesOf(rows.slice(limit))];
+  }
+  const before = new Set(pagesOf(all));
+  const changed = all.flatMap((_, at) => pagesOf(all.toSpliced(at, 1)).filter((page) => !before.has(page)));
+  // With fixed limits, it's three pages on average.
+  assert(changed.length / all.length < 1.5, `${changed.length} pages changed`);
 });

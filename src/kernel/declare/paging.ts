@@ -70,6 +70,18 @@ function isOfKind(value: unknown, kind: Kind | undefined): boolean {
     : typeof value === "string" && !value.includes("\0");
 }
 
+/**
+ * A limit for `cutPage` that usually ends the page at the same row after earlier rows were added or removed. Later pages
+ * then keep their cursors, and a live list needn't load them again. Like content-defined chunking, it chooses by the rows
+ * themselves: of the last fifth, the one whose id has the lowest random end.
+ */
+export function stableLimit(rows: readonly { readonly id: string }[], limit: number): number {
+  if (rows.length <= limit) return limit;
+  const from = Math.floor(limit * 0.8);
+  const ends = rows.slice(from, limit).map(({ id }) => id.slice(-8));
+  return from + ends.indexOf(ends.toSorted()[0] ?? "") + 1;
+}
+
 /** Cuts `rows` to a page. They were read with `limit + 1`, and the extra row shows that there are more. */
 export function cutPage<Row, Item>(
   rows: readonly Row[],

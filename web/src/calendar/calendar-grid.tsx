@@ -7,7 +7,7 @@ import { hueOf } from "../courses/course/spine.tsx";
 import { useText } from "../ui/text.ts";
 import { type Day, daysLater } from "./days.ts";
 import type { CalendarCourse, Item } from "./event-dialog.tsx";
-import { ItemLink } from "./item-row.tsx";
+import { ItemLink } from "./item-link.tsx";
 import { clockChangeText, clockText, dayText } from "./item-text.ts";
 import "./calendar.css";
 import "./messages.ts";

@@ -6,7 +6,7 @@ import { useText } from "../ui/text.ts";
 import { comingWeek } from "./coming-week.ts";
 import { type Day, dayAt, daysLater, daysShown } from "./days.ts";
 import type { Item } from "./event-dialog.tsx";
-import { ItemLink } from "./item-row.tsx";
+import { ItemLink } from "./item-link.tsx";
 import { dayText, hoursText } from "./item-text.ts";
 import "./calendar.css";
 import "./messages.ts";

@@ -2,7 +2,9 @@
  * The days in a calendar view, in the reader's time zone. Pure functions. Because of clock changes, a day isn't always
  * 24 hours long.
  */
-import { Temporal } from "temporal-polyfill";
+import { Temporal } from "../shared/dates/temporal.ts";
+
+type PlainDate = InstanceType<typeof Temporal.PlainDate>;
 
 export const views = ["month", "week", "agenda"] as const;
 export type View = (typeof views)[number];
@@ -50,8 +52,8 @@ export interface Shown {
 /** The days of a week or month. The month grid is filled up to whole weeks. */
 export function daysShown({ view, day, timeZone, firstWeekday }: Shown): readonly Day[] {
   const date = Temporal.PlainDate.from(day);
-  const ofMonth = (each: Temporal.PlainDate) => each.month === date.month && each.year === date.year;
-  const back = (each: Temporal.PlainDate) => (each.dayOfWeek - firstWeekday + 7) % 7;
+  const ofMonth = (each: PlainDate) => each.month === date.month && each.year === date.year;
+  const back = (each: PlainDate) => (each.dayOfWeek - firstWeekday + 7) % 7;
   const firstOfMonth = date.with({ day: 1 });
   if (view === "agenda") return days(firstOfMonth, date.daysInMonth, timeZone, ofMonth);
   if (view === "week") return days(date.subtract({ days: back(date) }), 7, timeZone, () => true);
@@ -61,10 +63,10 @@ export function daysShown({ view, day, timeZone, firstWeekday }: Shown): readonl
 }
 
 function days(
-  first: Temporal.PlainDate,
+  first: PlainDate,
   count: number,
   timeZone: string,
-  isOfMonth: (date: Temporal.PlainDate) => boolean,
+  isOfMonth: (date: PlainDate) => boolean,
 ): Day[] {
   return Array.from({ length: count }, (_, at): Day => {
     const date = first.add({ days: at });

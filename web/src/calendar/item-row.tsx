@@ -4,13 +4,13 @@ import { isolated } from "../../../src/base/languages.ts";
 import { useCommand } from "../data.ts";
 import { language } from "../language.ts";
 import { zoneName } from "../shared/dates/local-time.ts";
-import { PlaceLink } from "../shared/links/place-link.tsx";
 import { Menu } from "../ui/menu.tsx";
 import { Badge } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
 import type { Day } from "./days.ts";
 import type { CalendarCourse, Item } from "./event-dialog.tsx";
+import { ItemLink } from "./item-link.tsx";
 import { clockText, hoursText } from "./item-text.ts";
 import "./calendar.css";
 import "./messages.ts";
@@ -96,20 +96,4 @@ export function useRemovals({ subjectId, title, inSeries }: Item) {
     },
   ];
   return removals.slice(0, inSeries ? 2 : 1);
-}
-
-export interface ItemLinkProps {
-  readonly item: Item;
-  readonly className: string;
-  readonly children: React.ReactNode;
-}
-
-/** Links to what an item is about. Events have no page of their own. */
-export function ItemLink({ item: { path }, className, children }: ItemLinkProps) {
-  if (path === null) return <span className={className}>{children}</span>;
-  return (
-    <PlaceLink href={path} className={className}>
-      {children}
-    </PlaceLink>
-  );
 }

@@ -1,8 +1,6 @@
 /** The addresses of the pages in this folder. */
 import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
 import { column, course, frame, root } from "../frame/layouts.tsx";
-import { CoursesPage } from "./course/list-courses.tsx";
-import { JoinCoursePage } from "./members/join-course.tsx";
 
 export const coursesRoutes = [
   createRoute({
@@ -13,7 +11,7 @@ export const coursesRoutes = [
   createRoute({
     getParentRoute: () => column,
     path: "courses",
-    component: CoursesPage,
+    component: lazyRouteComponent(() => import("./course/list-courses.tsx"), "CoursesPage"),
   }),
   createRoute({
     getParentRoute: () => column,
@@ -47,7 +45,7 @@ export const coursesRoutes = [
     path: "join",
     validateSearch: (search: Readonly<Record<string, unknown>>): { code?: string } =>
       search.code === undefined ? {} : { code: String(search.code).slice(0, 40) },
-    component: JoinCoursePage,
+    component: lazyRouteComponent(() => import("./members/join-course.tsx"), "JoinCoursePage"),
   }),
   createRoute({
     getParentRoute: () => course,

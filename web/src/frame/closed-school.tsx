@@ -1,16 +1,17 @@
 /** What people see while a restored school is still closed, and how admins open it. */
+
 import { useState } from "react";
-import { useCommand, useRead } from "../data.ts";
+import { lazyPart } from "../lazy-part.ts";
 import { releaseDevice } from "../offline/device.ts";
 import { Gate } from "../shared/gate/gate.tsx";
 import { beginSignOut, finishSignOut } from "../sign-out.ts";
 import { Button } from "../ui/button.tsx";
-import { ConfirmDialog } from "../ui/dialog.tsx";
-import { Checkbox } from "../ui/forms/choices.tsx";
 import { ErrorNotice } from "../ui/notice.tsx";
 import { DateTime } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import { useMe } from "./me.ts";
+
+const OpenSchool = lazyPart(async () => (await import("./open-school.tsx")).OpenSchool);
 
 /** The only page for everyone except admins. */
 export function ClosedSchool() {
@@ -54,32 +55,5 @@ export function ClosedBanner() {
       </div>
       {isOpening && <OpenSchool onClose={() => setOpening(false)} />}
     </section>
-  );
-}
-
-function OpenSchool({ onClose }: { readonly onClose: () => void }) {
-  const text = useText();
-  const { run } = useCommand("system.openSchool");
-  const heldMails = useRead("system.getRestore", {}).data?.heldMails ?? 0;
-  const [sendHeldMail, setSendHeldMail] = useState(false);
-  return (
-    <ConfirmDialog
-      title={text("closed.openTitle")}
-      isOpen
-      onClose={onClose}
-      confirmLabel={text("closed.open")}
-      cancelLabel={text("cancel")}
-      onConfirm={async (key) => void (await run({ sendHeldMail }, key))}
-    >
-      <p>{text("closed.openText")}</p>
-      {heldMails > 0 && (
-        <>
-          <p>{text("closed.held", { count: heldMails })}</p>
-          <Checkbox isSelected={sendHeldMail} onChange={setSendHeldMail}>
-            {text("closed.sendHeld")}
-          </Checkbox>
-        </>
-      )}
-    </ConfirmDialog>
   );
 }

@@ -2,9 +2,7 @@
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import { ComingUp } from "../calendar/coming-up.tsx";
-import { CreateCourseDialog } from "../courses/course/create-course.tsx";
-import { CourseCard } from "../courses/course/list-courses.tsx";
-import { JoinCourseDialog } from "../courses/members/join-course.tsx";
+import { CourseCard } from "../courses/course/course-card.tsx";
 import { usePages, useRead } from "../data.ts";
 import { lazyPart } from "../lazy-part.ts";
 import { LiveNow, News, ToDo, type Today } from "../progress/get-today.tsx";
@@ -15,6 +13,13 @@ import { EmptyState, PageHead, Skeleton } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import { Loaded } from "./loaded.tsx";
 import { mayCreateCourses, useMe } from "./me.ts";
+
+const CreateCourseDialog = lazyPart(
+  async () => (await import("../courses/course/create-course.tsx")).CreateCourseDialog,
+);
+const JoinCourseDialog = lazyPart(
+  async () => (await import("../courses/members/join-course.tsx")).JoinCourseDialog,
+);
 
 // Loaded separately, because few people are observers.
 const ObservedStudents = lazyPart(

@@ -1,9 +1,11 @@
 /** The grades of a course. Instructors see the gradebook; students see their own grades. */
+
 import { Link } from "@tanstack/react-router";
 import { useDeferredValue, useState } from "react";
 import type { ReadOutput } from "../contract.ts";
 import { usePages, useRead } from "../data.ts";
 import { Loaded, Paged } from "../frame/loaded.tsx";
+import { lazyPart } from "../lazy-part.ts";
 import { useCourse } from "../shared/course/course-context.ts";
 import { everyGroup, GroupFilter } from "../shared/course/group-filter.tsx";
 import { IfOpen, useIsOpen } from "../shared/course/if-open.tsx";
@@ -15,7 +17,6 @@ import { EmptyState } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import { StudentGrades } from "./get-student-grades.tsx";
 import { GradebookGrid } from "./gradebook-grid.tsx";
-import { CsvDialog } from "./imports/csv-dialog.tsx";
 import "./grades.css";
 import "./messages.ts";
 import { OneStudent } from "./one-student.tsx";
@@ -24,6 +25,8 @@ import { type OpenCell, SetGradeCellDialog } from "./set-grade-cells.tsx";
 import { UnsavedNotice } from "./unsaved-notice.tsx";
 import { GradeColumnDialog } from "./update-grade-column.tsx";
 import { placeOf, useCellSaver } from "./use-cells.ts";
+
+const CsvDialog = lazyPart(async () => (await import("./imports/csv-dialog.tsx")).CsvDialog);
 
 export type Book = ReadOutput<"grades.getGradebook">;
 export type Column = Book["columns"][number];

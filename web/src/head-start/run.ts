@@ -1,7 +1,8 @@
 /** The first script in the HTML. It starts the page's reads, and keeps their answers until the app takes over. */
-import { readAnswer, readWith } from "../client.ts";
+import { fetchingWith, readAnswer, readWith } from "../client.ts";
 import type { ReadInput, ReadName } from "../contract.ts";
 import { readOrRecall } from "../offline/saved/read-or-recall.ts";
+import { fetchInBatch } from "./batch.ts";
 import type { HeadStart, Reader } from "./head-start.ts";
 
 type Answer<Name extends ReadName> = ReturnType<typeof readAnswer<Name>>;
@@ -67,7 +68,7 @@ export function takeAnswer<Name extends ReadName>(
 }
 
 function start<Name extends ReadName>(name: Name, input: ReadInput<Name>): Answer<Name> {
-  const answer = takeAnswer(name, input) ?? readAnswer(name, input);
+  const answer = takeAnswer(name, input) ?? fetchingWith(fetchInBatch, () => readAnswer(name, input));
   answers.set(keyOf(name, input), answer);
   return answer;
 }

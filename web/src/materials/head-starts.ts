@@ -2,15 +2,18 @@
 
 import { loadCourseLayout } from "../courses/load-layout.ts";
 import { headStart } from "../head-start/head-start.ts";
-import { contentsPageSize } from "../shared/course/contents-page-size.ts";
+import { contentsPaging } from "../shared/course/contents-paging.ts";
 
 export const headStarts = [
   headStart("/courses/$courseId", ({ courseId }, { read, pages }) => [
     ...loadCourseLayout(courseId, { read, pages }),
     read("courses.getOutline", { courseId }),
-    pages("materials.getCourseContents", { courseId, limit: contentsPageSize }),
+    pages("materials.getCourseContents", { courseId, ...contentsPaging }),
     pages("materials.listPlacedAssignments", { courseId }),
     read("materials.listActivities", { courseId }),
+    read("courses.getCourse", { courseId }).then(async ({ mayTeach }) => {
+      if (mayTeach) await import("./contents/editable-module.tsx");
+    }),
     import("./contents/get-course-contents.tsx"),
   ]),
 ];

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { cutPage, decodeCursor, pageFields } from "#kernel/declare/paging.ts";
+import { cutPage, decodeCursor, pageFields, stableLimit } from "#kernel/declare/paging.ts";
 import { courseIdField, courseName } from "#slices/courses/api.ts";
 import { msUntilOpenedOrClosed } from "../material/materials.ts";
 import { seesAsStudent, seesContents } from "../policy.ts";
@@ -39,6 +39,10 @@ export const getCourseContents = operation({
         .optional()
         .meta({ description: "Return only materials in this module. Empty for materials without a module." }),
       asPersonId: asPersonField,
+      stablePages: z.boolean().default(false).meta({
+        description:
+          "Let pages be up to a fifth shorter, so that a change to one rarely moves the cursors of the others.",
+      }),
       ...pageFields,
     })
     .refine(
@@ -80,7 +84,7 @@ export const getCourseContents = operation({
     const rows = await select.limit(input.limit + 1).execute();
     const page = cutPage(
       rows,
-      input.limit,
+      input.stablePages ? stableLimit(rows, input.limit) : input.limit,
       (row) => [row.module_id, row.place, row.id],
       (row) => row,
     );

@@ -6,6 +6,7 @@ import type { Assignment } from "../../contract.ts";
 import { PreviewCourse } from "../../courses/course/preview-course.tsx";
 import { useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { lazyPart } from "../../lazy-part.ts";
 import { AccessLink } from "../../shared/access-link.tsx";
 import { HiddenByModule } from "../../shared/course/hidden-by-module.tsx";
 import { IfOpen, useIsOpen } from "../../shared/course/if-open.tsx";
@@ -19,12 +20,13 @@ import { Badge, PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { Attachments } from "../attachments/attachments.tsx";
-import { ExtensionsDialog } from "../deadlines/extensions.tsx";
 import { LateDeductions } from "../deadlines/late-deductions.tsx";
 import { RubricView } from "../rubrics/rubric-view.tsx";
 import { MyWork } from "../submissions/submit-assignment.tsx";
-import { AssignmentFacts, Counts, MyStateBadge } from "./list-assignments.tsx";
+import { AssignmentFacts, Counts, MyStateBadge } from "./assignment-facts.tsx";
 import "../messages.ts";
+
+const ExtensionsDialog = lazyPart(async () => (await import("../deadlines/extensions.tsx")).ExtensionsDialog);
 
 export function AssignmentPage() {
   const { courseId = "", assignmentId = "" } = useParams({ strict: false });

@@ -1,24 +1,31 @@
 /** An announcement, in the list or on its own page. */
+
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import { AttachmentList } from "../../attachments/attachment-list.tsx";
 import { read } from "../../client.ts";
 import type { Announcement, Course } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
+import { lazyPart } from "../../lazy-part.ts";
 import { isOpen } from "../../shared/course/course-context.ts";
 import { dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Button } from "../../ui/button.tsx";
-import { Menu, type MenuAction } from "../../ui/menu.tsx";
+import type { MenuAction } from "../../ui/menu.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { Avatar, Badge, DateTime, dateTimeText } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { AnnouncementDialog } from "./announcement-dialog.tsx";
-import { ReadersDialog } from "./announcement-readers.tsx";
 import { useReadOnSight } from "./read-on-sight.ts";
 import "./announcements.css";
 import "../messages.ts";
+
+const Menu = lazyPart(async () => (await import("../../ui/menu.tsx")).Menu);
+
+const AnnouncementDialog = lazyPart(
+  async () => (await import("./announcement-dialog.tsx")).AnnouncementDialog,
+);
+const ReadersDialog = lazyPart(async () => (await import("./announcement-readers.tsx")).ReadersDialog);
 
 export interface AnnouncementCardProps {
   readonly course: Course;

@@ -2,7 +2,6 @@
 
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
-import { plainText } from "../../../../src/base/plain-text.ts";
 import type { Course, SchoolRole } from "../../contract.ts";
 import { usePages, useRead } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
@@ -11,11 +10,9 @@ import { Button } from "../../ui/button.tsx";
 import { EmptyState, PageHead } from "../../ui/pieces.tsx";
 import { type MessageKey, useText } from "../../ui/text.ts";
 import { JoinCourseDialog } from "../members/join-course.tsx";
-import { RoleBadge } from "../members/role-badge.tsx";
+import { CourseCard } from "./course-card.tsx";
 import { type CourseFilter, CourseFilters, filterOf, noFilter } from "./course-filters.tsx";
-import { StateBadge } from "./course-state.tsx";
 import { CreateCourseDialog } from "./create-course.tsx";
-import { Spine } from "./spine.tsx";
 import "../course-pages.css";
 import "../messages.ts";
 
@@ -102,31 +99,6 @@ function Terms({ courses }: { readonly courses: readonly Course[] }) {
       </ul>
     </section>
   ));
-}
-
-/** The whole card can be clicked, but there's only one link, named after the course. */
-export function CourseCard({ course }: { readonly course: Course }) {
-  return (
-    <article className="course-card">
-      <Spine code={course.code} />
-      <div className="course-card-text">
-        <h3>
-          <Link
-            to="/courses/$courseId/home"
-            params={{ courseId: course.courseId }}
-            className="course-card-link"
-          >
-            <bdi>{course.title}</bdi>
-          </Link>
-        </h3>
-        {course.summary !== "" && <p className="course-card-summary">{plainText(course.summary)}</p>}
-        <p className="row">
-          <RoleBadge role={course.myRole} />
-          <StateBadge state={course.state} />
-        </p>
-      </div>
-    </article>
-  );
 }
 
 function emptyHint(roles: readonly SchoolRole[], mayCreate: boolean): MessageKey {

@@ -17,6 +17,9 @@ import { moveItem, publishItems, removeItem, restoreItem } from "./item-commands
 import type { Contents } from "./use-contents.ts";
 import "../messages.ts";
 
+/** The element that tells screen readers the keys of a handle. */
+export const keysHintId = "contents-keys";
+
 export type OpenDialog =
   | { readonly about: "edit" | "release" | "history" | "captions"; readonly material: Material }
   | { readonly about: "move"; readonly ids: readonly string[] }

@@ -1,4 +1,5 @@
 /** A row of the contents for instructors. They move it by dragging, with the arrow keys, or from its menu. */
+
 import { type KeyboardEvent, memo, useRef } from "react";
 import { kindOfMaterial } from "../../shared/files/file-kind.ts";
 import type { UploadQueue } from "../../shared/files/upload-queue.ts";
@@ -7,14 +8,12 @@ import { Menu, type MenuAction } from "../../ui/menu.tsx";
 import { Switch } from "../../ui/switch.tsx";
 import { text } from "../../ui/text.ts";
 import type { ContentsEditor } from "./contents-editor.ts";
+import { keysHintId } from "./contents-editor.ts";
 import type { ContentsItem } from "./contents-order.ts";
 import { focusMovedRow, handleIdOf, useDropTarget, useItemDrag } from "./drag-and-drop.ts";
 import { isPublishable } from "./item-commands.ts";
 import { ItemSummary, type ItemSummaryProps } from "./item-summary.tsx";
 import "../messages.ts";
-
-/** The element that tells screen readers the keys of a handle. */
-export const keysHintId = "contents-keys";
 
 interface EditableRowProps extends ItemSummaryProps {
   readonly editor: ContentsEditor;

@@ -2,28 +2,33 @@
 import { useRouter } from "@tanstack/react-router";
 import { useState } from "react";
 import type { Course } from "../../contract.ts";
-import { OutlineActions } from "../../courses/outline/outline-actions.tsx";
 import { Loaded } from "../../frame/loaded.tsx";
 import { lazyPart } from "../../lazy-part.ts";
-import { contentsPageSize } from "../../shared/course/contents-page-size.ts";
 import { isOpen, useCourse } from "../../shared/course/course-context.ts";
 import { places } from "../../shared/links/place-link.tsx";
 import { useRemembered } from "../../shared/remembered.ts";
 import { Button } from "../../ui/button.tsx";
 import { Menu, type MenuAction } from "../../ui/menu.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
-import { EmptyState } from "../../ui/pieces.tsx";
+import { EmptyState, Skeleton } from "../../ui/pieces.tsx";
 import { text } from "../../ui/text.ts";
-import { type OpenDialog, useContentsEditor } from "./contents-editor.ts";
+import { keysHintId, type OpenDialog, useContentsEditor } from "./contents-editor.ts";
 import type { ContentsGroup } from "./contents-order.ts";
-import { EditableModule } from "./editable-module.tsx";
-import { keysHintId } from "./editable-row.tsx";
 import { ReadOnlyModule } from "./module-card.tsx";
 import { SelectionBar } from "./selection-bar.tsx";
 import { type Contents, useContents } from "./use-contents.ts";
 import { useIndexingProblems } from "./use-indexing-problems.ts";
 import "../messages.ts";
 import "./contents.css";
+
+const OutlineActions = lazyPart(
+  async () => (await import("../../courses/outline/outline-actions.tsx")).OutlineActions,
+);
+
+const EditableModule = lazyPart(
+  async () => (await import("./editable-module.tsx")).EditableModule,
+  <Skeleton />,
+);
 
 const ContentsDialog = lazyPart(async () => (await import("./contents-dialogs.tsx")).ContentsDialog);
 
@@ -176,9 +181,9 @@ function summaryOf({ groups, items, isComplete }: Contents, mayChange: boolean):
 const keyOfGroup = ({ module }: ContentsGroup) => module?.moduleId ?? "";
 
 /** Which modules are open, by their ids. In a long course, they are closed until people open them. */
-function useExpansion(courseId: string, { materials, groups }: Contents) {
+function useExpansion(courseId: string, { isLong: isLongNow, groups }: Contents) {
   const [remembered, remember] = useRemembered(`modules:${courseId}`);
-  const [isLong] = useState(materials.length >= contentsPageSize && groups.length > 1);
+  const [isLong] = useState(isLongNow && groups.length > 1);
   const chosen = new URLSearchParams(remembered);
   return {
     isExpanded: (key: string) => (chosen.get(key) ?? String(!isLong)) === "true",

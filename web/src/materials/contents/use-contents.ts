@@ -1,7 +1,7 @@
 /** Everything in a course, in the order of its outline. */
 import { useMemo } from "react";
 import { usePages, useRead } from "../../data.ts";
-import { contentsPageSize } from "../../shared/course/contents-page-size.ts";
+import { contentsPaging } from "../../shared/course/contents-paging.ts";
 import { places } from "../../shared/links/place-link.tsx";
 import { type ContentsItem, contentsOf } from "./contents-order.ts";
 import { useWhole } from "./use-whole.ts";
@@ -12,7 +12,7 @@ export type Contents = NonNullable<ReturnType<typeof useContents>["data"]>;
 export function useContents(courseId: string, { live = true } = {}) {
   const outline = useRead("courses.getOutline", { courseId });
   const activities = useRead("materials.listActivities", { courseId });
-  const materials = usePages("materials.getCourseContents", { courseId, limit: contentsPageSize }, { live });
+  const materials = usePages("materials.getCourseContents", { courseId, ...contentsPaging }, { live });
   const placed = usePages("materials.listPlacedAssignments", { courseId });
   useWhole(materials);
   useWhole(placed);
@@ -52,6 +52,7 @@ export function useContents(courseId: string, { live = true } = {}) {
       materials: allMaterials,
       unplacedActivities: activities.data.items.filter(({ id }) => !placements.has(id)),
       isComplete,
+      isLong: materials.data.pages[0]?.nextCursor !== null,
     };
   }, [courseId, outline.data, activities.data, materials.data, placed.data, isComplete]);
   const failed = [outline, activities, materials, placed].filter(({ error }) => error !== null);

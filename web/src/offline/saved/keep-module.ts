@@ -2,7 +2,7 @@
 import { command } from "../../client.ts";
 import type { Material } from "../../contract.ts";
 import { loadFrame, loadPage } from "../../head-start/run.ts";
-import { contentsPageSize } from "../../shared/course/contents-page-size.ts";
+import { contentsPaging } from "../../shared/course/contents-paging.ts";
 import { isReadAsDocument, kindOfMaterial } from "../../shared/files/file-kind.ts";
 import { places } from "../../shared/links/place-link.tsx";
 import {
@@ -84,7 +84,7 @@ async function saveItems(
   { onProgress }: KeepOptions,
 ): Promise<number> {
   const isInModule = (item: { readonly moduleId: string | null }) => item.moduleId === moduleId;
-  const contents = await download.items("materials.getCourseContents", { courseId, limit: contentsPageSize });
+  const contents = await download.items("materials.getCourseContents", { courseId, ...contentsPaging });
   const placed = await download.items("materials.listPlacedAssignments", { courseId });
   const placedIds = new Set(placed.filter(isInModule).map(({ assignmentId }) => assignmentId));
   const { items: activities } = await download.read("materials.listActivities", { courseId });

@@ -1,5 +1,5 @@
 /** Converts between instants and date fields in the course's time zone. */
-import { Temporal } from "temporal-polyfill";
+import { Temporal } from "./temporal.ts";
 
 /** Returns `2026-11-21T17:00` in the course's time zone, or an empty string without a date. */
 export function fieldOf(at: number | null, timeZone: string): string {

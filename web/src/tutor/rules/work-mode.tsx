@@ -1,9 +1,12 @@
 /** Says on the page of an assignment how the tutor helps with it. */
 
 import { useRead } from "../../data.ts";
+import { lazyPart } from "../../lazy-part.ts";
 import { isOpen } from "../../shared/course/course-context.ts";
 import { useText } from "../../ui/text.ts";
-import { ChangeWorkMode } from "./set-work-mode.tsx";
+import "../teaching-messages.ts";
+
+const ChangeWorkMode = lazyPart(async () => (await import("./set-work-mode.tsx")).ChangeWorkMode);
 
 export function WorkMode({ courseId, workId }: { readonly courseId: string; readonly workId: string }) {
   const text = useText();

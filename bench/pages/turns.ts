@@ -1,0 +1,22 @@
+/** Compares the visits of two checkouts in alternating pairs. */
+import { present } from "#base/assert.ts";
+import { median, milliseconds } from "../cluster/figures.ts";
+import type { Visit } from "./visits.ts";
+
+/** Browsers keep compiled code from the third visit on. */
+export const warmUps = 3;
+
+/** The times of each visit. They take turns at going first. */
+export async function inTurns(visits: readonly Visit[], rounds: number): Promise<number[][]> {
+  const sides = visits.map((visit) => ({ visit, times: [] as number[] }));
+  for (let round = 0; round < rounds; round++)
+    for (const { visit, times } of round % 2 === 0 ? sides : sides.toReversed()) times.push(await visit());
+  return sides.map(({ times }) => times);
+}
+
+/** The medians, and the median ratio of the pairs. */
+export function timeText([ours = [], theirs]: readonly number[][]): string {
+  if (theirs === undefined) return milliseconds(median(ours));
+  const ratio = median(ours.map((ms, round) => ms / present(theirs[round], "its pair")));
+  return `${milliseconds(median(ours))} against ${milliseconds(median(theirs))}, median ratio ${ratio.toFixed(2)}`;
+}

@@ -1,0 +1,85 @@
+/**
+ * Several reads in one request, because a request costs more than a small read. Each is authorized, limited, counted and
+ * answered as if it had come alone.
+ */
+import { parse } from "node:querystring";
+import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import type { JsonValue } from "#base/json.ts";
+import { batchPath, readsPerBatchMax } from "#base/read-batch.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import type { RegisteredOperation } from "#kernel/run/registry.ts";
+import type { Told } from "./position.ts";
+import { type ProblemDocument, problemFor } from "./problem.ts";
+import { queryReader } from "./query-input.ts";
+import {
+  jsonOf,
+  measureRequest,
+  publicOperations,
+  type Query,
+  type RouteParts,
+  runRead,
+  sendRead,
+} from "./routes.ts";
+
+interface BatchParts extends RouteParts {
+  /** Counts one more request toward the sender's rate limits. Throws if one is reached. */
+  readonly countAgain: (request: FastifyRequest) => void;
+  readonly onBug: (request: FastifyRequest, cause: unknown) => void;
+}
+
+/** What the read's own response would have had. */
+interface Answer {
+  readonly status: number;
+  readonly digest: string | null;
+  readonly body: JsonValue | ProblemDocument;
+}
+
+/** Adds `GET /api/v1/reads?read=ADDRESS&read=ADDRESS`. */
+export function addReadBatch(app: FastifyInstance, parts: BatchParts): void {
+  const reads = new Map(
+    publicOperations(parts.kernel)
+      .filter(isBatchable)
+      .map((operation) => [operation.path, { operation, inputOf: queryReader(operation.input) }]),
+  );
+
+  async function answer(using: RouteParts, address: string, reply: FastifyReply): Promise<Answer> {
+    const { request } = reply;
+    const [path = ""] = address.split("?", 1);
+    const read = reads.get(path);
+    let answered: Answer;
+    try {
+      if (read === undefined)
+        throw new Refusal("not_found", `${path} isn't a read that can be part of a batch.`);
+      const query = read.inputOf(parse(address.slice(path.length + 1), "&", "=", { maxKeys: 0 }) as Query);
+      const result = await runRead(using, read.operation, reply, query);
+      answered = { status: 200, digest: result.digest, body: await jsonOf(using, request, result) };
+    } catch (error) {
+      const body = problemFor(request, error, (cause) => parts.onBug(request, cause));
+      answered = { status: body.status, digest: null, body };
+    }
+    if (read !== undefined) measureRequest(read.operation, answered.status, reply.elapsedTime);
+    return answered;
+  }
+
+  app.get<{ Querystring: Query }>(batchPath, async (request, reply) => {
+    const addresses = [request.query.read ?? []].flat();
+    if (addresses.length === 0 || addresses.length > readsPerBatchMax)
+      throw invalidField("read", `A batch must have 1 to ${readsPerBatchMax} reads.`);
+    for (let counted = 1; counted < addresses.length; counted++) parts.countAgain(request);
+    // A response has one position: the latest that any of its reads saw.
+    const seen: Told[] = [];
+    const using: RouteParts = {
+      ...parts,
+      positions: { ...parts.positions, tell: (_reply, told) => void seen.push(told) },
+    };
+    const answers = await Promise.all(addresses.map((address) => answer(using, address, reply)));
+    const [latest] = seen.sort((one, other) => other.position - one.position);
+    if (latest !== undefined) parts.positions.tell(reply, latest);
+    return sendRead(request, reply, { answers });
+  });
+}
+
+/** Downloads have responses of their own. */
+function isBatchable({ kind, returns }: RegisteredOperation): boolean {
+  return kind === "read" && returns !== "blob" && returns !== "archive" && returns !== "text";
+}
