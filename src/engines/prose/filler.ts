@@ -1,9 +1,13 @@
 /** What isn't content. Objectives, exercises, captions and teasers sound just like students' questions, and explain nothing. */
+import { wholly } from "./languages.ts";
 import type { Part } from "./parts.ts";
 
-const goalsHeading = /^[\d. ]{0,9}(?:(?:learning )?objectives|learning (?:goals|outcomes))$/i;
-const fillerHeading =
-  /^[\d. ]{0,9}(?:exercises|exercise \d[\d.]{0,5}|(?:review|practice) (?:questions|problems)|references|(?:table of )?contents|further reading)$/i;
+const goalsHeading = wholly("objectives");
+const fillerHeading = wholly("exercises");
+const numberedGoal = /^\W{0,4}LO ?\d{1,2}[.:]\W{0,2} /;
+/** "< Previous | Contents | Next >", the settings at the top of a Markdown file, or an address on its own. */
+const navigation =
+  /^[<«←] ?\S[^|]{0,120}\||\|[^|]{1,120}[>»→]$|^--- \w{1,20}: |^https?:\/\/\S*(?: \S*[/=]\S*)*$/;
 const announcesGoals = /\b(?:you|students) (?:should|will) be able to\b/i;
 const setsTask =
   /^(?:(?:given|using|then|next|in) ?[^.]{0,120}, )?(?:(?:write|implement|complete|improve|modify|update|rewrite|edit|fix|run) (?:an?|the|this|two) (?:\S{1,20} ){0,2}(?:program|functions?|class|code|script|essay)\b|(?:create|define) an? (?:\S{1,20} ){0,2}(?:program|function|class)(?:,| that| called| named))|^given [^.]{1,120}, (?:print|write|find|create|calculate) |\b(?:your task|(?:the|your) (?:program|output|answer) should)\b/i;
@@ -33,6 +37,7 @@ export function fillerIn(parts: readonly Part[], heading: string): Set<Part> {
     ({ kind, text, markdown, block }, at) =>
       kind !== "code" &&
       (pointsElsewhere.test(text) ||
+        (kind === "sentence" && navigation.test(text)) ||
         (kind !== "figure" && (credit.test(text) || teaser.test(text))) ||
         // A question in the middle of a paragraph is answered right away.
         (text.endsWith("?") && (kind === "item" || parts[at + 1]?.block !== block)) ||
@@ -52,6 +57,12 @@ export function fillerIn(parts: readonly Part[], heading: string): Set<Part> {
 
 /** The learning objectives that a passage lists, in Markdown. */
 export function objectivesIn(parts: readonly Part[], heading: string): string[] {
+  const numbered = parts.flatMap(({ text }, at) =>
+    numberedGoal.test(`${text} `)
+      ? `${text} `.replace(numberedGoal, "").trim() || (parts[at + 1]?.text ?? [])
+      : [],
+  );
+  if (numbered.length > 0) return numbered;
   return (goalsHeading.test(lastOf(heading)) ? parts : announcedGoals(parts))
     .filter(({ kind }) => kind === "item")
     .map(({ markdown }) => markdown.replace(/^\S+\s+/, ""));

@@ -3,6 +3,7 @@ import { LRUCache } from "lru-cache";
 import { markdownBlocks } from "#base/markdown-blocks.ts";
 import { formulaPattern, plainText } from "#base/plain-text.ts";
 import { searchTerms } from "../text-index/ranking/terms.ts";
+import { inAnyLanguage } from "./languages.ts";
 
 export interface Part {
   /** A `figure` is a picture, a formula or a code span on its own line. */
@@ -19,8 +20,15 @@ export interface Part {
 const listMark = /^ {0,8}(?:[-*+•]|\d{1,3}[.)]) /;
 const literal = new RegExp(`\`[^\`]{1,400}\`|${formulaPattern.source}`, "g");
 const unbreakable = /!?\[[^[\]]{0,300}\]\([^()]{0,500}\)|\*\*[^*]{1,200}\*\*|\([^()]{0,200}[^().]\)/g;
-const abbreviation =
-  /(?:\b(?:\p{Lu}|Mrs?|Ms|Dr|Prof|St|Mt|Jr|Fig|Eq|Ex|No|vs?|ca?|cf|al|pp?|e\.g|i\.e))\. $/u;
+const abbreviation = new RegExp(
+  `(?<![\\p{L}\\p{N}])(?:\\p{Lu}|\\p{L}\\. ?\\p{L}|${inAnyLanguage("abbreviations")})\\. $`,
+  "u",
+);
+/** "z. B." and "d. h." go on after their first half. */
+const halfAbbreviation = /^[ (]\p{Ll}\. \p{L}\./u;
+/** Pandoc's and MyST's fences, attributes and layout commands, which readers of the finished text never see. */
+const layoutMarks =
+  /^ {0,8}(?::{3,20}.{0,80}|\\[a-z]{3,20})$|`[^`\n]{1,40}`\{=\w{1,9}\}|(?<=[)\]])\{[^{}\n]{0,9}(?:\.[a-z]|width=)[^{}\n]{1,60}\}/gm;
 /** Text without periods, such as captions, is cut between words. */
 const sentenceCharactersMax = 700;
 
@@ -60,7 +68,10 @@ function split(passage: string): Part[] {
     if (kind === "table") for (const row of lines.slice(2)) add("row", row, lines.slice(0, 2).join("\n"));
     if (kind !== "text") continue;
     // Converters often leave a whole list on one line.
-    const text = source.replaceAll(/^> ?/gm, "").replaceAll(/(?<=[.:]) {2,9}(?=- )/g, "\n");
+    const text = source
+      .replaceAll(layoutMarks, "")
+      .replaceAll(/^> ?/gm, "")
+      .replaceAll(/(?<=[.:]) {2,9}(?=- )/g, "\n");
     // As in CommonMark, only a bullet or a 1 starts a list in the middle of a paragraph.
     const hasList = listMark.test(text) || /^ {0,8}(?:[-*+•]|1[.)]) /m.test(text);
     for (const run of hasList ? text.split(new RegExp(`\n(?=${listMark.source})`, "m")) : [text]) {
@@ -84,6 +95,7 @@ function sentencesOf(paragraph: string): string[] {
   for (const { index, segment } of segmenter.segment(hidden)) {
     const to = index + segment.length;
     if (to < line.length && (abbreviation.test(segment) || /[!-~]$/.test(segment))) continue;
+    if (halfAbbreviation.test(line.slice(Math.max(0, to - 4), to + 2))) continue;
     while (from < to) {
       const space =
         to - from > sentenceCharactersMax ? hidden.indexOf(" ", from + sentenceCharactersMax / 2) : -1;

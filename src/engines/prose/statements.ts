@@ -3,6 +3,7 @@ import { cellsOf } from "#base/markdown-blocks.ts";
 import { plainInlineText } from "#base/plain-text.ts";
 import { withoutInjections } from "../chat/untrusted.ts";
 import { fillerIn } from "./filler.ts";
+import { inAnyLanguage } from "./languages.ts";
 import { type Part, partsOf } from "./parts.ts";
 
 export interface Prose {
@@ -24,6 +25,8 @@ export interface Statement {
   readonly isAside: boolean;
   /** Whether its first words announce an example. */
   readonly opensExample: boolean;
+  /** False if it's struck out, or has lost a formula. */
+  readonly isIntact: boolean;
   readonly standsAlone: boolean;
 }
 
@@ -37,7 +40,10 @@ const opener = new RegExp(
   "i",
 );
 const reference =
-  / ?\((?:see )?(?:fig(?:ure|\.)|table|chapter|section|page) ?\d[^()]{0,20}\)|(?<=[.,])\[\d{1,3}\]/gi;
+  / ?\((?:see )?(?:fig(?:ure|\.)|table|chapter|section|page) ?\d[^()]{0,20}\)| \((?:see )?the (?:figure|table)\)| \([^()]{0,160}(?:, (?:19|20)\d\d[a-z]?|\[@[^()]{1,60})\)|(?<=[.,])\[\d{1,3}\]/gi;
+const definitionLabel =
+  /^\**D[eé]fini(?:tion|ción)(?: [\d.]{1,8})?(?: \([^()]{1,60}\))?(?:[.:]\**|\*\*[.:]?) /;
+const startsWithPronoun = new RegExp(`^${inAnyLanguage("pronouns")} `, "iu");
 const leansBack = new RegExp(
   `^(?:[^,]{1,60}, )?${anyOf("this that these those it its they their he his she her such both neither another others here")}\\b|^${anyOf(`so then
     but and or yet now next instead otherwise again later ex for_example for_instance if_true if_false if_so if_not the_two the_same
@@ -91,8 +97,10 @@ export function statementsOf(passage: Prose): Statement[] {
       const isInExample =
         part.kind === "sentence" && (isExample || example === part.block) && !markdown.includes("**");
       const isAside = isInExample || instructs.test(text) || imperative.test(text) || label.test(markdown);
+      const isIntact = !/~~|\(image:page-/.test(sentence);
       return {
         isAside,
+        isIntact,
         opensExample: /^(?:ex:|example:|for example,|for instance,)/i.test(text),
         markdown,
         text,
@@ -102,13 +110,24 @@ export function statementsOf(passage: Prose): Statement[] {
         opensParagraph: position === 0 && parts[at - 1]?.block !== part.block,
         standsAlone:
           !isAside &&
-          // Struck text no longer holds, and a sentence without its formula says something else.
-          !/~~|\(image:page-/.test(sentence) &&
+          isIntact &&
           !(position === 0 && titledStep.test(part.markdown)) &&
           isWhole(markdown, part) &&
-          ![leansBack, pointsAway].some((each) => each.test(text)),
+          !needsContext(text),
       };
     }),
+  );
+}
+
+/** Whether some words refer to what stands around them. */
+export function needsContext(text: string): boolean {
+  return [leansBack, startsWithPronoun, pointsAway].some((each) => each.test(text));
+}
+
+/** Opinions and hedged claims are true of many things. */
+export function isHedged(text: string): boolean {
+  return /\b(?:can be used|does not|also|may|might|often|sometimes|important|useful|common|many|various|several|examples?|another|other|similar\w*|I|my|of them)\b/.test(
+    text,
   );
 }
 
@@ -125,6 +144,7 @@ function tidied(sentence: string): string {
     .replaceAll(/!\[[^[\]]*\]\([^()]*\)/g, "")
     .replaceAll(/(?<![\w\]])\[([^[\]]*)\]\([^()]*\)/g, "$1")
     .replaceAll(reference, "")
+    .replace(definitionLabel, "")
     .trim();
   return opener.test(bare) ? capitalized(bare.replace(opener, "")) : bare;
 }

@@ -36,7 +36,7 @@ export interface PrintedPage {
 }
 
 /** How much larger than the body a heading is, at least. */
-const headingScaleMin = 1.12;
+const headingScaleMin = { plain: 1.12, bold: 1.05 };
 const headingCharactersMax = 160;
 const bullet = /^[•‣·∙⚫\u25a0-\u25ff\u274d-\u2756\u27a2-\u27a4\u2b9a\u{1f780}-\u{1f7ff}]\s*/u;
 const numbering = /^(\(?(?:\d{1,2}|[a-zA-Z]|[ivx]{2,4})[.)]|[-–—])\s/;
@@ -82,6 +82,11 @@ export function blocksOfPages(printed: readonly PrintedPage[]): Block[] {
   return blocks;
 }
 
+/** The titles of slides are often bold and hardly larger, and repeat like a running header. */
+function standsOut({ size, markdown }: Line, bodySize: number): boolean {
+  return size >= bodySize * headingScaleMin[/^\*\*.*\*\*$/.test(markdown) ? "bold" : "plain"];
+}
+
 /** Whether monospace is the font of the prose, and so no sign of code. */
 function isTypewritten(lines: readonly Line[]): boolean {
   const monospace = lines.filter(({ isMonospace }) => isMonospace);
@@ -101,7 +106,7 @@ function marginLines(pages: readonly PrintedPage[], bodySize: number): Set<Line>
           Math.abs((from[at + 1] ?? line).baseline - line.baseline) > 2 * line.size;
         return from.slice(0, from.slice(0, 3).findIndex(isApart) + 1);
       })
-      .filter(({ size, text }) => size < bodySize * headingScaleMin && !outline.has(titleKey(text)))
+      .filter((line) => !standsOut(line, bodySize) && !outline.has(titleKey(line.text)))
       .filter(({ text }) => !sentenceEnd.test(text) || /©|copyright/i.test(text));
   });
   return new Set(outer);
@@ -207,7 +212,7 @@ function blockOf(lines: Paragraph, { page, place, bodySize, join, split }: Setti
   if (picture) return { kind: "text", place, markdown: lines[0].markdown };
   const title = join(lines.map(({ text }) => text));
   const listed = isMonospace && size < bodySize ? undefined : page.outline.get(titleKey(title));
-  const isLarge = !isMonospace && size >= bodySize * headingScaleMin && !title.endsWith(".");
+  const isLarge = !isMonospace && standsOut(lines[0], bodySize) && !title.endsWith(".");
   const isTitle = title.length <= headingCharactersMax && /\p{L}{2}/u.test(title) && !bullet.test(title);
   // A larger font is a higher level. The outline decides between headings of the same size.
   if (isTitle && (isLarge || (listed !== undefined && !title.endsWith("."))))

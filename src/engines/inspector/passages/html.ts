@@ -35,6 +35,7 @@ export function blocksOfHtml(html: string, isSlides: boolean): Iterable<Block> {
     const inner = joinedRuns(node.children).map(markdownOf).join("");
     if (node.attribs["data-label"]) return ` ${asMarkdown(node.attribs["data-label"])} ${inner} `;
     if (node.name === "strong") return between("**", inner);
+    if (node.name === "em" && isItalicTerm(node, inner)) return between("*", inner);
     if (node.name === "s") return asStruck(inner);
     // Otherwise 10² would become 102. Word's footnotes have their marks in brackets.
     if ((node.name === "sup" || node.name === "sub") && !/^\\\[.*\\\]$/.test(inner))
@@ -130,4 +131,12 @@ function joinedRuns(nodes: readonly Node[]): Node[] {
 function codeIn(node: Node): string {
   if (!("attribs" in node)) return DomUtils.textContent(node);
   return node.name === "br" ? "\n" : node.children.map(codeIn).join("");
+}
+
+/** Authors introduce terms in italics. Variables, parts of words and whole sentences say nothing by being italic. */
+function isItalicTerm({ prev, next }: Element, text: string): boolean {
+  const [before, after] = [prev, next].map((node) => (node === null ? "" : DomUtils.textContent(node)));
+  return (
+    /^\p{L}[\p{L} -]{2,40}$/u.test(text) && /(?:^|\s)$/.test(before ?? "") && /^[\s.,:;)]/.test(after ?? "")
+  );
 }

@@ -1,0 +1,113 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { passagesOf } from "../inspector/passages/markdown.ts";
+import { partsOf } from "../prose/parts.ts";
+import { keyTermsOf } from "./key-terms.ts";
+import { topicsOf } from "./topics.ts";
+
+const courseOf = (files: readonly string[]) =>
+  files.flatMap((file, at) =>
+    passagesOf(file).map(({ place, heading, markdown = "" }) => ({
+      sourceId: `${at}`,
+      title: `0${at}learn obj`,
+      place,
+      heading,
+      markdown,
+    })),
+  );
+const topics = async (...files: string[]) => (await topicsOf(courseOf(files))).map(({ name }) => name);
+const terms = async (...files: string[]) =>
+  (await keyTermsOf(courseOf(files))).filter(({ isCertain }) => isCertain).map(({ term }) => term);
+const about = (subject: string, count = 4) =>
+  Array.from(
+    { length: count },
+    (_, at) => `Survey ${at} shows how the ${subject} changed over many seasons.`,
+  ).join(" ");
+const delta = "A delta is a fan of sediment at the mouth of a river.";
+
+test("topics have no numbers, and continuations, examples and welcomes aren't topics", async () => {
+  const slides = [
+    "Welcome",
+    "1.1 Variance",
+    "Variance (cont.)",
+    "Example: Sleep",
+    "Part 2: Introduction to outliers",
+    "Do it yourself",
+    "Summary",
+  ];
+  assert.deepEqual(await topics(slides.map((title) => `## ${title}\n\n${about("sample", 6)}`).join("\n\n")), [
+    "Variance",
+    "Outliers",
+  ]);
+});
+
+test("a long deck without sections is cut into runs of related slides", async () => {
+  const subjects = ["Erosion", "Glaciers", "Deserts"];
+  const slides = subjects.flatMap((subject) =>
+    ["", " in winter", " in summer", " and people", " on maps", " over time"].map(
+      (more) => `## ${subject}${more}\n\n${about(subject)}`,
+    ),
+  );
+  assert.deepEqual(await topics(slides.join("\n\n")), subjects);
+});
+
+test("a file without headings is named after its terms, never after the file", async () => {
+  assert.deepEqual(await topics(`${delta} ${about("delta")}`), ["Delta"]);
+  assert.deepEqual(await topics(about("coast")), []);
+});
+
+test("bare titles, exercises and empty files give nothing", async () => {
+  const files = ["## Erosion\n\n## Glaciers\n\n## Deserts", `## Exercises\n\n${delta} ${about("delta")}`, ""];
+  assert.deepEqual([await topics(...files), await terms(...files)], [[], []]);
+});
+
+test("objectives find their topic, also from another file", async () => {
+  const chapter = `## Erosion\n\n${about("erosion")}\n\n## Glaciers\n\n${about("glacier")}`;
+  const found = await topicsOf(courseOf([chapter, "## Learning objectives\n\n- Explain how glaciers move"]));
+  assert.deepEqual(
+    found.map(({ objectives }) => objectives.map(({ text }) => text)),
+    [[], ["Explain how glaciers move"]],
+  );
+});
+
+const definitions = {
+  delta,
+  levee: "A natural bank that floods build up beside the channel is called a levee.",
+  meander: "In a **meander**, the outer bank wears away faster than the inner one.",
+  braided: "A river is *braided* if its water runs through many shallow channels.",
+  Erosion: "Unter Erosion versteht man die Abtragung von Gestein, z. B. durch Wasser oder Wind.",
+  afluente: "Un afluente es un curso de agua que desemboca en otro río más grande.",
+  التعرية: "التعرية هي عملية تفتيت الصخور ونقلها بفعل الماء والرياح.",
+};
+for (const [term, sentence] of Object.entries(definitions))
+  test(`"${term}" is a key term, with its whole sentence`, async () => {
+    assert.partialDeepStrictEqual(await keyTermsOf(courseOf([sentence])), [
+      { term, definition: sentence, isCertain: true },
+    ]);
+  });
+
+test("titles, example data, labels, anecdotes and lost figures give no card", async () => {
+  for (const text of [
+    "**Variance (cont.)**",
+    "- `sleep`: numerical, continuous\n- `bedtime`: categorical, ordinal\n- `countries`: numerical, discrete",
+    "**LO 1.** Identify variables as numerical and categorical.",
+    "In 1936, **Landon** sought the presidential nomination of his party.",
+    "The **surplus** is the shaded area between the curves D₀ and S₁.",
+    "This is called a **census**.",
+  ])
+    assert.deepEqual(await terms(text), [], text);
+});
+
+test("a glossary has the best definition, and its term belongs where it's taught", async () => {
+  const text = `## Coasts\n\n${delta}\n\n## Glossary\n\nDelta: land that a river builds up where it meets the sea.`;
+  assert.partialDeepStrictEqual(await keyTermsOf(courseOf([text])), [
+    { heading: "Coasts", definition: "Land that a river builds up where it meets the sea." },
+  ]);
+});
+
+test("an abbreviation ends no sentence", () => {
+  assert.equal(
+    partsOf("Flüsse bzw. Bäche tragen z. B. Sand. La Sra. Ruiz mide el río. It rains, e.g. In May.").length,
+    3,
+  );
+});

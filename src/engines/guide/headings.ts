@@ -1,0 +1,55 @@
+/** Turns a heading into the name that a teacher would write on the board. */
+import { inAnyLanguage, wholly } from "../prose/languages.ts";
+import { capitalized, type Prose } from "../prose/statements.ts";
+
+/** A passage of a course. Those of one file follow each other. */
+export interface GuidePassage extends Prose {
+  readonly sourceId: string;
+  /** Of its file. */
+  readonly title: string;
+  readonly place: string;
+}
+
+const pattern = (source: string) => new RegExp(source, "iu");
+const numbering = pattern(
+  `^(?:${inAnyLanguage("units")} (?:[\\d.]+|[IVX]+\\b)|\\d{1,2}(?:\\.\\d{1,2}){0,3}(?=[.:)]? )|[IVX]+(?=\\. ))[.:)]?(?: [-–—|]+)? ?`,
+);
+const continuation = pattern(
+  `[ ,–-]*(?:\\((?:${inAnyLanguage("continued")}\\.?|[\\d/ ]+|[IVX]+|[^()]*, \\d{4})\\)|[,–-] ${inAnyLanguage("continued")}\\.?| cont(?:\\.|inued)|\\{#.*|[.:!…]+)$`,
+);
+/** "Introduction to waves", but not "Background radiation". */
+const framing = pattern(
+  `^(?:${inAnyLanguage("framing")} (?:to|of|in|zu|der|al?|de|à)|definition|einführung) (.+)`,
+);
+const aside = pattern(`^${inAnyLanguage("asides")}(?![\\p{L}-])| (?:examples?|beispiel)$`);
+const teachesNothing = wholly("exercises", "objectives", "glossary");
+const isFraming = wholly("framing");
+const nameCharactersMax = 70;
+
+/** The last of the headings above a passage. */
+export const ownHeading = (heading: string): string => heading.split(" › ").at(-1) ?? "";
+
+const partsOfTitle = (title: string) =>
+  title
+    .replace(numbering, "")
+    .replace(continuation, "")
+    .split(/: | [-–—]{1,2} /);
+
+/** Whether it announces an example, a summary or exercises. */
+export function isAsideTitle(title: string): boolean {
+  return partsOfTitle(title).some((part) => aside.test(part) || teachesNothing.test(part));
+}
+
+/** Whether it announces an introduction or a welcome. */
+export const isFramingTitle = (title: string): boolean =>
+  partsOfTitle(title).some((part) => isFraming.test(part));
+
+/** Without numbers, "(cont.)" and "Introduction to". Empty if it names no subject. */
+export function nameOf(title: string): string {
+  if (isAsideTitle(title)) return "";
+  const parts = partsOfTitle(title)
+    .filter((part) => !isFraming.test(part) && !/[$\\]/.test(part))
+    .map((part) => part.replace(framing, (_, subject: string) => capitalized(subject)));
+  const name = [parts.join(": "), parts[0] ?? ""].find(({ length }) => length <= nameCharactersMax) ?? "";
+  return /\p{L}{2}/u.test(name) ? name.trim() : "";
+}

@@ -1,0 +1,186 @@
+/** The topics of a course, from the structure inside its files: headings, bookmarks and runs of slides. */
+import { setImmediate } from "node:timers/promises";
+import { withoutInjections } from "../chat/untrusted.ts";
+import { objectivesIn } from "../prose/filler.ts";
+import { partsOf } from "../prose/parts.ts";
+import { sharedCount, shareIn, termsOf } from "../prose/wording.ts";
+import { type GuidePassage, isFramingTitle, nameOf } from "./headings.ts";
+import { type Branch, branchesOf, type Section, sectionsOf, sizeOf } from "./sections.ts";
+import { isAboutItsText, nameFromHeadings, nameFromText, subjectWordsOf } from "./topic-names.ts";
+
+/** Raise it when the same files give another guide. Every course is then read again. */
+export const guideVersion = 1;
+
+export interface Topic<Passage = GuidePassage> extends Branch<Passage> {
+  readonly sourceId: string;
+  /** Markdown. Another file can state them. */
+  readonly objectives: { readonly text: string; readonly sourceId: string }[];
+}
+
+/** In characters. A topic is at least an eighth of its file, within these bounds. A longer one is divided if it can be. */
+const sizes = { least: 150, slide: 500, enough: 1_500, long: 7_000 };
+/** With more, only long files are divided. */
+const topicsMax = 120;
+/** More headings in a row are the titles of slides. */
+const partsMax = 12;
+const objectivesMax = { count: 8, characters: 300 };
+
+/** In reading order. A file that teaches nothing, such as one of exercises or bare titles, has none. */
+export async function topicsOf<Passage extends GuidePassage>(
+  passages: readonly Passage[],
+): Promise<Topic<Passage>[]> {
+  const files: [string, Section<Passage>[]][] = [];
+  for (const [sourceId, file] of Map.groupBy(passages, (passage) => passage.sourceId))
+    files.push([sourceId, await sectionsOf(file)]);
+  let topics: Topic<Passage>[] = [];
+  for (const coarseness of [0, 1, 3, 9]) {
+    topics = [];
+    for (const [sourceId, sections] of files)
+      for (const branch of await topicsOfFile(sections, coarseness * sizes.long))
+        topics.push({ ...branch, sourceId, objectives: [] });
+    if (topics.length <= topicsMax) break;
+  }
+  await addObjectives(topics, passages);
+  return topics;
+}
+
+async function topicsOfFile<Passage extends GuidePassage>(
+  sections: readonly Section<Passage>[],
+  wholeSizeMax: number,
+): Promise<Branch<Passage>[]> {
+  await setImmediate();
+  const size = sizeOf({ sections });
+  if (size < sizes.least) return [];
+  const titles = new Set(sections.flatMap(({ heading }) => heading.split(" › ")[0] || []));
+  const depth = titles.size === 1 ? 1 : 0;
+  const declared = /^---\n(?:.*\n){0,20}?title: ["']?(.+?)["']?$/m.exec(
+    sections[0]?.passages[0]?.markdown ?? "",
+  )?.[1];
+  const file = { name: nameOf(declared ?? (depth === 1 ? [...titles].join() : "")), sections };
+  // A short "Introduction" or "Welcome" only says what is to come.
+  if (
+    depth === 1 &&
+    [...titles].some(isFramingTitle) &&
+    size < sizes.long / 2 &&
+    sections.slice(1).every(({ name }) => name === "")
+  )
+    return [];
+  // Slides say the same in fewer words.
+  const scale = sections.length > partsMax && size / sections.length < sizes.slide ? 0.5 : 1;
+  const least = Math.min(scale * sizes.enough, Math.max(sizes.least, size / 8));
+  const topics =
+    size <= wholeSizeMax ? [file] : divided(file, depth, { least, long: Math.max(sizes.long, wholeSizeMax) });
+  const named = [];
+  for (const topic of topics) named.push({ ...topic, name: topic.name || (await nameFromText(topic)) });
+  return named.filter(({ name }) => name !== "");
+}
+
+interface Bounds {
+  readonly least: number;
+  readonly long: number;
+}
+
+/** The topics below one heading. What is too small or has no subject stays with that heading, or joins the topic before it. */
+function divided<Passage extends GuidePassage>(
+  whole: Branch<Passage>,
+  depth: number,
+  bounds: Bounds,
+): Branch<Passage>[] {
+  const branches = branchesOf(whole.sections, depth);
+  const isLong = (branch: Branch) => sizeOf(branch) > bounds.long || branch.sections.length > 2 * partsMax;
+  const goesDeeper = ({ sections }: Branch) =>
+    sections.some(({ heading }) => heading.split(" › ").length > depth + 1);
+  const parts = runsOf(branches, bounds.least).flatMap((run) =>
+    (run.name === "" || isLong(run)) && goesDeeper(run) ? divided(run, depth + 1, bounds) : run,
+  );
+  const isTopic = (part: Branch) => sizeOf(part) >= bounds.least && isAboutItsText(part);
+  const rest = { name: whole.name, sections: parts.flatMap((part) => (isTopic(part) ? [] : part.sections)) };
+  const topics = parts.filter(isTopic);
+  const left = parts.filter((part) => !isTopic(part) && isAboutItsText(part));
+  const isMuchLeft = sizeOf({ sections: left.flatMap(({ sections }) => sections) }) >= bounds.least;
+  if (isMuchLeft && (whole.name === "" || (isLong(whole) && left.length > partsMax / 2)))
+    return chunksOf(parts, 3 * bounds.least);
+  if (topics.length < (isLong(whole) ? 1 : 2)) return [whole];
+  if (whole.name !== "" && (sizeOf(rest) >= bounds.least || left.length > 0))
+    return isLong(whole) ? [rest, ...topics] : [whole];
+  const starts = topics.map((topic, at) => (at === 0 ? 0 : parts.indexOf(topic)));
+  return topics.map(({ name }, at) => ({
+    name,
+    sections: parts.slice(starts[at], starts[at + 1]).flatMap(({ sections }) => sections),
+  }));
+}
+
+/** Joins neighbors with related titles, such as "Variance", "Variance (cont.)" and "Sample variance". */
+function runsOf<Passage extends GuidePassage>(
+  branches: readonly Branch<Passage>[],
+  least: number,
+): Branch<Passage>[] {
+  const runs: Branch<Passage>[][] = [];
+  for (const branch of branches) {
+    const last = runs.at(-1)?.at(-1);
+    const isRelated =
+      last !== undefined &&
+      sharedCount(subjectWordsOf(last.name), subjectWordsOf(branch.name)) > 0 &&
+      (last.name === branch.name || Math.max(sizeOf(last), sizeOf(branch)) < least);
+    if (isRelated) runs.at(-1)?.push(branch);
+    else runs.push([branch]);
+  }
+  return runs.map((run) => joined(run, 1));
+}
+
+/** A long deck without sections is cut between its runs. */
+function chunksOf<Passage extends GuidePassage>(
+  parts: readonly Branch<Passage>[],
+  size: number,
+): Branch<Passage>[] {
+  const chunks: Branch<Passage>[][] = [[]];
+  let [filled, left] = [0, sizeOf({ sections: parts.flatMap(({ sections }) => sections) })];
+  for (const part of parts) {
+    if (filled >= size / 2 && filled + sizeOf(part) > size && left >= size / 2 && isAboutItsText(part)) {
+      chunks.push([]);
+      filled = 0;
+    }
+    chunks.at(-1)?.push(part);
+    filled += sizeOf(part);
+    left -= sizeOf(part);
+  }
+  return chunks.map((chunk) => joined(chunk, 2));
+}
+
+function joined<Passage extends GuidePassage>(
+  branches: readonly Branch<Passage>[],
+  namesMax: number,
+): Branch<Passage> {
+  const [only] = branches;
+  if (only !== undefined && branches.length === 1) return only;
+  return {
+    name: nameFromHeadings(branches, namesMax),
+    sections: branches.flatMap(({ sections }) => sections),
+  };
+}
+
+/** Each goes to the topic with most of its words: in its own file, or anywhere if the file only lists objectives. */
+async function addObjectives(topics: readonly Topic[], passages: readonly GuidePassage[]): Promise<void> {
+  const described = [];
+  for (const topic of topics) {
+    await setImmediate();
+    described.push({
+      topic,
+      name: termsOf(topic.name),
+      text: new Set(topic.sections.flatMap(({ words }) => words.split(" "))),
+    });
+  }
+  const bySource = Map.groupBy(described, ({ topic }) => topic.sourceId);
+  for (const { sourceId, markdown, heading } of passages) {
+    await setImmediate();
+    for (const text of objectivesIn(partsOf(withoutInjections(markdown)), heading)) {
+      const [stems, words] = [termsOf(text), subjectWordsOf(text)];
+      const [best] = (bySource.get(sourceId) ?? described)
+        .map((each) => ({ topic: each.topic, fit: shareIn(each.name, stems) + shareIn(words, each.text) }))
+        .sort((one, other) => other.fit - one.fit);
+      if (best === undefined || (best.fit < 0.5 && !bySource.has(sourceId))) continue;
+      if (best.topic.objectives.length < objectivesMax.count && text.length <= objectivesMax.characters)
+        best.topic.objectives.push({ text, sourceId });
+    }
+  }
+}
