@@ -179,6 +179,12 @@ eachCourse(
         players.map(({ marks }) => marks.join()),
         ["correct,wrong,correct", "correct,wrong,unanswered"],
       );
+      const { items: own } = await call("games.listOwnMistakes", { gameId }, "student");
+      assert.deepEqual(
+        own.map(({ number }) => number),
+        [2],
+      );
+      assert.deepEqual(await call("games.listOwnMistakes", { gameId }), { items: [] });
       await assert.rejects(call("games.practiceMissed", { gameId }), /Wait until/);
       await wait(dayMs);
       const practice = await call("games.practiceMissed", { gameId }, "student");

@@ -207,7 +207,7 @@ eachCourse("practice without any questions", used, (built) => {
   test("a student tests out with questions from the material, and a mistake ends the test", async () => {
     const { skillId } = await skillNamed("The coast");
     const failed = await play({ kind: "test_out", skillId }, new Map(), "student");
-    assert.deepEqual([failed.questions.length, failed.skills[0]?.isMastered], [1, false]);
+    assert.deepEqual([failed.questions.length, failed.skills[0]?.isOnTrack], [1, false]);
     const { passage } = await call("practice.findPassage", { roundId: failed.roundId, position: 0 });
     assert.match(passage?.quote ?? "", /lagoon|estuary|fjord/);
 
@@ -217,7 +217,8 @@ eachCourse("practice without any questions", used, (built) => {
     );
     await wait(hourMs);
     const passed = await play({ kind: "test_out", skillId }, keys, "student");
-    assert.deepEqual([passed.questions.length, passed.skills[0]?.isMastered], [3, true]);
+    assert.deepEqual([passed.questions.length, passed.skills[0]?.isOnTrack], [3, true]);
+    assert.equal(passed.skills[0]?.isMastered, false, "one sitting masters nothing");
     assert.equal((await call("practice.getOverview", {})).nextRound.skillTitles[0], "The weather");
   });
 

@@ -12,6 +12,7 @@ import { assertNoCycles, filesUnder, importsOf, root } from "./imports.ts";
 const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   tutor: ["models"],
   proposals: ["models"],
+  games: ["tutor"],
   queries: ["tutor"],
   courses: ["rosters", "tutor", "notices", "progress"],
   calendar: ["courses"],

@@ -23,6 +23,7 @@ import { gameRoom } from "./live/room.ts";
 import { games } from "./migrations/0001-games.ts";
 import { gamesPerson } from "./person-life.ts";
 import { getGameReport } from "./results/get-game-report.ts";
+import { listOwnMistakes } from "./results/list-own-mistakes.ts";
 import { practiceMissed } from "./results/practice-missed.ts";
 import { gamesTables } from "./tables.ts";
 
@@ -44,6 +45,7 @@ export const gamesSlice = {
     continueHomework,
     getGameReport,
     practiceMissed,
+    listOwnMistakes,
   ],
   rooms: [gameRoom],
   migrations: [games],

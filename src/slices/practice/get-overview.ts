@@ -2,8 +2,9 @@ import { z } from "zod";
 import { isView } from "#kernel/access/view.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { closedBookRefusals } from "#slices/search/api.ts";
-import { masteryLevels } from "#slices/skills/api.ts";
+import { isOnTrack, masteryLevels } from "#slices/skills/api.ts";
 import { loadDeck } from "./flashcards/deck.ts";
+import { MistakesPlan, planForMistakes } from "./mistakes/mistakes.ts";
 import { loadProfile, loadWeek } from "./path/profile.ts";
 import { practicesInCourse } from "./policy.ts";
 import { loadStudent } from "./questions/student.ts";
@@ -33,6 +34,7 @@ export const getOverview = operation({
     .object({
       skills: z.array(PracticeSkill).describe("Those with practice questions, in the order of the outline."),
       nextRound: z.object({ questions: z.int(), skillTitles: z.array(z.string()) }),
+      mistakes: MistakesPlan.nullable().describe("Null if no mistake in a quiz or game waits for practice."),
       offersPlacement: z.boolean(),
       cards: z.object({ total: z.int(), due: z.int(), unseen: z.int() }),
       week: Week,
@@ -52,10 +54,11 @@ export const getOverview = operation({
         const skill = student.skills.get(planned.id);
         if (skill === undefined) return [];
         const { skillId, title, moduleTitle, level } = skill;
-        const isOpen = level !== "mastered" && canTestOut(planned);
+        const isOpen = !isOnTrack(skill) && canTestOut(planned);
         return { skillId, title, moduleTitle, level, isPinned: planned.isPinned, canTestOut: isOpen };
       }),
       nextRound: { questions: slots.length, skillTitles: [...new Set(titles)] },
+      mistakes: planForMistakes(student, slots),
       offersPlacement: student.isPersonalized && offersPlacement(student.learner),
       cards: { total, due: due.length, unseen: unseen.length },
       week: await loadWeek(practicing, profile),

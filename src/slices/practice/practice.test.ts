@@ -34,7 +34,7 @@ eachCourse("practice", practiceSlices, (school) => {
     const round = await startRound();
     await round.answer("right", null, "wrong", "right", "right");
     assert.deepEqual((await round.look()).skills, [
-      { skillId, title: "Orbits", asked: 3, correct: 1, isMastered: false },
+      { skillId, title: "Orbits", asked: 3, correct: 1, isMastered: false, isOnTrack: false },
     ]);
   });
 

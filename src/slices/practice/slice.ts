@@ -9,6 +9,8 @@ import { getCards } from "./flashcards/get-cards.ts";
 import { reviewCard } from "./flashcards/review-card.ts";
 import { getOverview } from "./get-overview.ts";
 import { practice } from "./migrations/0001-practice.ts";
+import { listMistakes } from "./mistakes/list-mistakes.ts";
+import { listMostMissed } from "./mistakes/list-most-missed.ts";
 import { getNextStep } from "./path/get-next-step.ts";
 import { getProfile } from "./path/get-profile.ts";
 import { recordSuggestion } from "./path/record-suggestion.ts";
@@ -32,6 +34,8 @@ export const practiceSlice = {
     getRound,
     answerQuestion,
     findPassage,
+    listMistakes,
+    listMostMissed,
     getCards,
     reviewCard,
     getProfile,

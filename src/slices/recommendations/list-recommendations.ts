@@ -5,7 +5,13 @@ import { personOf } from "#kernel/declare/policy.ts";
 import { courseIdField, coursePolicy, only, studies } from "#slices/courses/api.ts";
 import { interestsOf, practiceRulesOf } from "#slices/practice/api.ts";
 import { allowedSources } from "#slices/search/api.ts";
-import { isPersonalized, masteryOfStudent, type Skill, skillsOfStudent } from "#slices/skills/api.ts";
+import {
+  isOnTrack, notStarted,
+  isPersonalized,
+  masteryOfStudent,
+  type Skill,
+  skillsOfStudent,
+} from "#slices/skills/api.ts";
 import { type CourseItem, itemsOfStudent, type StudentInCourse } from "./course-items.ts";
 import { signalsOfOthers } from "./item-use.ts";
 import { recommend } from "./ranking/recommend.ts";
@@ -99,12 +105,12 @@ async function skillSignals(db: Db, { actor, courseId, slices, now }: StudentInC
   const question = { slices, courseId, studentId: actor.personId, now, isForGraders: isToldToOthers(actor) };
   const skills = isPersonal
     ? (await masteryOfStudent(db, question)).skills
-    : (await skillsOfStudent(db, question)).map((skill) => ({ ...skill, level: "not_started" }));
+    : (await skillsOfStudent(db, question)).map((skill) => ({ ...skill, ...notStarted }));
   const materialsOf = ({ sources }: Skill) => sources.map(({ materialId }) => materialId);
   const wanted = skills.filter(({ skillId }) => !rules.excluded.has(skillId));
   const unwanted = new Set(skills.flatMap(materialsOf)).difference(new Set(wanted.flatMap(materialsOf)));
   const bySkill = wanted.flatMap((skill): Signal[] => {
-    const isPinned = rules.pinned.has(skill.skillId) && skill.level !== "mastered";
+    const isPinned = rules.pinned.has(skill.skillId) && !isOnTrack(skill);
     if (!isPinned && skill.level !== "needs_practice") return [];
     const kind = isPinned ? "pinned" : "weak_skill";
     const scores = new Map(materialsOf(skill).map((id) => [id, 1]));

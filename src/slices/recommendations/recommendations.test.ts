@@ -96,7 +96,7 @@ eachCourse("recommendations and the catalog", [...practiceSlices, recommendation
     assert.deepEqual(await found("botany"), []);
   });
 
-  test("a pinned skill's material comes first, even if it was opened, until the skill is mastered", async () => {
+  test("a pinned skill's material comes first, even if it was opened, until the skill is on track", async () => {
     const { addPage, addSkill, setRule, startRound, recommended, call } = await newCourse();
     await addPage("Stars");
     const materialId = await addPage("Moons");

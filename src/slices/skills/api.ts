@@ -12,11 +12,11 @@ export {
 } from "./map/skills.ts";
 export { type SkillEvidence, type SourcedEvidence, shownEvidence } from "./mastery/evidence.ts";
 export {
-  answersToTell,
+  isOnTrack,
   type MasteryLevel,
   masteryLevels,
   notStarted,
-  rightInARowToMaster,
+  rightInARowToMoveOn,
   type SkillMastery,
   weakBelow,
 } from "./mastery/fold.ts";

@@ -43,6 +43,7 @@ export async function gameInputs(
     answerHomework,
     continueHomework: { gameId, number: 1 },
     getGameReport: { gameId },
+    listOwnMistakes: { gameId },
     practiceMissed: { gameId },
   };
 }

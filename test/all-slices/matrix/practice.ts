@@ -32,6 +32,8 @@ export async function practiceInputs(
     startRound: { courseId },
     getRound: { courseId, roundId },
     findPassage: { courseId, roundId, position: 0 },
+    listMistakes: { courseId, subjectId: materialId },
+    listMostMissed: { courseId },
     getCards: { courseId },
     getProfile: {},
     getNextStep: { courseId },

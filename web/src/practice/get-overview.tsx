@@ -1,4 +1,5 @@
 /** The Practice tab: the next round, flashcards, and each skill. */
+
 import { Link } from "@tanstack/react-router";
 import type { Course, ReadOutput } from "../contract.ts";
 import { useRead } from "../data.ts";
@@ -9,6 +10,7 @@ import { WeekRing } from "../shared/practice/week-ring.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Badge, EmptyState, Skeleton } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
+import { MistakesPlan } from "./rounds/mistakes-plan.tsx";
 import { Problem } from "./screen.tsx";
 
 type Overview = ReadOutput<"practice.getOverview">;
@@ -79,6 +81,7 @@ function NextRound({ course: { courseId }, overview: { nextRound, offersPlacemen
             </li>
           ))}
         </ul>
+        <MistakesPlan courseId={courseId} />
       </div>
       {canStart && (
         <div className="row">

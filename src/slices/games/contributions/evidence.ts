@@ -44,8 +44,7 @@ export const gameEvidence = learningEvidence({
         if (question === undefined || !isItem(question) || row.fraction === null) return [];
         return {
           studentId: row.person_id ?? "",
-          // Answers have no time of their own, so their ids keep them in order.
-          id: `${row.player_id}/${String(row.number).padStart(4, "0")}`,
+          id: answerIdOf(row),
           taskId: question.itemId,
           at: game.pace === "homework" ? (row.finished_at ?? row.active_at) : game.phase_started_at,
           credit: row.fraction,
@@ -56,3 +55,8 @@ export const gameEvidence = learningEvidence({
     });
   },
 });
+
+/** Answers have no time of their own, so their ids keep them in order. */
+export function answerIdOf(row: { readonly player_id: string; readonly number: number }): string {
+  return `${row.player_id}/${String(row.number).padStart(4, "0")}`;
+}

@@ -7,6 +7,7 @@ export const StepReason = z
   .enum([
     "due_soon",
     "pinned",
+    "missed",
     "placement",
     "read_first",
     "review",
@@ -47,6 +48,7 @@ const orders: Readonly<Record<Goal, readonly StepReason[]>> = {
   keep_up: StepReason.options,
   master: [
     ...urgent,
+    "missed",
     "placement",
     "review",
     "continue",
@@ -59,6 +61,7 @@ const orders: Readonly<Record<Goal, readonly StepReason[]>> = {
   ],
   explore: [
     ...urgent,
+    "missed",
     "placement",
     "read_first",
     "outline",

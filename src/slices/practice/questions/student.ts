@@ -1,5 +1,7 @@
 /** Brings together what a student can practice and what they know, for the policy. */
+
 import { isPersonalized, masteryOfStudent } from "#slices/skills/api.ts";
+import { mistakesIn } from "../mistakes/mistakes.ts";
 import type { Learner } from "../rounds/plan-round.ts";
 import { standingsOf } from "../rounds/standing.ts";
 import { loadCatalog, type Practicing, questionsOfSkills } from "./catalog.ts";
@@ -12,6 +14,7 @@ export async function loadStudent(practicing: Practicing) {
   const catalog = await loadCatalog(practicing);
   const mastery = await masteryOfStudent(db, practicing);
   const questions = await questionsOfSkills(practicing, catalog, mastery.skills);
+  const mistakes = mistakesIn(mastery, now);
   const learner: Learner = {
     skills: mastery.skills.flatMap(({ skillId: id, prerequisiteIds }) => {
       const questionCount = questions.get(id)?.length ?? 0;
@@ -20,12 +23,16 @@ export async function loadStudent(practicing: Practicing) {
         : { id, prerequisiteIds, questionCount, isPinned: catalog.rules.pinned.has(id) };
     }),
     standings: standingsOf(mastery.evidence.filter(({ credit }) => credit !== null)),
+    missedSkillIds: mistakes.flatMap(({ skillId, isWaiting }) =>
+      isWaiting && skillId !== undefined ? skillId : [],
+    ),
     now,
   };
   return {
     catalog,
     questions,
     learner,
+    mistakes,
     skills: new Map(mastery.skills.map((skill) => [skill.skillId, skill])),
     isPersonalized: await isPersonalized(db, studentId),
   };

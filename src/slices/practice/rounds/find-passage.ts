@@ -8,10 +8,10 @@ import { courseIdField } from "#slices/courses/api.ts";
 import { solutionOf, type Variant } from "#slices/items/api.ts";
 import { materialSubject } from "#slices/materials/api.ts";
 import { closedBookRefusals, retrieve, type Search, stillReadable } from "#slices/search/api.ts";
-import { courseSkills } from "#slices/skills/api.ts";
+import { courseSkills, type Skill } from "#slices/skills/api.ts";
 import { openExtract } from "../extracts/extracts.ts";
 import { practicesInCourse } from "../policy.ts";
-import type { Catalog, Practicing } from "../questions/catalog.ts";
+import type { Catalog } from "../questions/catalog.ts";
 import { Passage, positionField, roundIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { loadRound, loadVariant, requirePractice } from "./rounds.ts";
@@ -40,9 +40,10 @@ export const findPassage = operation({
       if (row === undefined) throw new Refusal("not_found", "You haven't answered this question.");
       const extract = questions.get(row.question_id)?.extract;
       if (extract) return openExtract(db, courseId, extract);
+      const skill = (await courseSkills(db, courseId)).find(({ skillId }) => skillId === row.skill_id);
       return {
         variant: await loadVariant(practicing, row),
-        section: await sectionOfSkill(practicing, catalog, row.skill_id),
+        section: sectionOfSkill(courseId, catalog, skill),
       };
     });
     return "passage" in asked
@@ -53,12 +54,11 @@ export const findPassage = operation({
 });
 
 /** Where the skill is taught, for a question that no single sentence explains. Only in a material that the student can open. */
-async function sectionOfSkill(
-  { db, courseId }: Practicing,
+export function sectionOfSkill(
+  courseId: string,
   { reading }: Catalog,
-  skillId: string,
-): Promise<Passage | null> {
-  const skill = (await courseSkills(db, courseId)).find((each) => each.skillId === skillId);
+  skill: Skill | undefined,
+): Passage | null {
   for (const { materialId, place } of skill?.sources ?? []) {
     const material = reading.find(({ id }) => id === materialId);
     if (material === undefined) continue;

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { courseIdField } from "#slices/courses/api.ts";
 import { imagesFor, show } from "#slices/items/api.ts";
 import { closedBookRefusals } from "#slices/search/api.ts";
-import { masteryOfStudent, skillsOfStudent } from "#slices/skills/api.ts";
+import { isOnTrack, masteryOfStudent, skillsOfStudent } from "#slices/skills/api.ts";
 import { practicesInCourse } from "../policy.ts";
 import type { Practicing } from "../questions/catalog.ts";
 import { RoundKind, RoundQuestion, roundIdField } from "../schema.ts";
@@ -16,6 +16,9 @@ const RoundSkill = z
     asked: z.int(),
     correct: z.int(),
     isMastered: z.boolean(),
+    isOnTrack: z
+      .boolean()
+      .describe("Whether practice moves on. To master it, you must also get it right in a later sitting."),
   })
   .meta({ id: "PracticeRoundSkill", description: "Second tries don't count." });
 
@@ -65,10 +68,18 @@ async function summaryOf(practicing: Practicing, rows: readonly PracticeAnswersT
   const firstTries = rows.filter(({ reason }) => reason !== "retry");
   const bySkill = Map.groupBy(firstTries, (row) => row.skill_id);
   const { skills } = await masteryOfStudent(practicing.db, practicing);
-  return skills.flatMap(({ skillId, title, level }) => {
+  return skills.flatMap((skill) => {
+    const { skillId, title, level } = skill;
     const own = bySkill.get(skillId);
     if (own === undefined) return [];
     const correct = own.filter(({ credit }) => credit === 1).length;
-    return { skillId, title, asked: own.length, correct, isMastered: level === "mastered" };
+    return {
+      skillId,
+      title,
+      asked: own.length,
+      correct,
+      isMastered: level === "mastered",
+      isOnTrack: isOnTrack(skill),
+    };
   });
 }

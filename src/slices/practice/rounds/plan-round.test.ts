@@ -24,7 +24,7 @@ const skill = (id: string, more: Partial<PlannedSkill> = {}): PlannedSkill => ({
 const answer = (skillId: string, day: number, rightInARow: number): SkillAnswer => ({
   skillId,
   at: day * dayMs,
-  after: { rightInARow, level: rightInARow >= 2 ? "mastered" : "learning" },
+  after: { rightInARow, chance: 0.8 },
 });
 const shown = (slots: readonly Slot[]) =>
   slots.map(({ skillId, reason }) => `${skillId} ${reason}`).join(", ");
@@ -41,6 +41,12 @@ test("a skill waits for its prerequisites, unless it's pinned or they have no qu
   assert.match(plan([skill("b", needsA)], [], 1), /^b new/);
 });
 
+test("a missed skill comes right after pinned ones, even before its prerequisites", () => {
+  const skills = [skill("a"), skill("b", { prerequisiteIds: ["a"] }), skill("c", { isPinned: true })];
+  const slots = planRound({ skills, standings: new Map(), missedSkillIds: ["gone", "b"], now: 0 });
+  assert.equal(shown(slots), "c pinned, c pinned, b missed, b missed, a new");
+});
+
 test("the skill that has waited longest comes first, and reviews take a fifth of the round", () => {
   const answers = [answer("a", 1, 2), answer("b", 2, 2), answer("d", 3, 1), answer("c", 4, 0)];
   assert.equal(
@@ -55,14 +61,14 @@ test("the skill that has waited longest comes first, and reviews take a fifth of
 
 test("reviews get further apart, cramming doesn't count, and a mistake starts over", () => {
   const reviewDay = (...answers: SkillAnswer[]) => (standingsOf(answers).get("a")?.reviewAt ?? 0) / dayMs;
-  const mastered = answer("a", 1, 2);
-  assert.equal(reviewDay(mastered), 2);
-  assert.equal(reviewDay(mastered, answer("a", 1.5, 3)), 2);
-  assert.equal(reviewDay(mastered, answer("a", 2, 3), answer("a", 5, 4)), 12);
-  assert.equal(reviewDay(mastered, answer("a", 2, 0)), 0);
+  const onTrack = answer("a", 1, 2);
+  assert.equal(reviewDay(onTrack), 2);
+  assert.equal(reviewDay(onTrack, answer("a", 1.5, 3)), 2);
+  assert.equal(reviewDay(onTrack, answer("a", 2, 3), answer("a", 5, 4)), 12);
+  assert.equal(reviewDay(onTrack, answer("a", 2, 0)), 0);
 });
 
-test("rounds go on when everything is mastered, and never need more questions than a skill has", () => {
+test("rounds go on when everything is on track, and never need more questions than a skill has", () => {
   const skills = [skill("a", { questionCount: 1 }), skill("b")];
   assert.equal(plan(skills, [answer("a", 1, 2), answer("b", 1, 2)], 1), "a extra, b extra, b extra, b extra");
 });
@@ -77,7 +83,7 @@ test("placement samples the whole course", () => {
   assert.equal(slots.map(({ skillId }) => skillId).join(""), "aacceeggii");
 });
 
-test("a mastered skill comes back after 1, 3, 7, 14, 30 and 60 days, and then every 60", () => {
+test("a skill that is on track comes back after 1, 3, 7, 14, 30 and 60 days, and then every 60", () => {
   const answers: SkillAnswer[] = [];
   let day = 1;
   for (const gap of [1, 3, 7, 14, 30, 60, 60]) {
@@ -88,13 +94,13 @@ test("a mastered skill comes back after 1, 3, 7, 14, 30 and 60 days, and then ev
   }
 });
 
-test("a slip in a mastered skill doesn't lock the skills that build on it", () => {
+test("a slip in a skill that is on track doesn't lock the skills that build on it", () => {
   const skills = [skill("a"), skill("b", { prerequisiteIds: ["a"] })];
   assert.match(plan(skills, [answer("a", 1, 2), answer("a", 2, 0)], 2), /b new/);
   assert.doesNotMatch(plan(skills, [answer("a", 1, 1), answer("a", 2, 0)], 2), /b new/);
 });
 
-test("a student works on five skills at a time, with a pinned one first until it's mastered", () => {
+test("a student works on five skills at a time, with a pinned one first until it's on track", () => {
   const skills = [..."abcdefg"].map((id) => skill(id, { isPinned: id === "g" }));
   const active = (...answers: SkillAnswer[]) =>
     activeSkills({ skills, standings: standingsOf(answers), now: dayMs }).map(({ id }) => id);

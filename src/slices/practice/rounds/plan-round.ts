@@ -1,8 +1,8 @@
 /** Chooses the skills of a round, each with its reason. Pure, so that `eval/path.ts` runs the same code. */
-import { rightInARowToMaster } from "#slices/skills/api.ts";
-import { isMastered, type Standing, untouched } from "./standing.ts";
+import { rightInARowToMoveOn } from "#slices/skills/api.ts";
+import { isInReview, type Standing, untouched } from "./standing.ts";
 
-/** Why a question is asked. `retry` repeats one that was missed in the same round. */
+/** Why a question is asked. `retry` repeats one that was missed in the same round, and `missed` follows a mistake in a quiz or game. */
 export const questionReasons = [
   "pinned",
   "new",
@@ -14,6 +14,7 @@ export const questionReasons = [
   "placement",
   "test_out",
   "retry",
+  "missed",
 ] as const;
 export type QuestionReason = (typeof questionReasons)[number];
 
@@ -36,6 +37,8 @@ export interface Learner {
   /** In the order of the outline. */
   readonly skills: readonly PlannedSkill[];
   readonly standings: ReadonlyMap<string, Standing>;
+  /** The skills of mistakes in quizzes and games that wait for practice, the latest first. */
+  readonly missedSkillIds?: readonly string[];
   readonly now: number;
 }
 
@@ -47,19 +50,19 @@ export interface Slot {
 const repeated = (skill: PlannedSkill, count: number, reason: QuestionReason): Slot[] =>
   Array.from({ length: Math.min(count, skill.questionCount) }, () => ({ skillId: skill.id, reason }));
 
-/** The skills to work on: pinned ones, then the first of the outline that aren't mastered and whose prerequisites are. */
+/** The skills to work on: pinned ones, then the first of the outline that aren't on track and whose prerequisites are. */
 export function activeSkills({ skills, standings }: Learner): PlannedSkill[] {
   const known = new Set(skills.map(({ id }) => id));
-  // A prerequisite without questions can't be mastered here, so it holds nothing back.
-  const isMet = (id: string) => !known.has(id) || standings.get(id)?.wasMastered === true;
-  const open = skills.filter(({ id }) => !isMastered(standings.get(id) ?? untouched));
+  // A prerequisite without questions can't be practiced here, so it holds nothing back.
+  const isMet = (id: string) => !known.has(id) || standings.get(id)?.wasOnTrack === true;
+  const open = skills.filter(({ id }) => !isInReview(standings.get(id) ?? untouched));
   const ready = open.filter(({ isPinned, prerequisiteIds }) => !isPinned && prerequisiteIds.every(isMet));
   return [...open.filter(({ isPinned }) => isPinned), ...ready].slice(0, activeSkillsMax);
 }
 
-/** A personal round: the active skills that have waited longest, and one review. It's only empty without skills. */
+/** A personal round: what is pinned, what was missed, the active skills that have waited longest, and one review. It's only empty without skills. */
 export function planRound(learner: Learner): Slot[] {
-  const { skills, standings, now } = learner;
+  const { skills, standings, missedSkillIds = [], now } = learner;
   const standing = ({ id }: PlannedSkill) => standings.get(id) ?? untouched;
   const longestWaiting = (some: readonly PlannedSkill[]) =>
     some.toSorted(
@@ -68,14 +71,19 @@ export function planRound(learner: Learner): Slot[] {
         standing(one).answeredAt - standing(other).answeredAt,
     );
   const reviewAt = (skill: PlannedSkill) => standing(skill).reviewAt ?? Infinity;
-  const active = longestWaiting(activeSkills(learner));
+  const missed = missedSkillIds.flatMap((id) => skills.find((skill) => skill.id === id) ?? []);
+  const usual = longestWaiting(activeSkills(learner));
+  // A missed skill doesn't wait for its prerequisites, because the class has already reached it.
+  const active = [...new Set([...usual.filter(({ isPinned }) => isPinned), ...missed, ...usual])];
   const learning = active.flatMap((skill) => {
+    if (missed.includes(skill))
+      return repeated(skill, rightInARowToMoveOn, skill.isPinned ? "pinned" : "missed");
     const { streak, answeredAt } = standing(skill);
     const reason = answeredAt > 0 ? "continue" : "new";
-    return repeated(skill, Math.max(1, rightInARowToMaster - streak), skill.isPinned ? "pinned" : reason);
+    return repeated(skill, Math.max(1, rightInARowToMoveOn - streak), skill.isPinned ? "pinned" : reason);
   });
   const reviews = skills
-    .filter((skill) => reviewAt(skill) <= now)
+    .filter((skill) => reviewAt(skill) <= now && !missed.includes(skill))
     .toSorted(
       (one, other) => Number(other.isPinned) - Number(one.isPinned) || reviewAt(one) - reviewAt(other),
     )
@@ -84,7 +92,7 @@ export function planRound(learner: Learner): Slot[] {
   const kept = roundLength - Math.min(1, reviews.length);
   const slots = [...learning.slice(0, kept), ...reviews].slice(0, roundLength);
   // Rounds never run out: what is active comes once more, then what has waited longest.
-  const spare = [...active, ...longestWaiting(skills.filter((skill) => isMastered(standing(skill))))];
+  const spare = [...active, ...longestWaiting(skills.filter((skill) => isInReview(standing(skill))))];
   for (let pass = 0; pass < perSkillMax; pass++)
     for (const skill of spare) {
       const count = slots.filter(({ skillId }) => skillId === skill.id).length;
@@ -101,27 +109,27 @@ export function planOutlineRound(skills: readonly PlannedSkill[], lastSkillId: s
   // Further pins count as the outline, or a round full of them would never move on.
   const pinned = rotated.filter(({ isPinned }) => isPinned).slice(0, 1);
   return [...new Set([...pinned, ...rotated])]
-    .flatMap((skill) => repeated(skill, rightInARowToMaster, pinned.includes(skill) ? "pinned" : "outline"))
+    .flatMap((skill) => repeated(skill, rightInARowToMoveOn, pinned.includes(skill) ? "pinned" : "outline"))
     .slice(0, roundLength);
 }
 
 /** A round on one skill that the student has chosen. */
 export const planSkillRound = (skill: PlannedSkill): Slot[] => repeated(skill, roundLength, "chosen");
 
-/** Whether a skill has enough different questions to master it in one round. */
-export const canTestOut = ({ questionCount }: PlannedSkill): boolean => questionCount >= rightInARowToMaster;
+/** Whether a skill has enough different questions to move on from it in one round. */
+export const canTestOut = ({ questionCount }: PlannedSkill): boolean => questionCount >= rightInARowToMoveOn;
 
 /** All answers must be correct, so the round ends at the first that isn't. */
 export const planTestOut = (skill: PlannedSkill): Slot[] =>
   canTestOut(skill) ? repeated(skill, testOutLength, "test_out") : [];
 
-/** Skills from all over the outline, with enough questions to master each. After a mistake, the rest of a skill is skipped. */
+/** Skills from all over the outline, with enough questions to skip each. After a mistake, the rest of a skill is skipped. */
 export function planPlacement(skills: readonly PlannedSkill[]): Slot[] {
   const testable = skills.filter(canTestOut);
   const count = Math.min(placementSkillsMax, testable.length);
   return Array.from({ length: count }, (_, at) => testable[Math.floor((at * testable.length) / count)] ?? [])
     .flat()
-    .flatMap((skill) => repeated(skill, rightInARowToMaster, "placement"));
+    .flatMap((skill) => repeated(skill, rightInARowToMoveOn, "placement"));
 }
 
 /** Placement is for students who haven't answered anything yet, in a course with something to skip. */

@@ -1,16 +1,16 @@
 /** How far a student is with each skill, as a fold over their answers. */
 import { dayMs } from "#base/time-units.ts";
-import type { SkillMastery } from "#slices/skills/api.ts";
+import { isOnTrack, type SkillMastery } from "#slices/skills/api.ts";
 
-/** The days from one review of a mastered skill to the next. The last gap repeats. */
+/** The days from one review of a skill to the next. The last gap repeats. */
 const reviewDays = [1, 3, 7, 14, 30, 60] as const;
 
 export interface SkillAnswer {
   readonly skillId: string;
   /** Milliseconds UTC. */
   readonly at: number;
-  /** The skill's mastery after this answer. The skills slice decides what is mastered, so path and map agree. */
-  readonly after: Pick<SkillMastery, "level" | "rightInARow">;
+  /** The skill's mastery after this answer. The skills slice decides what is on track, so path and map agree. */
+  readonly after: Pick<SkillMastery, "chance" | "rightInARow">;
 }
 
 export interface Standing {
@@ -18,12 +18,12 @@ export interface Standing {
   readonly streak: number;
   /** When it was last answered, or 0. */
   readonly answeredAt: number;
-  /** When it should be reviewed. Null until it's mastered, and after a wrong answer. */
+  /** When it should be reviewed. Null until it's on track, and after a wrong answer. */
   readonly reviewAt: number | null;
   /** Reviews in a row that were due and correct. */
   readonly reviews: number;
-  /** Whether it was ever mastered. A slip doesn't lock the skills that build on it again. */
-  readonly wasMastered: boolean;
+  /** Whether it was ever on track. A slip doesn't lock the skills that build on it again. */
+  readonly wasOnTrack: boolean;
 }
 
 export const untouched: Standing = {
@@ -31,20 +31,20 @@ export const untouched: Standing = {
   answeredAt: 0,
   reviewAt: null,
   reviews: 0,
-  wasMastered: false,
+  wasOnTrack: false,
 };
 
-/** Whether the student has mastered the skill, and has made no mistake in it since. */
-export const isMastered = ({ reviewAt }: Standing): boolean => reviewAt !== null;
+/** Whether the student is on track in the skill, so that it only comes back for reviews. Those lead to mastery. */
+export const isInReview = ({ reviewAt }: Standing): boolean => reviewAt !== null;
 
 function standingAfter(before: Standing, { at, after }: SkillAnswer): Standing {
   const answered = { ...before, streak: after.rightInARow, answeredAt: at };
-  if (after.level !== "mastered") return { ...answered, reviewAt: null, reviews: 0 };
+  if (!isOnTrack(after)) return { ...answered, reviewAt: null, reviews: 0 };
   // Cramming doesn't lengthen the gap: only a review that was due does.
   if (before.reviewAt !== null && at < before.reviewAt) return answered;
-  const reviews = isMastered(before) ? before.reviews + 1 : 0;
+  const reviews = isInReview(before) ? before.reviews + 1 : 0;
   const days = reviewDays[Math.min(reviews, reviewDays.length - 1)] ?? 1;
-  return { ...answered, reviews, reviewAt: at + days * dayMs, wasMastered: true };
+  return { ...answered, reviews, reviewAt: at + days * dayMs, wasOnTrack: true };
 }
 
 /** The standing in each skill that has answers. `answers` are oldest first. */

@@ -1,14 +1,14 @@
 /** What an instructor could act on now. Each decision names the students or the skill that its action is for. */
 import { dayMs } from "#base/time-units.ts";
 import type { PersonName } from "#slices/courses/api.ts";
-import { answersToTell, type ClassMastery } from "#slices/skills/api.ts";
+import type { ClassMastery } from "#slices/skills/api.ts";
 import { isDone, isDue, type StudentRecord } from "../help/features.ts";
 import type { HelpBand } from "../schema.ts";
 import { contactedMax, type Decision, type DecisionTopic, decisionsMax } from "./schema.ts";
 
 /** Older missing work is only a reason why someone may need help. */
 const recentlyDueMs = 21 * dayMs;
-/** A class is weak in a skill if this share of students who have tried it, and at least this many, need more practice. */
+/** A class is weak in a skill if this share of students who have started it, and at least this many, need more practice. */
 const weak = { shareMin: 0.4, studentsMin: 3 };
 const perTopicMax = 3;
 
@@ -76,9 +76,10 @@ function weakSkills({ mastery, isHandled }: ClassSituation): Decision[] {
   return mastery.skills
     .filter(({ skillId }) => !isHandled("weak_skill", skillId))
     .map(({ skillId, title }): Decision => {
+      // The same students as in the bar of this skill.
       const tried = [...mastery.students.values()]
         .flatMap((skills) => skills.get(skillId) ?? [])
-        .filter(({ answers, level }) => answers >= answersToTell || level === "mastered");
+        .filter(({ level }) => level !== "not_started");
       return {
         topic: "weak_skill",
         subject: { subjectId: skillId, title },

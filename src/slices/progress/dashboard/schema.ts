@@ -26,8 +26,7 @@ export const Decision = z
     subject: DecisionSubject.nullable(),
     count: z.int().meta({ description: "The number of students that it's about." }),
     of: z.int().meta({
-      description:
-        "The number of students in the course. For a skill, students who have answered enough to tell.",
+      description: "The number of students in the course. For a skill, students who have started it.",
     }),
     students: z.array(PersonName).meta({
       description: `Who to contact: up to ${contactedMax}, students who need help most first. Empty for a skill.`,

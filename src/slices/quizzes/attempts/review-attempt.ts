@@ -6,7 +6,7 @@ import { namesOf } from "#slices/identity/api.ts";
 import { type ItemContent, ItemImage, type ItemScore, solutionOf, variantOf } from "#slices/items/api.ts";
 import { loadRules } from "../accommodations/rules.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
-import { loadOwnReview, type Review } from "../quiz/review.ts";
+import { loadOwnReview, loadReview, type Review, reviewWaitsFor } from "../quiz/review.ts";
 import { pointsOf } from "../results/grade.ts";
 import { Correction } from "../schema.ts";
 import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
@@ -41,6 +41,17 @@ export const reviewAttempt = operation({
     canContinue: z.boolean().describe("Whether it's yours and has time left, as after it was reopened."),
     isTimeUp: z.boolean().describe("Whether its time is up, and it's about to be submitted."),
     showsSolutions: z.boolean(),
+    hiddenUntil: z
+      .enum(["close", "release", "open_attempt", "never"])
+      .meta({ id: "ReviewHiddenUntil" })
+      .nullable()
+      .describe(
+        "What your answers wait for, or the solutions if you see your answers. Null if nothing is hidden.",
+      ),
+    closesAt: z
+      .int()
+      .nullable()
+      .describe("When the quiz closes, without anyone's extension. Milliseconds UTC."),
     unscaled: z
       .object({ points: z.number(), pointsMax: z.number() })
       .nullable()
@@ -87,6 +98,8 @@ export const reviewAttempt = operation({
       canContinue: !teaches(found.access) && hasTime,
       isTimeUp: attempt.submitted_at === null && !hasTime,
       showsSolutions: review.solutions,
+      hiddenUntil: reviewWaitsFor(quiz, review, await loadReview(db, quiz, now)),
+      closesAt: quiz.closes_at,
       questions: shown.map(({ graderId, ...question }) => ({
         ...question,
         gradedBy: graderId && nameOf(graderId),

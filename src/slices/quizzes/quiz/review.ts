@@ -81,6 +81,15 @@ export function partsShownFrom(quiz: ReviewedQuiz, rules: ClassRules): number[] 
   );
 }
 
+/** What the first hidden part of a student's review waits for. Null if nothing is hidden. */
+export function reviewWaitsFor(quiz: ReviewedQuiz, own: Review, ofClass: Review): "open_attempt" | "never" | "release" | "close" | null {
+  if (own.solutions) return null;
+  if (ofClass.answers && !own.answers) return "open_attempt";
+  const times = own.answers ? [quiz.review_solutions] : [quiz.review_grade, quiz.review_answers];
+  if (times.includes("never")) return "never";
+  return times.some((time) => needsRelease(time, quiz)) ? "release" : "close";
+}
+
 /** Whether grades stay hidden until an instructor releases them. */
 export function gradeAwaitsRelease(quiz: ReviewedQuiz): boolean {
   return quiz.released_at === null && needsRelease(quiz.review_grade, quiz);

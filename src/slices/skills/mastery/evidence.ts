@@ -33,12 +33,14 @@ export interface ShownEvidence {
 export async function shownEvidence(
   database: Database,
   { slices, courseId, studentIds, now }: StudentsQuestion,
+  onlyKinds?: readonly string[],
 ): Promise<Map<string, ShownEvidence>> {
   const students = new Map(
     studentIds.map((id): [string, ShownEvidence] => [id, { evidence: [], nextAt: Infinity }]),
   );
   if (students.size === 0) return students;
   for (const source of await learningEvidence.ready(database, slices)) {
+    if (onlyKinds?.includes(source.kind) === false) continue;
     const seen = new Set<string>();
     for (const piece of await source.ofStudents(database, { courseId, studentIds })) {
       const student = students.get(piece.studentId);

@@ -1,7 +1,9 @@
 /** What mastery means, and that training improves the forecasts. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { seededRandom } from "#base/random.ts";
+import { dayMs } from "#base/time-units.ts";
 import { logLoss } from "#slices/predictions/api.ts";
 import { difficultiesOf } from "../model/difficulty.ts";
 import { withFeatures } from "../model/learner.ts";
@@ -10,29 +12,35 @@ import { foldMastery, type SkillMastery } from "./fold.ts";
 
 const model = { weights: shippedWeights, difficulties: difficultiesOf(new Map()) };
 
-/** `+` is a right answer, `-` a wrong one, and `r` reading. */
+/** `+` is a right answer, `-` a wrong one, `r` reading, and a space is a night. */
 function levelAfter(marks: string) {
-  const evidence = [...marks].map((mark, at) => ({
-    skillId: "a",
-    at,
-    credit: mark === "r" ? null : Number(mark === "+"),
-  }));
+  const evidence = marks
+    .split(" ")
+    .flatMap((sitting, day) =>
+      [...sitting].map((mark, at) => ({
+        skillId: "a",
+        at: day * dayMs + at,
+        credit: mark === "r" ? null : Number(mark === "+"),
+      })),
+    );
   return foldMastery(model, evidence).skills.get("a")?.level;
 }
 
-test("two right answers in a row master a skill, and it takes three answers to call one weak", () => {
-  const cases = ["r", "+", "++", "++r", "++-", "--", "---", "------++", "------+++++"];
-  assert.deepEqual(cases.map(levelAfter), [
-    "learning",
-    "learning",
-    "mastered",
-    "mastered",
-    "learning",
-    "learning",
-    "needs_practice",
-    "needs_practice",
-    "mastered",
-  ]);
+test("four right answers in a row from two sittings master a skill, and it takes three answers to call one weak", () => {
+  const cases = {
+    learning: ["r", "++", "++++++++", "++ +", "r ++++", "++++ r", "++- ++++", "++ ++-", "--"],
+    mastered: ["++ ++", "+++ +", "+ r+++", "++ ++r", "------+++ ++"],
+    needs_practice: ["---", "------++"],
+  };
+  for (const [level, histories] of Object.entries(cases))
+    for (const marks of histories) assert.equal(levelAfter(marks), level, marks);
+});
+
+test("guessing among three options for three days rarely ends in mastery", () => {
+  const random = seededRandom(2);
+  const sitting = () => Array.from(random.bytes(3), (byte) => (byte % 3 === 0 ? "+" : "-")).join("");
+  const levels = Array.from({ length: 1_000 }, () => levelAfter([sitting(), sitting(), sitting()].join(" ")));
+  assert(levels.filter((level) => level === "mastered").length < 25);
 });
 
 test("a right answer never lowers mastery, and a wrong one never raises it", () => {

@@ -1,5 +1,6 @@
 /** Mastery is a pure fold over a student's evidence. What its numbers and levels mean is decided here. */
 
+import { hourMs } from "#base/time-units.ts";
 import { isRight } from "../model/counters.ts";
 import type { Difficulties } from "../model/difficulty.ts";
 import { Learner } from "../model/learner.ts";
@@ -12,7 +13,12 @@ export type MasteryLevel = (typeof masteryLevels)[number];
 export const answersToTell = 3;
 /** Below this chance of a right answer, a skill is weak. */
 export const weakBelow = 0.6;
-export const rightInARowToMaster = 2;
+/** Enough for one sitting: the path moves on, and brings the skill back on another day. */
+export const rightInARowToMoveOn = 2;
+/** Someone who guesses among three options gets this many right once in 81 tries. */
+const rightInARowToMaster = 4;
+/** Answers this far apart belong to different sittings. */
+const breakMsMin = 4 * hourMs;
 
 /** A student in one skill. */
 export interface SkillMastery {
@@ -64,20 +70,45 @@ export function foldMastery<Piece extends Observation>(
 ): FoldedMastery {
   const learner = new Learner(difficulties);
   const skills = new Map<string, SkillMastery>();
+  const streaks = new Map<string, Streak>();
   const forecast = (skillId: string, afterBreak: boolean) =>
     chanceOf(weights, { features: learner.features(skillId, afterBreak), key: skillId });
   for (const piece of evidence) {
     const { skillId, at, credit } = piece;
     const before = skills.get(skillId) ?? notStarted;
-    if (credit !== null) learner.answer(skillId, credit);
+    if (credit !== null) {
+      learner.answer(skillId, credit);
+      if (isRight(credit)) streaks.set(skillId, extended(streaks.get(skillId), at));
+      else streaks.delete(skillId);
+    }
+    const spansBreak = streaks.get(skillId)?.spansBreak ?? false;
     const after =
       credit === null
         ? afterReading(before, at)
-        : afterAnswer(before, { at, credit, estimate: forecast(skillId, true) });
+        : afterAnswer(before, { at, credit, spansBreak, estimate: forecast(skillId, true) });
     skills.set(skillId, after);
     onStep?.(piece, after);
   }
   return { skills, forecast: (skillId) => forecast(skillId, false) };
+}
+
+/** The right answers in a skill since the last wrong one. */
+interface Streak {
+  readonly lastAt: number;
+  /** Whether they come from more than one sitting. */
+  readonly spansBreak: boolean;
+}
+
+function extended(streak: Streak | undefined, at: number): Streak {
+  return {
+    lastAt: at,
+    spansBreak: streak !== undefined && (streak.spansBreak || at - streak.lastAt >= breakMsMin),
+  };
+}
+
+/** Whether the student does well enough in a skill to move on. All mastered skills are on track. */
+export function isOnTrack({ chance, rightInARow }: Pick<SkillMastery, "chance" | "rightInARow">): boolean {
+  return (chance ?? 0) >= weakBelow && rightInARow >= rightInARowToMoveOn;
 }
 
 /** Reading starts a skill, but proves nothing. */
@@ -87,7 +118,12 @@ function afterReading(before: SkillMastery, at: number): SkillMastery {
 
 function afterAnswer(
   before: SkillMastery,
-  { at, credit, estimate }: { readonly at: number; readonly credit: number; readonly estimate: number },
+  {
+    at,
+    credit,
+    estimate,
+    spansBreak,
+  }: Readonly<{ at: number; credit: number; estimate: number; spansBreak: boolean }>,
 ): SkillMastery {
   const wasRight = isRight(credit);
   // Other skills may have moved the estimate since. Still, a right answer must never lower it, nor a wrong one raise it.
@@ -97,7 +133,7 @@ function afterAnswer(
     right: before.right + Number(wasRight),
     rightInARow: wasRight ? before.rightInARow + 1 : 0,
   };
-  const level = levelOf(chance, counts);
+  const level = levelOf(chance, counts, spansBreak);
   return {
     ...counts,
     level,
@@ -111,7 +147,8 @@ function afterAnswer(
 function levelOf(
   chance: number,
   { answers, right, rightInARow }: Pick<SkillMastery, "answers" | "right" | "rightInARow">,
+  spansBreak: boolean,
 ) {
-  if (chance >= weakBelow) return rightInARow >= rightInARowToMaster ? "mastered" : "learning";
+  if (chance >= weakBelow) return spansBreak && rightInARow >= rightInARowToMaster ? "mastered" : "learning";
   return answers >= answersToTell && answers - right > 1 ? "needs_practice" : "learning";
 }

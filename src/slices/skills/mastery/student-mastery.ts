@@ -3,12 +3,20 @@ import { present } from "#base/assert.ts";
 import type { Database } from "#engines/store/port.ts";
 import { type Skill, type StudentQuestion, skillsOfStudent } from "../map/skills.ts";
 import { loadCourseModel } from "./course-model.ts";
-import { loadSkillAssigner, type SkillEvidence, type StudentsQuestion, shownEvidence } from "./evidence.ts";
+import {
+  loadSkillAssigner,
+  type SkillEvidence,
+  type SourcedEvidence,
+  type StudentsQuestion,
+  shownEvidence,
+} from "./evidence.ts";
 import { type FoldedMastery, foldMastery, notStarted, type SkillMastery } from "./fold.ts";
 
 export interface TracedMastery extends FoldedMastery {
   /** What it was folded from, oldest first, each with the mastery of its skill afterward. */
   readonly evidence: readonly (SkillEvidence & { readonly after: SkillMastery })[];
+  /** All that the student may know, also what belongs to no skill. Oldest first. */
+  readonly shown: readonly SourcedEvidence[];
 }
 
 /** The mastery of a few students in all skills, also hidden ones. With an earlier `now`, as it was then. */
@@ -24,7 +32,7 @@ export async function masteryOfStudents(
     const folded = foldMastery(model, assign(shown.evidence), (piece, after) =>
       evidence.push({ ...piece, after }),
     );
-    students.set(studentId, { ...folded, evidence });
+    students.set(studentId, { ...folded, evidence, shown: shown.evidence });
   }
   return students;
 }
@@ -47,6 +55,7 @@ export async function masteryOfStudent(
   return {
     skills: skills.map((skill) => ({ ...skill, ...(own.skills.get(skill.skillId) ?? notStarted) })),
     evidence: own.evidence.filter(({ skillId }) => ids.has(skillId)),
+    shown: own.shown,
     forecast: own.forecast,
   };
 }

@@ -33,8 +33,8 @@ export function CourseHomePage() {
             {course.mayManage && isOpen(course) && <FirstSteps course={course} />}
             <NextStep courseId={courseId} />
             <ToDo today={data} isInCourse />
-            <LatestAnnouncement course={course} />
             {data.teaches && <TopDecisions courseId={courseId} />}
+            <LatestAnnouncement course={course} />
           </div>
           <div className="stack-wide">
             <section className="section" aria-labelledby="about">

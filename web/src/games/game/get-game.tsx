@@ -1,4 +1,5 @@
 /** The page of a game: the way in, a student's own result, and the report for instructors. */
+
 import { useParams } from "@tanstack/react-router";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
@@ -13,6 +14,7 @@ import { gamesPath, spacedCode } from "../paths.ts";
 import { GameActions } from "./game-actions.tsx";
 import { GameBadges, gameFacts, PlayLink } from "./game-list.tsx";
 import { GameReport } from "./get-game-report.tsx";
+import { OwnMistakes } from "./list-own-mistakes.tsx";
 import { PracticeMissed } from "./practice-missed.tsx";
 
 export function GamePage() {
@@ -52,7 +54,10 @@ function GameDetails({ game }: { readonly game: Game }) {
         }
       />
       {!canHost ? (
-        <OwnResult game={game} />
+        <div className="stack-wide">
+          <OwnResult game={game} />
+          <OwnMistakes game={game} />
+        </div>
       ) : code === null ? (
         <GameReport game={game} />
       ) : (

@@ -110,7 +110,7 @@ function Screen({
         phase === "podium" ? (
           <>
             {canPlayAgain && button(text("play.again"), () => start(player.name))}
-            {back}
+            <a href={gamePath({ courseId, gameId })}>{text("play.review")}</a>
           </>
         ) : (
           button(text("play.next"), () => run(command("games.continueHomework", { gameId, number })))

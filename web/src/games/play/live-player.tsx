@@ -1,4 +1,5 @@
 /** A player in a live game. Everything on the screen comes from the room, so a refresh loses nothing. */
+
 import { useMemo } from "react";
 import { forgetGuest } from "../../rooms/room-client.ts";
 import { useRoom } from "../../rooms/use-room.ts";
@@ -9,6 +10,7 @@ import { teamName } from "../teams.ts";
 import { EnterName } from "./enter-code.tsx";
 import { GameContext } from "./game-context.ts";
 import { PlayerScreen } from "./player-screens.tsx";
+import { ReviewLink } from "./review-link.tsx";
 import { usePreloadedFormatting } from "./rich-text.tsx";
 import { Banner, Connecting, ProblemScene, Scene, signInPath, useWakeLock } from "./scene.tsx";
 import { Emblem, Shape } from "./shapes.tsx";
@@ -25,11 +27,14 @@ export function LivePlayer({ code }: { readonly code: string }) {
   const isHostAway =
     !view.hasHost && view.endsAt === null && view.phase !== "podium" && view.phase !== "lobby";
   const news = status === "reconnecting" ? "play.reconnecting" : isHostAway ? "play.hostAway" : null;
-  const onward = (
-    <a className="action" href={isGuest ? "/play" : "/games"}>
-      {text(isGuest ? "play.otherCode" : "play.myResults")}
-    </a>
-  );
+  const onward =
+    !isGuest && player !== null && id !== null ? (
+      <ReviewLink gameId={id} />
+    ) : (
+      <a className="action" href={isGuest ? "/play" : "/games"}>
+        {text(isGuest ? "play.otherCode" : "play.myResults")}
+      </a>
+    );
   return (
     <GameContext.Provider value={surroundings}>
       <Banner message={news && text(news)} />

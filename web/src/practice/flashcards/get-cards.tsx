@@ -1,4 +1,5 @@
 /** A session of flashcards. A card that was forgotten comes again before the end. */
+
 import { Link, useParams } from "@tanstack/react-router";
 import { useEffect, useState } from "react";
 import { command, readAnswer } from "../../client.ts";
@@ -7,11 +8,12 @@ import { refresh, useRead } from "../../data.ts";
 import { askIfSignedOut } from "../../session.ts";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { WeekRing } from "../../shared/practice/week-ring.tsx";
+import { AskAbout } from "../../tutor/chat/ask-button.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { Badge, relativeText } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
-import { AskAbout, PassageLink } from "../passage.tsx";
+import { PassageLink } from "../passage.tsx";
 import { Finish, Footer, Screen, StepHeading, Waiting } from "../screen.tsx";
 
 type Session = ReadOutput<"practice.getCards">;

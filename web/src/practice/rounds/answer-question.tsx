@@ -11,13 +11,15 @@ import { useIsOffline } from "../../offline/use-device.ts";
 import { askIfSignedOut } from "../../session.ts";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { imageUrlOf } from "../../shared/markdown/picture.tsx";
+import { AskAbout } from "../../tutor/chat/ask-button.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { Badge } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
-import { AskAbout, PassageQuote } from "../passage.tsx";
+import { PassageQuote } from "../passage.tsx";
 import { Footer, StepHeading } from "../screen.tsx";
+import { MistakesPlan } from "./mistakes-plan.tsx";
 import { roundPath } from "./offline-rounds.ts";
 
 type Question = ReadOutput<"practice.getRound">["questions"][number];
@@ -83,8 +85,8 @@ export function AnswerQuestion(props: AnswerProps) {
     } else if (response !== null) await send(response);
   }
 
-  const tag =
-    reason === "retry" || reason === "review" || reason === "pinned" || reason === "new" ? reason : null;
+  const tag = (["retry", "missed", "review", "pinned", "new"] as const).find((each) => each === reason);
+  const beginsWithOther = address.position === 0 && props.comesBack && reason !== "missed" && reason !== "chosen";
   return (
     <form className="practice-step" onSubmit={(event) => void submit(event)}>
       <div className="practice-column practice-body">
@@ -102,6 +104,7 @@ export function AnswerQuestion(props: AnswerProps) {
           onChange={result === null ? setResponse : undefined}
           score={result?.response ? result.score : null}
         />
+        {beginsWithOther && result === null && <MistakesPlan courseId={address.courseId} />}
         {isOffline && result === null && <p className="faint">{text("practice.offlineHint")}</p>}
         <ErrorNotice error={error} />
       </div>

@@ -61,24 +61,26 @@ function Summary({ courseId, round }: { readonly courseId: string; readonly roun
   const week = useRead("practice.getOverview", { courseId }).data?.week;
   const firstTries = round.questions.filter(({ reason }) => reason !== "retry");
   const correct = firstTries.filter(({ result }) => result?.score.fraction === 1).length;
-  const mastered = round.skills.filter(({ isMastered }) => isMastered).length;
-  const ending = endingOf(round, { isPerfect: correct === firstTries.length, mastered });
-  const values = { correct, total: firstTries.length, count: mastered, title: round.skills[0]?.title ?? "" };
-  const wish = round.skillId === null || mastered > 0 ? {} : { skill: round.skillId };
+  const onTrack = round.skills.filter(({ isOnTrack }) => isOnTrack).length;
+  const ending = endingOf(round, { isPerfect: correct === firstTries.length, onTrack });
+  const values = { correct, total: firstTries.length, count: onTrack, title: round.skills[0]?.title ?? "" };
+  const wish = round.skillId === null || onTrack > 0 ? {} : { skill: round.skillId };
   return (
     <>
       <Finish
-        icon={mastered > 0 ? "grade" : "check"}
+        icon={onTrack > 0 ? "grade" : "check"}
         title={text(`practice.end.${ending}`, values)}
         lead={text(`practice.end.${ending}.lead`, values)}
       >
         {round.skills.length > 0 && (
           <ul className="list">
-            {round.skills.map(({ skillId, title, isMastered, ...counts }) => (
+            {round.skills.map(({ skillId, title, isMastered, isOnTrack, ...counts }) => (
               <li key={skillId}>
                 <bdi className="grow item-title">{title}</bdi>
                 {isMastered ? (
                   <Badge tone="good">{text("practice.level.mastered")}</Badge>
+                ) : isOnTrack ? (
+                  <span className="faint">{text("practice.end.onTrack")}</span>
                 ) : (
                   <span className="faint">
                     {text(counts.correct === 0 ? "practice.end.later" : "practice.end.skill", counts)}
@@ -129,10 +131,10 @@ function Onward(props: { readonly courseId: string; readonly wish: StartAddress;
 
 function endingOf(
   { kind, questions }: Round,
-  { isPerfect, mastered }: { isPerfect: boolean; mastered: number },
+  { isPerfect, onTrack }: { isPerfect: boolean; onTrack: number },
 ) {
   if (questions.length === 0) return "withdrawn";
-  if (kind === "placement") return mastered > 0 ? "placed" : "beginning";
-  if (kind === "test_out") return mastered > 0 ? "testedOut" : "notYet";
+  if (kind === "placement") return onTrack > 0 ? "placed" : "beginning";
+  if (kind === "test_out") return onTrack > 0 ? "testedOut" : "notYet";
   return isPerfect ? "perfect" : "complete";
 }

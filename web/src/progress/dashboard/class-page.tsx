@@ -1,4 +1,5 @@
 /** A class as its instructors see it: where to act, how it's doing, and each student. */
+
 import { useNavigate, useSearch } from "@tanstack/react-router";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
@@ -11,6 +12,7 @@ import { StudentsProgress } from "../list-student-progress.tsx";
 import { ActivityChart } from "./activity-chart.tsx";
 import { DecisionList } from "./list-decisions.tsx";
 import { StudentMastery } from "./list-student-mastery.tsx";
+import { MostMissed } from "./most-missed.tsx";
 import { SkillBars } from "./skill-bars.tsx";
 import "./dashboard.css";
 import "./messages.ts";
@@ -49,18 +51,19 @@ function Overview({ courseId }: { readonly courseId: string }) {
   const text = useText();
   const decisions = useRead("progress.listDecisions", { courseId });
   const dashboard = useRead("progress.getDashboard", { courseId });
+  const missed = useRead("practice.listMostMissed", { courseId });
   if (dashboard.data?.students === 0)
     return <EmptyState icon="people" title={text("noStudents")} hint={text("noStudentsHint")} />;
-  const both = {
-    isRefetching: decisions.isRefetching || dashboard.isRefetching,
-    refetch: () => Promise.all([decisions.refetch(), dashboard.refetch()]),
+  const all = {
+    isRefetching: decisions.isRefetching || dashboard.isRefetching || missed.isRefetching,
+    refetch: () => Promise.all([decisions.refetch(), dashboard.refetch(), missed.refetch()]),
   };
   return (
     <>
       <section className="stack" aria-labelledby="decisions">
         <div className="row row-apart">
           <h2 id="decisions">{text("decisions.title")}</h2>
-          <RefreshButton of={both} />
+          <RefreshButton of={all} />
         </div>
         <Loaded of={decisions}>
           {({ items }) =>
@@ -80,6 +83,7 @@ function Overview({ courseId }: { readonly courseId: string }) {
           </div>
         )}
       </Loaded>
+      <Loaded of={missed}>{({ items }) => <MostMissed courseId={courseId} questions={items} />}</Loaded>
       <Interventions courseId={courseId} />
     </>
   );

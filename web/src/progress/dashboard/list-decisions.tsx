@@ -17,20 +17,24 @@ export type Decision = ReadOutput<"progress.listDecisions">["items"][number];
 
 const onHomeMax = 3;
 
-/** For the home of a course. It takes no room unless there is something to do. */
+/** For the home of a course. It's also there when nothing stands out, as the way to the class's progress. */
 export function TopDecisions({ courseId }: { readonly courseId: string }) {
   const text = useText();
-  const items = useRead("progress.listDecisions", { courseId }).data?.items ?? [];
-  if (items.length === 0) return null;
+  const items = useRead("progress.listDecisions", { courseId }).data?.items;
+  if (items === undefined) return null;
   return (
     <section className="section" aria-labelledby="decisions">
       <div className="row row-apart">
-        <h2 id="decisions">{text("decisions.title")}</h2>
+        <h2 id="decisions">{text("decisions.onHome")}</h2>
         <Link to="/courses/$courseId/progress" params={{ courseId }}>
           {text("decisions.all")}
         </Link>
       </div>
-      <DecisionList courseId={courseId} decisions={items.slice(0, onHomeMax)} />
+      {items.length === 0 ? (
+        <p className="soft">{text("decisions.none")}</p>
+      ) : (
+        <DecisionList courseId={courseId} decisions={items.slice(0, onHomeMax)} />
+      )}
     </section>
   );
 }

@@ -1,4 +1,5 @@
 /** The receipt for an attempt, with as much of its grade, answers and feedback as the quiz shows. */
+
 import { useParams } from "@tanstack/react-router";
 import { useEffect, useState } from "react";
 import type { ReadOutput } from "../../contract.ts";
@@ -12,8 +13,9 @@ import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { quizPath } from "../../shared/links/quiz-path.ts";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { pointsText } from "../../shared/numbers.ts";
+import { MistakeHelp } from "../../tutor/chat/mistake-help.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { Badge, DateTime, PageHead } from "../../ui/pieces.tsx";
+import { Badge, DateTime, dateTimeText, PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { AnswerFileList } from "./answer-files.tsx";
 import { outcomeText } from "./my-attempts.tsx";
@@ -115,9 +117,12 @@ function Receipt({ review }: { readonly review: Review }) {
           </>
         )}
       </dl>
-      {!review.showsSolutions && (
+      {review.hiddenUntil !== null && (
         <p className="soft">
-          {text(review.questions.length === 0 ? "take.answersHidden" : "take.solutionsHidden")}
+          {text(review.questions.length === 0 ? "take.answersHidden" : "take.solutionsHidden")}{" "}
+          {text(`take.hiddenUntil.${review.hiddenUntil}`, {
+            when: review.closesAt === null ? "" : dateTimeText(review.closesAt),
+          })}
         </p>
       )}
     </section>
@@ -137,6 +142,11 @@ function ReviewedQuestion({
   const score = name === null ? (result?.score ?? null) : null;
   // It would also contradict the points of a question that was dropped, or that everyone gets.
   const hidesVerdict = correction !== null;
+  const { courseId = "", quizId = "" } = useParams({ strict: false });
+  const isMissed =
+    correction === null &&
+    result?.points != null &&
+    (score?.fraction ?? result.points / question.pointsMax) < 1;
   const corner = (
     <>
       {response === null && <Badge>{text("take.unanswered")}</Badge>}
@@ -178,6 +188,15 @@ function ReviewedQuestion({
           result={{ ...result, score }}
           images={images}
           hidesVerdict={hidesVerdict}
+        />
+      )}
+      {isMissed && (
+        <MistakeHelp
+          courseId={courseId}
+          subjectId={quizId}
+          answerId={question.answerId}
+          number={question.position + 1}
+          question={question.item.text}
         />
       )}
     </QuestionCard>

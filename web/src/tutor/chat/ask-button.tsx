@@ -32,6 +32,20 @@ export function AskTutor({ course, followsSelection = false }: AskTutorProps) {
   );
 }
 
+/** Opens the tutor with the question as the text to ask about. */
+export function AskAbout({
+  courseId,
+  about,
+  id = "ask-tutor",
+}: Readonly<{ courseId: string; about: string; id?: string }>) {
+  const selection = about.slice(0, selectionLengthMax).toWellFormed();
+  return (
+    <Button id={id} icon="tutor" onPress={() => showPanel({ courseId, selection, openerId: id })}>
+      {labelOf("tutor.ask")}
+    </Button>
+  );
+}
+
 function AskAboutSelection({ onAsk }: { readonly onAsk: (selection: string) => void }) {
   const [found, setFound] = useState<ReturnType<typeof selected>>(null);
   useEffect(() => {

@@ -8,6 +8,8 @@ export interface Opening {
   readonly courseId: string;
   /** The text to ask about, or empty. */
   readonly selection: string;
+  /** On a page with several buttons for the tutor: the one that gets the focus back. */
+  readonly openerId?: string;
 }
 
 const listeners = new Listeners();
@@ -17,6 +19,13 @@ let current: Opening | null = null;
 export function showPanel(opening: Opening | null): void {
   current = opening;
   listeners.notify();
+}
+
+/** Closes the panel, and moves the focus back to the button that opened it. */
+export function closePanel(): void {
+  const { openerId = "ask-tutor" } = current ?? {};
+  showPanel(null);
+  document.getElementById(openerId)?.focus();
 }
 
 /** The Tutor tab has the conversation itself. */

@@ -8,7 +8,7 @@ import { useMedia } from "../../ui/media.ts";
 import { useText } from "../../ui/text.ts";
 import { Chat, roomForPanel } from "./chat.tsx";
 import { Conversations } from "./list-conversations.tsx";
-import { type Opening, showPanel } from "./opening.ts";
+import { closePanel, type Opening, showPanel } from "./opening.ts";
 import { useChatSession } from "./session.ts";
 
 export function Panel({ opening }: { readonly opening: Opening }) {
@@ -39,7 +39,7 @@ export function Panel({ opening }: { readonly opening: Opening }) {
           aria-pressed={showsHistory}
           onPress={() => (showsHistory ? backToChat() : setShowsHistory(true))}
         />
-        <IconButton icon="close" label={text("chat.close")} onPress={close} />
+        <IconButton icon="close" label={text("chat.close")} onPress={closePanel} />
       </div>
       {showsHistory ? (
         <div className="chat-log">
@@ -57,7 +57,7 @@ export function Panel({ opening }: { readonly opening: Opening }) {
       </aside>
     );
   return (
-    <ModalOverlay className="veil tutor-veil" isOpen isDismissable onOpenChange={close}>
+    <ModalOverlay className="veil tutor-veil" isOpen isDismissable onOpenChange={closePanel}>
       <Modal className="tutor-sheet">
         <Dialog aria-label={text("chat.title")}>{content}</Dialog>
       </Modal>
@@ -65,12 +65,7 @@ export function Panel({ opening }: { readonly opening: Opening }) {
   );
 }
 
-function close(): void {
-  showPanel(null);
-  document.getElementById("ask-tutor")?.focus();
-}
-
 function closeOnEscape({ key, target, currentTarget }: KeyboardEvent): void {
   // React also passes on the keys of dialogs and menus that the panel has opened.
-  if (key === "Escape" && target instanceof Node && currentTarget.contains(target)) close();
+  if (key === "Escape" && target instanceof Node && currentTarget.contains(target)) closePanel();
 }

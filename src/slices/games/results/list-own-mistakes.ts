@@ -1,0 +1,51 @@
+import { z } from "zod";
+import { personOf } from "#kernel/declare/policy.ts";
+import { answerIdOf } from "../contributions/evidence.ts";
+import { frozenQuestions } from "../game/games.ts";
+import { seesGame } from "../policy.ts";
+import { loadQuestions } from "../rules/questions.ts";
+import { gameIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { showsResults } from "./results.ts";
+
+const OwnMistake = z
+  .object({
+    answerId: z.string().describe("As in `practice.listMistakes`."),
+    number: z.int().describe("Of the question, from 1."),
+    text: z.string().describe("The question, in Markdown."),
+  })
+  .meta({ id: "OwnGameMistake" });
+
+/** Without options, answers or keys, so it tells nothing about an exam that has the same question. */
+export const listOwnMistakes = operation({
+  name: "games.listOwnMistakes",
+  summary: "Lists the questions that you missed in a game.",
+  kind: "read",
+  underView: "closed",
+  input: z.strictObject({ gameId: gameIdField }),
+  output: z.object({ items: z.array(OwnMistake).describe("Empty until a live game is over.") }),
+  policy: seesGame,
+  async handle({ found: { row: game }, actor, db }) {
+    if (!showsResults(game)) return { items: [] };
+    const rows = await db
+      .selectFrom("game_players as player")
+      .innerJoin("game_answers as answer", (join) =>
+        join.onRef("answer.game_id", "=", "player.game_id").onRef("answer.player_id", "=", "player.id"),
+      )
+      .select(["answer.player_id", "answer.number"])
+      .where("player.game_id", "=", game.id)
+      .where("player.person_id", "=", personOf(actor).personId)
+      .where("player.removed", "=", 0)
+      .where("answer.fraction", "<", 1)
+      .orderBy("answer.player_id")
+      .execute();
+    if (rows.length === 0) return { items: [] };
+    const questions = await loadQuestions(db, frozenQuestions(game));
+    return {
+      items: questions.flatMap(({ shown: { text } }, at) => {
+        const row = rows.findLast(({ number }) => number === at + 1);
+        return row === undefined ? [] : { answerId: answerIdOf(row), number: row.number, text };
+      }),
+    };
+  },
+});

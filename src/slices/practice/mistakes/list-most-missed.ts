@@ -1,0 +1,56 @@
+import { z } from "zod";
+import { batchesOf } from "#base/batches.ts";
+import { courseIdField, studentIdsOf, teachesCourse } from "#slices/courses/api.ts";
+import { listedItems } from "#slices/items/api.ts";
+import { shownEvidence } from "#slices/skills/api.ts";
+import { operation } from "../tables.ts";
+import { askingKinds, isMissed } from "./mistakes.ts";
+
+const listedMax = 5;
+const studentsAtOnce = 100;
+
+const MissedQuestion = z
+  .object({
+    itemId: z.string(),
+    excerpt: z.string().describe("The start of its text."),
+    answered: z.int().describe("The number of students who have answered it."),
+    missed: z.int().describe("The number of students whose first answer wasn't fully correct."),
+  })
+  .meta({ id: "MostMissedQuestion" });
+
+/** Like mastery, it only counts results that students may see. */
+export const listMostMissed = operation({
+  name: "practice.listMostMissed",
+  summary: "Lists the questions that most students missed in a course's quizzes and games.",
+  kind: "read",
+  cost: "heavy",
+  input: z.strictObject({ courseId: courseIdField }),
+  output: z.object({ items: z.array(MissedQuestion).describe(`Up to ${listedMax}, the most missed first.`) }),
+  policy: teachesCourse,
+  async handle({ input: { courseId }, db, slices, now }) {
+    const counts = new Map<string, { answered: number; missed: number }>();
+    for (const studentIds of batchesOf([...(await studentIdsOf(db, courseId))], studentsAtOnce)) {
+      const students = await shownEvidence(db, { slices, courseId, studentIds, now }, askingKinds);
+      for (const { evidence } of students.values()) {
+        const firstAnswers = new Map(evidence.toReversed().map((answer) => [answer.taskId, answer]));
+        for (const [itemId, answer] of firstAnswers) {
+          const { answered = 0, missed = 0 } = counts.get(itemId) ?? {};
+          counts.set(itemId, { answered: answered + 1, missed: missed + Number(isMissed(answer)) });
+        }
+      }
+    }
+    const most = Array.from(counts, ([itemId, count]) => ({ itemId, ...count }))
+      .filter(({ missed }) => missed > 0)
+      .sort(
+        (one, other) =>
+          other.missed - one.missed || one.answered - other.answered || (one.itemId < other.itemId ? -1 : 1),
+      )
+      .slice(0, listedMax);
+    const items = await listedItems(
+      db,
+      courseId,
+      most.map(({ itemId }) => itemId),
+    );
+    return { items: most.map((each) => ({ ...each, excerpt: items.get(each.itemId)?.excerpt ?? "" })) };
+  },
+});
