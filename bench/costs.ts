@@ -1,68 +1,163 @@
 /**
- * What a student's action costs, on SQLite and on PostgreSQL. `docs/operate/sizing.md` is calculated from these
- * figures. They are CPU time, so other work on the machine changes them little (Linux).
+ * What a student's action costs with its live updates, on SQLite and on PostgreSQL. `docs/operate/sizing.md` is calculated
+ * from these figures. They are CPU time (Linux). With `--against`, the two versions take turns.
  */
 import { readFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
-import pg from "pg";
 import { serverForTests } from "#engines/store/testing/postgres-server.ts";
-import { cpuMsOfTree } from "./cluster/figures.ts";
-import { type ActionName, actionNames, actions } from "./crowd/actions.ts";
-import { withCrowdSchool } from "./crowd/school.ts";
+import { cpuMsOfTree, median } from "./cluster/figures.ts";
+import { type ActionName, actions, questionCount, type User } from "./crowd/actions.ts";
+import { queryOnce, type Side, untilIdle, withSides } from "./crowd/nodes.ts";
 import { Users } from "./crowd/users.ts";
+import { metric } from "./game/school.ts";
 import type { BenchOptions } from "./run.ts";
 
-/** Subscribers and live updates are part of an action's cost, so they get this long to finish. */
-const settleMs = 1_000;
+/** What each user of a round does, in this order. */
+const visit: readonly (readonly [label: string, action: ActionName])[] = [
+  ["home, first visit", "home"],
+  ["home, return", "home"],
+  ["course", "course"],
+  ["material", "read"],
+  ["submitting", "submit"],
+  ["tutor", "ask"],
+  ["starting a quiz", "startQuiz"],
+  ["quiz answer", "answer"],
+];
+/** Subscribers and live updates are part of an action's cost, so it ends when the node has been idle this long. */
+const settleMs = 300;
+const warmUpGroup = 4;
 
-export async function bench({ sample, print }: BenchOptions): Promise<void> {
-  const count = sample ? 100 : 500;
-  await measure({ count, databaseUrl: null, print });
-  const database = await serverForTests();
-  await measure({ count, databaseUrl: database.url, print }).finally(() => database.stop());
+export async function bench(options: BenchOptions): Promise<void> {
+  await measure(options, null);
+  const server = await serverForTests();
+  await measure(options, server.url).finally(() => server.stop());
 }
 
-async function measure(options: { count: number; databaseUrl: string | null; print: BenchOptions["print"] }) {
-  const { count, databaseUrl, print } = options;
-  await withCrowdSchool({ users: count, processes: 1, databaseUrl, print() {} }, async ({ node, users }) => {
-    const pids = databaseUrl === null ? [node.pid] : [node.pid, await postmasterPid(databaseUrl)];
-    const crowd = new Users();
-    await crowd.add(node.url, users);
-
-    /** Milliseconds for each of `pids`. */
-    async function costOf(action: ActionName): Promise<number[]> {
-      const before = pids.map(cpuMsOfTree);
-      await crowd.doOnce(action);
-      await sleep(settleMs);
-      const [failure] = (await crowd.take()).failures;
-      if (failure !== undefined) throw new Error(failure);
-      return pids.map((pid, at) => (cpuMsOfTree(pid) - (before[at] ?? 0)) / count);
+async function measure(options: BenchOptions, serverUrl: string | null): Promise<void> {
+  const { sample, rounds, print } = options;
+  const [visitors, quizTakers, warmUpMs] = sample ? [30, 20, 0] : [300, 500, 8_000];
+  await withSides({ ...options, users: visitors + quizTakers, processes: 1, serverUrl }, async (sides) => {
+    const databasePids = serverUrl === null ? [] : [await postmasterPid(serverUrl)];
+    const runs = [];
+    for (const side of sides) {
+      const size = await warmUp(side, Math.floor(visitors / (rounds + 1)), warmUpMs);
+      runs.push({ side, size, costs: [] as number[][][] });
     }
+    for (let round = 1; round <= rounds; round++)
+      for (const { side, size, costs } of round % 2 === 1 ? runs : runs.toReversed())
+        costs.push(await costsOf(side, side.users.slice(round * size, (round + 1) * size), databasePids));
 
-    const show = (name: string, costs: readonly number[]) =>
-      print(`${name.padEnd(9)}${costs.map((ms) => `${ms.toFixed(2)} ms`.padStart(11)).join("")}`);
-    print(databaseUrl === null ? "On SQLite, the node:" : "On PostgreSQL, the node and the database:");
-    let mix = pids.map(() => 0);
-    for (const action of actionNames) {
-      // Until code has run about a thousand times, compiling it costs more than running it.
-      for (let round = 0; round < 2; round++) await costOf(action);
-      const costs = await costOf(action);
-      mix = mix.map((sum, at) => sum + ((costs[at] ?? 0) * actions[action].share) / 100);
-      show(action, costs);
+    print(
+      serverUrl === null
+        ? "On SQLite, milliseconds on the node:"
+        : "On PostgreSQL, milliseconds on the node + the database:",
+    );
+    const row = (label: string, cells: readonly string[]) =>
+      print(label.padEnd(20) + cells.map((cell) => cell.padStart(20)).join(""));
+    row(
+      "",
+      runs.map(({ side, size }) => `${side.name}, ${size} users`),
+    );
+    for (const [at, label] of [...visit.map(([label]) => label), "an average action"].entries()) {
+      const cell = (costs: number[][][]) =>
+        [0, ...databasePids]
+          .map((_, part) => median(costs.map((round) => round[at]?.[part] ?? 0)).toFixed(1))
+          .join(" + ");
+      row(
+        label,
+        runs.map(({ costs }) => cell(costs)),
+      );
     }
-    show("the mix", mix);
-    await crowd.keep(0);
+    for (const side of sides)
+      print(
+        `${side.name}: ${await (serverUrl === null ? repeatsAfterStranger(side) : conflictsInQuiz(side, side.users.slice(visitors)))}`,
+      );
   });
 }
 
-/** The process that starts all others of the server. */
-async function postmasterPid(connectionString: string): Promise<number> {
-  const client = new pg.Client({ connectionString });
-  await client.connect();
-  try {
-    const { rows } = await client.query<{ data_directory: string }>("show data_directory");
-    return Number.parseInt(await readFile(`${rows[0]?.data_directory}/postmaster.pid`, "latin1"), 10);
-  } finally {
-    await client.end();
+async function doAll(crowd: Users, action: ActionName): Promise<void> {
+  await crowd.doOnce(action);
+  const [failure] = (await crowd.take()).failures;
+  if (failure !== undefined) throw new Error(failure);
+}
+
+/** Gives the node time to compile its code. Returns how many users it served, which makes a round about as long. */
+async function warmUp({ node, users }: Side, usersMax: number, durationMs: number): Promise<number> {
+  const endsAt = performance.now() + durationMs;
+  let count = 0;
+  do {
+    const crowd = new Users();
+    await crowd.add(node.url, users.slice(count, count + warmUpGroup));
+    for (const [, action] of visit) await doAll(crowd, action);
+    await crowd.keep(0);
+    count += warmUpGroup;
+  } while (performance.now() < endsAt && count + warmUpGroup <= usersMax);
+  return count;
+}
+
+/** For each step of a visit, and then for the average action: milliseconds on the node, and in the database. */
+async function costsOf(
+  { node }: Side,
+  users: readonly User[],
+  databasePids: readonly number[],
+): Promise<number[][]> {
+  const pids = [node.pid, ...databasePids];
+  const crowd = new Users();
+  await crowd.add(node.url, users);
+  await untilIdle(node, settleMs);
+  const costs: number[][] = [];
+  for (const [, action] of visit) {
+    const before = pids.map(cpuMsOfTree);
+    await doAll(crowd, action);
+    await untilIdle(node, settleMs);
+    costs.push(pids.map((pid, at) => (cpuMsOfTree(pid) - (before[at] ?? 0)) / users.length));
   }
+  await crowd.keep(0);
+  const weights = visit.map(
+    ([, action]) => actions[action].share / 100 / visit.filter((each) => each[1] === action).length,
+  );
+  return [
+    ...costs,
+    pids.map((_, part) => weights.reduce((sum, weight, at) => sum + weight * (costs[at]?.[part] ?? 0), 0)),
+  ];
+}
+
+/** Five students have their home page open, and someone else submits. */
+async function repeatsAfterStranger({ node, users }: Side): Promise<string> {
+  const [watchers, stranger] = [new Users(), new Users()];
+  await watchers.add(node.url, users.slice(0, 5));
+  await stranger.add(node.url, users.slice(-1));
+  await doAll(watchers, "home");
+  const checks = async () => {
+    // A watch rests for up to ten times as long as it ran.
+    await sleep(2_000);
+    await untilIdle(node, settleMs);
+    return metric(node, "live_checks_total");
+  };
+  const before = await checks();
+  await doAll(stranger, "submitUnseen");
+  const repeated = (await checks()) - before;
+  await watchers.keep(0);
+  return `${repeated} reads of 5 home pages were repeated after someone else's submission`;
+}
+
+async function conflictsInQuiz({ node }: Side, users: readonly User[]): Promise<string> {
+  const crowd = new Users();
+  await crowd.add(node.url, users);
+  const [before, began] = [await metric(node, "store_conflicts_total"), performance.now()];
+  await crowd.doOnce("takeQuiz", 100);
+  const conflicts = (await metric(node, "store_conflicts_total")) - before;
+  const { refused, failures } = await crowd.take();
+  const commands = users.length * (questionCount + 2);
+  await node.stop();
+  return (
+    `${users.length} students took a quiz in ${Math.round((performance.now() - began) / 1_000)} s: ${conflicts} serialization failures ` +
+    `in ${commands} commands (${((100 * conflicts) / commands).toFixed(1)}%), ${refused.length} refused, ${failures.length} gave up`
+  );
+}
+
+/** The process that starts all others of the server. */
+async function postmasterPid(url: string): Promise<number> {
+  const [row] = await queryOnce(url, "show data_directory");
+  return Number.parseInt(await readFile(`${row?.data_directory}/postmaster.pid`, "latin1"), 10);
 }

@@ -1,6 +1,7 @@
 /**
- * How many signed-in users one machine holds. Each keeps a socket open and acts about once a minute. Their number rises
+ * How many signed-in users one machine holds. Each keeps a page open and acts about once a minute. Their number rises
  * until the node can't keep up, and then falls, to see it recover. `--players N` is the most to try (Linux).
+ * With `--against`, each version only rises to its first failure.
  */
 import { fork } from "node:child_process";
 import { once } from "node:events";
@@ -9,14 +10,15 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { openChannel } from "#app/processes/channel.ts";
 import { cpuMsOfTree, memoryOf, quantile } from "./cluster/figures.ts";
 import type { User } from "./crowd/actions.ts";
-import { withCrowdSchool } from "./crowd/school.ts";
+import { type Side, withSides } from "./crowd/nodes.ts";
 import type { Tally, Users } from "./crowd/users.ts";
 import { processIds } from "./game/school.ts";
 import type { BenchOptions } from "./run.ts";
 
 /** A process can have 20,000 open files on many machines. */
 const socketsPerProcessMax = 15_000;
-const stepCount = 8;
+/** Of the most users to try. */
+const stepShares = [1 / 16, 1 / 8, 1 / 4, 3 / 8, 1 / 2, 3 / 4, 1];
 const recoveryStepsMax = 12;
 /** A step holds if fewer requests than this are refused or fail, and 99% are answered in time. */
 const limits = { errorShare: 0.01, p99Ms: 1_000 };
@@ -29,58 +31,71 @@ interface Step {
 
 const holds = ({ errorShare, p99Ms }: Step) => errorShare < limits.errorShare && p99Ms < limits.p99Ms;
 
-export async function bench({ sample, players, print }: BenchOptions): Promise<void> {
-  const usersMax = players ?? (sample ? 400 : 100_000);
-  const stepMs = sample ? 1_000 : 20_000;
+export async function bench(options: BenchOptions): Promise<void> {
+  const usersMax = options.players ?? (options.sample ? 160 : 10_000);
   const processes = Math.max(Math.ceil(usersMax / socketsPerProcessMax), Math.min(availableParallelism(), 8));
-  await withCrowdSchool({ users: usersMax, processes, databaseUrl: null, print }, async ({ node, users }) => {
-    using crowd = await startCrowd(node.url, users);
-    const steps: Step[] = [];
-
-    async function measure(count: number, durationMs: number): Promise<Step> {
-      await crowd.resize(count);
-      await crowd.take();
-      const cpuMs = cpuMsOfTree(node.pid);
-      await sleep(durationMs);
-      const { durations, refused, failures, finished } = await crowd.take();
-      if (!sample && durations.length + refused.length + failures.length === 0)
-        throw new Error("The users sent nothing.");
-      const errors = refused.length + failures.filter((failure) => !failure.includes("503")).length;
-      const times = durations.map(({ ms }) => ms);
-      const answerTimes = durations.filter(({ action }) => action === "answer").map(({ ms }) => ms);
-      // The embedding model has a process only while it is used.
-      const memory = memoryOf(await processIds(node));
-      const step = {
-        users: count,
-        errorShare: errors / (errors + times.length || 1),
-        p99Ms: quantile(times, 0.99),
-      };
-      print(
-        `${count} users: ${Math.round(finished / (durationMs / 1_000))} actions a second, ` +
-          `p50 ${quantile(times, 0.5).toFixed(0)} ms, p99 ${step.p99Ms.toFixed(0)} ms ` +
-          `(quiz answers ${quantile(answerTimes, 0.99).toFixed(0)} ms), ` +
-          `${((cpuMsOfTree(node.pid) - cpuMs) / durationMs).toFixed(2)} cores, ${Math.round(memory / 1e6)} MB`,
+  await withSides({ ...options, users: usersMax, processes, serverUrl: null }, async (sides) => {
+    for (const side of sides.toReversed()) {
+      const held = await raise(side, options);
+      options.print(
+        `${side.name}: ${held} users held on ${processes} processes, with the load generator on the same cores`,
       );
-      if (refused.length > 0) print(`  refused: ${counted(refused)}`);
-      if (failures.length > 0) print(`  gave up: ${counted(failures)}`);
-      steps.push(step);
-      return step;
+      await side.node.stop();
     }
-
-    // The first requests also pay for compiling code and loading the embedding model.
-    await crowd.resize(Math.round(usersMax / stepCount));
-    await sleep(stepMs);
-    // It goes on until two steps in a row fail, to show how the node breaks.
-    const isBroken = () => steps.length >= 2 && !steps.slice(-2).some(holds);
-    for (let at = 1; at <= stepCount && !isBroken(); at++)
-      await measure(Math.round((usersMax * at) / stepCount), stepMs);
-    const held = steps.filter(holds).at(-1)?.users ?? 0;
-    const hasRecovered = () => steps.slice(-2).every(holds);
-    for (let at = 0; at < recoveryStepsMax && !hasRecovered(); at++)
-      await measure(Math.ceil(held / 2), stepMs / 4);
-    plot(steps, print);
-    print(`${held} users held on ${processes} processes, with the load generator on the same cores`);
   });
+}
+
+/** Returns the most users that the node held. */
+async function raise({ node, users }: Side, { sample, against, print }: BenchOptions): Promise<number> {
+  const stepMs = sample ? 1_000 : 12_000;
+  using crowd = await startCrowd(node.url, users);
+  const steps: Step[] = [];
+
+  async function measure(count: number, durationMs: number): Promise<Step> {
+    await crowd.resize(count);
+    // The arrivals leave a backlog.
+    await sleep(durationMs / 6);
+    await crowd.take();
+    const cpuMs = cpuMsOfTree(node.pid);
+    await sleep(durationMs);
+    const { durations, refused, failures, finished } = await crowd.take();
+    if (!sample && durations.length + refused.length + failures.length === 0)
+      throw new Error("The users sent nothing.");
+    const errors = refused.length + failures.filter((failure) => !failure.includes("503")).length;
+    const times = durations.map(({ ms }) => ms);
+    const answerTimes = durations.filter(({ action }) => action === "answer").map(({ ms }) => ms);
+    // The embedding model has a process only while it is used.
+    const memory = memoryOf(await processIds(node));
+    const step = {
+      users: count,
+      errorShare: errors / (errors + times.length || 1),
+      p99Ms: quantile(times, 0.99),
+    };
+    print(
+      `${count} users: ${Math.round(finished / (durationMs / 1_000))} actions a second, ` +
+        `p50 ${quantile(times, 0.5).toFixed(0)} ms, p99 ${step.p99Ms.toFixed(0)} ms ` +
+        `(quiz answers ${quantile(answerTimes, 0.99).toFixed(0)} ms), ` +
+        `${((cpuMsOfTree(node.pid) - cpuMs) / durationMs).toFixed(2)} cores, ${Math.round(memory / 1e6)} MB`,
+    );
+    if (refused.length > 0) print(`  refused: ${counted(refused)}`);
+    if (failures.length > 0) print(`  gave up: ${counted(failures)}`);
+    steps.push(step);
+    return step;
+  }
+
+  // It goes on until two steps in a row fail, to show how the node breaks.
+  const failuresMax = against === null ? 2 : 1;
+  for (const share of stepShares) {
+    await measure(Math.round(users.length * share), stepMs);
+    if (steps.length >= failuresMax && !steps.slice(-failuresMax).some(holds)) break;
+  }
+  const held = steps.filter(holds).at(-1)?.users ?? 0;
+  if (against !== null) return held;
+  const hasRecovered = () => steps.slice(-2).every(holds);
+  for (let at = 0; at < recoveryStepsMax && !hasRecovered(); at++)
+    await measure(Math.ceil(held / 2), stepMs / 4);
+  plot(steps, print);
+  return held;
 }
 
 /** Starts the processes of the users. No one is connected until `resize`. */
@@ -100,7 +115,9 @@ async function startCrowd(url: string, users: readonly User[]) {
       const [from, to] = [each, Math.ceil(count / groups.length)];
       each = to;
       await Promise.all(
-        groups.map(({ remote, own }) => (to > from ? remote.add(url, own.slice(from, to)) : remote.keep(to))),
+        groups.map(({ remote, own }) =>
+          to > from ? remote.arrive(url, own.slice(from, to)) : remote.keep(to),
+        ),
       );
     },
     async take(): Promise<Tally> {

@@ -6,6 +6,7 @@
  *   npm run bench -- --sample     two short pairs each, to check that they run
  *   npm run bench -- store        only the benchmarks whose names begin like this
  *   npm run bench -- pages --against DIR    compares with another checkout, installed and built
+ *   npm run bench -- costs --keep DIR       keeps the generated schools there, for the next run
  *   npm run -s bench -- game --players 5000 --json    one line of JSON, and nothing else
  */
 import { readdirSync } from "node:fs";
@@ -16,6 +17,8 @@ export interface BenchOptions {
   readonly rounds: number;
   readonly sample: boolean;
   readonly against: string | null;
+  /** A folder for generated schools that outlasts the run. */
+  readonly keep: string | null;
   /** For games. Null for the benchmark's own size. */
   readonly players: number | null;
   readonly isJson: boolean;
@@ -32,6 +35,7 @@ const { values, positionals } = parseArgs({
     sample: { type: "boolean" },
     rounds: { type: "string" },
     against: { type: "string" },
+    keep: { type: "string" },
     players: { type: "string" },
     json: { type: "boolean" },
   },
@@ -62,6 +66,7 @@ for (const name of names) {
     rounds,
     sample,
     against: values.against ?? null,
+    keep: values.keep ?? null,
     players,
     isJson,
     print: (line) => console.log(isJson ? line : `  ${line}`),

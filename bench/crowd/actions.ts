@@ -1,6 +1,6 @@
 /** What students do on a school day, as the requests that their pages send. */
-import type { JsonObject } from "#base/json.ts";
-import { dayMs } from "#base/time-units.ts";
+import { pages } from "./pages.ts";
+import type { Tab } from "./tab.ts";
 
 export interface Course {
   readonly courseId: string;
@@ -15,30 +15,21 @@ export interface User {
   readonly course: Course;
 }
 
-interface Question {
-  readonly item: { readonly options: readonly { readonly id: string }[] };
-}
-
 /** What a user's page remembers between actions. */
 export interface Progress {
-  attempt: { readonly attemptId: string; readonly questions: readonly Question[] } | null;
+  attemptId: string | null;
+  questions: readonly { readonly item: { readonly options: readonly { readonly id: string }[] } }[];
   answers: number;
 }
 
-/** Sends requests as one user. Both throw if the server refuses for good. */
-export interface Client {
-  get<Output>(path: string, query?: Readonly<Record<string, string | number>>): Promise<Output>;
-  post<Output>(path: string, input: JsonObject): Promise<Output>;
-}
-
 interface Action {
-  /** Out of 100 actions. */
+  /** Out of 100 actions. 0 for those that only single measurements use. */
   readonly share: number;
-  run(client: Client, course: Course, progress: Progress): Promise<unknown>;
+  run(tab: Tab, course: Course, progress: Progress): Promise<unknown>;
 }
 
 /** Of each quiz. */
-export const questionCount = 3;
+export const questionCount = 5;
 
 const tutorQuestions = [
   "Why is the edge of a shadow blurred?",
@@ -48,70 +39,132 @@ const tutorQuestions = [
 ];
 const anyOf = (list: readonly string[]) => list[Math.floor(Math.random() * list.length)] ?? "";
 
+const tabId = "the-tab-of-the-crowd";
+
+async function startAttempt(tab: Tab, { quizId }: Course, progress: Progress) {
+  const { attemptId } = await tab.command<{ attemptId: string }>("quizzes.startAttempt", {
+    quizId,
+    tab: tabId,
+  });
+  progress.attemptId = attemptId;
+  const input = { attemptId, tab: tabId };
+  progress.questions = (
+    await tab.read<Pick<Progress, "questions">>({ read: "quizzes.getAttempt", input })
+  ).questions;
+  return input;
+}
+
+async function startQuiz(tab: Tab, course: Course, progress: Progress) {
+  await tab.follow(pages.attempt(course.courseId, await startAttempt(tab, course, progress)));
+}
+
+async function answer(tab: Tab, course: Course, progress: Progress) {
+  if (progress.attemptId === null) await startQuiz(tab, course, progress);
+  const position = progress.answers++ % questionCount;
+  await tab.command("quizzes.saveAnswer", {
+    attemptId: progress.attemptId,
+    tab: tabId,
+    position,
+    sequence: Date.now(),
+    response: { optionIds: [anyOf(progress.questions[position]?.item.options.map(({ id }) => id) ?? [])] },
+  });
+}
+
+type Draft = { readonly version: number };
+
+async function submit(tab: Tab, { assignmentId }: Course) {
+  const read = { read: "assignments.getMySubmission", input: { assignmentId } };
+  // The app also loads this once more, after it has saved.
+  const { version } = (await tab.read<{ draft: Draft }>(read)).draft;
+  const text = `What I found at ${Date.now()}. `.repeat(50);
+  const saved = await tab.command<Draft>("assignments.saveDraft", { assignmentId, text, version });
+  await tab.command("assignments.submitDraft", { assignmentId, version: saved.version });
+}
+
+async function markNoticesRead(tab: Tab, opened: readonly string[]) {
+  const unread = tab.shows<{ subjectIds: string[] }>("notices.countNotices")?.subjectIds;
+  const subjectIds = opened.filter((id) => unread?.includes(id));
+  if (subjectIds.length > 0) await tab.command("notices.markNoticesRead", { subjectIds });
+}
+
+type Suggestion = { isLogged: boolean; step: Record<"courseId" | "stepId" | "reason", string> | null };
+
+/** The home page and courses are opened in a new tab, and the other pages inside the app. */
 export const actions = {
   home: {
     share: 25,
-    run: ({ get }) =>
-      Promise.all([
-        get("progress/get-today"),
-        get("practice/get-next-step"),
-        get("calendar/get-calendar", { from: Date.now(), to: Date.now() + 7 * dayMs }),
-      ]),
+    async run(tab) {
+      await tab.open(pages.home());
+      if (tab.shows<{ recordsVisit: boolean }>("progress.getToday")?.recordsVisit)
+        await tab.command("progress.recordVisit", {});
+      const next = tab.shows<Suggestion>("practice.getNextStep");
+      if (next?.step == null || next.isLogged) return;
+      const { courseId, stepId, reason } = next.step;
+      await tab.command("practice.recordSuggestion", { courseId, stepId, reason, outcome: "shown" });
+    },
+  },
+  course: {
+    share: 10,
+    async run(tab, { courseId }) {
+      await tab.open(pages.course(courseId));
+      await markNoticesRead(tab, [courseId]);
+    },
   },
   read: {
-    share: 40,
-    async run({ get, post }, { materialIds }) {
-      const materialId = anyOf(materialIds);
-      await get("materials/get-material", { materialId });
-      await post("materials/record-reading", { materialId });
-    },
-  },
-  answer: {
     share: 30,
-    async run({ get, post }, { quizId }, progress) {
-      if (progress.attempt === null) {
-        const { attemptId } = await post<{ attemptId: string }>("quizzes/start-attempt", { quizId });
-        const { questions } = await get<{ questions: Question[] }>("quizzes/get-attempt", { attemptId });
-        progress.attempt = { attemptId, questions };
-      }
-      const { attemptId, questions } = progress.attempt;
-      const sequence = ++progress.answers;
-      const position = sequence % questionCount;
-      const optionIds = [anyOf(questions[position]?.item.options.map(({ id }) => id) ?? [])];
-      await post("quizzes/save-answer", { attemptId, position, sequence, response: { optionIds } });
+    async run(tab, { courseId, materialIds }) {
+      const materialId = anyOf(materialIds);
+      await tab.follow(pages.material(courseId, materialId));
+      await markNoticesRead(tab, [courseId, materialId]);
+      await tab.command("materials.recordReading", { materialId });
     },
   },
+  answer: { share: 30, run: answer },
   submit: {
     share: 2,
-    async run({ get, post }, { assignmentId }) {
-      type Draft = { version: number };
-      const { draft } = await get<{ draft: Draft }>("assignments/get-my-submission", { assignmentId });
-      const text = `What I found at ${Date.now()}. `.repeat(50);
-      const saved = await post<Draft>("assignments/save-draft", {
-        assignmentId,
-        text,
-        version: draft.version,
-      });
-      await post("assignments/submit-draft", { assignmentId, version: saved.version });
+    async run(tab, course) {
+      await tab.follow(pages.assignment(course.courseId, course.assignmentId));
+      await markNoticesRead(tab, [course.courseId, course.assignmentId]);
+      await submit(tab, course);
+      await tab.refresh();
     },
   },
   ask: {
     share: 3,
-    // The number keeps the question out of the cache of embeddings.
-    run: ({ post }, { courseId }) =>
-      post("tutor/ask-llm", {
+    async run(tab, { courseId }) {
+      await tab.follow(pages.tutor(courseId));
+      // The number keeps the question out of the cache of embeddings.
+      await tab.command("tutor.askLlm", {
         courseId,
         question: `${anyOf(tutorQuestions)} (${Math.floor(Math.random() * 1e6)})`,
-      }),
+      });
+    },
+  },
+  startQuiz: { share: 0, run: startQuiz },
+  /** Without a page, so that every repeated read is someone else's. */
+  submitUnseen: { share: 0, run: submit },
+  /** Without the page, and without a pause. */
+  takeQuiz: {
+    share: 0,
+    async run(tab, course, progress) {
+      const held = await startAttempt(tab, course, progress);
+      for (let count = 0; count < questionCount; count++) await answer(tab, course, progress);
+      await tab.command("quizzes.submitAttempt", held);
+    },
   },
 } as const satisfies Record<string, Action>;
 
 export type ActionName = keyof typeof actions;
-export const actionNames = Object.keys(actions) as ActionName[];
+const actionNames = Object.keys(actions) as ActionName[];
 
-const weighted = actionNames.flatMap((name) => Array.from({ length: actions[name].share }, () => name));
+const weighted = actionNames
+  .filter((name) => name !== "answer")
+  .flatMap((name) => Array.from({ length: actions[name].share }, () => name));
 
-/** One of the actions, by their shares. */
+/** Whether the user at this place in the crowd sits in a quiz, and does nothing else. */
+export const takesQuiz = (place: number): boolean => place % 10 < actions.answer.share / 10;
+
+/** What one of the others does next, by the shares of the actions. */
 export function randomAction(): ActionName {
   return anyOf(weighted) as ActionName;
 }

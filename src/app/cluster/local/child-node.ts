@@ -4,7 +4,7 @@ import { answers, type ChildServer, startChildServer } from "./child-server.ts";
 import type { NodeFolder } from "./node-folder.ts";
 
 /** Through the launcher, so that a node has the same memory settings as anywhere else. */
-const program = join(import.meta.dirname, "../../../../bin/lyceum.js");
+const ownProgram = join(import.meta.dirname, "../../../../bin/lyceum.js");
 
 export interface ChildNode extends ChildServer {
   readonly folder: NodeFolder;
@@ -16,6 +16,7 @@ export function startChildNode(
   folder: NodeFolder,
   environment: NodeJS.ProcessEnv = {},
   command: "serve" | "start" = "serve",
+  program = ownProgram,
 ): ChildNode {
   const { host, httpPort } = folder.config;
   const url = `http://${host}:${httpPort}`;

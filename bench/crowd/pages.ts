@@ -1,0 +1,92 @@
+/** What the web app reads and watches on a student's common pages. `web/test/crowd.test.ts` compares this with a browser. */
+import { comingWeek } from "../../web/src/calendar/coming-week.ts";
+import { contentsPaging } from "../../web/src/shared/course/contents-paging.ts";
+
+export interface Read {
+  readonly read: string;
+  readonly input: Readonly<Record<string, string | number | boolean>>;
+}
+
+export interface Page {
+  /** With those of the frame. In a new tab, they are one request if the page has a head start. */
+  readonly first: readonly Read[];
+  /** Those that wait for an answer, or for the page to be drawn. */
+  readonly later: readonly Read[];
+  /** Those that are loaded, but not watched. */
+  readonly unwatched: readonly Read[];
+}
+
+const reads = (input: Read["input"], ...names: string[]): Read[] => names.map((read) => ({ read, input }));
+
+function page({ first = [], later = [], unwatched = [] }: Partial<Page>): Page {
+  const frame = reads(
+    {},
+    "identity.whoAmI",
+    "identity.getSchool",
+    "courses.listCourses",
+    "notices.countNotices",
+  );
+  return { first: [...first, ...frame], later: [...later, ...reads({}, "cluster.getLeader")], unwatched };
+}
+
+const courseHeader = (courseId: string) =>
+  reads({ courseId }, "courses.getCourse", "courses.listFilledParts", "courses.countUnreadAnnouncements");
+const outline = (courseId: string) =>
+  reads({ courseId }, "courses.getOutline", "materials.listPlacedAssignments", "materials.listActivities");
+const contents = (courseId: string) => reads({ courseId, ...contentsPaging }, "materials.getCourseContents");
+
+export const pages = {
+  home: () =>
+    page({
+      first: [
+        ...reads({}, "progress.getToday", "practice.getNextStep", "progress.listObservedStudents"),
+        ...reads(comingWeek(), "calendar.getCalendar"),
+      ],
+    }),
+  course: (courseId: string) =>
+    page({ first: [...courseHeader(courseId), ...outline(courseId), ...contents(courseId)] }),
+  material: (courseId: string, materialId: string) =>
+    page({
+      first: [
+        ...courseHeader(courseId),
+        ...outline(courseId),
+        ...reads({ materialId }, "materials.getMaterial"),
+      ],
+      unwatched: [
+        ...contents(courseId),
+        ...reads({ materialId, revision: 1 }, "materials.getCourseMaterial"),
+      ],
+    }),
+  assignment: (courseId: string, assignmentId: string) =>
+    page({
+      first: [
+        ...courseHeader(courseId),
+        ...reads({ assignmentId }, "assignments.getAssignment", "assignments.getRubric"),
+        ...reads({ courseId }, "tutor.listWorkModes"),
+      ],
+      later: [
+        ...reads({ assignmentId }, "assignments.getMySubmission"),
+        ...reads({ courseId }, "grades.getStudentGrades"),
+      ],
+    }),
+  /** Only the tab that holds the attempt also loads its questions. */
+  attempt: (courseId: string, held: { readonly attemptId: string; readonly tab: string }) =>
+    page({
+      first: [...courseHeader(courseId), ...reads(held, "quizzes.getAttemptStatus")],
+    }),
+  tutor: (courseId: string) =>
+    page({
+      first: [
+        ...courseHeader(courseId),
+        ...reads({ courseId }, "tutor.getTutorStatus", "tutor.listConversations"),
+      ],
+      later: reads({}, "models.getConsent"),
+    }),
+};
+
+/** The address of an operation, with the input of a read. */
+export function addressOf({ read, input }: Read): string {
+  const path = read.replace(".", "/").replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+  const query = Object.entries(input).map(([name, value]) => `${name}=${value}`);
+  return `/api/v1/${path}${query.length === 0 ? "" : "?"}${query.sort().join("&")}`;
+}

@@ -1,0 +1,212 @@
+/**
+ * One user's browser tab. Like the web app, it watches the reads of its page, loads one again when the node reports a
+ * change, and retries after a 503.
+ */
+import { randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { type Agent, type IncomingMessage, request } from "node:http";
+import { buffer } from "node:stream/consumers";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { JsonObject } from "#base/json.ts";
+import { batchPath } from "#base/read-batch.ts";
+import type { LiveMessage, LiveRequest } from "#kernel/live/protocol.ts";
+import { latestPosition } from "#kernel/run/position.ts";
+import { ClientSocket } from "../game/socket.ts";
+import { addressOf, type Page, type Read } from "./pages.ts";
+
+const triesMax = 4;
+const timeoutMs = 30_000;
+/** After this, the app stops waiting for the node, and loads all reads again. */
+const syncMsMax = 2_000;
+
+export interface TabOptions {
+  readonly url: string;
+  readonly token: string;
+  readonly agent: Agent;
+  readonly localAddress: string | undefined;
+  /** False for an older version, whose pages send each read on its own. */
+  readonly hasBatches: boolean;
+  onAnswer(ms: number): void;
+  onRefusal(): void;
+  /** Gets what goes wrong outside of an action. */
+  onError(error: unknown): void;
+}
+
+interface Answer {
+  readonly body: unknown;
+  readonly digest: string;
+}
+
+export class Tab {
+  readonly #options: TabOptions;
+  /** By address, which is also the id of the watch. */
+  readonly #shown = new Map<string, Read & Answer>();
+  #socket: ClientSocket | null = null;
+  #isConnected = false;
+  #position: string | null = null;
+  #onSynced = () => {};
+
+  constructor(options: TabOptions) {
+    this.#options = options;
+  }
+
+  /** Opens a page with a head start, as in a new tab. */
+  async open(page: Page): Promise<void> {
+    this.close();
+    if (this.#options.hasBatches) {
+      const query = new URLSearchParams(
+        page.first.map((read): [string, string] => ["read", addressOf(read)]),
+      );
+      const { answers } = (await this.#request(`${batchPath}?${query}`)).body as {
+        answers: (Answer & { status: number })[];
+      };
+      for (const [at, read] of page.first.entries()) {
+        const answer = answers[at];
+        if (answer?.status === 200) this.#shown.set(addressOf(read), { ...read, ...answer });
+        if (answer?.status === 503) this.#options.onRefusal();
+      }
+    }
+    await this.follow(page);
+  }
+
+  /** Goes to a page inside the app, which keeps the reads that both pages have. */
+  async follow({ first, later, unwatched }: Page): Promise<void> {
+    const wanted = [...first, ...later].map(addressOf);
+    const drop = [...this.#shown.keys()].filter((id) => !wanted.includes(id));
+    const added = wanted.filter((id) => !this.#shown.has(id));
+    for (const id of drop) this.#shown.delete(id);
+    const load = async (read: Read) => {
+      const id = addressOf(read);
+      if (added.includes(id)) this.#shown.set(id, { ...read, ...(await this.#request(id)) });
+    };
+    await Promise.all(first.map(load));
+    await Promise.all([...later.map(load), ...unwatched.map((read) => this.read(read))]);
+    if (this.#socket === null) await this.#connect();
+    else this.#watch(added, drop);
+  }
+
+  /** What the page shows for the read with this name. */
+  shows<Output>(name: string): Output | undefined {
+    return [...this.#shown.values()].find(({ read }) => read === name)?.body as Output | undefined;
+  }
+
+  async read<Output>(read: Read): Promise<Output> {
+    return (await this.#request(addressOf(read))).body as Output;
+  }
+
+  /** Throws if the server refuses for good. */
+  async command<Output>(name: string, input: JsonObject): Promise<Output> {
+    return (await this.#request(addressOf({ read: name, input: {} }), input)).body as Output;
+  }
+
+  /** Has the node repeat all reads, as the app does after a form or a button. */
+  async refresh(): Promise<void> {
+    const synced = new Promise<boolean>((resolve) => {
+      this.#onSynced = () => resolve(true);
+    });
+    const began = performance.now();
+    this.#send({ sync: 1 });
+    const isSynced = await Promise.race([synced, sleep(syncMsMax, false)]);
+    this.#options.onAnswer(performance.now() - began);
+    if (!isSynced) await Promise.all([...this.#shown.keys()].map((id) => this.#reload(id, null)));
+  }
+
+  close(): void {
+    this.#socket?.close();
+    this.#socket = null;
+    this.#isConnected = false;
+    this.#shown.clear();
+  }
+
+  #connect(): Promise<void> {
+    const { url, token, localAddress, onError } = this.#options;
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const socket = new ClientSocket({
+      url: `${url}/api/v1/live`,
+      headers: `Authorization: Bearer ${token}\r\n`,
+      localAddress,
+      onOpen: () => {
+        this.#isConnected = true;
+        this.#watch([...this.#shown.keys()]);
+        resolve();
+      },
+      onText: (text) => void this.#heard(JSON.parse(text)).catch(onError),
+      onClose: () => {
+        resolve();
+        if (this.#socket !== socket) return;
+        this.#isConnected = false;
+        this.#options.onRefusal();
+        setTimeout(() => this.#socket === socket && this.#connect(), 2_000 + Math.random() * 8_000).unref();
+      },
+    });
+    this.#socket = socket;
+    return promise;
+  }
+
+  async #heard(message: LiveMessage): Promise<void> {
+    if (message.type === "refused") throw new Error(`a watch was refused: ${message.message}`);
+    if (message.type === "synced") this.#onSynced();
+    if (message.type !== "changed") return;
+    this.#position = latestPosition(message.position, this.#position);
+    await this.#reload(message.id, message.digest);
+  }
+
+  /** `announced` is the digest that the node expects us to get. */
+  async #reload(id: string, announced: string | null): Promise<void> {
+    const shown = this.#shown.get(id);
+    if (shown === undefined || shown.digest === announced) return;
+    Object.assign(shown, await this.#request(id));
+    if (shown.digest !== announced) this.#watch([id]);
+  }
+
+  #watch(ids: readonly string[], drop: string[] = []): void {
+    const watch = [...this.#shown]
+      .filter(([id]) => ids.includes(id))
+      .map(([id, { read, input, digest }]) => ({ id, read, input, digest }));
+    if (watch.length + drop.length > 0) this.#send({ drop, watch });
+  }
+
+  #send(message: LiveRequest): void {
+    if (this.#isConnected)
+      this.#socket?.send(JSON.stringify({ ...message, position: this.#position ?? undefined }));
+  }
+
+  async #request(address: string, input?: JsonObject): Promise<Answer> {
+    const { url, token, agent, onAnswer, onRefusal } = this.#options;
+    const headers = {
+      authorization: `Bearer ${token}`,
+      ...(this.#position !== null && { "lyceum-position": this.#position }),
+      ...(input && { "content-type": "application/json", "idempotency-key": randomUUID() }),
+    };
+    for (let tries = 1; ; tries++) {
+      const began = performance.now();
+      const sent = request(url + address, {
+        method: input ? "POST" : "GET",
+        headers,
+        agent,
+        timeout: timeoutMs,
+      });
+      sent.on("timeout", () => sent.destroy(new Error("no answer in time")));
+      sent.end(JSON.stringify(input));
+      const [response] = (await once(sent, "response")) as [IncomingMessage];
+      const bytes = await buffer(response);
+      const {
+        "content-type": type = "",
+        "lyceum-digest": digest,
+        "lyceum-position": position,
+      } = response.headers;
+      const body = type.includes("json") ? JSON.parse(bytes.toString()) : null;
+      if (response.statusCode === 200) {
+        onAnswer(performance.now() - began);
+        this.#position = latestPosition(position?.toString() ?? null, this.#position);
+        if (type.includes("event-stream") && bytes.includes("event: error"))
+          throw new Error("the stream ended with an error");
+        return { body, digest: String(digest) };
+      }
+      if (response.statusCode === 503) onRefusal();
+      if (response.statusCode !== 503 || tries === triesMax)
+        throw new Error(`${response.statusCode} ${body?.detail}`);
+      await sleep(Number(response.headers["retry-after"]) * 1_000);
+    }
+  }
+}
