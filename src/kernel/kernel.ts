@@ -38,6 +38,7 @@ import { createPeerKeys } from "./encryption/peer-keys.ts";
 import { hasOnlyCopies } from "./files/only-copies.ts";
 import { type CountDownload, createOpenDownloads } from "./files/open-downloads.ts";
 import { createLive, type Live } from "./live/live.ts";
+import { ReadCache } from "./reads/read-cache.ts";
 import { createRooms, type Rooms } from "./rooms/rooms.ts";
 import { clusterWork, nodeWork } from "./run/background.ts";
 import {
@@ -64,6 +65,7 @@ import type { GivenFile, StillGiven, TicketedRead } from "./run/read-tickets.ts"
 import { createRegistry, type RegisteredOperation, type Registry } from "./run/registry.ts";
 import { createKnownCallers, screenBody } from "./run/screening.ts";
 import { tracedStore } from "./run/traced.ts";
+import { Turns } from "./run/turns.ts";
 import { readInstants, timeZoneOf } from "./run/typed-instants.ts";
 import { createOpenStreams } from "./streams/open-streams.ts";
 import { runStream, type StreamAnswer } from "./streams/run-stream.ts";
@@ -195,6 +197,7 @@ export async function openKernel(given: KernelParts): Promise<Kernel> {
   const group = parts.group ?? null;
   const lastUse = createLastUse({ cluster, peers: group?.peers ?? null });
   const masterKeyIds = () => parts.textKeys.all().map(({ id }) => id);
+  const readCache = new ReadCache();
   const services: Services = {
     blobs,
     tokens,
@@ -220,7 +223,10 @@ export async function openKernel(given: KernelParts): Promise<Kernel> {
     languageModels: parts.languageModels,
     command: async ({ name }, input) =>
       (await kernel.callAs({ kind: "system", name: "job" }, name, input as JsonValue)).output as never,
-    leaveNoTraceOf: (deletedAt) => store.leaveNoTraceOf(deletedAt),
+    leaveNoTraceOf(deletedAt) {
+      readCache.clear();
+      store.leaveNoTraceOf(deletedAt);
+    },
     logArchive: parts.logArchive ?? null,
     restoredCopy: { closedSince: restoredCopy.closedSince, copyId: copyIdOf(store) },
     slices: parts.slices,
@@ -258,7 +264,7 @@ export async function openKernel(given: KernelParts): Promise<Kernel> {
 
   const streams = createOpenStreams(clock);
   const sight = cluster === null ? null : { view: () => cluster.view(), reports: nodeReports };
-  const live = createLive({ ...parts, restoredCopy, sight }, registry, callQueue);
+  const live = createLive({ ...parts, restoredCopy, sight, readCache }, registry, callQueue);
   const bus = parts.bus ?? createMemoryBus();
   const rooms = createRooms({ ...parts, restoredCopy, bus, leadership, canOwn: isMain });
 
@@ -328,6 +334,8 @@ export async function openKernel(given: KernelParts): Promise<Kernel> {
     store: fairShare.store,
     fairShare,
     callQueue,
+    readCache,
+    turns: new Turns(clock),
     knownCallers: createKnownCallers(),
     restoredCopy,
     authenticator: notingUse(parts.authenticator, lastUse),

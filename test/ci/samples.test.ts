@@ -19,6 +19,7 @@ test("a change in a slice runs the sweeps over all operations, but no simulator 
     "fuzz",
     "live-reads",
     "parity",
+    "read-cache",
   ]);
 });
 

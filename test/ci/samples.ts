@@ -40,6 +40,7 @@ export const coveredBy = {
   "journey-model": [...tutor, "web/**"],
   "live-reads": everyOperation,
   parity: everyOperation,
+  "read-cache": everyOperation,
   store: [...storage, ...proofCode],
   "tutoring-server": tutor,
 } as const satisfies Record<string, readonly string[]>;

@@ -7,23 +7,21 @@ import assert from "node:assert/strict";
 import { slices } from "#app/slices.ts";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
+import type { Dependency } from "#engines/store/change-history.ts";
 import type { Store } from "#engines/store/port.ts";
 import { asRefusal } from "#kernel/declare/errors.ts";
 import { parseInput } from "#kernel/declare/problems.ts";
-import { type Dependency, Tracer } from "#kernel/live/dependencies.ts";
 import { DependencyIndex, touchedBy } from "#kernel/live/dependency-index.ts";
 import { canBeWatched, digestOf } from "#kernel/live/protocol.ts";
+import { isWholeTable } from "#kernel/reads/dependencies.ts";
+import { Tracer } from "#kernel/reads/tracer.ts";
 import { answerRead } from "#kernel/run/read.ts";
 import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
 import { actorOfSession, createAuthenticator } from "#slices/identity/api.ts";
 import { chanceOf } from "../../nemesis/chance.ts";
 import { buildMatrixSchool } from "../all-slices/matrix-school.ts";
+import { randomCommands, roles } from "./read-cache/random-commands.ts";
 import type { ProofOptions } from "./run.ts";
-
-const roles = ["student", "teacher", "admin"];
-/** After these, most other commands are refused, so they come last. */
-const final =
-  /logout|revoke|deactivate|erase|mergePeople|password|view|archive|trash|delete|remove|\.end|leave|unpublish/i;
 
 export async function prove(options: ProofOptions): Promise<void> {
   const test = await openTestKernel({ slices, authenticator: createAuthenticator });
@@ -85,34 +83,20 @@ async function runCommands(test: TestKernel, { count, seed, print }: ProofOption
         read: (work) => store.read((database) => tracer.trace(database, found, work)),
       });
       index.set(read, found);
-      for (const key of found.flat(2))
-        if (!key.includes("=") && key !== "_migrations") broad.add(`${read.operation.name} (${key})`);
+      for (const { table } of found.filter(isWholeTable)) broad.add(`${read.operation.name} (${table})`);
       if (answer !== read.answer) changed++;
       read.answer = answer;
     }
     return changed;
   }
 
-  async function succeeds(name: string): Promise<boolean> {
-    for (const role of roles)
-      if ("output" in (await test.call(present(school.people[role], role).token, name, inputOf(name))))
-        return true;
-    return false;
-  }
-
   const chance = chanceOf(seed);
-  const commands = registry.operations
-    .filter(({ kind, slice }) => kind === "command" && slice !== "cluster")
-    .map(({ name }) => ({ name, place: chance.below(1_000) + (final.test(name) ? 1_000 : 0) }))
-    .sort((a, b) => a.place - b.place);
   await test.kernel.settle();
   await compare("");
   test.clock.advance(1_001);
   await compare("the clock: name such fields in clockFields");
   const total = { commands: 0, repeated: 0, changed: 0 };
-  for (const { name } of commands) {
-    if (!(await succeeds(name))) continue;
-    await test.kernel.settle();
+  for await (const name of randomCommands(test, school, (limit) => chance.below(limit))) {
     total.repeated += due.size;
     total.changed += await compare(name);
     if (++total.commands >= count && total.changed > 0) break;

@@ -1,7 +1,6 @@
 /** Opens a school's store for reading, next to the process that serves it. */
 import { systemClock } from "#base/clock.ts";
-import type { Store } from "#engines/store/port.ts";
-import { openSqliteReader } from "#engines/store/sqlite/reader.ts";
+import { openSqliteReader, type StoreReader } from "#engines/store/sqlite/reader.ts";
 
 /** The store to read. */
 export type ReadSource =
@@ -14,9 +13,7 @@ export type ReadSource =
       readonly readersMax?: number;
     };
 
-export async function openStoreToRead(
-  source: ReadSource,
-): Promise<Pick<Store, "read" | "close" | "history" | "origin">> {
+export async function openStoreToRead(source: ReadSource): Promise<StoreReader> {
   if (source.engine === "sqlite") return openSqliteReader({ folder: source.folder });
   const { openPostgresStore } = await import("#engines/store/postgres/open.ts");
   return openPostgresStore({

@@ -4,6 +4,7 @@ import { present } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import { NotLeader, Unavailable } from "#engines/errors.ts";
 import type { Store } from "#engines/store/port.ts";
+import type { StoreReader } from "#engines/store/sqlite/reader.ts";
 import type { Channel } from "./channel.ts";
 import type { HelperParts, MainParts, NodeState } from "./protocol.ts";
 
@@ -18,7 +19,7 @@ export interface HelperStore extends Pick<HelperParts, "commits"> {
 
 export interface HelperStoreOptions {
   readonly main: Channel<MainParts>;
-  readonly reader: Pick<Store, "read" | "close">;
+  readonly reader: Pick<StoreReader, "read" | "changed" | "close">;
   readonly state: NodeState;
   readonly clock: Clock;
 }
@@ -52,7 +53,10 @@ export function helperStore({ main, reader, state, clock }: HelperStoreOptions):
         throw new Unavailable("This node isn't responding. Use another node, or try again in a moment.");
       const mayUseReplica = options.mayUseReplica === true && options.strong !== true;
       const mustWait = options.strong === true || (options.atLeast ?? 0) > position;
-      return reader.read(work, mustWait ? { atLeast: await node.reach(options), mayUseReplica } : options);
+      return reader.read(
+        work,
+        mustWait ? { ...options, strong: false, atLeast: await node.reach(options), mayUseReplica } : options,
+      );
     },
     write: () => Promise.reject(new NotLeader(state.view?.leaderId ?? null)),
     onCommit: on("commit"),
@@ -67,7 +71,13 @@ export function helperStore({ main, reader, state, clock }: HelperStoreOptions):
   }
   return {
     store,
-    commits: { committed, changed: (changes) => void events.emit("change", changes) },
+    commits: {
+      committed,
+      changed(changes, at) {
+        reader.changed?.(at, changes);
+        events.emit("change", changes);
+      },
+    },
     state: () => state,
     update(latest) {
       state = latest;

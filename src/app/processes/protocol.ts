@@ -100,7 +100,8 @@ export interface HelperParts {
   readonly inbox: { readonly deliver: Bus["send"] };
   readonly commits: {
     committed(position: number): void;
-    changed(changes: Changes): void;
+    /** `position` is that of the last commit. */
+    changed(changes: Changes, position: number): void;
   };
   readonly uploads: {
     /** Null at the end. */

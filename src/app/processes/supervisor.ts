@@ -134,12 +134,14 @@ export function startHelpers(options: HelpersOptions): Helpers {
     }
   }
 
+  let lastCommit = 0;
   const unsubscribe = [
     kernel.store.onCommit((position) => {
+      lastCommit = position;
       for (const { channel } of ready()) channel.oneWay("commits").committed(position);
     }),
     kernel.store.onChange((changes) => {
-      for (const { channel } of ready()) channel.oneWay("commits").changed(changes);
+      for (const { channel } of ready()) channel.oneWay("commits").changed(changes, lastCommit);
     }),
   ];
   for (let started = 0; started < options.count; started++) void keepOne();

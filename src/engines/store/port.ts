@@ -5,6 +5,7 @@
  */
 
 import type { CompiledQuery, Kysely, SchemaModule } from "kysely";
+import type { SnapshotStamp } from "./change-history.ts";
 import type { Changes } from "./changes.ts";
 import type { UnorderedEvent } from "./event-log.ts";
 import type { Departure } from "./move/departure.ts";
@@ -14,6 +15,7 @@ export const runCompiled = Symbol("runCompiled");
 export const eventLogCompleteTo = Symbol("eventLogCompleteTo");
 export const appliedMigrations = Symbol("appliedMigrations");
 export const isSnapshot = Symbol("isSnapshot");
+export const snapshotStamp = Symbol("snapshotStamp");
 
 /** A handle on some tables of the store. `tablesOf` gives it the types of the caller's tables. */
 export interface Database {
@@ -23,9 +25,11 @@ export interface Database {
   /** Set if the event log is sharded. Later positions must not be read yet, because some may be missing. */
   readonly [eventLogCompleteTo]?: number | undefined;
   /** Their names. Set if the engine knows them without a query. */
-  readonly [appliedMigrations]?: ReadonlySet<string>;
+  readonly [appliedMigrations]?: ReadonlySet<string> | undefined;
   /** Set for a read: the same query always returns the same rows. */
   readonly [isSnapshot]?: true | undefined;
+  /** Set for a read that asked for it, if the store can tell how this snapshot differs from others. */
+  readonly [snapshotStamp]?: SnapshotStamp | undefined;
 }
 
 /**
@@ -59,6 +63,8 @@ export interface ReadOptions {
   readonly strong?: boolean;
   /** A read replica of PostgreSQL may answer, with data that is up to two seconds old. `work` may then run twice. */
   readonly mayUseReplica?: boolean;
+  /** Asks for a `snapshotStamp`. */
+  readonly wantsStamp?: boolean;
 }
 
 export interface Answer<T> {

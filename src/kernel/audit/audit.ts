@@ -109,7 +109,7 @@ const insert = prepared<AuditTables>()(
 
 /** Writes the audit row of a command. */
 export async function audit(database: Database, entry: AuditEntry): Promise<void> {
-  await insert(database, {
+  const inserting = insert(database, {
     id: entry.id,
     at: entry.at,
     actor: entry.actor,
@@ -121,8 +121,11 @@ export async function audit(database: Database, entry: AuditEntry): Promise<void
     address: entry.origin.address,
     agent: entry.origin.agent?.slice(0, agentLengthMax) ?? null,
   });
-  for (const subjectId of new Set(Object.values(entry.subject)))
-    await insertSubject(database, { subject_id: subjectId, entry_id: entry.id });
+  const subjectIds = [...new Set(Object.values(entry.subject))];
+  await Promise.all([
+    inserting,
+    ...subjectIds.map((id) => insertSubject(database, { subject_id: id, entry_id: entry.id })),
+  ]);
 }
 
 const subjectIdsMax = 20;

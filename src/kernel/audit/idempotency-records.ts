@@ -73,14 +73,18 @@ const find = prepared<Tables>()((db, p: Parameter<{ actor: string; operation: st
 
 const insert = prepared<Tables>()(
   (db, p: Parameter<{ [column in keyof IdempotencyRecordsTable]: IdempotencyRecordsTable[column] }>) =>
-    db.insertInto("receipts").values({
-      actor: p("actor"),
-      operation: p("operation"),
-      key: p("key"),
-      input_hash: p("input_hash"),
-      outcome: p("outcome"),
-      at: p("at"),
-    }),
+    db
+      .insertInto("receipts")
+      .values({
+        actor: p("actor"),
+        operation: p("operation"),
+        key: p("key"),
+        input_hash: p("input_hash"),
+        outcome: p("outcome"),
+        at: p("at"),
+      })
+      .onConflict((conflict) => conflict.columns(["actor", "operation", "key"]).doNothing())
+      .returning("at"),
 );
 
 /** A key for a command without one. `id` must be new. */
@@ -105,6 +109,9 @@ export async function findIdempotencyRecord(
   return JSON.parse(row.outcome) as Outcome;
 }
 
+class AlreadyAnswered extends Error {}
+
+/** Saves the first answer under this name. Throws if there is one already. */
 export async function keepIdempotencyRecord(
   database: Database,
   name: IdempotencyRecordName,
@@ -114,7 +121,13 @@ export async function keepIdempotencyRecord(
 ): Promise<void> {
   // Idempotency records are deleted by their time, so this one is dated back.
   const at = name.key.startsWith(madeUpPrefix) ? now - idempotencyRetentionMs + madeUpRetentionMs : now;
-  await insert(database, { ...name, input_hash: inputHash, outcome: JSON.stringify(outcome), at });
+  const rows = await insert(database, {
+    ...name,
+    input_hash: inputHash,
+    outcome: JSON.stringify(outcome),
+    at,
+  });
+  if (rows.length === 0) throw new AlreadyAnswered("this idempotency key has an answer");
 }
 
 /** The text to hash: the input in canonical form. An uploaded file counts by its content, not by its upload. */

@@ -5,7 +5,6 @@
 
 import type { Compilable, CompiledQuery, Kysely } from "kysely";
 import { type Database, runCompiled, tablesOf } from "#engines/store/port.ts";
-import { noteQuery } from "./query-trace.ts";
 
 /** The place of a parameter in a compiled query. */
 class Slot {
@@ -44,7 +43,6 @@ export function prepared<Tables>() {
       }
       const fill = (each: unknown) => (each instanceof Slot ? values[each.name] : each);
       const parameters = compiled.parameters.map(fill);
-      noteQuery(database, compiled.query, fill);
       const direct = database[runCompiled];
       if (direct !== undefined) return direct(compiled.sql, parameters) as Row[];
       return (await db.executeQuery<Row>({ ...compiled, parameters })).rows;

@@ -7,6 +7,8 @@ import { assert } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import { createIdSource } from "#base/ids.ts";
 import type { Random } from "#base/random.ts";
+import { touches } from "#engines/store/changes.ts";
+import { eventTable } from "#engines/store/event-log.ts";
 import type { Database, Store } from "#engines/store/port.ts";
 import type { Log } from "../declare/log.ts";
 import type { Services } from "../declare/services.ts";
@@ -34,7 +36,7 @@ export interface SubscribersOptions {
 export interface Subscribers {
   /** Starts new subscribers of the cluster at the end of the event log, so that they don't get old events. */
   register(): Promise<void>;
-  /** Follows the event log, now and after every commit. */
+  /** Follows the event log, now and whenever it grows. */
   start(): void;
   /** Runs until every subscriber is at the end of the event log or has failed. */
   settle(): Promise<void>;
@@ -67,14 +69,28 @@ export function createSubscribers(options: SubscribersOptions): Subscribers {
         }),
     }),
   );
-  // Many commits have no event, such as the answers in a quiz. One look for all is then enough.
-  let knownEnd = -1;
+  // One look for all finds out whose events have come. The others pass them at their next regular look.
+  const wanted = subscribers.map((subscriber) =>
+    subscriber.where !== "once" && subscriber.pass !== undefined
+      ? null
+      : wantedBy(subscriber, options.services),
+  );
+  let knownEnd = Infinity;
   const watcher = createWorkLoop({
     clock,
     async step() {
-      const { value: end } = await store.read(eventLogEnd);
-      if (end !== knownEnd) for (const loop of loops) loop.wake();
-      knownEnd = end;
+      const { value } = await store.read(async (database) => {
+        const end = await eventLogEnd(database);
+        const isNear = end > knownEnd && end - knownEnd <= localChunkMax;
+        return {
+          end,
+          events: isNear ? await readEvents(database, { after: knownEnd, limit: localChunkMax }) : null,
+        };
+      });
+      if (value.end === knownEnd) return restMs;
+      knownEnd = value.end;
+      for (const [at, loop] of loops.entries())
+        if (value.events?.some(({ type }) => wanted[at]?.has(type) ?? true) ?? true) loop.wake();
       return restMs;
     },
     failed: (error, retryInMs) => log("error", "the event log can't be read", { retryInMs, err: error }),
@@ -94,7 +110,7 @@ export function createSubscribers(options: SubscribersOptions): Subscribers {
       });
     },
     start() {
-      unsubscribe = store.onCommit(watcher.wake);
+      unsubscribe = store.onChange((changes) => touches(changes, eventTable) && watcher.wake());
       for (const loop of all) loop.start();
     },
     async settle() {

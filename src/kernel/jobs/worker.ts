@@ -6,6 +6,7 @@ import { assert, present } from "#base/assert.ts";
 import { uuidv7 } from "#base/ids.ts";
 import { Unavailable } from "#engines/errors.ts";
 import type { Peers } from "#engines/peer/port.ts";
+import { touches } from "#engines/store/changes.ts";
 import type { RestoredCopy } from "../access/restored-copy.ts";
 import type { Background } from "../cluster/leader-work.ts";
 import type { Leadership } from "../cluster/leadership.ts";
@@ -177,7 +178,7 @@ export function createWorker(options: WorkerOptions): Background {
 
   return {
     start() {
-      subscriptions.push(store.onCommit(loop.wake));
+      subscriptions.push(store.onChange((changes) => touches(changes, "jobs") && loop.wake()));
       if (leadership !== null) subscriptions.push(leadership.onChange(loop.wake));
       loop.start();
     },
@@ -199,7 +200,7 @@ export function createWorker(options: WorkerOptions): Background {
   };
 }
 
-/** One row with a column for each kind of job, which is null if none is due. It runs after every commit. */
+/** One row with a column for each kind of job, which is null if none is due. It runs every second. */
 function dueQuery(jobs: readonly Job[]) {
   return prepared<EventLogTables>()((db, p: Parameter<{ now: number }>) =>
     db.selectNoFrom((eb) =>

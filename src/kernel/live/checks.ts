@@ -6,8 +6,8 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Clock } from "#base/clock.ts";
 import { asCaller } from "#engines/caller.ts";
+import type { Dependency } from "#engines/store/change-history.ts";
 import type { Changes } from "#engines/store/changes.ts";
-import type { Dependency } from "./dependencies.ts";
 import { DependencyIndex, type Touched, touchedBy } from "./dependency-index.ts";
 
 /** After a run, a check rests this long, or ten times as long as it took. Changes in between share the next run. */
@@ -71,9 +71,19 @@ export class Checks {
   }
 
   start(check: Check): void {
-    this.#byOwner.set(check.owner, (this.#byOwner.get(check.owner) ?? new Set<Check>()).add(check));
-    this.#index.set(check, []);
+    this.#list(check, []);
     this.#enqueue(check);
+  }
+
+  /** Starts a check without running it. No change that was reported so far may have touched `dependencies`. */
+  resume(check: Check, dependencies: readonly Dependency[]): void {
+    check.isDue = false;
+    this.#list(check, dependencies);
+  }
+
+  #list(check: Check, dependencies: readonly Dependency[]): void {
+    this.#byOwner.set(check.owner, (this.#byOwner.get(check.owner) ?? new Set<Check>()).add(check));
+    this.#index.set(check, dependencies);
   }
 
   end(check: Check): void {

@@ -1,13 +1,14 @@
 /** One client's connection, whatever carries it. As a check, it follows the session and ends with it. */
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { batchesOf } from "#base/batches.ts";
 import type { JsonValue } from "#base/json.ts";
+import type { Dependency } from "#engines/store/change-history.ts";
 import type { SessionClaims } from "../access/authenticator.ts";
 import { type Failure, Refusal, toFailure } from "../declare/errors.ts";
 import type { Origin } from "../declare/operation.ts";
 import { parseInput } from "../declare/problems.ts";
 import { positionOf } from "../run/position.ts";
 import { Check } from "./checks.ts";
-import type { Dependency } from "./dependencies.ts";
 import { type LiveMessage, LiveRequest, subscriptionsMax } from "./protocol.ts";
 import {
   type Hub,
@@ -19,6 +20,8 @@ import {
 } from "./subscriptions.ts";
 
 const requestsWaitingMax = 32;
+/** On PostgreSQL, reads that start together share a transaction. On SQLite, they would block the thread together. */
+const syncedTogether = { sqlite: 1, postgres: 20 } as const;
 /** One person's connections, watches and topics together, in all of their sessions. */
 export const personChecksMax = 5_000;
 
@@ -124,11 +127,11 @@ export class LiveConnection extends Check implements Subscriber {
   }
 
   async read(found: Dependency[]): Promise<void> {
-    const { parts, tracer, checks } = this.hub;
+    const { parts, cache, checks } = this.hub;
     const now = parts.clock.now();
     const claims = await parts.authenticator.verify(this.#token, now);
     await parts.store.read((database) =>
-      tracer.trace(database, found, (traced) => parts.authenticator.actorOf(traced, claims, now)),
+      cache.tracer.trace(database, found, (traced) => parts.authenticator.actorOf(traced, claims, now)),
     );
     checks.touchAfter(this, Math.max(0, Math.min(recheckMsMax, claims.expiresAt - now)));
   }
@@ -141,7 +144,8 @@ export class LiveConnection extends Check implements Subscriber {
     const { store } = this.hub.parts;
     this.#share.spend(1 + watch.length + listen.length + (sync === undefined ? 0 : this.#subscriptions.size));
     const atLeast = position === undefined ? null : positionOf(position, store);
-    if (atLeast !== null) await store.read(async () => null, { atLeast });
+    // On PostgreSQL, watches read from the primary, which has everything.
+    if (atLeast !== null && store.engine === "sqlite") await store.read(async () => null, { atLeast });
     for (const id of drop) this.#drop(id);
     for (const { id, read, input, digest } of watch) {
       try {
@@ -167,9 +171,10 @@ export class LiveConnection extends Check implements Subscriber {
 
   /** Doesn't rely on dependencies: the news of a commit can be late, and some answers don't come from the store. */
   async #sync(sync: number): Promise<void> {
-    for (const subscription of [...this.#subscriptions.values()]) {
-      this.hub.checks.touch(subscription);
-      await this.hub.checks.catchUp(subscription);
+    const { checks, parts } = this.hub;
+    for (const some of batchesOf([...this.#subscriptions.values()], syncedTogether[parts.store.engine])) {
+      for (const subscription of some) checks.touch(subscription);
+      await Promise.all(some.map((subscription) => checks.catchUp(subscription)));
       await nextTurn();
     }
     this.tell({ type: "synced", sync });
@@ -185,7 +190,7 @@ export class LiveConnection extends Check implements Subscriber {
       return;
     }
     this.#subscriptions.set(subscription.id, subscription);
-    this.hub.checks.start(subscription);
+    subscription.start();
   }
 
   #drop(id: string): void {

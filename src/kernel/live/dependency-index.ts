@@ -1,9 +1,6 @@
-/**
- * Finds who depends on a commit, without looking at everyone. Keys are kept as small numbers to save memory. If two
- * get the same number, a read is repeated needlessly, and that is all.
- */
-import { crc32 } from "node:zlib";
-import { anyTable, type Dependency } from "./dependencies.ts";
+/** Finds who depends on a commit, without looking at everyone. */
+import type { Dependency } from "#engines/store/change-history.ts";
+import { anyTable, keyNumber } from "#engines/store/changes.ts";
 
 /** The keys of a commit as numbers. */
 export type Touched = ReadonlySet<number>;
@@ -11,15 +8,14 @@ export type Touched = ReadonlySet<number>;
 /** A dependency as numbers. Most have a single key. */
 type Packed = number | readonly (readonly number[])[];
 
-const numberOf = (key: string) => crc32(key) >>> 2;
-
 export function touchedBy(keys: readonly string[]): Touched {
-  return new Set([anyTable, ...keys].map(numberOf));
+  return new Set([anyTable, ...keys].map(keyNumber));
 }
 
 export class DependencyIndex<Item> {
   readonly #byKey = new Map<number, Set<Item>>();
   readonly #dependencies = new Map<Item, readonly Packed[]>();
+  readonly #given = new Map<Item, readonly Dependency[]>();
 
   items(): Iterable<Item> {
     return this.#dependencies.keys();
@@ -27,8 +23,13 @@ export class DependencyIndex<Item> {
 
   /** Replaces what `item` depends on. */
   set(item: Item, dependencies: readonly Dependency[]): void {
+    // A read whose rows all came from the cache has the very same ones.
+    const before = this.#given.get(item);
+    if (before?.length === dependencies.length && before.every((each, at) => each === dependencies[at]))
+      return;
+    this.#given.set(item, dependencies);
     this.#unlist(item);
-    const packed = [...new Set(dependencies.map((dependency) => this.#pack(dependency)))];
+    const packed = [...new Set([...new Set(dependencies)].map((dependency) => this.#pack(dependency)))];
     this.#dependencies.set(item, packed);
     for (const key of packed.flatMap(listedUnder))
       this.#byKey.set(key, (this.#byKey.get(key) ?? new Set<Item>()).add(item));
@@ -37,6 +38,7 @@ export class DependencyIndex<Item> {
   delete(item: Item): void {
     this.#unlist(item);
     this.#dependencies.delete(item);
+    this.#given.delete(item);
   }
 
   affectedBy(touched: Touched): Item[] {
@@ -60,13 +62,12 @@ export class DependencyIndex<Item> {
   }
 
   /** Puts the least crowded list first: usually the person, not the course. */
-  #pack(dependency: Dependency): Packed {
-    const lists = dependency.map((keys) => keys.map(numberOf));
-    const [only, ...more] = lists.flat();
-    if (lists.length === 1 && only !== undefined && more.length === 0) return only;
-    const crowd = (keys: number[]) =>
+  #pack({ keys: lists }: Dependency): Packed {
+    const [first = []] = lists;
+    if (lists.length === 1) return (first.length === 1 ? first[0] : undefined) ?? lists;
+    const crowd = (keys: readonly number[]) =>
       keys.reduce((sum, key) => sum + 1 + (this.#byKey.get(key)?.size ?? 0), 0);
-    return lists.sort((a, b) => crowd(a) - crowd(b));
+    return lists.toSorted((a, b) => crowd(a) - crowd(b));
   }
 }
 

@@ -1,8 +1,10 @@
 /** Live updates on this node. All of their state is in memory: a client that reconnects brings what we need. */
-import type { Changes } from "#engines/store/changes.ts";
+import { type Changes, touches } from "#engines/store/changes.ts";
+import { eventTable } from "#engines/store/event-log.ts";
 import { actorKey } from "../declare/actor.ts";
 import { Refusal } from "../declare/errors.ts";
 import type { Origin } from "../declare/operation.ts";
+import type { ReadCache } from "../reads/read-cache.ts";
 import type { CallQueue } from "../run/call-queue.ts";
 import type { Registry } from "../run/registry.ts";
 import { Checks } from "./checks.ts";
@@ -14,7 +16,6 @@ import {
   type SessionShare,
   type Wire,
 } from "./connection.ts";
-import { Tracer } from "./dependencies.ts";
 import type { Hub } from "./subscriptions.ts";
 import { Topics } from "./topics.ts";
 
@@ -35,24 +36,28 @@ interface Session extends SessionShare {
   readonly connections: Set<LiveConnection>;
 }
 
-export function createLive(parts: Hub["parts"], registry: Registry, callQueue: CallQueue): Live {
-  const { store, clock, authenticator } = parts;
+export function createLive(
+  parts: Hub["parts"] & { readonly readCache: ReadCache },
+  registry: Registry,
+  callQueue: CallQueue,
+): Live {
+  const { store, clock, authenticator, readCache: cache } = parts;
   const checks = new Checks(clock, () => callQueue.isOverloaded());
   const topics = new Topics(
     store,
     checks,
     registry.slices.flatMap((slice) => slice.topics ?? []),
   );
-  const hub: Hub = { parts, registry, checks, topics, tracer: new Tracer() };
+  const hub: Hub = { parts, registry, checks, topics, cache };
   const sessions = new Map<string, Session>();
   const connections = () => [...sessions.values()].flatMap((session) => [...session.connections]);
-  /** Null until someone connects, so that other nodes don't pay for it. */
-  let unsubscribe: (() => void) | null = null;
+  const unsubscribe = store.onChange(changed);
 
   function changed(changes: Changes): void {
-    if (changes === null) hub.tracer = new Tracer();
+    cache.changed(changes);
+    if (sessions.size === 0) return;
     checks.changed(changes);
-    if (changes === null || changes.includes("feed_events")) topics.wake();
+    if (touches(changes, eventTable)) topics.wake();
   }
 
   function openSession(id: string): Session {
@@ -93,7 +98,6 @@ export function createLive(parts: Hub["parts"], registry: Registry, callQueue: C
       return { owner: actorKey(actor), token, claims, origin };
     },
     connect(caller, wire) {
-      unsubscribe ??= store.onChange(changed);
       const { sessionId } = caller.claims;
       const session = sessions.get(sessionId) ?? openSession(sessionId);
       const connection = new LiveConnection(hub, caller, wire, session);
@@ -105,9 +109,13 @@ export function createLive(parts: Hub["parts"], registry: Registry, callQueue: C
       else if (checks.countOf(caller.owner) > personChecksMax) connection.failed(followsTooMuch());
       return connection;
     },
-    figures: () => ({ live_connections: connections().length, live_checks_total: checks.runs }),
+    figures: () => ({
+      live_connections: connections().length,
+      live_checks_total: checks.runs,
+      ...cache.figures(),
+    }),
     async close() {
-      unsubscribe?.();
+      unsubscribe();
       for (const connection of connections()) connection.closed();
       await Promise.all([checks.idle(), topics.idle()]);
     },

@@ -1,8 +1,7 @@
 /** The two things that a client can follow: the answer of a read, and a topic. */
-import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { minuteMs } from "#base/time-units.ts";
-import type { Database } from "#engines/store/port.ts";
+import type { Dependency } from "#engines/store/change-history.ts";
 import type { SessionClaims } from "../access/authenticator.ts";
 import { asRefusal, Refusal } from "../declare/errors.ts";
 import type { Origin } from "../declare/operation.ts";
@@ -10,12 +9,12 @@ import { systemOnly } from "../declare/policy.ts";
 import { parseInput } from "../declare/problems.ts";
 import type { Topic } from "../declare/topic.ts";
 import type { KernelParts } from "../kernel.ts";
+import { type ReadCache, type Watched, watchedOf } from "../reads/read-cache.ts";
 import { positionText } from "../run/position.ts";
-import { admit, answerRead, type PlannedRead, type ReadParts } from "../run/read.ts";
+import { admit, type PlannedRead, type ReadParts } from "../run/read.ts";
 import type { RegisteredOperation, Registry } from "../run/registry.ts";
 import { Check, type Checks } from "./checks.ts";
-import type { Dependency, Tracer } from "./dependencies.ts";
-import { canBeWatched, digestOf, type LiveMessage, watchInputLengthMax } from "./protocol.ts";
+import { canBeWatched, type LiveMessage, watchInputLengthMax } from "./protocol.ts";
 import type { Listener, Topics } from "./topics.ts";
 
 /** Time alone can change answers and rights, so everything is checked at least this often. */
@@ -31,7 +30,7 @@ export interface Hub {
   readonly registry: Registry;
   readonly checks: Checks;
   readonly topics: Topics;
-  tracer: Tracer;
+  readonly cache: ReadCache;
 }
 
 /** A connection, as its subscriptions see it. */
@@ -75,6 +74,10 @@ export abstract class Subscription extends Check {
     this.subscriber.refuse(this.id, error);
   }
 
+  start(): void {
+    this.subscriber.hub.checks.start(this);
+  }
+
   end(): void {
     this.subscriber.hub.checks.end(this);
   }
@@ -90,30 +93,6 @@ export abstract class Subscription extends Check {
       now,
       origin,
       atLeast: null,
-    };
-  }
-
-  /** Parts whose reads are traced. The session's rows are left out, because the connection follows those. */
-  protected tracing(found: Dependency[]): ReadParts {
-    const { parts, tracer } = this.subscriber.hub;
-    const untraced = new Map<Database, Database>();
-    return {
-      ...parts,
-      authenticator: {
-        actorOf: (traced, claims, now) =>
-          parts.authenticator.actorOf(present(untraced.get(traced), "a traced snapshot"), claims, now),
-      },
-      store: {
-        read: (work, options) =>
-          parts.store.read(
-            (database) =>
-              tracer.trace(database, found, (traced) => {
-                untraced.set(traced, database);
-                return work(traced);
-              }),
-            options,
-          ),
-      },
     };
   }
 }
@@ -132,18 +111,34 @@ export class Watch extends Subscription {
     return true;
   }
 
+  override start(): void {
+    const { cache, checks } = this.subscriber.hub;
+    const planned = this.planned();
+    const handed = cache.handOver(planned, this.digest);
+    if (handed === null) super.start();
+    else {
+      checks.resume(this, handed.dependencies);
+      this.#recheck(handed, planned.now);
+    }
+  }
+
+  #recheck({ validUntil }: Watched, now: number): void {
+    if (validUntil < Infinity)
+      this.subscriber.hub.checks.touchAfter(this, Math.min(validUntil - now, recheckMsMax));
+  }
+
   async read(found: Dependency[]): Promise<void> {
-    const { parts, checks } = this.subscriber.hub;
+    const { parts, cache } = this.subscriber.hub;
     if (parts.hasSearchAndModels === false && this.operation.prepareRead !== null) return this.#poll();
     const planned = this.planned();
-    const answer = await answerRead(this.tracing(found), this.operation, planned).catch((error: unknown) => {
+    const answer = await cache.repeat(parts, this.operation, planned, found).catch((error: unknown) => {
       const refusal = asRefusal(error);
       if (refusal === null || refusal.kind === "unauthenticated") throw error;
       return null;
     });
-    const recheckMs = answer && this.operation.recheckMs(answer.output as never, planned.now);
-    if (recheckMs !== null) checks.touchAfter(this, Math.min(recheckMs, recheckMsMax));
-    const digest = answer && digestOf(this.operation, answer.output);
+    const watched = answer && watchedOf(this.operation, answer.output, planned.now);
+    if (watched !== null) this.#recheck(watched, planned.now);
+    const digest = watched?.digest ?? null;
     if (digest === this.digest || this.isEnded) return;
     this.digest = digest;
     const position = positionText(answer?.position ?? parts.store.status().position, parts.store);
@@ -176,8 +171,12 @@ export class TopicListener extends Subscription implements Listener {
   }
 
   async read(found: Dependency[]): Promise<void> {
-    const parts = this.tracing(found);
-    await parts.store.read((database) => admit(parts, database, this.operation, this.planned()));
+    const { parts, cache } = this.subscriber.hub;
+    await parts.store.read((snapshot) =>
+      cache.tracer.trace(snapshot, found, (database) =>
+        admit(parts, database, this.operation, this.planned()),
+      ),
+    );
   }
 
   send(json: string): void {

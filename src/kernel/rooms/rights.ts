@@ -1,6 +1,7 @@
 /** Asks a room's policy about a person, and again whenever their session or their rights change. */
 import { isDeepStrictEqual } from "node:util";
 import type { Clock } from "#base/clock.ts";
+import type { Dependency } from "#engines/store/change-history.ts";
 import type { Store } from "#engines/store/port.ts";
 import type { Authenticator, SessionClaims } from "../access/authenticator.ts";
 import type { RestoredCopy } from "../access/restored-copy.ts";
@@ -10,8 +11,8 @@ import { personOf, refusalOfDecision } from "../declare/policy.ts";
 import type { Member, Room } from "../declare/room.ts";
 import type { Slice } from "../declare/slice.ts";
 import { Check, Checks } from "../live/checks.ts";
-import { type Dependency, Tracer } from "../live/dependencies.ts";
 import { recheckMsMax } from "../live/subscriptions.ts";
+import { Tracer } from "../reads/tracer.ts";
 
 /** In all rooms together, in one process. */
 const sessionConnectionsMax = 50;
@@ -54,7 +55,7 @@ class RightsCheck extends Check {
 export class Rights {
   readonly #parts: RightsParts;
   readonly #checks: Checks;
-  #tracer = new Tracer();
+  readonly #tracer = new Tracer();
   #unsubscribe: (() => void) | null = null;
 
   constructor(parts: RightsParts) {
@@ -70,10 +71,7 @@ export class Rights {
       throw new Refusal("rate_limited", "You have too many rooms open. Close some tabs.", {
         retryAfterMs: 5_000,
       });
-    this.#unsubscribe ??= store.onChange((changes) => {
-      if (changes === null) this.#tracer = new Tracer();
-      this.#checks.changed(changes);
-    });
+    this.#unsubscribe ??= store.onChange((changes) => this.#checks.changed(changes));
     const first = Promise.withResolvers<Member>();
     const { listener } = request;
     let last: Member | null = null;
@@ -132,7 +130,7 @@ export class Rights {
     );
     // The room changes its own rows all the time. Following those would repeat this for everyone after each commit.
     const ownTables = slices.find(({ rooms }) => rooms?.includes(room))?.tables ?? {};
-    found.push(...traced.filter(([keys]) => !Object.hasOwn(ownTables, keys?.[0]?.split(".")[0] ?? "")));
+    found.push(...traced.filter(({ table }) => !Object.hasOwn(ownTables, table)));
     return value;
   }
 }

@@ -27,6 +27,8 @@ import { refusalOfDecision } from "../declare/policy.ts";
 import { parseInput } from "../declare/problems.ts";
 import { type UploadFacts, uploadedBlob } from "../files/upload-facts.ts";
 import type { Kernel, KernelParts } from "../kernel.ts";
+import { canBeWatched } from "../live/protocol.ts";
+import type { ReadCache } from "../reads/read-cache.ts";
 import type { CallQueue } from "./call-queue.ts";
 import { refuseIfUpdating } from "./during-update.ts";
 import type { FairShare } from "./fair-share.ts";
@@ -44,6 +46,7 @@ import type { RegisteredOperation } from "./registry.ts";
 import { isWritten, partsOfUpload, runCommand } from "./run-command.ts";
 import { asSeen, authenticate, callerOf, type KnownCallers, screen } from "./screening.ts";
 import { inSpan } from "./traced.ts";
+import type { Turns } from "./turns.ts";
 
 export interface CallRequest {
   /** The operation's name: `courses.createCourse`. */
@@ -85,6 +88,8 @@ export interface CallParts extends KernelParts {
   /** Its `store` is the one that calls use. */
   readonly fairShare: FairShare;
   readonly callQueue: CallQueue;
+  readonly turns: Turns;
+  readonly readCache: ReadCache;
   readonly knownCallers: KnownCallers;
 }
 
@@ -268,6 +273,8 @@ async function answer(parts: CallParts, one: Call): Promise<CallAnswer> {
   const mayUseReplica = !isStrong && internalActor === null;
   const read = { operation: operation.name, input, claims, internalActor, now, origin, mayUseReplica };
   const attempt = async ({ atLeast = null, strong = false }: Freshness): Promise<CallAnswer> => {
+    if (claims !== null && canBeWatched(operation))
+      return parts.readCache.request(parts, operation, { ...read, atLeast }, strong);
     if (!operation.heavy || parts.heavyReader === null)
       return answerRead(parts, operation, { ...read, atLeast }, strong);
     // Only people who may do the read get a place in its queue.

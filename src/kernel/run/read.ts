@@ -65,6 +65,11 @@ export interface ReadParts {
   readonly mediaServer?: Pick<MediaServer, "url"> | null | undefined;
   /** Missing in a separate process. The caller has already checked. */
   readonly restoredCopy?: Pick<RestoredCopy, "demandOpen" | "closedSince">;
+  /** Runs the handler for someone who was let in, unless it knows the output already. */
+  readonly reuse?: (
+    context: Admitted,
+    handle: (context: Admitted) => Promise<JsonValue>,
+  ) => Promise<JsonValue>;
 }
 
 /** Answers a read, or throws like `call`. */
@@ -81,19 +86,28 @@ export async function answerRead(
     ...(strong ? { strong } : { mayUseReplica: read.mayUseReplica === true }),
   };
   const refuse = (error: unknown) => refuseIfUpdating(parts, error);
+  const handle = async (context: Admitted) =>
+    operation.output.parse(await operation.handle(context as never)) as JsonValue;
   const facts = await factsOf(parts, operation, read, options).catch(refuse);
   const { value, position } = await store
     .read(async (database) => {
       const { actor, found } = await admit(parts, database, operation, read);
       const db = tablesOf<never>(database);
-      const context = { input, actor, found, origin, now, db, cluster: sight, slices, facts };
-      const output = await operation.handle({
-        ...context,
+      const context = {
+        input,
+        actor,
+        found,
+        origin,
+        now,
+        db,
+        cluster: sight,
+        slices,
+        facts,
         sendsMail: mailer?.kind === "smtp",
         hasMediaServer: parts.mediaServer != null,
         closedSince: restoredCopy?.closedSince() ?? null,
-      } as never);
-      return operation.output.parse(output) as JsonValue;
+      };
+      return parts.reuse?.(context, handle) ?? handle(context);
     }, options)
     .catch(refuse);
   return { output: value, position, replayed: false };

@@ -4,7 +4,9 @@
  * the work is refused.
  */
 import type { JsonObject, JsonValue } from "#base/json.ts";
-import { tablesOf, type WriteTransaction } from "#engines/store/port.ts";
+import { currentCaller } from "#engines/caller.ts";
+import { Unavailable } from "#engines/errors.ts";
+import { type Answer, tablesOf, type WriteTransaction } from "#engines/store/port.ts";
 import { decideOperation } from "../access/view.ts";
 import { audit, subjectOf } from "../audit/audit.ts";
 import {
@@ -50,44 +52,66 @@ export async function runCommand(
           inputText(hashable(operation, one.input), prepared.blob?.sha256 ?? null),
         );
 
-  const { value, position } = await parts.store.write(async (tx) => {
+  const transact = async (tx: WriteTransaction, mayBeRetry: boolean) => {
     const actor = await identify(parts.authenticator, tx.database, one);
     parts.restoredCopy.demandOpen(operation, actor);
     const name = { actor: idempotencyHolder(actor), operation: operation.name, key: key ?? "" };
-    const earlier = key === null ? null : await findIdempotencyRecord(tx.database, name, inputHash);
+    const earlier = mayBeRetry ? await findIdempotencyRecord(tx.database, name, inputHash) : null;
     if (earlier !== null) {
       await mayMintAgain(tx, one, actor);
       return { outcome: earlier, replayed: true };
     }
     const { outcome, events, who, isAudited } = await runHandler(parts, kernel, tx, one, actor, prepared);
-    if (key !== null) await keepIdempotencyRecord(tx.database, name, inputHash, outcome, now);
-    if (isAudited)
-      await audit(tx.database, {
-        id: kernel.newId(now),
-        at: now,
-        actor: who?.isSignedIn === true ? `person:${who.personId}` : actorKey(actor),
-        operation: operation.name,
-        subject: {
-          ...seenAs(actor),
-          ...(who === null ? {} : { personId: who.personId }),
-          ...subjectOf(one.input, events),
-        },
-        outcome: "refusal" in outcome ? outcome.refusal.code : "done",
-        requestId: request.requestId,
-        origin: request.origin,
-        // A name with a time would tell whose anonymous question or request appeared at that time.
-        ...(operation.isPrivate && {
-          actor: actorKey({ kind: "system", name: operation.name }),
-          subject: {},
-          origin: { ...request.origin, address: null, agent: null },
+    // Together, they take one round trip.
+    await Promise.all([
+      key !== null && keepIdempotencyRecord(tx.database, name, inputHash, outcome, now),
+      isAudited &&
+        audit(tx.database, {
+          id: kernel.newId(now),
+          at: now,
+          actor: who?.isSignedIn === true ? `person:${who.personId}` : actorKey(actor),
+          operation: operation.name,
+          subject: {
+            ...seenAs(actor),
+            ...(who === null ? {} : { personId: who.personId }),
+            ...subjectOf(one.input, events),
+          },
+          outcome: "refusal" in outcome ? outcome.refusal.code : "done",
+          requestId: request.requestId,
+          origin: request.origin,
+          // A name with a time would tell whose anonymous question or request appeared at that time.
+          ...(operation.isPrivate && {
+            actor: actorKey({ kind: "system", name: operation.name }),
+            subject: {},
+            origin: { ...request.origin, address: null, agent: null },
+          }),
         }),
-      });
+    ]);
     if (events.length > 0) await appendEvents(tx, events, now);
     return { outcome, replayed: false };
-  });
+  };
+  const { value, position } = await commit(parts, operation, key !== null, transact);
   if ("refusal" in value.outcome) throw refusalOf(value.outcome.refusal);
   const output = await withSecrets(kernel, one, value.outcome.output);
   return { output, position, replayed: value.replayed };
+}
+
+/** Runs a command's transaction, which only looks for an earlier answer if it `mayBeRetry`. */
+function commit<T>(
+  { store, turns }: CallParts,
+  { line }: RegisteredOperation,
+  hasKey: boolean,
+  transact: (tx: WriteTransaction, mayBeRetry: boolean) => Promise<T>,
+): Promise<Answer<T>> {
+  const write = (mayBeRetry: boolean) => store.write((tx) => transact(tx, mayBeRetry));
+  if (store.engine === "sqlite") return write(hasKey);
+  // On PostgreSQL, looking for a key locks a page of the index, where other people's commands add theirs. Few commands are
+  // retries, so we only look if the command fails, as it does when its key is taken.
+  const run = () =>
+    write(false).catch((error: unknown) =>
+      hasKey && !(error instanceof Unavailable) ? write(true) : Promise.reject(error),
+    );
+  return line === null ? run() : turns.take(line, currentCaller(), run);
 }
 
 interface Prepared {

@@ -57,6 +57,7 @@ import { movedAttempts } from "./migrations/0004-moved-attempts.ts";
 import { waivedLateness } from "./migrations/0005-waived-lateness.ts";
 import { annotations } from "./migrations/0006-annotations.ts";
 import { queuedAttempts } from "./migrations/0007-queued-attempts.ts";
+import { workByStudent } from "./migrations/0008-work-by-student.ts";
 import { assignmentsNotifications } from "./notifications.ts";
 import { assignmentsPerson } from "./personal-data/person-life.ts";
 import { getGradeRelease } from "./release/get-grade-release.ts";
@@ -160,6 +161,7 @@ export const assignmentsSlice = {
     waivedLateness,
     annotations,
     queuedAttempts,
+    workByStudent,
   ],
   tables: assignmentsTables,
   things: assignmentsThings,

@@ -50,6 +50,8 @@ export function openPool({ url, max, connectMsMax, answerMsMax, onIdleError }: P
     connectionTimeoutMillis: connectMsMax,
     query_timeout: answerMsMax,
     keepAlive: true,
+    // Statements are sent without waiting for the answers to earlier ones.
+    pipeline: true,
     types: valueTypes,
   });
   // Without a listener, the error would end the process.
@@ -81,6 +83,14 @@ export async function withClient<T>(pool: pg.Pool, use: (client: pg.PoolClient) 
     client.off("error", onError);
     client.release(isBroken);
   }
+}
+
+/** Holds back what `client` sends until the running code waits, so that it all takes one packet. */
+export function sendTogether(client: pg.PoolClient): void {
+  if (!(client instanceof pg.Client)) return;
+  const { stream } = client.connection;
+  stream.cork();
+  process.nextTick(() => stream.uncork());
 }
 
 /** Sends several statements in one message and returns their results in order. Without BEGIN, they are one transaction. */

@@ -5,17 +5,16 @@
 import {
   type ColumnDefinitionNode,
   type CompiledQuery,
-  type DatabaseConnection,
   type DataTypeNode,
-  type Dialect,
-  type Driver,
-  Kysely,
+  DefaultQueryExecutor,
+  type Kysely,
   PostgresAdapter,
   PostgresIntrospector,
   PostgresQueryCompiler,
 } from "kysely";
 import pg from "pg";
 import { assert } from "#base/assert.ts";
+import { byStore, handleOver } from "../handle.ts";
 import { appliedMigrations } from "../port.ts";
 import { queryChannel } from "../query-tree.ts";
 
@@ -35,43 +34,24 @@ export interface ClientDatabase {
 /** A Kysely without transactions: the store begins and ends them. */
 export function clientDatabase(run: RunQuery, migrations?: ReadonlySet<string>): ClientDatabase {
   let ended = false;
-  const connection: DatabaseConnection = {
-    async executeQuery<Row>(query: CompiledQuery) {
+  const executor = new DefaultQueryExecutor(new SharedTypesCompiler(), new PostgresAdapter(), {
+    provideConnection: byStore,
+  });
+  const kysely = handleOver(
+    executor,
+    (database) => new PostgresIntrospector(database),
+    async (query) => {
       assert(!ended, "a query ran after the end of its transaction: is an await missing?");
       queryChannel.publish(query);
-      const result = await run(query);
-      const rows = result.rows as Row[];
-      return changesRows.has(result.command)
-        ? { rows, numAffectedRows: BigInt(result.rowCount ?? 0) }
-        : { rows };
+      const { rows, command, rowCount } = await run(query);
+      return changesRows.has(command) ? { rows, numAffectedRows: BigInt(rowCount ?? 0) } : { rows };
     },
-    streamQuery() {
-      throw new Error("Queries can't be streamed. Read page by page.");
-    },
-  };
-  const driver: Driver = {
-    init: async () => {},
-    acquireConnection: async () => connection,
-    beginTransaction: () => Promise.reject(new Error("A command is already one transaction.")),
-    commitTransaction: () => Promise.reject(new Error("The store commits.")),
-    rollbackTransaction: () => Promise.reject(new Error("The store rolls back.")),
-    releaseConnection: async () => {},
-    destroy: async () => {},
-  };
+  );
   return {
-    kysely: Object.assign(new Kysely({ dialect: dialectOver(driver) }), { [appliedMigrations]: migrations }),
+    kysely: Object.assign(kysely, { [appliedMigrations]: migrations }),
     end() {
       ended = true;
     },
-  };
-}
-
-function dialectOver(driver: Driver): Dialect {
-  return {
-    createAdapter: () => new PostgresAdapter(),
-    createDriver: () => driver,
-    createIntrospector: (database) => new PostgresIntrospector(database),
-    createQueryCompiler: () => new SharedTypesCompiler(),
   };
 }
 

@@ -27,8 +27,9 @@ export async function distributeTables({ url, distribution, onTable }: Distribut
     return await withClient(pool, async (client) => {
       const workers = await countWorkers(client);
       await requireTables(client, [...distribution.keys(), "store_event_log_end"]);
+      // First, because this also tells nodes that they can no longer compare snapshots.
+      if (distribution.has(eventTable)) await markEventLogAsSharded(client);
       for (const [table, column] of distribution) {
-        if (table === eventTable) await markEventLogAsSharded(client);
         onTable(table, await aloneWithSchema(client, () => distributeOne(client, table, column)));
         // Citus leaves the old rows on the coordinator, where erasing a person would never find them.
         await client.query("select truncate_local_data_after_distributing_table($1)", [table]);

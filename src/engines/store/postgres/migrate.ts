@@ -5,6 +5,7 @@ import { assert } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import { DataFolderRefused } from "../folder-refused.ts";
 import { type Database, type Migration, tablesOf } from "../port.ts";
+import { changeLogTable, insertChanges } from "./change-log.ts";
 import { clientDatabase, runOn } from "./dialect.ts";
 import { eventTables } from "./event-sequencer.ts";
 import { lockSpace, migrationLock } from "./locks.ts";
@@ -15,6 +16,7 @@ const bootstrap = `
   create table if not exists store_migrations (
     number bigint primary key, name text collate "C" not null unique, applied_at bigint not null);
   create sequence if not exists store_unannounced;
+  ${changeLogTable};
   ${eventTables}`;
 
 /** Version 0.2 announced changes with triggers that call this function. */
@@ -77,6 +79,7 @@ async function runOne(client: pg.PoolClient, migration: Migration, now: number):
   );
   // Another node was faster.
   if (rowCount === 0) return;
+  await client.query(insertChanges, [null]);
   for (const statement of migration.up(clientDatabase(runOn(client)).kysely.schema)) {
     const { sql, parameters } = statement.compile();
     assert(

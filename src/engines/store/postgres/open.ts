@@ -10,6 +10,7 @@ import type { Changes } from "../changes.ts";
 import { eventTable } from "../event-log.ts";
 import type { Answer, Database, ReadOptions, Store, WriteTransaction } from "../port.ts";
 import { type ChangeBus, createAnnouncements } from "./announcements.ts";
+import { ChangeLog } from "./change-log.ts";
 import { ChangeSet, type IdColumns, readIdColumns } from "./changed-rows.ts";
 import { openPool, withClient } from "./connections.ts";
 import { createEventSequencer } from "./event-sequencer.ts";
@@ -19,6 +20,7 @@ import { clockWarnings, type PrimaryState, PrimaryWatch, pollMs } from "./primar
 import { Replicas } from "./replicas.ts";
 import { Retries } from "./retries.ts";
 import { identifyServer, replayPosition } from "./server.ts";
+import { sharingSnapshots } from "./shared-snapshots.ts";
 import { readStatementMsMax, runCommand, runRead } from "./transactions.ts";
 
 type LogLine = (fields: object, message: string) => void;
@@ -52,7 +54,9 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
   const { statementMsMax = readStatementMsMax } = options;
   const answerMsMax = statementMsMax + 5_000;
   let closing: Promise<void> | null = null;
+  const changeLog = new ChangeLog(clock);
   const onIdleError = (err: unknown): void => {
+    changeLog.forget();
     if (closing === null) log.warn?.({ err }, "an idle connection to the database was interrupted");
   };
   const readers = openPool({ url, max: readersMax, connectMsMax, answerMsMax, onIdleError });
@@ -96,11 +100,7 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
   const announcements = createAnnouncements({
     bus,
     clock,
-    listener(changes) {
-      tell(changeListeners, changes);
-      // Subscribers shouldn't have to wait for the next poll.
-      if (changes?.includes(eventTable)) tell(commitListeners, position);
-    },
+    listener: (changes) => tell(changeListeners, changes),
   });
   const sequencer = createEventSequencer({
     pool: upkeep,
@@ -156,6 +156,9 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
     position = Math.max(position, outcome.position);
     announcements.announce(changes);
     tell(commitListeners, position);
+    void tracked(changeLog.trim(upkeep)).catch((err: unknown) =>
+      log.warn?.({ err }, "old changes couldn't be deleted"),
+    );
     if (outcome.hasEvents)
       await new Promise<void>((resolve) => {
         const cancel = clock.after(eventsWaitMsMax, resolve);
@@ -164,21 +167,30 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
     return { value: outcome.value, position: outcome.position };
   }
 
+  const snapshot = () => ({ migrations: applied, eventLogEnd: server.sql.eventLogEnd, statementMsMax });
+  const readStamped = sharingSnapshots((work) => readPrimary(work, changeLog));
+
   async function read<T>(
     work: (database: Database) => Promise<T>,
-    { atLeast = 0, strong = false, mayUseReplica = false }: ReadOptions,
+    { atLeast = 0, strong = false, mayUseReplica = false, wantsStamp = false }: ReadOptions,
   ): Promise<Answer<T>> {
-    const snapshot = { migrations: applied, eventLogEnd: server.sql.eventLogEnd, statementMsMax };
     if (mayUseReplica && !strong && urls.length > 0) {
       const onReplica = (client: pg.PoolClient) =>
-        runRead(client, work, { ...snapshot, position: replayPosition });
+        runRead(client, work, { ...snapshot(), position: replayPosition });
       const answer = await replicas.read(onReplica, atLeast);
       if (answer !== null) return answer;
     }
     // The primary has everything there is. A higher position is from before a failover, and would never be reached.
+    return wantsStamp ? readStamped(work) : readPrimary(work);
+  }
+
+  async function readPrimary<T>(
+    work: (database: Database) => Promise<T>,
+    stamps?: ChangeLog,
+  ): Promise<Answer<T>> {
     const began = clock.monotonic();
     const onPrimary = async (client: pg.PoolClient) =>
-      (await runRead(client, work, { ...snapshot, position: server.sql.position })) ??
+      (await runRead(client, work, { ...snapshot(), position: server.sql.position, changeLog: stamps })) ??
       Promise.reject(notPrimary());
     const answer = await retries.run(() => withClient(readers, onPrimary));
     position = Math.max(position, answer.position);
@@ -210,6 +222,7 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
       if (closing === null) void tracked(replicas.check());
     } catch (err) {
       const failure = toStoreError(err);
+      changeLog.forget();
       // Once for each outage, not twice a second for an hour.
       if (outage === null && closing === null) log.error({ err }, "the database can't be reached");
       outage =

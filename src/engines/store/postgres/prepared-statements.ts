@@ -10,7 +10,7 @@ import pg from "pg";
 export type TransactionKind = "command" | "read";
 
 /** For each connection. A plan takes some tens of kilobytes of the server's memory. */
-const statementsMax = 256;
+const statementsMax = 384;
 /** Longer statements have long lists of values, and rarely come twice. */
 const sqlLengthMax = 4_000;
 
@@ -27,7 +27,7 @@ export function isOutdatedStatement(error: unknown): boolean {
   return error instanceof pg.DatabaseError && error.routine === "RevalidateCachedQuery";
 }
 
-/** Returns a function that runs a statement on `client`. Call it inside the transaction. */
+/** Returns a function that runs a statement on `client`. */
 export async function statementRunner(client: pg.PoolClient, kind: TransactionKind) {
   if (!namesByClient.has(client)) namesByClient.set(client, (await isDirect(client)) ? new Map() : null);
   const names = namesByClient.get(client) ?? null;

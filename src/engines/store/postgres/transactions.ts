@@ -1,9 +1,17 @@
 /** One attempt at a command, or one read: everything on a connection from BEGIN to the end. */
 import type pg from "pg";
 import { assert, present } from "#base/assert.ts";
-import { type Database, eventLogCompleteTo, isSnapshot, type WriteTransaction } from "../port.ts";
+import { keyNumber } from "../changes.ts";
+import {
+  type Database,
+  eventLogCompleteTo,
+  isSnapshot,
+  snapshotStamp,
+  type WriteTransaction,
+} from "../port.ts";
+import { type ChangeLog, insertChanges } from "./change-log.ts";
 import { type ChangeSet, type IdColumns, notingChanges } from "./changed-rows.ts";
-import { queryEach } from "./connections.ts";
+import { queryEach, sendTogether } from "./connections.ts";
 import { clientDatabase } from "./dialect.ts";
 import { insertPendingEvents } from "./event-sequencer.ts";
 import { failureToBegin, hasCode, isConflict, isConnectionLoss, unknownCommit } from "./failures.ts";
@@ -50,10 +58,10 @@ export async function runCommand<T>(
   /** The error that makes this attempt fail, even if the work has replaced it with another. */
   let fatal: unknown = null;
   let isOpen = true;
-  await begin(client, beginCommand);
+  await queryEach(client, beginCommand, beginMsMax).catch(cannotBegin);
   const run = await statementRunner(client, "command");
-  const query = async (sql: string, values?: readonly unknown[]) => {
-    assert(isOpen, "a transaction was used after its command had ended");
+  const send = async (sql: string, values?: readonly unknown[]) => {
+    sendTogether(client);
     try {
       return await (values === undefined ? client.query(sql) : run(sql, values));
     } catch (error) {
@@ -61,6 +69,16 @@ export async function runCommand<T>(
       throw error;
     }
   };
+  const requireOpen = () => assert(isOpen, "a transaction was used after its command had ended");
+  const query: typeof send = async (sql, values) => {
+    requireOpen();
+    return send(sql, values);
+  };
+  /** For statements whose result we don't need. They share the round trip of the next one. */
+  const sendAhead = (sql: string, values?: readonly unknown[]) =>
+    send(sql, values).catch((error: unknown) => {
+      fatal ??= error;
+    });
   const database = clientDatabase(
     notingChanges(({ sql, parameters }) => query(sql, parameters), options.idColumns, options.changed),
     options.migrations,
@@ -70,12 +88,14 @@ export async function runCommand<T>(
   const tx: WriteTransaction = {
     database: database.kysely,
     async attempt(inner) {
+      requireOpen();
       savepoints += 1;
       const savepoint = `attempt_${savepoints}`;
-      await query(`savepoint ${savepoint}`);
+      void sendAhead(`savepoint ${savepoint}`);
       try {
         const value = await inner();
-        await query(`release savepoint ${savepoint}`);
+        requireOpen();
+        void sendAhead(`release savepoint ${savepoint}`);
         return value;
       } catch (error) {
         if (fatal === null) await query(`rollback to savepoint ${savepoint}; release savepoint ${savepoint}`);
@@ -84,7 +104,8 @@ export async function runCommand<T>(
     },
     async appendEvents(events) {
       hasEvents = true;
-      await query(insertPendingEvents, [JSON.stringify(events)]);
+      requireOpen();
+      void sendAhead(insertPendingEvents, [JSON.stringify(events)]);
     },
   };
   let value: T;
@@ -97,10 +118,20 @@ export async function runCommand<T>(
     if (!isConnectionLoss(fatal)) await client.query("rollback");
     throw fatal ?? error;
   }
-  return { value, position: await commit(client, options.position), hasEvents };
+  const { changes } = options.changed;
+  const logging =
+    changes?.length === 0
+      ? null
+      : sendAhead(insertChanges, [changes && JSON.stringify(changes.map(keyNumber))]);
+  const position = await commit(client, options.position);
+  await logging;
+  if (position === null && fatal !== null) throw fatal;
+  assert(position !== null, "a command hid a database error; nothing was changed");
+  return { value, position, hasEvents };
 }
 
-async function commit(client: pg.PoolClient, position: string): Promise<number> {
+/** Null if a statement had failed, so that nothing was committed. */
+async function commit(client: pg.PoolClient, position: string): Promise<number | null> {
   const [committed, after] = await queryEach(client, `commit; select ${position} as position`).catch(
     (error: unknown) => {
       // Any other error may have come after the commit.
@@ -108,8 +139,7 @@ async function commit(client: pg.PoolClient, position: string): Promise<number> 
     },
   );
   // PostgreSQL answers the COMMIT of a failed transaction with a ROLLBACK and no error.
-  assert(committed?.command === "COMMIT", "a command hid a database error; nothing was changed");
-  return after?.rows[0].position ?? 0;
+  return committed?.command === "COMMIT" ? (after?.rows[0].position ?? 0) : null;
 }
 
 export interface SnapshotOptions {
@@ -119,6 +149,8 @@ export interface SnapshotOptions {
   /** SQL for the last position of the event log that may be read, or null for no limit. */
   readonly eventLogEnd: string;
   readonly statementMsMax: number;
+  /** Set if the snapshot should get a stamp. */
+  readonly changeLog?: ChangeLog | undefined;
 }
 
 /** Runs `work` on one snapshot. Null if the server has no position. */
@@ -127,19 +159,28 @@ export async function runRead<T>(
   work: (database: Database) => Promise<T>,
   options: SnapshotOptions,
 ): Promise<{ readonly value: T; readonly position: number } | null> {
-  const results = await begin(
-    client,
-    `begin isolation level repeatable read read only; set local statement_timeout = ${options.statementMsMax};
-     set local idle_in_transaction_session_timeout = ${idleMsMax};
-     select ${options.position} as position, ${options.eventLogEnd} as event_log_end`,
-  );
-  const row: { position: number | null; event_log_end: number | null } | undefined = results.at(-1)?.rows[0];
+  const run = await statementRunner(client, "read").catch(cannotBegin);
+  sendTogether(client);
+  const [, stamp, { rows }] = await Promise.all([
+    queryEach(
+      client,
+      `begin isolation level repeatable read read only; set local statement_timeout = ${options.statementMsMax};
+       set local idle_in_transaction_session_timeout = ${idleMsMax}`,
+      beginMsMax,
+    ),
+    options.changeLog?.stamp(run),
+    run(`select ${options.position} as position, ${options.eventLogEnd} as event_log_end`, []),
+  ]).catch(cannotBegin);
+  const row: { position: number | null; event_log_end: number | null } | undefined = rows[0];
   const { position, event_log_end: eventLogEnd } = present(row, "a select without a table gives one row");
-  const run = await statementRunner(client, "read");
+  // A standby doesn't say which transactions are running.
+  if (position === null) options.changeLog?.forget();
   const { kysely, end } = clientDatabase(({ sql, parameters }) => run(sql, parameters), options.migrations);
   const database = Object.assign(kysely, {
     [eventLogCompleteTo]: eventLogEnd ?? undefined,
     [isSnapshot]: true as const,
+    // Shards commit one after the other, so they have no common snapshot.
+    [snapshotStamp]: eventLogEnd === null ? stamp : undefined,
   });
   let isLost = false;
   try {
@@ -153,8 +194,6 @@ export async function runRead<T>(
   }
 }
 
-function begin(client: pg.PoolClient, sql: string): Promise<readonly pg.QueryResult[]> {
-  return queryEach(client, sql, beginMsMax).catch((error: unknown) => {
-    throw failureToBegin(error);
-  });
+function cannotBegin(error: unknown): never {
+  throw failureToBegin(error);
 }

@@ -22,7 +22,7 @@ export function changedRows(connection: Connection, changesets: readonly Uint8Ar
 
 function readTable(connection: Connection, reader: ChangesetReader, keys: Set<string>): void {
   const { table, isKey } = reader.header();
-  const columns = columnsOf(connection, table);
+  const columns = connection.columnsOf(table);
   const ids = columns.filter((column) => idColumn.test(column));
   const byKey = columns.filter((_, at) => isKey[at]).map((column) => `"${column}" = ?`);
   const lookUp = `select "${ids.join('", "')}" from "${table}" where ${byKey.join(" and ")}`;
@@ -53,7 +53,7 @@ export function* changedKeys(
   for (const reader of changesets.map((changeset) => new ChangesetReader(changeset)))
     while (reader.next === tableMark) {
       const { table, isKey } = reader.header();
-      const columns = columnsOf(connection, table);
+      const columns = connection.columnsOf(table);
       while (reader.isAtChange) {
         const [mark] = reader.take(2);
         const row = columns.map((column) => [column, reader.value()] as const);
@@ -65,12 +65,6 @@ export function* changedKeys(
         yield { table, key: Object.fromEntries(key) };
       }
     }
-}
-
-function columnsOf(connection: Connection, table: string): string[] {
-  return connection
-    .run("select name from pragma_table_info(?) order by cid", [table])
-    .rows.map(({ name }) => String(name));
 }
 
 class ChangesetReader {

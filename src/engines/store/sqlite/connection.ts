@@ -30,6 +30,7 @@ export const lockWaitMsMax = 5_000;
 export class Connection {
   readonly database: DatabaseSync;
   readonly #prepared: LRUCache<string, Prepared>;
+  readonly #columns = new Map<string, readonly string[]>();
   /** Bytes of text and blobs bound so far. The writer resets it to estimate the size of its batch. */
   boundBytes = 0;
   /** The last error caused by the disk, not by the statement. The writer resets it. */
@@ -61,8 +62,20 @@ export class Connection {
     }
   }
 
+  /** The names of a table's columns, in their order. */
+  columnsOf(table: string): readonly string[] {
+    const columns =
+      this.#columns.get(table) ??
+      this.run("select name from pragma_table_info(?) order by cid", [table]).rows.map(({ name }) =>
+        String(name),
+      );
+    this.#columns.set(table, columns);
+    return columns;
+  }
+
   /** Clears all prepared statements after a change of the schema. */
   forgetStatements(): void {
+    this.#columns.clear();
     this.#prepared.clear();
   }
 

@@ -9,15 +9,16 @@ import {
   type DatabaseConnection,
   DefaultQueryExecutor,
   type Dialect,
-  type Driver,
   type QueryResult,
   SqliteAdapter,
   SqliteIntrospector,
   SqliteQueryCompiler,
   Transaction,
 } from "kysely";
-import { AssertionError, assert } from "#base/assert.ts";
+import { assert } from "#base/assert.ts";
+import { noDriver } from "../handle.ts";
 import { runCompiled } from "../port.ts";
+import { withQueryShapes } from "../query-shapes.ts";
 import { queryChannel } from "../query-tree.ts";
 import type { Connection, StatementResult } from "./connection.ts";
 
@@ -37,9 +38,10 @@ export class Lease implements ConnectionProvider, DatabaseConnection {
     this.database = new Transaction({
       config: { dialect },
       dialect,
-      driver,
+      driver: noDriver,
       executor: new DefaultQueryExecutor(compiler, adapter, this),
     });
+    withQueryShapes(this.database);
     Object.defineProperty(this.database, runCompiled, {
       value: (sql: string, parameters: readonly unknown[]) => this.#run(sql, parameters).rows,
     });
@@ -80,23 +82,9 @@ export class Lease implements ConnectionProvider, DatabaseConnection {
   }
 }
 
-const byStore = async (): Promise<never> => {
-  throw new AssertionError("transactions and connections belong to the store, not to what runs in it");
-};
-
-const driver: Driver = {
-  init: async () => undefined,
-  acquireConnection: byStore,
-  beginTransaction: byStore,
-  commitTransaction: byStore,
-  rollbackTransaction: byStore,
-  releaseConnection: byStore,
-  destroy: byStore,
-};
-
 /** What Kysely needs from a dialect. Connections only come from leases. */
 export const dialect: Dialect = {
-  createDriver: () => driver,
+  createDriver: () => noDriver,
   createQueryCompiler: () => compiler,
   createAdapter: () => adapter,
   createIntrospector: (database) => new SqliteIntrospector(database),

@@ -6,6 +6,7 @@ import fs from "node:fs";
 import { join } from "node:path";
 import { type Clock, systemClock } from "#base/clock.ts";
 import { Unavailable } from "../../errors.ts";
+import type { Changes } from "../changes.ts";
 import { DataFolderRefused } from "../folder-refused.ts";
 import type { Answer, Database, ReadOptions, Store } from "../port.ts";
 import { Connection } from "./connection.ts";
@@ -18,6 +19,8 @@ import { TurnWatch } from "./turn-watch.ts";
 
 export interface StoreReader extends Pick<Store, "history" | "origin"> {
   read<T>(work: (database: Database) => Promise<T>, options?: ReadOptions): Promise<Answer<T>>;
+  /** Takes each commit of the writing process, in order and without gaps, so that snapshots can be compared. */
+  changed?(position: number, changes: Changes): void;
   close(): Promise<void>;
 }
 
@@ -46,6 +49,7 @@ export function openSqliteReader(options: StoreReaderOptions): StoreReader {
       }
       return reading.read(work, readOptions);
     },
+    changed: (position, changes) => reading.changed?.(position, changes),
     close: () => reading.close(),
   };
 }
@@ -77,6 +81,7 @@ function openGeneration(options: StoreReaderOptions): StoreReader & { readonly g
     history: readMeta(watcher.database).storeId,
     origin: readOrigin(watcher.database),
     read: (work, readOptions) => readers.read(work, readOptions),
+    changed: (at, touched) => readers.changes.recordChanges(at, touched),
     async close() {
       changes.close();
       await readers.hold();

@@ -6,7 +6,15 @@ import type { StatementSync } from "node:sqlite";
 import { assert } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import { Unavailable } from "../../errors.ts";
-import { type Answer, appliedMigrations, type Database, isSnapshot, type ReadOptions } from "../port.ts";
+import { ChangeHistory } from "../change-history.ts";
+import {
+  type Answer,
+  appliedMigrations,
+  type Database,
+  isSnapshot,
+  type ReadOptions,
+  snapshotStamp,
+} from "../port.ts";
 import { withoutWaiting } from "./command.ts";
 import { Connection } from "./connection.ts";
 import { Lease } from "./dialect.ts";
@@ -41,6 +49,8 @@ export interface ReadersOptions {
 }
 
 export class Readers {
+  /** By position. Whoever hears of the commits records them here. */
+  readonly changes = new ChangeHistory();
   readonly #options: ReadersOptions;
   #file: string;
   #all: Reader[] = [];
@@ -67,7 +77,7 @@ export class Readers {
     try {
       const reader = this.#free.pop() ?? this.#open() ?? (await this.#nextFree());
       try {
-        return await this.#readOn(reader, work);
+        return await this.#readOn(reader, work, options);
       } finally {
         this.#giveBack(reader);
       }
@@ -108,7 +118,11 @@ export class Readers {
     this.#free = [];
   }
 
-  async #readOn<T>(reader: Reader, work: (database: Database) => Promise<T>): Promise<Answer<T>> {
+  async #readOn<T>(
+    reader: Reader,
+    work: (database: Database) => Promise<T>,
+    { wantsStamp }: ReadOptions,
+  ): Promise<Answer<T>> {
     reader.begin.run();
     const lease = new Lease(reader.connection);
     try {
@@ -124,6 +138,7 @@ export class Readers {
       const database = Object.assign(lease.database, {
         [appliedMigrations]: reader.migrations,
         [isSnapshot]: true as const,
+        [snapshotStamp]: wantsStamp ? this.changes.stamp(applied) : undefined,
       });
       const outcome = await withoutWaiting("a read", this.#options.turns, () => work(database));
       if (!outcome.ok) throw outcome.error;

@@ -43,7 +43,7 @@ import { Transfers } from "./snapshots/transfers.ts";
 import { confirmedPosition } from "./strong-reads.ts";
 import { Trouble } from "./trouble.ts";
 import type { TurnWatch } from "./turn-watch.ts";
-import { Writer, type WriterOptions } from "./writer.ts";
+import { Writer } from "./writer.ts";
 
 export interface SqliteStoreParts {
   readonly paths: FolderPaths;
@@ -69,7 +69,7 @@ export interface SqliteStoreParts {
   readonly release: () => void;
 }
 
-type CommitListener = WriterOptions["onCommitted"];
+type CommitListener = (position: number, changes: Changes) => void;
 
 export class SqliteStore implements Store {
   readonly engine = "sqlite";
@@ -235,7 +235,7 @@ export class SqliteStore implements Store {
       waitMsMax: this.#parts.limits.readWaitMsMax,
       isClosed: () => this.#closed !== null,
     });
-    return this.#readers.read(work, { atLeast: Math.max(confirmed, options.atLeast ?? 0) });
+    return this.#readers.read(work, { ...options, atLeast: Math.max(confirmed, options.atLeast ?? 0) });
   }
 
   async migrate(migrations: readonly Migration[]): Promise<void> {
@@ -255,9 +255,7 @@ export class SqliteStore implements Store {
   }
 
   onChange(listener: (changes: Changes) => void): () => void {
-    return this.#listen((_position, changesets) =>
-      listener(changesets === undefined ? null : changedRows(this.#writer.generation.connection, changesets)),
-    );
+    return this.#listen((_position, changes) => listener(changes));
   }
 
   #listen(listener: CommitListener): () => void {
@@ -421,13 +419,29 @@ export class SqliteStore implements Store {
     return "the cluster has no leader right now";
   }
 
+  #changesIn(changesets: readonly Uint8Array[] | undefined): Changes {
+    try {
+      return changesets === undefined ? null : changedRows(this.#writer.generation.connection, changesets);
+    } catch (error) {
+      this.#parts.report({
+        level: "error",
+        event: "changed-rows-unknown",
+        message: `The rows of a commit couldn't be read: ${String(error)}`,
+        facts: {},
+      });
+      return null;
+    }
+  }
+
   #committed(position: number, changesets?: readonly Uint8Array[]): void {
+    const changes = this.#changesIn(changesets);
+    this.#readers.changes.recordChanges(position, changes);
     this.#readers.committed(position);
     this.departure.committed(changesets);
     this.#archiver?.committed();
     for (const listener of [...this.#listeners]) {
       try {
-        listener(position, changesets);
+        listener(position, changes);
       } catch (error) {
         this.#parts.report({
           level: "error",

@@ -28,7 +28,9 @@ export async function waitingWork(
       join
         .onRef("grades.submission_id", "=", "submissions.id")
         .onRef("grades.student_id", "=", "submissions.student_id")
-        .onRef("grades.attempt", "=", "submissions.attempt"),
+        .onRef("grades.attempt", "=", "submissions.attempt")
+        // So that grades in other courses don't repeat the read.
+        .on("grades.course_id", "in", taught),
     )
     .select((each) => [
       "assignments.id as id",

@@ -36,7 +36,9 @@ export async function workThatCounts(
 ): Promise<ReadonlyMap<string, CountedWork>> {
   const counted = new Map<string, CountedWork>();
   if (studentIds?.length === 0 || ("length" in assignments && assignments.length === 0)) return counted;
-  const anyLatest = db
+  const { assignmentIds, courseIds } = await idsOf(db, assignments);
+  if (assignmentIds.length === 0 || courseIds.length === 0) return counted;
+  const latest = db
     .selectFrom("submissions")
     .innerJoin("submission_attempts", (join) =>
       join
@@ -50,17 +52,13 @@ export async function workThatCounts(
       "submissions.withdrawn_at as withdrawnAt",
       "submission_attempts.received_at as receivedAt",
     ]);
-  // By the assignment: that is what the index begins with.
-  const latest = anyLatest.where(
-    "submissions.assignment_id",
-    "in",
-    "length" in assignments
-      ? assignments
-      : db.selectFrom("assignments").select("id").where("course_id", "=", assignments.courseId),
-  );
   const isSome = studentIds !== undefined;
   const ids = studentIds ?? [];
-  const own = latest.select("submissions.student_id as studentId").where("submissions.group_id", "is", null);
+  // Each query names the student in the table that it starts from, so that classmates' work doesn't repeat the read.
+  const own = latest
+    .where("submissions.assignment_id", "in", assignmentIds)
+    .select("submissions.student_id as studentId")
+    .where("submissions.group_id", "is", null);
   const shared = latest
     .innerJoin("submission_members", (join) =>
       join
@@ -68,10 +66,11 @@ export async function workThatCounts(
         .onRef("submission_members.attempt", "=", "submissions.attempt"),
     )
     .select("submission_members.student_id as studentId")
+    .where("submission_members.assignment_id", "in", assignmentIds)
     .where("submissions.group_id", "is not", null);
   // If a student leaves and the group then submits again, the student keeps the grade for the attempt they took part
   // in. It is as old as that attempt.
-  const graded = (ids.length === 1 ? anyLatest : latest)
+  const graded = latest
     .innerJoin("grades", "grades.submission_id", "submissions.id")
     .innerJoin("submission_attempts as graded", (join) =>
       join
@@ -87,19 +86,16 @@ export async function workThatCounts(
     ...(await own.$if(isSome, (each) => each.where("submissions.student_id", "in", ids)).execute()),
     ...(await shared.$if(isSome, (each) => each.where("submission_members.student_id", "in", ids)).execute()),
   ].map((row) => ({ ...row, grade: null }));
-  const courseIds =
-    "length" in assignments
-      ? db.selectFrom("assignments").select("course_id").where("id", "in", assignments)
-      : [assignments.courseId];
   const grades = await graded
     .$if(isSome, (each) => each.where("grades.student_id", "in", ids))
     // One student's grades are found by their course. Given the assignments too, SQLite would read the whole class's.
     .$if(ids.length === 1, (each) => each.where("grades.course_id", "in", courseIds))
+    .$if(ids.length !== 1, (each) => each.where("submissions.assignment_id", "in", assignmentIds))
     .execute();
-  const asked = "length" in assignments ? new Set(assignments) : null;
+  const asked = new Set(assignmentIds);
   const work = new Map<string, Part>(parts.map((part) => [partKey(part), part]));
   for (const { gradedReceivedAt: receivedAt, releasedAt, ...row } of grades) {
-    if (asked?.has(row.assignmentId) === false) continue;
+    if (!asked.has(row.assignmentId)) continue;
     const grade = { releasedAt, receivedAt };
     work.set(partKey(row), { ...(work.get(partKey(row)) ?? { ...row, receivedAt }), grade });
   }
@@ -112,6 +108,16 @@ export async function workThatCounts(
   for (const [key, { withdrawnAt, grade: _, ...row }] of chosen)
     counted.set(key, { ...row, isWithdrawn: withdrawnAt !== null });
   return counted;
+}
+
+async function idsOf(db: Db, assignments: readonly string[] | { readonly courseId: string }) {
+  const all = db.selectFrom("assignments");
+  if ("length" in assignments) {
+    const rows = await all.select("course_id").distinct().where("id", "in", assignments).execute();
+    return { assignmentIds: assignments, courseIds: rows.map((row) => row.course_id) };
+  }
+  const rows = await all.select("id").where("course_id", "=", assignments.courseId).execute();
+  return { assignmentIds: rows.map(({ id }) => id), courseIds: [assignments.courseId] };
 }
 
 /** A student's part in one submission. */

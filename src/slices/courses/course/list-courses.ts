@@ -46,7 +46,15 @@ export const listCourses = operation({
     const shown = actor.kind === "person" ? actor.view?.courseId : undefined;
     if (shown != null) select = select.where("courses.id", "=", shown);
     const isPreview = actor.kind === "person" && actor.view?.preview !== undefined;
-    if (input.view === "mine" && !isPreview) select = select.where("enrolments.id", "is not", null);
+    if (input.view === "mine" && !isPreview)
+      select = select
+        .where("enrolments.id", "is not", null)
+        // So that changes to other courses don't repeat the read.
+        .where(
+          "courses.id",
+          "in",
+          db.selectFrom("enrolments").select("course_id").where("person_id", "=", personId),
+        );
     if (!seesDrafts(actor) && !isPreview)
       select = select.where((each) =>
         each.or([

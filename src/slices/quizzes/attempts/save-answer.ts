@@ -15,15 +15,20 @@ import { certaintyField, heldFields, positionField } from "./schema.ts";
 
 type Saved = Pick<
   QuizAnswersTable,
-  "id" | "attempt_id" | "response" | "certainty" | "flagged" | "sequence" | "saved_at"
+  "position" | "attempt_id" | "response" | "certainty" | "flagged" | "sequence" | "saved_at"
 >;
 
 /** An essay is saved every few seconds. The audit trail only gets an answer's first save in each of these periods. */
 const auditPeriodOf = (at: number) => Math.floor(at / (5 * minuteMs));
 
+/** By the whole key of one index. Otherwise PostgreSQL reads all answers of the attempt, and locks their neighbors too. */
 const save = preparedForRow<QuizzesTables, Saved & { key_scores: string }>()(
-  (db, { id, attempt_id, ...columns }) =>
-    db.updateTable("quiz_answers").set(columns).where("attempt_id", "=", attempt_id).where("id", "=", id),
+  (db, { position, attempt_id, ...columns }) =>
+    db
+      .updateTable("quiz_answers")
+      .set(columns)
+      .where("attempt_id", "=", attempt_id)
+      .where("position", "=", position),
 );
 
 /** Saves one answer. It changes one row, which no live page reads, and says nothing about the score. */
@@ -62,7 +67,7 @@ export const saveAnswer = operation({
     const marking = markingOf(attempt);
     const { response } = input;
     const next: Saved = {
-      id: answer.id,
+      position: answer.position,
       attempt_id: answer.attempt_id,
       response: response === null || isBlank(response) ? null : JSON.stringify(response),
       certainty: marking.asksCertainty ? (input.certainty as Saved["certainty"]) : null,

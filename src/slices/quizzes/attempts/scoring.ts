@@ -78,9 +78,16 @@ export async function scoreAttempt(
     .executeTakeFirstOrThrow();
   const before = await answersOf(tx, attempt.id);
   const { answers, total } = scoredAttempt(quiz, attempt, before);
-  for (const [at, { id, fraction, points_hundredths }] of answers.entries())
-    if (before[at]?.fraction !== fraction || before[at]?.points_hundredths !== points_hundredths)
-      await saveScore(tx, { id, attempt_id: attempt.id, fraction, points_hundredths });
-  await tx.updateTable("quiz_attempts").set(total).where("id", "=", attempt.id).execute();
+  const changed = answers.filter(
+    ({ fraction, points_hundredths }, at) =>
+      before[at]?.fraction !== fraction || before[at]?.points_hundredths !== points_hundredths,
+  );
+  // Together, they take one round trip.
+  await Promise.all([
+    ...changed.map(({ id, fraction, points_hundredths }) =>
+      saveScore(tx, { id, attempt_id: attempt.id, fraction, points_hundredths }),
+    ),
+    tx.updateTable("quiz_attempts").set(total).where("id", "=", attempt.id).execute(),
+  ]);
   return { ...attempt, ...total };
 }

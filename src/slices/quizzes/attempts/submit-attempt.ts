@@ -11,6 +11,7 @@ export const submitAttempt = operation({
   summary: "Submits your attempt with its saved answers.",
   kind: "command",
   priority: "high",
+  line: "attempts",
   input: z.strictObject(heldFields),
   output: z.object({ submittedAt: z.int().describe("Milliseconds UTC.") }),
   policy: ownsAttempt,

@@ -15,14 +15,21 @@ export const itemsInQuizzes = itemUses(async (database, { courseId, now }) => {
   const isVisible = await loadVisibility(database, quizzes);
   const db = tablesOf<QuizzesTables>(database);
   const rules = await loadClassRules(db, [courseId]);
-  const taken = await db
-    .selectFrom("quizzes")
-    .select("id")
-    .where("course_id", "=", courseId)
-    .where(({ exists, selectFrom }) =>
-      exists(selectFrom("quiz_attempts").select("quiz_id").whereRef("quiz_id", "=", "quizzes.id")),
-    )
-    .execute();
+  // Only closed quizzes matter. Asking about the others would repeat everyone's home page whenever a classmate starts one.
+  const closedIds = quizzes
+    .filter(({ closes_at }) => closes_at !== null && closes_at <= now)
+    .map(({ id }) => id);
+  const taken =
+    closedIds.length === 0
+      ? []
+      : await db
+          .selectFrom("quizzes")
+          .select("id")
+          .where("id", "in", closedIds)
+          .where(({ exists, selectFrom }) =>
+            exists(selectFrom("quiz_attempts").select("quiz_id").whereRef("quiz_id", "=", "quizzes.id")),
+          )
+          .execute();
   const takenIds = new Set(taken.map(({ id }) => id));
   return quizzes.map((quiz) => {
     const sections = sectionsOf(quiz);

@@ -15,9 +15,7 @@ import {
   ValueNode,
 } from "kysely";
 import { equalities, nameOf, nodesIn } from "#engines/store/query-tree.ts";
-
-/** The columns with ids, by table. */
-export type IdColumns = ReadonlyMap<string, ReadonlySet<string>>;
+import type { IdColumns } from "./id-columns.ts";
 
 /** One use of a table in a query. */
 export interface Source {
@@ -54,7 +52,7 @@ export function sourcesOf(query: OperationNode, idColumns: IdColumns): readonly 
     if (TableNode.is(node)) {
       const source: Source = { table: nameOf(node), values: [], links: [] };
       sources.push(source);
-      const names = [...(idColumns.get(source.table) ?? [])];
+      const names = [...(idColumns.get(source.table)?.keys() ?? [])];
       return new Map(names.map((name) => [name, { source, name, canNarrow: true }]));
     }
     const raw = RawNode.is(node) ? node.sqlFragments.join(" ") : "";

@@ -2,10 +2,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Kysely, sql } from "kysely";
+import type { Dependency } from "#engines/store/change-history.ts";
+import { keyNumber } from "#engines/store/changes.ts";
 import { type Migration, tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { type Parameter, prepared } from "../declare/prepared.ts";
-import { type Dependency, Tracer } from "./dependencies.ts";
+import { Tracer } from "./tracer.ts";
 
 type Tables = { posts: { id: string; user_id: string }; users: { id: string; name: string } };
 type Db = Kysely<Tables>;
@@ -64,6 +66,12 @@ const cases: readonly (readonly [string, (db: Db) => { execute(): Promise<unknow
         join.on((eb) => eb("users.id", "=", eb.fn.coalesce("user_id", "posts.id"))),
       ),
   ],
+  // No index begins with the user, and the tracer makes no scan.
+  [
+    "posts.user_id=u; users",
+    (db) => posts(db).where("user_id", "=", "u").innerJoin("users", "users.id", "posts.id"),
+  ],
+  ["posts.id=", (db) => posts(db).where("id", "=", "")],
   ["*", (db) => post(db).where(sql<boolean>`exists (select 1 from users)`)],
 ];
 
@@ -79,7 +87,14 @@ eachEngine("dependencies", (engine) => {
       await store.read((database) =>
         tracer.trace(database, found, (traced) => query(tablesOf(traced)).execute()),
       );
-      assert.equal(found.map((lists) => lists.join(" and ")).join("; "), expected, String(query));
+      const keys = expected
+        .split("; ")
+        .map((each) => each.split(" and ").map((list) => list.split(",").map(keyNumber)));
+      assert.deepEqual(
+        found.map((each) => each.keys),
+        keys,
+        String(query),
+      );
     }
   });
 });

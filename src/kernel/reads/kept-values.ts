@@ -1,0 +1,54 @@
+/** A cache of what was read from the store. It only returns what a snapshot would still find there. */
+import { LRUCache } from "lru-cache";
+import { minuteMs } from "#base/time-units.ts";
+import type { Dependency, SnapshotStamp, Stamp } from "#engines/store/change-history.ts";
+
+/** Limits how long a change goes unnoticed that someone made with SQL, past Lyceum. */
+const keptMsMax = 10 * minuteMs;
+/** One value can take this share of the room. */
+const shareMax = 1 / 64;
+
+export interface Kept<Value> {
+  readonly value: Value;
+  readonly dependencies: readonly Dependency[];
+  /** The latest state in which it was right. */
+  stamp: Stamp;
+}
+
+export class KeptValues<Value> {
+  readonly #entries: LRUCache<string, Kept<Value>>;
+  hits = 0;
+  misses = 0;
+
+  constructor(bytesMax: number) {
+    this.#entries = new LRUCache({ maxSize: bytesMax, ttl: keptMsMax, ttlResolution: 0 });
+  }
+
+  get bytes(): number {
+    return this.#entries.calculatedSize;
+  }
+
+  get(key: string, snapshot: SnapshotStamp): Kept<Value> | undefined {
+    const kept = this.#entries.get(key);
+    if (kept === undefined || !snapshot.history.isUnchanged(kept.dependencies, kept.stamp, snapshot)) {
+      this.misses++;
+      return undefined;
+    }
+    if (snapshot.version > kept.stamp.version) kept.stamp = snapshot;
+    this.hits++;
+    return kept;
+  }
+
+  /** Returns false if the value is too large to keep. */
+  set(key: string, kept: Kept<Value>, valueBytes: number): boolean {
+    let size = 256 + key.length + valueBytes;
+    for (const { keys } of kept.dependencies) for (const list of keys) size += 128 + 8 * list.length;
+    if (size > this.#entries.maxSize * shareMax) return false;
+    this.#entries.set(key, kept, { size });
+    return true;
+  }
+
+  clear(): void {
+    this.#entries.clear();
+  }
+}

@@ -1,0 +1,157 @@
+/** What a read keeps, and when that may be used. `test/proofs/read-cache.ts` tries the real reads. */
+import assert from "node:assert/strict";
+import { type TestContext, test } from "node:test";
+import { z } from "zod";
+import { type Database, type Migration, tablesOf } from "#engines/store/port.ts";
+import { eachEngine } from "#engines/store/testing/each-engine.ts";
+import { operationFor } from "../declare/operation.ts";
+import { holdsNobody } from "../declare/person-life.ts";
+import { allow, denyForbidden } from "../declare/policy.ts";
+import { digestOf } from "../live/protocol.ts";
+import { createRegistry } from "../run/registry.ts";
+import { ReadCache } from "./read-cache.ts";
+
+type Tables = { lamps: { id: string; level: number } };
+
+const migration: Migration = {
+  name: "lamps/0001-lamps",
+  up: (schema) => [
+    schema
+      .createTable("lamps")
+      .addColumn("id", "text", (column) => column.notNull().primaryKey())
+      .addColumn("level", "integer"),
+  ],
+};
+const lamp = (database: Database, id: string) =>
+  tablesOf<Tables>(database).selectFrom("lamps").select("level").where("id", "=", id).executeTakeFirst();
+const [dawn, noon, closing] = [100, 200, 300];
+
+eachEngine("the read cache", (engine) => {
+  async function setUp(t: TestContext, { usesClock = false } = {}) {
+    const store = await engine.open(t, { migrations: [migration] });
+    const cache = new ReadCache();
+    store.onChange((changes) => cache.changed(changes));
+    let runs = 0;
+    const getLamp = operationFor<Tables>()({
+      name: "lamps.getLamp",
+      summary: "Returns how bright it is.",
+      kind: "read",
+      input: z.strictObject({}),
+      output: z.object({ level: z.int() }),
+      policy: {
+        claim: "comes in time",
+        decide: ({ now }) =>
+          now < closing ? { ...allow, found: now < noon ? 0 : 1_000 } : denyForbidden("It has closed."),
+      },
+      recheckMs: (_output, now) => dawn - now,
+      async handle(context) {
+        runs++;
+        const row = (await lamp(context.db, "a")) ?? assert.fail("no lamp");
+        row.level += context.found + (usesClock ? context.now : 0);
+        return row;
+      },
+    });
+    const tables = { lamps: { personal: [] } };
+    const slice = {
+      name: "lamps",
+      grpcService: "LampService",
+      summary: "Lamps.",
+      person: holdsNobody,
+      tables,
+    };
+    const operation =
+      createRegistry([{ ...slice, migrations: [migration], operations: [getLamp] }]).byName(getLamp.name) ??
+      assert.fail();
+    const parts = {
+      store,
+      slices: [],
+      authenticator: { actorOf: async () => ({ kind: "system", name: "test" }) as const },
+    };
+    const origin = { door: "http", address: null, agent: null } as const;
+    const planned = (now: number, sessionId = "one") => ({
+      operation: operation.name,
+      input: {},
+      claims: { sessionId, expiresAt: 0 },
+      internalActor: null,
+      atLeast: null,
+      now,
+      origin,
+    });
+    const set = (id: string, level: number) =>
+      store.write(({ database }) =>
+        tablesOf<Tables>(database)
+          .insertInto("lamps")
+          .values({ id, level })
+          .onConflict((conflict) => conflict.column("id").doUpdateSet({ level }))
+          .execute(),
+      );
+    await set("a", 1);
+    return {
+      store,
+      cache,
+      set,
+      counts: () => ({ runs, statements: cache.tracer.rows.misses }),
+      read: async (now = 0, session?: string) =>
+        (await cache.request(parts, operation, planned(now, session), false)).output,
+      canTakeOver: (level: number, now: number, session?: string) =>
+        cache.handOver(planned(now, session), digestOf(operation, { level })) !== null,
+    };
+  }
+
+  test("an answer lasts until its own rows change, and other people share the rows", async (t) => {
+    const { read, set, counts } = await setUp(t);
+    await read();
+    await set("b", 5);
+    assert.deepEqual([await read(1), counts()], [{ level: 1 }, { runs: 1, statements: 1 }]);
+    assert.deepEqual([await read(1, "other"), counts()], [{ level: 1 }, { runs: 2, statements: 1 }]);
+    await set("a", 2);
+    assert.deepEqual(await read(), { level: 2 });
+  });
+
+  test("the policy decides every time", async (t) => {
+    const { read } = await setUp(t);
+    assert.deepEqual([await read(), await read(noon)], [{ level: 1 }, { level: 1_001 }]);
+    await assert.rejects(read(closing), /It has closed/);
+  });
+
+  test("a handler that looks at the clock runs again, on its own copy of the kept rows", async (t) => {
+    const { read, counts } = await setUp(t, { usesClock: true });
+    assert.deepEqual(
+      [await read(10), await read(20), await read(30)],
+      [{ level: 11 }, { level: 21 }, { level: 31 }],
+    );
+    assert.equal(counts().statements, 1);
+  });
+
+  test("a watch only takes over its own session's answer, while that is still right", async (t) => {
+    const { read, set, canTakeOver } = await setUp(t);
+    await read();
+    await set("b", 5);
+    assert.equal(canTakeOver(1, 1), true);
+    assert.deepEqual(
+      [canTakeOver(7, 1), canTakeOver(1, 1, "other"), canTakeOver(1, dawn)],
+      [false, false, false],
+    );
+    await set("a", 2);
+    assert.equal(canTakeOver(1, 1), false);
+  });
+
+  test("while commands commit, every snapshot gets its own rows", async (t) => {
+    const { store, cache, set } = await setUp(t);
+    const ids = ["a", "b", "c"];
+    const compare = async (snapshot: Database) => {
+      for (const id of [...ids, "never set"])
+        assert.deepEqual(
+          await cache.tracer.trace(snapshot, [], (db) => lamp(db, id)),
+          await lamp(snapshot, id),
+        );
+    };
+    await Promise.all(
+      ids.map(async (id) => {
+        for (let level = 0; level < 40; level++)
+          await Promise.all([set(id, level), store.read(compare, { wantsStamp: true })]);
+      }),
+    );
+    assert(cache.tracer.rows.hits > 0);
+  });
+});
