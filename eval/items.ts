@@ -91,7 +91,8 @@ export async function evaluateItems(
 const asTexts = (row: object) =>
   Object.fromEntries(Object.entries(row).map(([name, value]) => [name, [value].flat().join(" ")]));
 
-function passagesOf({ id, title, entries }: Document): IndexedPassage[] {
+/** A document as the index would hand it to a job. */
+export function passagesOf({ id, title, entries }: Document): IndexedPassage[] {
   return entries.map(({ place, heading, body, markdown = body }) => ({
     sourceId: id,
     title,
@@ -134,18 +135,18 @@ function shuffled(questions: readonly Question[], size: number, random: Random) 
   return { keys, chiSquare: Number(sum(keys.map((count) => (count - expected) ** 2 / expected)).toFixed(2)) };
 }
 
-/** Takes questions through all checks as a scripted model's own. It names the key first, and solves correctly. */
+/** Takes questions through all checks as a scripted model's own. It names the key first. */
 async function throughKeyFirstModel(questions: readonly Question[], random: Random): Promise<Question[]> {
   const passed: Question[] = [];
   for (const { text, key, distractors, quote, passage } of questions) {
     const chat = chatModel(
-      async function* ({ prompt }) {
+      async function* () {
         const lines = [
           `Question: ${text.replace(gapMark, "…")}`,
           `Correct: ${key}`,
           ...distractors.map((each) => `False: ${each}`),
         ];
-        yield { type: "text", text: prompt?.startsWith("solve") ? key : lines.join("\n") };
+        yield { type: "text", text: lines.join("\n") };
       },
       { name: "key-first", seesImages: false },
     );

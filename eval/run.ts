@@ -19,6 +19,7 @@ import { evaluateModeration } from "./moderation.ts";
 import { evaluatePath } from "./path.ts";
 import { evaluateQuestions, halves } from "./questions.ts";
 import { evaluateSquad } from "./squad.ts";
+import { evaluateStudy } from "./study.ts";
 import { evaluateTracing } from "./tracing.ts";
 import { evaluateUsage } from "./usage.ts";
 import { asShipped, variants } from "./variants.ts";
@@ -38,6 +39,11 @@ const options = new Command("npm run eval --")
   .option("--squad <file>", "a reading test in SQuAD's format", path)
   .option("--grading <file>", "a CSV file with the columns question, reference, answer and score", path)
   .option("--items [dir]", "generate questions from a folder of course files", path)
+  .option(
+    "--study <dir>",
+    "the topics, cards and questions that students get from a folder without review",
+    path,
+  )
   .option("--distress <file>", "JSON lines with text and label (distress or harmless)", path)
   .option(
     "--moderation <file>",
@@ -70,6 +76,7 @@ const options = new Command("npm run eval --")
   .opts<
     ChatOptions &
       EmbeddingOptions & {
+        study?: string;
         tracing?: string;
         dropout?: string;
         recommendations?: string;
@@ -130,11 +137,12 @@ async function* reports(): AsyncGenerator<Report> {
       show: options.show === true,
       isBrief: options.json === true,
     });
+  if (options.study) yield evaluateStudy(await readFolder(options.study, ""), embedder);
   if (options.tracing) yield evaluateTracing(options.tracing);
   if (options.path) yield evaluatePath();
   if (options.dropout) yield evaluateDropout(options.dropout);
   if (options.recommendations) yield evaluateUsage(options.recommendations, embedder);
-  if (options.tracing || options.path || options.dropout || options.recommendations) return;
+  if (options.study || options.tracing || options.path || options.dropout || options.recommendations) return;
   if (collection || course || squad || grading || items || distress || moderation) return;
   for await (const [name, report] of ownSets()) yield { ...report, json: { [name]: report.json } };
 }

@@ -156,7 +156,7 @@ eachCourse("practice without any questions", used, (built) => {
       title,
     );
 
-  /** Answers a whole round. The keys come from a classmate who gave up on every question. */
+  /** Answers a whole round. `keys` has the term for a word of each definition, and the rest is given up. */
   async function play(
     wish: Omit<InputOf<"practice.startRound">, "courseId">,
     keys: ReadonlyMap<string, string>,
@@ -167,7 +167,11 @@ eachCourse("practice without any questions", used, (built) => {
       const round = await call("practice.getRound", { roundId }, as);
       const next = round.questions.find(({ result }) => result === null);
       if (next === undefined) return { ...round, roundId };
-      const response = JSON.parse(keys.get(next.item.text) ?? "null");
+      const { text, options } = next.item;
+      const key = [...keys].find(([clue]) => text.includes(clue))?.[1];
+      const optionIds = options.filter((option) => option.text === key).map(({ id }) => id);
+      const response =
+        key === undefined ? null : options.length > 0 ? { optionIds } : { parts: [{ id: "1", value: key }] };
       await call("practice.answerQuestion", { roundId, position: next.position, response }, as);
     }
   }
@@ -211,10 +215,8 @@ eachCourse("practice without any questions", used, (built) => {
     const { passage } = await call("practice.findPassage", { roundId: failed.roundId, position: 0 });
     assert.match(passage?.quote ?? "", /lagoon|estuary|fjord/);
 
-    const { questions } = await play({ skillId }, new Map(), "classmate");
-    const keys = new Map(
-      questions.map(({ item, result }) => [item.text, JSON.stringify(result?.solution.response)]),
-    );
+    await play({ skillId }, new Map(), "classmate");
+    const keys = new Map(Object.entries({ sandbar: "Lagoon", tide: "Estuary", glacier: "Fjord" }));
     await wait(hourMs);
     const passed = await play({ kind: "test_out", skillId }, keys, "student");
     assert.deepEqual([passed.questions.length, passed.skills[0]?.isOnTrack], [3, true]);
@@ -290,7 +292,9 @@ eachCourse("practice without any questions", used, (built) => {
     };
     const [text = "", ...others] = await texts();
     await buildItem(built(), { type: "short_text", text, answers: [{ text: "any" }] });
-    assert.deepEqual((await texts()).sort(), others.sort());
+    // A question has options or is typed, depending on its place in the round. It ends the same way.
+    const endsOf = (all: string[]) => all.map((each) => each.slice(-30)).sort();
+    assert.deepEqual(endsOf(await texts()), endsOf(others));
   });
 
   test("what a material no longer says is gone at once", async () => {

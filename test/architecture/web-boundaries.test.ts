@@ -30,7 +30,7 @@ const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   items: ["games", "materials", "models"],
   websites: ["materials", "tutor"],
   lti: ["identity"],
-  practice: ["items", "tutor"],
+  practice: ["items", "skills", "tutor"],
   quizzes: ["games", "items", "proposals", "tutor"],
 };
 

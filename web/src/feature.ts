@@ -19,6 +19,8 @@ export interface CourseTab {
   readonly place: Place;
   /** Within its place. A place opens with its first tab. */
   readonly order: number;
+  /** The name of another tab. This is then no tab itself, but a link beside the tabs while that one is open. */
+  readonly under?: string;
   /** `participants` are students and staff, without observers. */
   readonly shownTo: "everyone" | "participants" | "students" | "staff" | "managers";
   /** Only staff see it until one of these parts has something in it (`courseParts` on the server). */

@@ -191,6 +191,8 @@ export async function pagesOf(
     { name: "deck-outline", who: "ines", path: `${at}/slides/${outline}` },
     { name: "deck-slides", who: "ines", path: `${at}/slides/${deck}` },
     { name: "deck-presenter", who: "ines", path: `${at}/slides/${deck}/present` },
+    { name: "guide-student", who: "mira", path: `${at}/guide` },
+    { name: "guide-instructor", who: "ines", path: `${at}/guide` },
     { name: "practice", who: "mira", path: `${at}/practice` },
     { name: "practice-round", who: "mira", path: `${at}/practice/rounds/${roundId}` },
     { name: "practice-cards", who: "mira", path: `${at}/practice/cards` },

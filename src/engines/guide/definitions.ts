@@ -85,7 +85,7 @@ function wordingOf(
     // The rest of the sentence may lean on others, but it must not be cut off.
     const isWhole = standsAlone || (form === "entry" ? !isItem : /\.\S?$/.test(markdown));
     return {
-      definition: `${capitalized(meaning.replace(/!$|\.\p{L}$/u, ""))}.`,
+      definition: `${capitalized(meaning)}.`,
       isClear: isIntact && !isAside && isWhole,
     };
   }

@@ -103,7 +103,13 @@ export async function keyTermsOf<Passage extends GuidePassage>(
       });
     }
   }
-  return course.candidates.flatMap((candidate) => chosen.get(candidate) ?? []);
+  // "A *block* of code is …" defines one term, not two.
+  const bySentence = Map.groupBy(chosen.keys(), ({ statement }) => statement);
+  const isFragment = ({ key, statement, meaning }: Candidate<Passage>) =>
+    meaning === null && bySentence.get(statement)?.some((other) => other.key.startsWith(`${key} `));
+  return course.candidates.flatMap((candidate) =>
+    isFragment(candidate) ? [] : (chosen.get(candidate) ?? []),
+  );
 }
 
 async function read<Passage extends GuidePassage>(passages: readonly Passage[]) {
@@ -173,23 +179,25 @@ function formScore({
   const title = ownHeading(passage.heading);
   const isCode = term.startsWith("`");
   if (form === "entry" && glossaryTitle.test(title)) return 2 * scoreMin.certain;
-  const score = formScores[form] - Number(isAsideTitle(title));
+  const score =
+    formScores[form] -
+    Number(passage.heading.split(" › ").some(isAsideTitle)) -
+    Number((form === "entry" || emphasis !== "bold") && /\d/.test(statement.text)) -
+    Number((form === "entry" || emphasis !== "bold") && hasKey(termKey(meaning ?? ""), termKey(term)));
   // Labels and the titles of tips are bold too.
   if (form === "entry") {
     const isRemark = (!isListed && (meaning ?? "").split(" ").length < 12) || (!isCode && !isTerm(term));
-    return score + 0.25 * emphasisScores[emphasis] + (isListed ? 2 : 0.5) - 2 * Number(isRemark);
+    return score + 0.25 * emphasisScores[emphasis] + (isListed ? 2 : 0) - 2 * Number(isRemark);
   }
   const opening = (meaning ?? statement.text).split(" ", 6).join(" ");
   return (
     score +
-    (isCode ? emphasisScores.light : emphasisScores[emphasis]) +
+    (isCode && emphasis === "none" ? 0.5 : emphasisScores[emphasis]) +
     (form === "copula" && classifies.test(meaning ?? "") ? 1 : 0) +
     // "A delta is …" speaks of all deltas. "The result is …" speaks of one.
     (form === "copula" && opensWithIndefinite.test(statement.text) ? 0.5 : 0) -
-    Number(emphasis !== "bold" && hasKey(termKey(meaning ?? ""), termKey(term))) -
     1.5 * Number(isHedged(opening)) -
-    Number(/\b(?:1[5-9]|20)\d\d\b/.test(statement.text)) -
-    Number(emphasis !== "bold" && /\d/.test(statement.text))
+    Number(/\b(?:1[5-9]|20)\d\d\b/.test(statement.text))
   );
 }
 
@@ -207,7 +215,7 @@ function centrality(
   const isInHeading = hasKey(termKey(ownHeading(passage.heading)), key);
   const isPlain = emphasis === "none";
   const recurrence =
-    uses >= 5 || usage.size <= shortSentencesMax ? 1 : uses >= 2 ? 0.5 : isPlain && !isListed ? -0.5 : 0;
+    uses >= 5 || usage.size <= shortSentencesMax ? 1 : uses >= 2 ? 0.5 : isPlain || isListed ? -0.5 : 0;
   return (
     recurrence +
     (titles.has(key) ? 1 : 0) +

@@ -182,7 +182,7 @@ function definitionAt({ term, start, emphasis }: Span, sentence: string): Define
     form,
     emphasis,
     alias,
-    meaning: isInstance ? null : (meaning?.replace(/[.:]$/, "") ?? null),
+    meaning: isInstance ? null : (meaning?.replace(/[.:!]$|(?<=\p{L}{2})\.\p{L}$/u, "") ?? null),
   };
 }
 

@@ -9,10 +9,18 @@ export { fitTogether, leadingItems } from "./bank/total-size.ts";
 export { type ItemUse, itemUses, type UseState } from "./bank/uses.ts";
 export { itemsChanged } from "./events.ts";
 export { escapeMarkdown } from "./formats/markup/markdown.ts";
+export { termReviews } from "./generation/term-reviews.ts";
 export { contentOf as contentOfQuestion } from "./generation/writing/content-of.ts";
+export type { CourseTerm } from "./generation/writing/facts.ts";
 export { questionsFromText } from "./generation/writing/from-text.ts";
 export { visibleText } from "./generation/writing/model-text.ts";
 export { gapMark, optionsOf } from "./generation/writing/question.ts";
+export {
+  type TermQuestion,
+  termAsker,
+  type Wording,
+  withOptions,
+} from "./generation/writing/term-questions.ts";
 export { ItemResponse, ItemScore, ItemSolution, ShownItem } from "./item/answering.ts";
 export { ItemContent, type ItemContentInput, ItemType, isGradedByHand } from "./item/content.ts";
 export { fitsCorrectedKey, withCorrectedKey } from "./item/corrected-key.ts";

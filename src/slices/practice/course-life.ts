@@ -1,7 +1,8 @@
-/** A copy of a course keeps its rules, and makes its own extracts. What students did is never copied. */
+/** A copy of a course keeps its rules and reviewed terms, and makes its own extracts. What students did is never copied. */
 import { type Kysely, sql } from "kysely";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { dropSource } from "./extracts/read-materials.ts";
+import { decisionsIn, hasGuideTables, storeDecision } from "./guide/decisions.ts";
 import type { PracticeTables } from "./tables.ts";
 
 const rowsAtOnce = 200;
@@ -14,6 +15,8 @@ const keys = {
   practice_suggestions: ["person_id", "day", "step_id"],
   practice_rules: ["subject_id"],
 } as const;
+
+const guideKeys = { practice_terms: ["id"], practice_reports: ["subject_id", "person_id"] } as const;
 
 const rules = coursePartFor<PracticeTables>()({
   choice: "practice",
@@ -39,10 +42,29 @@ const rules = coursePartFor<PracticeTables>()({
   },
 });
 
+const terms = coursePartFor<PracticeTables>()({
+  choice: "practice",
+  rowsEach: 1,
+  read: ({ db, courseId }) => decisionsIn(db, courseId),
+  idOf: () => null,
+  async write({ tx, courseId, newIdIfCopied }, rows) {
+    for (const row of rows) {
+      const materialId = newIdIfCopied(row.material_id);
+      if (materialId !== null)
+        await storeDecision(tx, {
+          ...row,
+          course_id: courseId,
+          material_id: materialId,
+          skill_id: newIdIfCopied(row.skill_id) ?? "",
+        });
+    }
+  },
+});
+
 export const practiceLife = courseLifeFor<PracticeTables>()({
-  parts: [rules],
+  parts: [rules, terms],
   async purge({ tx }, courseId) {
-    for (const [table, key] of Object.entries(keys))
+    for (const [table, key] of Object.entries({ ...keys, ...((await hasGuideTables(tx)) && guideKeys) }))
       if (await dropSome(tx, courseId, table, key)) return true;
     const source = await tx
       .selectFrom("practice_sources")

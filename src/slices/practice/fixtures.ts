@@ -20,12 +20,23 @@ export async function buildCard(
     const revision = materials.find((each) => each.materialId === materialId)?.revision ?? 1;
     await db
       .insertInto("practice_sources")
-      .values({ ...key, revision, reading_minutes: 1 })
+      .values({ ...key, revision, reading_minutes: 1, edition: "" })
       .onConflict((conflict) => conflict.doNothing())
       .execute();
     await db
       .insertInto("practice_extracts")
-      .values({ ...key, ...text, id, kind: "card", position, heading: "", place: "" })
+      .values({
+        ...key,
+        ...text,
+        id,
+        term_id: id,
+        status: "automatic",
+        skill_id: "",
+        kind: "card",
+        position,
+        heading: "",
+        place: "",
+      })
       .execute();
   });
   return id;

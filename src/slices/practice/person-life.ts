@@ -1,5 +1,6 @@
 /** Rounds, flashcards, suggestions and the profile belong to the person. Where both accounts have one, the kept account's stays. */
 import { personLifeFor } from "#kernel/declare/person-life.ts";
+import { studyGuide } from "./migrations/0002-study-guide.ts";
 import type { PracticeTables } from "./tables.ts";
 
 const theirs = ["person_id"] as const;
@@ -9,6 +10,13 @@ export const practicePerson = personLifeFor<PracticeTables>()({
     practice_rules: "nobody",
     practice_sources: "nobody",
     practice_extracts: "nobody",
+    practice_terms: "nobody",
+    practice_reports: {
+      key: ["course_id", "subject_id", "person_id"],
+      theirs,
+      shown: "Reported flashcards and questions",
+      addedBy: studyGuide.name,
+    },
     practice_rounds: { key: ["course_id", "id"], theirs, shown: "Practice rounds" },
     practice_answers: {
       key: ["course_id", "round_id", "position"],

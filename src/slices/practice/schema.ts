@@ -9,8 +9,13 @@ import { questionReasons } from "./rounds/plan-round.ts";
 export const roundsPerDayMax = 200;
 /** Of the bank's questions, practice considers this many: the newest. */
 export const bankQuestionsMax = 1_000;
+/** In one course. Every round reads their list. */
+export const termsMax = 1_500;
 export const interestsMax = 8;
 
+export const isAutomaticField = z
+  .boolean()
+  .describe("Whether it was made from the materials, and no instructor has reviewed it.");
 export const roundIdField = idField("the round");
 export const positionField = z.int().min(0).max(100).describe("Of the question in the round, from 0.");
 
@@ -44,11 +49,19 @@ export const RoundQuestion = z
     position: z.int(),
     skillTitle: z.string().describe("Empty if it belongs to no skill."),
     reason: z.enum(questionReasons).meta({ id: "PracticeReason", description: "Why it's asked." }),
+    isAutomatic: isAutomaticField,
     item: ShownItem,
     images: z.array(ItemImage),
     result: AnswerResult.nullable().describe("Null until it's answered."),
   })
   .meta({ id: "PracticeQuestion" });
+
+export const TermStatus = z.enum(["suggested", "automatic", "approved"]).meta({
+  id: "KeyTermStatus",
+  description:
+    "Only instructors see `suggested` terms. `automatic` ones are certain enough to be shown without review.",
+});
+export type TermStatus = z.output<typeof TermStatus>;
 
 export const CardRating = z.enum(["again", "hard", "good", "easy"]).meta({
   id: "FlashcardRating",

@@ -8,7 +8,15 @@ import { onSkillsDerived, readMaterials } from "./extracts/read-materials.ts";
 import { getCards } from "./flashcards/get-cards.ts";
 import { reviewCard } from "./flashcards/review-card.ts";
 import { getOverview } from "./get-overview.ts";
+import { approveTerms } from "./guide/approve-terms.ts";
+import { reviewedTerms } from "./guide/decisions.ts";
+import { dismissReports } from "./guide/dismiss-reports.ts";
+import { getGuide } from "./guide/get-guide.ts";
+import { getGuideReview } from "./guide/get-guide-review.ts";
+import { reportProblem } from "./guide/report-problem.ts";
+import { saveTerm } from "./guide/save-term.ts";
 import { practice } from "./migrations/0001-practice.ts";
+import { studyGuide } from "./migrations/0002-study-guide.ts";
 import { listMistakes } from "./mistakes/list-mistakes.ts";
 import { listMostMissed } from "./mistakes/list-most-missed.ts";
 import { getNextStep } from "./path/get-next-step.ts";
@@ -27,7 +35,7 @@ import { practiceTables } from "./tables.ts";
 export const practiceSlice = {
   name: "practice",
   grpcService: "PracticeService",
-  summary: "Practice rounds, flashcards and the personal path.",
+  summary: "The study guide, practice rounds, flashcards and the personal path.",
   operations: [
     getOverview,
     startRound,
@@ -44,8 +52,14 @@ export const practiceSlice = {
     recordSuggestion,
     listSubjects,
     setRule,
+    getGuide,
+    getGuideReview,
+    saveTerm,
+    approveTerms,
+    reportProblem,
+    dismissReports,
   ],
-  migrations: [practice],
+  migrations: [practice, studyGuide],
   tables: practiceTables,
   course: practiceLife,
   person: practicePerson,
@@ -54,6 +68,7 @@ export const practiceSlice = {
   contributes: [
     practiceEvidence,
     lastPracticed,
+    reviewedTerms,
     roundsForTutor,
     copyChoice({ name: "practice", isDefault: true }),
   ],

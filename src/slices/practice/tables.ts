@@ -4,7 +4,7 @@ import { operationFor } from "#kernel/declare/operation.ts";
 import type { TableFacts } from "#kernel/declare/slice.ts";
 import type { StepOutcome, StepReason } from "./path/next-steps.ts";
 import type { QuestionReason } from "./rounds/plan-round.ts";
-import type { Goal, RoundKind, Rule, RuleKind } from "./schema.ts";
+import type { Goal, RoundKind, Rule, RuleKind, TermStatus } from "./schema.ts";
 
 /** What an instructor has pinned, allowed or excluded. */
 export interface PracticeRulesTable {
@@ -21,6 +21,8 @@ export interface PracticeSourcesTable {
   /** Extracts are only shown while the material is at this revision. */
   revision: number;
   reading_minutes: number;
+  /** A hash of all that its extracts depend on: the course's materials, and what instructors have decided. */
+  edition: string;
 }
 
 /** A question or flashcard that was made from a material. */
@@ -30,16 +32,39 @@ export interface PracticeExtractsTable {
   /** A hash of what it asks. So its history and rules outlive a new revision, and a copy of the course. */
   id: string;
   kind: "question" | "card";
+  /** The id of the card of its key term. Empty in rows from before the study guide, which are never shown. */
+  term_id: string;
+  status: TermStatus;
+  /** The topic that an instructor added it to. If empty, `heading` decides. */
+  skill_id: string;
   /** In the material, from 0. */
   position: number;
   /** The term of a card, or the start of a question. */
   prompt: string;
-  /** The meaning of the term in Markdown, or `ItemContent` as JSON. */
+  /** The meaning of the term in Markdown, or a `TermQuestion` as JSON, whose rivals are ids of cards. */
   content: string;
   /** The sentence that it was made from, and where that is. */
   quote: string;
   heading: string;
   place: string;
+}
+
+/** A key term as an instructor has approved or written it. It outlives the extracts. */
+export interface PracticeTermsTable
+  extends Pick<PracticeExtractsTable, "course_id" | "id" | "material_id" | "heading" | "skill_id"> {
+  /** An approval only holds while the material has this definition. A written one replaces the material's. */
+  decision: "approved" | "written";
+  term: string;
+  definition: string;
+}
+
+/** A student has said that something is wrong with a card or question. */
+export interface PracticeReportsTable {
+  course_id: string;
+  /** Of an extract or an item. */
+  subject_id: string;
+  /** So that each person counts once. Instructors never see it. */
+  person_id: string;
 }
 
 export interface PracticeRoundsTable {
@@ -112,6 +137,8 @@ export interface PracticeTables {
   practice_rules: PracticeRulesTable;
   practice_sources: PracticeSourcesTable;
   practice_extracts: PracticeExtractsTable;
+  practice_terms: PracticeTermsTable;
+  practice_reports: PracticeReportsTable;
   practice_rounds: PracticeRoundsTable;
   practice_answers: PracticeAnswersTable;
   practice_cards: PracticeCardsTable;
@@ -124,6 +151,8 @@ export const practiceTables: Readonly<Record<keyof PracticeTables, TableFacts>> 
   practice_rules: { personal: [] },
   practice_sources: { personal: [] },
   practice_extracts: { personal: [] },
+  practice_terms: { personal: [] },
+  practice_reports: { personal: ["person_id"] },
   practice_rounds: { personal: ["person_id"], distributedBy: "course_id" },
   practice_answers: { personal: ["person_id", "response", "credit"], distributedBy: "course_id" },
   practice_cards: { personal: ["person_id", "reviews"], distributedBy: "course_id" },

@@ -2,11 +2,12 @@
 
 export { masteryUpdated, skillsDerived } from "./events.ts";
 export { questionsBySkill, skillByQuestion } from "./map/matches.ts";
+export { loadTopicFinder, objectivesBySkill, skillOfPassage } from "./map/sections.ts";
 export {
   courseSkills,
+  moduleTitles,
   type Skill,
   type SkillSource,
-  skillOfPassage,
   skillsByMaterial,
   skillsOfStudent,
 } from "./map/skills.ts";

@@ -28,6 +28,8 @@ const skills = part({
           id: newIdOf(row.id),
           course_id: courseId,
           origin: relinked(row.origin),
+          ...(row.merged_into && { merged_into: newIdIfCopied(row.merged_into) }),
+          ...(row.outline && { outline: relinked(row.outline) }),
           module_id: moduleId,
           sources: JSON.stringify(sources),
           prerequisites: JSON.stringify(prerequisitesOf(row).flatMap((id) => newIdIfCopied(id) ?? [])),

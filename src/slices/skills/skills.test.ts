@@ -130,7 +130,7 @@ eachCourse("skills", [...used, skillsSlice], (built) => {
     const stray = await buildItem(built(), { type: "essay", text: "Describe your weekend." });
     await settle();
     const skills = await map();
-    assert.deepEqual(titles(skills), ["Tides", "Eclipses", "Secret visitors", "Galaxies"]);
+    assert.deepEqual(titles(skills), ["Tides", "Eclipses", "Comets", "Galaxies"]);
     assert.deepEqual(named(skills, "Eclipses").prerequisiteIds, [named(skills, "Tides").skillId]);
     const { value: matches } = await built().test.kernel.store.read((db) =>
       skillByQuestion(db, inCourse().courseId),
@@ -285,7 +285,7 @@ eachCourse("skills", [...used, skillsSlice], (built) => {
       ["Tides", ["Shadows"]],
       ["Shadows", []],
     ];
-    assert.deepEqual(titles(await map()), ["Tides", "Shadows", "Comets", "Secret visitors"]);
+    assert.deepEqual(titles(await map()), ["Tides", "Shadows", "Comets"]);
     assert.deepEqual(shape(await map()), expected);
     const copy = await call("courses.copyCourse", {
       ...inCourse(),

@@ -8,13 +8,16 @@ import { deriveSkills } from "./deriving/derive-skills.ts";
 import { createSkill } from "./map/create-skill.ts";
 import { getSkillMap } from "./map/get-skill-map.ts";
 import { listSkillTasks } from "./map/list-skill-tasks.ts";
+import { mergeSkill } from "./map/merge-skill.ts";
 import { setSkillRemoved } from "./map/set-skill-removed.ts";
 import { setTaskSkill } from "./map/set-task-skill.ts";
+import { splitSkill } from "./map/split-skill.ts";
 import { updateSkill } from "./map/update-skill.ts";
 import { explainMastery } from "./mastery/explain-mastery.ts";
 import { getMastery } from "./mastery/get-mastery.ts";
 import { recomputeClass } from "./mastery/recompute.ts";
 import { skills } from "./migrations/0001-skills.ts";
+import { topics } from "./migrations/0002-topics.ts";
 import { tracingModel } from "./model/tracing-model.ts";
 import { skillsPerson } from "./person-life.ts";
 import { getPersonalization } from "./personalization/get-personalization.ts";
@@ -33,6 +36,8 @@ export const skillsSlice = {
     createSkill,
     updateSkill,
     setSkillRemoved,
+    mergeSkill,
+    splitSkill,
     listSkillTasks,
     setTaskSkill,
     getMastery,
@@ -40,7 +45,7 @@ export const skillsSlice = {
     getPersonalization,
     setPersonalization,
   ],
-  migrations: [skills],
+  migrations: [skills, topics],
   tables: skillsTables,
   course: skillsLife,
   person: skillsPerson,

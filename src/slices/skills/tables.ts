@@ -1,4 +1,5 @@
 /** The tables of the skills slice. Evidence isn't among them: it stays with the slices that own it. */
+import type { Generated } from "kysely";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import type { TableFacts } from "#kernel/declare/slice.ts";
@@ -24,6 +25,10 @@ export interface SkillsTable extends Versioned {
   edited: string;
   /** The row stays, so that the skill isn't derived again. */
   removed_at: number | null;
+  /** For a removed skill, the one that has taken over its sections and answers. Missing during an upgrade. */
+  merged_into?: string | null | undefined;
+  /** JSON: a `SkillOutline`. Null if an instructor added the skill. Missing during an upgrade. */
+  outline?: string | null | undefined;
 }
 
 /** The skill that a question or a criterion of a rubric tests. */
@@ -44,6 +49,8 @@ export interface SkillCoursesTable {
   course_id: string;
   /** JSON: the class's `AnswerCounts` at the last recomputation, by the skill's id. */
   counts: string;
+  /** The `guideVersion` that its skills were derived with. */
+  guide_version: Generated<number>;
 }
 
 /** A stored result of the fold, for pages about the whole class. A student's own pages never read it. */

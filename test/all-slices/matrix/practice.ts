@@ -21,12 +21,25 @@ export async function practiceInputs(
   const changes = {
     answerQuestion: { courseId, roundId, position: 0, response: { text: "3" } },
     reviewCard: { courseId, cardId: await buildCard(kernel, courseId, materialId), rating: "good" },
+    reportProblem: { courseId, roundId, position: 0 },
     setProfile: { goal: "master", interests: ["Biology"], minutesPerWeek: 30 },
     recordSuggestion: { courseId, stepId: "practice", reason: "new", outcome: "started" },
   };
   for (const [name, input] of Object.entries(changes)) await make(student, `practice.${name}`, input);
+  const saveTerm = {
+    courseId,
+    termId: changes.reviewCard.cardId,
+    term: "Cell",
+    definition: "The unit of life.",
+  };
+  await make(instructor, "practice.saveTerm", saveTerm);
   return {
     ...changes,
+    saveTerm,
+    approveTerms: { courseId, termIds: [saveTerm.termId] },
+    dismissReports: { courseId, subjectId: itemId },
+    getGuide: { courseId },
+    getGuideReview: { courseId },
     setRule,
     getOverview: { courseId },
     startRound: { courseId },

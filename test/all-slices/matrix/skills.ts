@@ -23,6 +23,8 @@ export async function skillInputs(
     getSkillMap: { courseId },
     updateSkill: { skillId, version: 1, title: "The cell", prerequisiteIds: [], materialIds: [] },
     setSkillRemoved: { skillId, isRemoved: true },
+    mergeSkill: { skillId, intoId: "any" },
+    splitSkill: { skillId, sectionId: "any" },
     listSkillTasks: { courseId },
     setTaskSkill: { courseId, taskId: "any", skillId },
     getMastery: { courseId, studentId: student.id },

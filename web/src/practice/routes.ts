@@ -6,6 +6,13 @@ import type { StartAddress } from "../shared/practice/round-link.tsx";
 export const practiceRoutes = [
   createRoute({
     getParentRoute: () => course,
+    path: "guide",
+    validateSearch: ({ module }: Readonly<Record<string, unknown>>): { module?: string } =>
+      typeof module === "string" ? { module } : {},
+    component: lazyRouteComponent(() => import("./guide/page.tsx"), "GuidePage"),
+  }),
+  createRoute({
+    getParentRoute: () => course,
     path: "practice",
     component: lazyRouteComponent(() => import("./get-overview.tsx"), "PracticePage"),
   }),

@@ -6,6 +6,7 @@ export const feature: Feature = {
     recommendations: {
       path: "/recommended",
       place: "study",
+      under: "practice",
       order: 40,
       shownTo: "students",
       needs: ["materials", "quizzes"],

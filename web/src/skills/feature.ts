@@ -6,6 +6,7 @@ export const feature: Feature = {
     skills: {
       path: "/skills",
       place: "study",
+      under: "guide",
       order: 40,
       shownTo: "participants",
       needs: ["materials", "quizzes"],

@@ -1,7 +1,6 @@
-/** What "Test this model" tries for questions: whether a model writes some that pass our checks, and can tell right from wrong. */
-import { seededRandom } from "#base/random.ts";
+/** What "Test this model" tries for questions: whether a model writes some that pass our checks. */
 import { modelTrial } from "#slices/models/api.ts";
-import { askAbout, hasOneKey } from "./writing/by-model.ts";
+import { askAbout } from "./writing/by-model.ts";
 import type { Flaw } from "./writing/checks.ts";
 
 const problems: Readonly<Record<Flaw, string>> = {
@@ -16,7 +15,7 @@ const problems: Readonly<Record<Flaw, string>> = {
 export const questionsTrial = modelTrial({
   ability: "questions",
   title: "Write quiz questions",
-  version: 2,
+  version: 3,
   needs: ["explain"],
   cases: [
     "When the price of a good rises, people buy less of it, because they switch to cheaper alternatives.",
@@ -33,7 +32,6 @@ export const questionsTrial = modelTrial({
       { passage, text, quotes: [text], givesReason: text.includes(", so ") },
       { signal, temperature: 0 },
     );
-    if (typeof question === "string") return problems[question];
-    return (await hasOneKey(chat, question, { random: seededRandom(1), signal })) ? null : problems.disputed;
+    return typeof question === "string" ? problems[question] : null;
   },
 });

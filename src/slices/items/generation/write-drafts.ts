@@ -14,6 +14,7 @@ import { type ItemsTables, job } from "../tables.ts";
 import { countDrafts, draftsOf, findGeneration, updateGeneration } from "./generations.ts";
 import type { DraftSource } from "./schema.ts";
 import type { ItemDraftsTable, ItemGenerationsTable } from "./tables.ts";
+import { termReviews } from "./term-reviews.ts";
 import { questionsTrial } from "./trial.ts";
 import type { Flaw } from "./writing/checks.ts";
 import { contentOf } from "./writing/content-of.ts";
@@ -55,12 +56,14 @@ export const writeDrafts: Job & JobType<Order> = job<Order, { wanted: number | n
     const writing = {
       passages: await focusOn(all, row.topic),
       asked: await read((db) => askedBefore(db, row)),
+      review: await read(async (db) => (await termReviews.ready(db, run.services.slices))[0]?.(db, courseId)),
       embedder: run.services.embedder,
       random: systemRandom,
       signal,
     };
     for await (const outcome of writeQuestions(writing, {
       chat: models?.chat ?? null,
+      isStrong: models?.can("teach") ?? false,
       count: wanted - done,
     })) {
       if (outcome.kind === "question") {

@@ -1,14 +1,21 @@
 /** Reads the questions and flashcards that were made from materials. */
 import type { Kysely } from "kysely";
+import { present } from "#base/assert.ts";
 import { placeAddress } from "#base/place-address.ts";
 import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { materialSubject, type OutlinedMaterial } from "#slices/materials/api.ts";
+import { loadTopicFinder } from "#slices/skills/api.ts";
+import { hasGuideTables } from "../guide/decisions.ts";
 import type { Passage } from "../schema.ts";
 import type { PracticeExtractsTable, PracticeTables } from "../tables.ts";
 
 /** An extract without its content and quote, which lists don't need. */
-export interface Extract extends Pick<PracticeExtractsTable, "id" | "kind" | "prompt" | "heading" | "place"> {
+export interface Extract
+  extends Pick<PracticeExtractsTable, "id" | "kind" | "prompt" | "heading" | "place" | "status"> {
+  readonly termId: string;
+  /** Of its topic, or empty. */
+  readonly skillId: string;
   readonly materialId: string;
   readonly materialTitle: string;
 }
@@ -21,27 +28,45 @@ interface ExtractQuery {
   readonly ids?: readonly string[] | undefined;
 }
 
-/** The extracts of these materials in reading order, each once. A replaced text gives none until it's read again. */
+/**
+ * The extracts of these materials in reading order, one for each term, suggestions included. A removed topic gives none,
+ * nor does a replaced text until it's read again.
+ */
 export async function currentExtracts(
   db: Kysely<PracticeTables>,
   { courseId, materials, kind, ids }: ExtractQuery,
 ): Promise<Extract[]> {
-  if (materials.length === 0 || ids?.length === 0) return [];
+  if (materials.length === 0 || ids?.length === 0 || !(await hasGuideTables(db))) return [];
   const sources = await sourcesIn(db, courseId);
   const rows = await db
     .selectFrom("practice_extracts")
-    .select(["id", "kind", "prompt", "material_id as materialId", "heading", "place"])
+    .select([
+      "id",
+      "kind",
+      "prompt",
+      "material_id as materialId",
+      "heading",
+      "place",
+      "status",
+      "term_id as termId",
+      "skill_id as skillId",
+    ])
     .where("course_id", "=", courseId)
     .where("kind", "=", kind)
+    .where("term_id", "!=", "")
     .$if(ids !== undefined, (query) => query.where("id", "in", ids ?? []))
     .orderBy("position")
     .execute();
   const byMaterial = Map.groupBy(rows, ({ materialId }) => materialId);
+  const topicOf = await loadTopicFinder(db, courseId);
   const extracts = new Map<string, Extract>();
   for (const { materialId, revision, title } of materials)
     if (sources.get(materialId)?.revision === revision)
-      for (const row of byMaterial.get(materialId) ?? [])
-        if (!extracts.has(row.id)) extracts.set(row.id, { ...row, materialTitle: title });
+      for (const row of byMaterial.get(materialId) ?? []) {
+        const skillId = topicOf(row);
+        if (skillId !== null && !extracts.has(row.termId))
+          extracts.set(row.termId, { ...row, skillId, materialTitle: title });
+      }
   return [...extracts.values()];
 }
 
@@ -55,19 +80,45 @@ export const sourcesIn = oncePerSnapshot(async (database, courseId: string) => {
   return new Map(rows.map((row) => [row.material_id, row]));
 });
 
-/** The content of an extract that was just listed, and the passage that it comes from. */
+export interface OpenExtract extends Extract {
+  readonly content: string;
+  readonly passage: Passage;
+}
+
+/** Adds the content to extracts that were just listed, and the passage that each comes from. */
+export async function openExtracts(
+  db: Kysely<PracticeTables>,
+  courseId: string,
+  extracts: readonly Extract[],
+): Promise<OpenExtract[]> {
+  if (extracts.length === 0) return [];
+  const rows = await db
+    .selectFrom("practice_extracts")
+    .select(["id", "material_id", "content", "quote"])
+    .where("course_id", "=", courseId)
+    .where(
+      "id",
+      "in",
+      extracts.map(({ id }) => id),
+    )
+    .execute();
+  const byKey = new Map(rows.map((row) => [row.material_id + row.id, row]));
+  return extracts.map((extract) => {
+    const { content, quote } = present(byKey.get(extract.materialId + extract.id), "it was just listed");
+    const path = placeAddress(
+      materialSubject.path({ courseId, id: extract.materialId }),
+      extract.place,
+      quote,
+    );
+    return { ...extract, content, passage: { title: extract.materialTitle, quote, path } };
+  });
+}
+
+/** The same for one. */
 export async function openExtract(
   db: Kysely<PracticeTables>,
   courseId: string,
-  { id, materialId, materialTitle, place }: Extract,
-): Promise<{ readonly content: string; readonly passage: Passage }> {
-  const { content, quote } = await db
-    .selectFrom("practice_extracts")
-    .select(["content", "quote"])
-    .where("course_id", "=", courseId)
-    .where("id", "=", id)
-    .where("material_id", "=", materialId)
-    .executeTakeFirstOrThrow();
-  const path = placeAddress(materialSubject.path({ courseId, id: materialId }), place, quote);
-  return { content, passage: { title: materialTitle, quote, path } };
+  extract: Extract,
+): Promise<OpenExtract> {
+  return present((await openExtracts(db, courseId, [extract]))[0], "one was asked for");
 }

@@ -1,72 +1,117 @@
-/** Makes questions and flashcards from the passages of one material, in its own words and without a chat model. */
+/** Makes a flashcard and a question from each key term, in the words of the course and without a chat model. */
 import { hash } from "node:crypto";
 import { setImmediate } from "node:timers/promises";
 import { plainInlineText } from "#base/plain-text.ts";
 import { seededRandom } from "#base/random.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
-import { definedTermsIn } from "#engines/prose/defined-terms.ts";
-import { spread } from "#engines/prose/focus.ts";
-import { capitalized, statementsOf } from "#engines/prose/statements.ts";
-import { contentOfQuestion, excerptOf, gapMark, questionsFromText } from "#slices/items/api.ts";
+import { hasKey, termKey } from "#engines/guide/usage.ts";
+import { capitalized } from "#engines/prose/statements.ts";
+import { type CourseTerm, contentOfQuestion, excerptOf, termAsker, withOptions } from "#slices/items/api.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
-import type { PracticeExtractsTable } from "../tables.ts";
+import { type TermStatus, termsMax } from "../schema.ts";
+import type { PracticeExtractsTable, PracticeTermsTable } from "../tables.ts";
 
-export type NewExtract = Omit<PracticeExtractsTable, "course_id" | "material_id" | "position">;
+export type NewExtract = Omit<PracticeExtractsTable, "course_id" | "position">;
 
-const sentenceLengthMax = 400;
-/** As long as a gap in an excerpt, so that a question is recognized when it's copied into the bank. */
-const blank = "\\_\\_\\_";
+interface DecidedTerm extends CourseTerm {
+  readonly id: string;
+  readonly status: TermStatus;
+  readonly skillId: string;
+}
 
 const idOf = (kind: NewExtract["kind"], text: string) =>
   hash("sha256", `${kind}:${text.toLowerCase()}`).slice(0, 32);
 
-/** A card for each term that the author marked or named, with the first sentence that explains it. */
-export async function makeCards(
-  passages: readonly IndexedPassage[],
-  countMax: number,
+/** The id of a term's card. */
+export const termIdOf = (term: string): string => idOf("card", plainInlineText(term));
+
+/** The same terms and decisions always give the same extracts. A suggested term has no question, and is no wrong option. */
+export async function makeExtracts(
+  found: readonly CourseTerm[],
+  decisions: readonly PracticeTermsTable[],
+  tools: {
+    readonly passages: readonly IndexedPassage[];
+    readonly embedder: Embedder;
+    readonly signal: AbortSignal;
+  },
 ): Promise<NewExtract[]> {
-  const cards = new Map<string, NewExtract>();
-  for (const passage of passages) {
+  const best = new Set(found.toSorted((one, other) => other.score - one.score).slice(0, termsMax));
+  const terms = withDecisions(
+    found.filter((term) => best.has(term)),
+    decisions,
+  );
+  const known = new Set(terms.map(({ id }) => id));
+  terms.push(
+    ...decisions.filter(({ id, decision }) => decision === "written" && !known.has(id)).map(ownTerm),
+  );
+  const ids = new Map(terms.map(({ term, id }) => [term, id]));
+  const ask = await termAsker(
+    terms.filter(({ isCertain }) => isCertain),
+    tools,
+  );
+  const extracts: NewExtract[] = [];
+  for (const term of terms) {
     await setImmediate();
-    const { heading, place } = passage;
-    for (const { markdown, quote, standsAlone } of statementsOf(passage)) {
-      if (!standsAlone || markdown.length > sentenceLengthMax) continue;
-      for (const { term, meaning } of definedTermsIn(markdown).filter(({ isMarked }) => isMarked)) {
-        const prompt = plainInlineText(capitalized(term));
-        const id = idOf("card", prompt);
-        const content = meaning === null ? markdown : `${capitalized(meaning)}.`;
-        if (!cards.has(id)) cards.set(id, { id, kind: "card", prompt, content, quote, heading, place });
-      }
-    }
+    tools.signal.throwIfAborted();
+    const { id, status, quote, heading, passage } = term;
+    const shared = {
+      material_id: passage.sourceId,
+      term_id: id,
+      skill_id: term.skillId,
+      status,
+      quote,
+      heading,
+      place: passage.place,
+    };
+    extracts.push({
+      ...shared,
+      id,
+      kind: "card",
+      prompt: plainInlineText(capitalized(term.term)),
+      content: term.definition,
+    });
+    const question = await ask(term);
+    const wording = question && withOptions(question);
+    if (question === null || wording === null) continue;
+    const rivals = question.rivals.map((rival) => ({ ...rival, term: ids.get(rival.term) }));
+    extracts.push({
+      ...shared,
+      id: idOf("question", `${question.text}\n${question.key}`),
+      kind: "question",
+      prompt: excerptOf(contentOfQuestion({ ...wording, explanation: "" }, seededRandom(1))),
+      content: JSON.stringify({ ...question, rivals }),
+    });
   }
-  return spread([...cards.values()], countMax);
+  return extracts;
 }
 
-/** The best questions that the text gives. The same text always gives the same ones. */
-export async function makeQuestions(
-  passages: readonly IndexedPassage[],
-  countMax: number,
-  tools: { readonly embedder: Embedder; readonly signal: AbortSignal },
-): Promise<NewExtract[]> {
-  const random = seededRandom(1);
-  const questions = new Map<string, NewExtract>();
-  for await (const question of questionsFromText({ ...tools, passages, asked: [], random })) {
-    const { text, key, quote, distractors, passage } = question;
-    // On a phone, options are easier to tap than a menu in the middle of a sentence.
-    const asked =
-      distractors.length === 0 ? question : { ...question, isGap: false, text: text.replace(gapMark, blank) };
-    const id = idOf("question", `${text}\n${key}`);
-    questions.set(id, {
-      id,
-      kind: "question",
-      prompt: excerptOf(contentOfQuestion(question, random)),
-      // The explanation is the sentence itself, which the student gets as the passage.
-      content: JSON.stringify(contentOfQuestion({ ...asked, explanation: "" }, random)),
-      quote,
-      heading: passage.heading,
-      place: passage.place,
-    });
-    if (questions.size >= countMax) break;
-  }
-  return [...questions.values()];
+/** The terms of the materials, as instructors have approved or reworded them. */
+export function withDecisions(
+  found: readonly CourseTerm[],
+  decisions: readonly PracticeTermsTable[],
+): DecidedTerm[] {
+  const byId = new Map(decisions.map((row) => [row.id, row]));
+  // Another file or version may have the term in the plural.
+  const ids = new Map(decisions.map(({ id, term }) => [termKey(term), id]));
+  return found.map((term) => {
+    const id = ids.get(termKey(term.term)) ?? termIdOf(term.term);
+    ids.set(termKey(term.term), id);
+    const row = byId.get(id);
+    if (row?.decision === "written") return { ...term, ...asWritten(row) };
+    const status =
+      row?.definition === term.definition ? "approved" : term.isCertain ? "automatic" : "suggested";
+    return { ...term, id, status, isCertain: status !== "suggested", skillId: "" };
+  });
+}
+
+function asWritten({ id, term, definition, skill_id: skillId }: PracticeTermsTable) {
+  const meaning = hasKey(termKey(definition), termKey(term)) ? null : definition.replace(/\.$/, "");
+  return { id, term, definition, meaning, skillId, status: "approved", isCertain: true } as const;
+}
+
+/** One that an instructor has added, or whose sentence is no longer in the material. */
+function ownTerm(row: PracticeTermsTable): DecidedTerm {
+  const { material_id: sourceId, heading } = row;
+  const passage = { sourceId, heading, title: "", place: "", text: "", markdown: "" };
+  return { ...asWritten(row), passage, heading, alias: null, quote: "", score: 0 };
 }

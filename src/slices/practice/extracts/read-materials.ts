@@ -1,19 +1,27 @@
 /** Keeps the extracts of a course in step with its materials. */
+import { isDeepStrictEqual } from "node:util";
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { batchesOf } from "#base/batches.ts";
+import { keyTermsOf } from "#engines/guide/key-terms.ts";
+import { guideVersion } from "#engines/guide/topics.ts";
+import type { Database } from "#engines/store/port.ts";
+import { editionOf } from "#kernel/declare/indexed-source.ts";
+import type { JobRun } from "#kernel/declare/job.ts";
 import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
+import { updateWaitingJob } from "#kernel/jobs/job-queue.ts";
 import { listMaterialOutline, materialSubject } from "#slices/materials/api.ts";
-import { passagesOfSources } from "#slices/search/api.ts";
+import { type IndexedPassage, passagesOfSources, StillReading } from "#slices/search/api.ts";
 import { skillsDerived } from "#slices/skills/api.ts";
-import { job, type PracticeTables } from "../tables.ts";
+import { decisionsIn, hasGuideTables } from "../guide/decisions.ts";
+import { job, type PracticeSourcesTable, type PracticeTables } from "../tables.ts";
 import { sourcesIn } from "./extracts.ts";
-import { makeCards, makeQuestions } from "./make-extracts.ts";
+import { makeExtracts, type NewExtract } from "./make-extracts.ts";
 
-/** Of each kind. Every round reads the list, so the materials of a large course share a total. */
-const extractsMax = { material: 60, course: 1_500 };
 const wordsPerMinute = 180;
+const rowsPerStep = 200;
 
-/** Reads the materials that are new or have changed. Drafts too, because they can be published automatically. */
+/** Reads all materials if one has changed, because a term counts by its use in the whole course. Drafts too: they can be published automatically. */
 export const readMaterials = job({
   name: "practice.readMaterials",
   title: "Make practice questions and flashcards",
@@ -23,57 +31,156 @@ export const readMaterials = job({
   async run(run) {
     const { input, read, write, signal, services, progress } = run;
     const { courseId } = input;
-    const materials = await read((db) => listMaterialOutline(db, courseId));
+    if (!(await read(hasGuideTables))) throw new StillReading();
+    const { materials, decisions, state } = await read((db) => basisOf(db, courseId));
     const sources = await read((db) => sourcesIn(db, courseId));
-    const kept = new Set(materials.map(({ materialId }) => materialId));
-    for (const materialId of sources.keys())
-      if (!kept.has(materialId)) await write(({ tx }) => dropSource(tx, courseId, materialId));
-    const countMax = Math.min(extractsMax.material, Math.ceil(extractsMax.course / materials.length));
-    for (const [at, { materialId, revision }] of materials.entries()) {
-      if (sources.get(materialId)?.revision === revision) continue;
+    const texts = new Map<string, IndexedPassage[]>();
+    for (const [at, { materialId }] of materials.entries()) {
       progress(at / materials.length, `${at} of ${materials.length} materials`);
-      const passages = await passagesOfSources(run, {
-        courseId,
-        kind: materialSubject.kind,
-        sourceIds: [materialId],
-      });
-      // A recording can still get captions without a new revision.
-      if (passages.length === 0) continue;
-      const extracts = [
-        ...(await makeCards(passages, countMax)),
-        ...(await makeQuestions(passages, countMax, { embedder: services.embedder, signal })),
-      ];
-      const words = passages.reduce((sum, { text }) => sum + text.split(/\s+/).length, 0);
-      const key = { course_id: courseId, material_id: materialId };
-      await write(async ({ tx }) => {
-        // The material can have changed since then, or have been deleted with its course.
-        const current = (await listMaterialOutline(tx, courseId)).find(
-          (each) => each.materialId === materialId,
-        );
-        if (current?.revision !== revision) return;
-        await dropSource(tx, courseId, materialId);
-        const source = { ...key, revision, reading_minutes: Math.ceil(words / wordsPerMinute) };
-        await tx.insertInto("practice_sources").values(source).execute();
-        const rows = extracts.map((extract, position) => ({ ...key, ...extract, position }));
-        if (rows.length > 0) await tx.insertInto("practice_extracts").values(rows).execute();
-      });
+      texts.set(
+        materialId,
+        await passagesOfSources(run, { courseId, kind: materialSubject.kind, sourceIds: [materialId] }),
+      );
+    }
+    for (const materialId of sources.keys())
+      while (!texts.has(materialId) && (await write(({ tx }) => dropSource(tx, courseId, materialId))));
+    const passages = [...texts.values()].flat();
+    // A recording can get captions, and a scan its text, without a new revision.
+    const edition = editionOf(
+      state,
+      guideVersion,
+      passages.reduce((sum, { markdown }) => sum + markdown.length, 0),
+    );
+    if (materials.every(({ materialId }) => sources.get(materialId)?.edition === edition)) return {};
+    const extracts = await makeExtracts(await keyTermsOf(passages), decisions, {
+      passages,
+      embedder: services.embedder,
+      signal,
+    });
+    const byMaterial = Map.groupBy(extracts, (extract) => extract.material_id);
+    for (const { materialId, revision } of materials) {
+      const words = (texts.get(materialId) ?? []).reduce(
+        (sum, { text }) => sum + text.split(/\s+/).length,
+        0,
+      );
+      const source = {
+        course_id: courseId,
+        material_id: materialId,
+        revision,
+        edition,
+        reading_minutes: Math.ceil(words / wordsPerMinute),
+      };
+      if (!(await saveSource(run, source, byMaterial.get(materialId) ?? [], state))) break;
     }
     return {};
   },
 });
 
-/** Deletes what was made from one material. */
+async function basisOf(db: Kysely<PracticeTables>, courseId: string) {
+  const materials = await listMaterialOutline(db, courseId);
+  const decisions = await decisionsIn(db, courseId);
+  const state = editionOf(
+    JSON.stringify([decisions, materials.map(({ materialId, revision }) => [materialId, revision])]),
+  );
+  return { materials, decisions, state };
+}
+
+/**
+ * Writes the extracts that differ, and then the revision that makes them show. Returns false if the course has changed
+ * since `state`. That change starts the job again.
+ */
+async function saveSource(
+  { read, write }: Pick<JobRun<PracticeTables, never>, "read" | "write">,
+  source: PracticeSourcesTable,
+  extracts: readonly NewExtract[],
+  state: string,
+): Promise<boolean> {
+  const { course_id, material_id } = source;
+  const rows = await read((db) =>
+    db
+      .selectFrom("practice_extracts")
+      .selectAll()
+      .where((row) => row.and({ course_id, material_id }))
+      .execute(),
+  );
+  const stored = new Map(rows.map((row) => [row.id, { ...row }]));
+  const wanted = new Map(
+    extracts.map((extract, position) => [extract.id, { ...extract, course_id, position }]),
+  );
+  const changed = [...new Set([...stored.keys(), ...wanted.keys()])].filter(
+    (id) => !isDeepStrictEqual(stored.get(id), wanted.get(id)),
+  );
+  const steps = changed.length === 0 ? [[]] : [...batchesOf(changed, rowsPerStep)];
+  for (const ids of steps) {
+    const isCurrent = await write(async ({ tx }) => {
+      if ((await basisOf(tx, course_id)).state !== state) return false;
+      const added = ids.flatMap((id) => wanted.get(id) ?? []);
+      if (ids.length > 0)
+        await tx
+          .deleteFrom("practice_extracts")
+          .where((row) => row.and({ course_id, material_id }))
+          .where("id", "in", ids)
+          .execute();
+      if (added.length > 0) await tx.insertInto("practice_extracts").values(added).execute();
+      await storeSource(tx, source, ids === steps.at(-1));
+      return true;
+    });
+    if (!isCurrent) return false;
+  }
+  return true;
+}
+
+/** Until it's complete, the row only makes sure that its extracts are deleted with the course. */
+async function storeSource(tx: Kysely<PracticeTables>, source: PracticeSourcesTable, isComplete: boolean) {
+  const { revision, edition, reading_minutes } = source;
+  await tx
+    .insertInto("practice_sources")
+    .values(isComplete ? source : { ...source, edition: "" })
+    .onConflict((conflict) =>
+      conflict
+        .columns(["course_id", "material_id"])
+        .doUpdateSet(isComplete ? { revision, edition, reading_minutes } : { edition: "" }),
+    )
+    .execute();
+}
+
+/** Deletes some of what was made from one material. Returns whether there is more. */
 export async function dropSource(
   tx: Kysely<PracticeTables>,
   courseId: string,
   materialId: string,
+): Promise<boolean> {
+  const key = { course_id: courseId, material_id: materialId };
+  const some = tx
+    .selectFrom("practice_extracts")
+    .select("id")
+    .where((row) => row.and(key))
+    .limit(rowsPerStep);
+  const { numDeletedRows } = await tx
+    .deleteFrom("practice_extracts")
+    .where((row) => row.and(key))
+    .where("id", "in", some)
+    .executeTakeFirstOrThrow();
+  if (numDeletedRows >= rowsPerStep) return true;
+  await tx
+    .deleteFrom("practice_sources")
+    .where((row) => row.and(key))
+    .execute();
+  return false;
+}
+
+/** Starts the job, unless one is waiting for this course. */
+export async function requestReading(
+  {
+    tx,
+    enqueue,
+  }: {
+    readonly tx: Database;
+    enqueue(type: typeof readMaterials, input: { courseId: string }): Promise<string>;
+  },
+  courseId: string,
 ): Promise<void> {
-  for (const table of ["practice_extracts", "practice_sources"] as const)
-    await tx
-      .deleteFrom(table)
-      .where("course_id", "=", courseId)
-      .where("material_id", "=", materialId)
-      .execute();
+  if (!(await updateWaitingJob(tx, readMaterials, { courseId }))) await enqueue(readMaterials, { courseId });
 }
 
 /** Skills are derived once the materials have been read: after a change, a copy or an upgrade. */
@@ -81,7 +188,7 @@ export const onSkillsDerived: ClusterSubscriber = {
   where: "once",
   name: "practice.readMaterials",
   events: [skillsDerived],
-  async take({ event, enqueue }) {
-    if (skillsDerived.matches(event)) await enqueue(readMaterials, { courseId: event.data.courseId });
+  async take({ database, event, enqueue }) {
+    if (skillsDerived.matches(event)) await requestReading({ tx: database, enqueue }, event.data.courseId);
   },
 };

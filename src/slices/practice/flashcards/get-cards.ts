@@ -6,7 +6,7 @@ import { openExtract } from "../extracts/extracts.ts";
 import { practicesInCourse } from "../policy.ts";
 import { loadCatalog } from "../questions/catalog.ts";
 import { requirePractice } from "../rounds/rounds.ts";
-import { CardRating, Passage } from "../schema.ts";
+import { CardRating, isAutomaticField, Passage } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { loadDeck, ownCards, reviewsOf, sessionLength } from "./deck.ts";
 import { loadScheduler } from "./schedule.ts";
@@ -17,6 +17,7 @@ const Flashcard = z
     term: z.string(),
     meaning: z.string().describe("Markdown."),
     passage: Passage,
+    isAutomatic: isAutomaticField,
     isNew: z.boolean(),
     intervals: z.array(z.object({ rating: CardRating, days: z.int() })).describe("When it comes back."),
   })
@@ -51,7 +52,15 @@ export const getCards = operation({
         rating,
         days: Math.max(1, Math.round((dueAt[rating] - now) / dayMs)),
       }));
-      cards.push({ cardId: card.id, term: card.prompt, meaning: content, passage, isNew: !row, intervals });
+      cards.push({
+        cardId: card.id,
+        term: card.prompt,
+        meaning: content,
+        passage,
+        isAutomatic: card.status === "automatic",
+        isNew: !row,
+        intervals,
+      });
     }
     return { cards, nextDueAt };
   },

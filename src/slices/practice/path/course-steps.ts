@@ -108,7 +108,7 @@ async function readingSteps({ db, courseId }: Practicing, student: Student): Pro
       subjectId: id,
       title,
       ...(taught ? { reason: "read_first", skillTitle: taught.title } : { reason: "outline" }),
-      minutes: sources.get(id)?.reading_minutes ?? null,
+      minutes: sources.get(id)?.reading_minutes || null,
       path: materialSubject.path({ courseId, id }),
     };
   });

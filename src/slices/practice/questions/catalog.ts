@@ -3,7 +3,7 @@ import type { Kysely } from "kysely";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { excerptsInBank, itemsInPools, listedItems } from "#slices/items/api.ts";
 import { listMaterialOutline, readingOfStudent } from "#slices/materials/api.ts";
-import { courseSkills, type Skill, skillByQuestion, skillOfPassage } from "#slices/skills/api.ts";
+import { type Skill, skillByQuestion } from "#slices/skills/api.ts";
 import { currentExtracts, type Extract } from "../extracts/extracts.ts";
 import { type PracticeRules, practiceRulesOf } from "../rules/rules.ts";
 import { bankQuestionsMax } from "../schema.ts";
@@ -40,14 +40,13 @@ export async function loadCatalog(practicing: Practicing) {
   const materials = (await listMaterialOutline(db, courseId)).filter(({ materialId }) =>
     open.has(materialId),
   );
-  const skills = rules.excluded.size === 0 ? [] : await courseSkills(db, courseId);
-  const isIncluded = (extract: Extract) =>
-    !rules.excluded.has(extract.id) && !rules.excluded.has(skillOfPassage(skills, extract)?.skillId ?? "");
+  const isIncluded = (extract: Extract) => reachesStudents(extract, rules);
   const extracts = async (kind: Extract["kind"], ids?: readonly string[]) =>
     (await currentExtracts(db, { courseId, materials, kind, ids })).filter(isIncluded);
   return {
     rules,
     reading,
+    materials,
     /** All flashcards, or those among `ids`, in reading order. */
     cards: (ids?: readonly string[]) => extracts("card", ids),
     /** Those of `ids` that were made from materials, even if the bank has them too. */
@@ -69,6 +68,14 @@ export async function loadCatalog(practicing: Practicing) {
       ];
     },
   };
+}
+
+/** Whether students get an extract once they can open its material. */
+export function reachesStudents(
+  { id, termId, skillId, materialId, status }: Extract,
+  { excluded }: PracticeRules,
+): boolean {
+  return status !== "suggested" && ![id, termId, skillId, materialId].some((each) => excluded.has(each));
 }
 
 async function bankQuestions(
@@ -108,7 +115,7 @@ export async function questionsOfSkills(
 ): Promise<Map<string, Question[]>> {
   const matches = await skillByQuestion(db, courseId);
   const bySkill = Map.groupBy(await catalog.questions(), ({ id, extract }) =>
-    extract === null ? (matches.get(id) ?? "") : (skillOfPassage(skills, extract)?.skillId ?? ""),
+    extract === null ? (matches.get(id) ?? "") : extract.skillId,
   );
   const shown = new Set(["", ...skills.map(({ skillId }) => skillId)]);
   return new Map([...bySkill].filter(([id]) => shown.has(id) && !catalog.rules.excluded.has(id)));

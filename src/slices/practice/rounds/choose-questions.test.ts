@@ -11,7 +11,18 @@ const fromBank = (id: string): Question => ({ id, version: 1, extract: null });
 const fromMaterial = (id: string): Question => ({
   id,
   version: null,
-  extract: { id, kind: "question", prompt: id, heading: "", place: "", materialId: "m", materialTitle: "" },
+  extract: {
+    id,
+    kind: "question",
+    termId: id,
+    skillId: "",
+    status: "automatic",
+    prompt: id,
+    heading: "",
+    place: "",
+    materialId: "m",
+    materialTitle: "",
+  },
 });
 const slot: Slot = { skillId: "a", reason: "new" };
 const seen = (id: string, day: number, { skillId, reason }: Slot = slot): Recent[number] => ({

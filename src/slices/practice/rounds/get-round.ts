@@ -41,7 +41,7 @@ export const getRound = operation({
   async handle(context) {
     const practicing = await requirePractice(context.db, context);
     const { db, courseId } = practicing;
-    const { round, rows } = await loadRound(practicing, context.input.roundId);
+    const { round, questions: sources, rows } = await loadRound(practicing, context.input.roundId);
     const titles = new Map(
       (await skillsOfStudent(db, practicing)).map(({ skillId, title }) => [skillId, title]),
     );
@@ -53,6 +53,7 @@ export const getRound = operation({
         position: row.position,
         skillTitle: titles.get(row.skill_id) ?? "",
         reason: row.reason,
+        isAutomatic: sources.get(row.question_id)?.extract?.status === "automatic",
         item,
         images: await imagesFor(db, courseId, item),
         result: row.answered_at === null ? null : await resultOf(db, variant, row),

@@ -5,6 +5,7 @@ import { courseIdField, idField } from "#slices/courses/api.ts";
 import { fitTogether } from "#slices/items/api.ts";
 import { closedBookRefusals } from "#slices/search/api.ts";
 import { openExtract } from "../extracts/extracts.ts";
+import { roundWriter } from "../extracts/wording.ts";
 import { practicesInCourse } from "../policy.ts";
 import type { Practicing } from "../questions/catalog.ts";
 import { loadStudent } from "../questions/student.ts";
@@ -75,25 +76,32 @@ async function newQuestions(practicing: Practicing, wish: RoundWish, newSeed: ()
   const recent = await recentAnswers(practicing);
   const slots = slotsFor(student, recent, wish);
   const chosen = chooseQuestions(slots, { questions: student.questions, recent, seed: newSeed() });
-  if (chosen.length === 0)
+  const items = () =>
+    chosen.flatMap(({ question: { id, version } }) => (version === null ? [] : { itemId: id, version }));
+  while (chosen.length > 1 && !(await fitTogether(db, items()))) chosen.pop();
+  const questions = [];
+  const cards = chosen.some(({ question }) => question.extract !== null) ? await student.catalog.cards() : [];
+  const write = roundWriter(cards.map(({ id }) => id));
+  for (const { skillId, reason, question } of chosen) {
+    const content =
+      question.extract && write((await openExtract(db, courseId, question.extract)).content, newSeed());
+    // A short round is better than a bad question.
+    if (question.extract !== null && content === null) continue;
+    questions.push({
+      question_id: question.id,
+      item_version: question.version,
+      content: content && JSON.stringify(content),
+      seed: newSeed(),
+      skill_id: skillId,
+      reason,
+    });
+  }
+  if (questions.length === 0)
     throw new Refusal(
       "nothing_to_practice",
       wish.kind === "practice"
         ? "There are no practice questions for this yet."
         : "There aren't enough practice questions for this yet.",
     );
-  const items = () =>
-    chosen.flatMap(({ question: { id, version } }) => (version === null ? [] : { itemId: id, version }));
-  while (chosen.length > 1 && !(await fitTogether(db, items()))) chosen.pop();
-  const questions = [];
-  for (const { skillId, reason, question } of chosen)
-    questions.push({
-      question_id: question.id,
-      item_version: question.version,
-      content: question.extract && (await openExtract(db, courseId, question.extract)).content,
-      seed: newSeed(),
-      skill_id: skillId,
-      reason,
-    });
   return { studentId, questions };
 }

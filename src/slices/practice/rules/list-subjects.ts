@@ -71,11 +71,13 @@ async function listed(
     materials,
     kind: list === "cards" ? "card" : "question",
   });
-  return extracts.map(({ id, prompt, materialTitle }) => ({
-    subjectId: id,
-    title: prompt,
-    detail: materialTitle,
-  }));
+  return extracts
+    .filter(({ status }) => status !== "suggested")
+    .map(({ id, prompt, materialTitle }) => ({
+      subjectId: id,
+      title: prompt,
+      detail: materialTitle,
+    }));
 }
 
 async function bankPage(

@@ -1,21 +1,23 @@
 /** Reads a course's materials and questions, and updates its skills, prerequisites and matches. */
 import { z } from "zod";
+import { guideVersion } from "#engines/guide/topics.ts";
 import type { JobRun } from "#kernel/declare/job.ts";
 import { isLiveCourse } from "#slices/courses/api.ts";
 import { listMaterialOutline, openToAllStudents } from "#slices/materials/api.ts";
 import { passagesOfSources, StillReading } from "#slices/search/api.ts";
 import { skillsDerived } from "../events.ts";
-import { courseSkills, materialEdition, moduleTitles, skillRows } from "../map/skills.ts";
+import {
+  courseSkills,
+  currentSkillIds,
+  hasTopicColumns,
+  materialEdition,
+  moduleTitles,
+  skillRows,
+} from "../map/skills.ts";
 import { job, type SkillsTables } from "../tables.ts";
 import { requestUpdate, skillsLane } from "../updates/requests.ts";
 import { matchTasks } from "./match-tasks.ts";
-import {
-  type ProposedSkill,
-  proposeSkills,
-  type ReadMaterial,
-  sectionsOf,
-  wholeText,
-} from "./propose-skills.ts";
+import { type ProposedSkill, proposeSkills, type ReadMaterial, taughtText } from "./propose-skills.ts";
 import { saveLikelyPrerequisites, saveProposedSkills } from "./save-skills.ts";
 import { compareByWords, type DescribedSkill, likelyPrerequisites } from "./similarity.ts";
 
@@ -41,9 +43,10 @@ export const deriveSkills = job({
       );
       return { skills: 0 };
     }
-    const proposed = proposeSkills(
+    const proposed = await proposeSkills(
       await run.read((db) => moduleTitles(db, courseId, { drafts: true })),
       materials,
+      new Set((await run.read((db) => skillRows(db, courseId))).map(({ origin }) => origin)),
     );
     const haveSkillsChanged = await run.write(
       async (step) => (await isLiveCourse(step.tx, courseId)) && saveProposedSkills(step, courseId, proposed),
@@ -61,6 +64,11 @@ export const deriveSkills = job({
         .values({ course_id: courseId, counts: "{}" })
         .onConflict((conflict) => conflict.doNothing())
         .executeTakeFirst();
+      await tx
+        .updateTable("skill_courses")
+        .set({ guide_version: guideVersion })
+        .where("course_id", "=", courseId)
+        .execute();
       // An earlier attempt may have made the changes.
       if (isFirst || haveSkillsChanged || haveMatchesChanged || run.attempt > 1)
         await requestUpdate(tx, { courseId, kind: "class", dueAt: now });
@@ -70,11 +78,11 @@ export const deriveSkills = job({
   },
 });
 
-/** Null while the index doesn't have all of them yet. */
+/** Null while the index doesn't have all of them yet, and during an upgrade. */
 async function readMaterials(run: Run): Promise<ReadMaterial[] | null> {
   const { input, now } = run;
   const { courseId, position } = input;
-  if (run.services.textIndex.knownPosition < position) return null;
+  if (run.services.textIndex.knownPosition < position || !(await run.read(hasTopicColumns))) return null;
   const { outline, open } = await run.read(async (db) => {
     const listed = await listMaterialOutline(db, courseId);
     const materialIds = listed.map(({ materialId }) => materialId);
@@ -86,8 +94,14 @@ async function readMaterials(run: Run): Promise<ReadMaterial[] | null> {
       run.progress(materials.length / outline.length / 2, "Reading the materials");
       const { materialId, moduleId, title } = material;
       const passages = await passagesOfSources(run, { courseId, kind: "material", sourceIds: [materialId] });
-      const draft = open.has(materialId) ? {} : { draftEdition: materialEdition(material) };
-      materials.push({ materialId, moduleId, title, sections: sectionsOf(passages), ...draft });
+      materials.push({
+        materialId,
+        moduleId,
+        title,
+        passages,
+        edition: materialEdition(material),
+        isDraft: !open.has(materialId),
+      });
     }
   } catch (error) {
     if (error instanceof StillReading) return null;
@@ -107,12 +121,15 @@ async function describeSkills(
     rows: await skillRows(db, input.courseId),
   }));
   const byOrigin = new Map(proposed.map(({ origin, text }) => [origin, text]));
-  const derivedTexts = new Map(rows.map(({ id, origin }) => [id, byOrigin.get(origin)]));
+  const current = currentSkillIds(rows);
+  const parts = Map.groupBy(rows, ({ id }) => current.get(id));
   return skills.map(({ skillId, moduleId, moduleTitle, title, sources }) => {
     const own = materials.filter(({ materialId }) =>
       sources.some((source) => source.materialId === materialId),
     );
-    const text = derivedTexts.get(skillId) ?? own.map(wholeText).join(" ");
+    const text =
+      (parts.get(skillId) ?? []).flatMap(({ origin }) => byOrigin.get(origin) ?? []).join(" ") ||
+      taughtText(own.flatMap(({ passages }) => passages));
     // Questions are often filed under the name of their module.
     return { skillId, moduleId, title, text: `${moduleTitle}. ${text}` };
   });

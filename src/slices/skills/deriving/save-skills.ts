@@ -20,8 +20,14 @@ export async function saveProposedSkills(
   const byOrigin = new Map(rows.map((row) => [row.origin, row]));
   let room = skillsMax - rows.length + obsolete.length;
   let hasChanged = obsolete.length > 0;
-  for (const [position, { origin, moduleId, title, sources }] of proposed.entries()) {
-    const derived = { module_id: moduleId, position, title, sources: JSON.stringify(sources) };
+  for (const [position, { origin, moduleId, title, sources, outline }] of proposed.entries()) {
+    const derived = {
+      module_id: moduleId,
+      position,
+      title,
+      sources: JSON.stringify(sources),
+      outline: JSON.stringify(outline),
+    };
     const row = byOrigin.get(origin);
     if (row !== undefined) {
       const edited = editedFieldsOf(row);
@@ -59,6 +65,7 @@ async function obsoleteIds(
     .execute();
   const chosen = new Set([
     ...matches.map((row) => row.skill_id),
+    ...rows.map((row) => row.merged_into),
     ...rows.filter((row) => editedFieldsOf(row).includes("prerequisites")).flatMap(prerequisitesOf),
   ]);
   return orphans

@@ -1,11 +1,11 @@
 import { z } from "zod";
-import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { invalidField } from "#kernel/declare/errors.ts";
 import { changedBy, courseIdField, idField, teachesCourse } from "#slices/courses/api.ts";
 import { materialIdsField, prerequisiteIdsField, SavedSkill, skillsMax, skillTitleField } from "../schema.ts";
 import { operation, type SkillsTable } from "../tables.ts";
 import { requestCourseUpdates } from "../updates/requests.ts";
-import { changedColumns } from "./skill-changes.ts";
-import { moduleTitles, requireSkillTables, skillRows } from "./skills.ts";
+import { changedColumns, requireRoom } from "./skill-changes.ts";
+import { moduleTitles, requireSkillTables } from "./skills.ts";
 
 /** Questions that fit it better than their current skill move to it a moment later. */
 export const createSkill = operation({
@@ -28,11 +28,7 @@ export const createSkill = operation({
     await requireSkillTables(tx);
     if (!(await moduleTitles(tx, courseId, { drafts: true })).has(moduleId))
       throw invalidField("moduleId", "This module isn't in the course.");
-    if ((await skillRows(tx, courseId)).length >= skillsMax)
-      throw new Refusal(
-        "too_many_skills",
-        `A course can have at most ${skillsMax} skills. Restore or rename one instead.`,
-      );
+    await requireRoom(tx, courseId);
     const row: SkillsTable = {
       id: newId(),
       course_id: courseId,

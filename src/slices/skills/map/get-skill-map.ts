@@ -3,17 +3,19 @@ import { courseIdField, shownModuleIds, teachesCourse } from "#slices/courses/ap
 import { listMaterialOutline } from "#slices/materials/api.ts";
 import { SkillMaterial, SkillSummary } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { splitOrigin, splitPoints } from "./sections.ts";
 import { skillMaterials } from "./skill-materials.ts";
 import { courseSkills, moduleTitles, requireSkillTables, skillRows } from "./skills.ts";
+
+const NamedChoice = z.object({ id: z.string(), title: z.string() }).meta({ id: "SkillMapChoice" });
 
 const MappedSkill = SkillSummary.extend({
   version: z.int(),
   isInHiddenModule: z.boolean(),
   materials: z.array(SkillMaterial),
+  sections: z.array(NamedChoice).describe("Where it can be split."),
   questions: z.int().meta({ description: "How many questions of the bank test it." }),
 }).meta({ id: "MappedSkill" });
-
-const NamedChoice = z.object({ id: z.string(), title: z.string() }).meta({ id: "SkillMapChoice" });
 
 export const getSkillMap = operation({
   name: "skills.getSkillMap",
@@ -34,6 +36,7 @@ export const getSkillMap = operation({
     await requireSkillTables(db);
     const rows = await skillRows(db, courseId);
     const versions = new Map(rows.map(({ id, version }) => [id, version]));
+    const sections = new Map(rows.map((row) => [row.id, splitPoints(row)]));
     const outline = await listMaterialOutline(db, courseId);
     const shown = new Set(["", ...(await shownModuleIds(db, courseId))]);
     const counts = await db
@@ -57,6 +60,10 @@ export const getSkillMap = operation({
         version: versions.get(skill.skillId) ?? 1,
         isInHiddenModule: !shown.has(skill.moduleId),
         materials: skillMaterials(courseId, sources, outline),
+        sections: (sections.get(skill.skillId) ?? []).map((each) => ({
+          id: splitOrigin(each),
+          title: each.name,
+        })),
         questions: questions.get(skill.skillId) ?? 0,
       })),
       removed: rows.filter((row) => row.removed_at !== null).map(({ id, title }) => ({ id, title })),

@@ -1,7 +1,7 @@
 /** Which skill each question and criterion tests. A task tests at most one. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { SkillMatchesTable, SkillsTables } from "../tables.ts";
-import { hasSkillTables } from "./skills.ts";
+import { currentSkillIds, hasSkillTables, skillRows } from "./skills.ts";
 
 /** The id of the skill by the id of the task. Tasks that fit no skill are left out. */
 export async function skillByTask(
@@ -12,14 +12,18 @@ export async function skillByTask(
   if (!(await hasSkillTables(database))) return new Map();
   const rows = await tablesOf<SkillsTables>(database)
     .selectFrom("skill_matches")
-    .innerJoin("skills", "skills.id", "skill_id")
-    .select(["task_id", "skills.id"])
-    .where("skill_matches.course_id", "=", courseId)
-    .where("removed_at", "is", null)
+    .select(["task_id", "skill_id"])
+    .where("course_id", "=", courseId)
     .$if(kind !== undefined, (query) => query.where("kind", "=", kind ?? "question"))
     .orderBy("task_id")
     .execute();
-  return new Map(rows.map(({ task_id, id }) => [task_id, id]));
+  const current = currentSkillIds(await skillRows(database, courseId));
+  return new Map(
+    rows.flatMap(({ task_id, skill_id }) => {
+      const skillId = current.get(skill_id ?? "");
+      return skillId === undefined ? [] : [[task_id, skillId] as const];
+    }),
+  );
 }
 
 /** The skill of each question in the bank, by the item's id. Archived questions and those of exams are included. */

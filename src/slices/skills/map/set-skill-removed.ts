@@ -15,6 +15,7 @@ export const setSkillRemoved = operation({
   async handle({ input, found: { row, courseId }, actor, tx, now }) {
     const { version } = await skillRow.update({ tx, actor, now }, row, {
       removed_at: input.isRemoved ? now : null,
+      ...(row.merged_into && { merged_into: null }),
     });
     await requestCourseUpdates(tx, courseId, now);
     return { skillId: row.id, version };

@@ -1,10 +1,18 @@
 /** Checks what an instructor sets on a skill, and turns it into columns. */
 import type { Kysely } from "kysely";
-import { invalidField } from "#kernel/declare/errors.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { listMaterialOutline } from "#slices/materials/api.ts";
+import { skillsMax } from "../schema.ts";
 import type { SkillsTable, SkillsTables } from "../tables.ts";
 import { cycleThrough } from "./prerequisites.ts";
-import { editedFieldsOf, prerequisitesOf, type SkillSource, skillRows, sourcesOf } from "./skills.ts";
+import {
+  currentSkillIds,
+  editedFieldsOf,
+  prerequisitesOf,
+  type SkillSource,
+  skillRows,
+  sourcesOf,
+} from "./skills.ts";
 
 interface SkillChanges {
   readonly title: string;
@@ -26,16 +34,28 @@ export async function changedColumns(
     prerequisites = JSON.stringify([...new Set(prerequisiteIds)]);
     edited.add("prerequisites");
   }
+  const rows = await skillRows(tx, row.course_id);
+  const current = currentSkillIds(rows);
+  const shown = rows.filter(({ id }) => current.get(id) === row.id).flatMap(sourcesOf);
   if (
     differ(
       materialIds,
-      sourcesOf(row).map(({ materialId }) => materialId),
+      shown.map(({ materialId }) => materialId),
     )
   ) {
     sources = JSON.stringify(await sourcesFor(tx, row, materialIds));
     edited.add("sources");
   }
   return { title, prerequisites, sources, edited: JSON.stringify([...edited]) };
+}
+
+/** Refuses with `too_many_skills` if the course has no room for another. */
+export async function requireRoom(tx: Kysely<SkillsTables>, courseId: string): Promise<void> {
+  if ((await skillRows(tx, courseId)).length >= skillsMax)
+    throw new Refusal(
+      "too_many_skills",
+      `A course can have at most ${skillsMax} skills. Restore or rename one instead.`,
+    );
 }
 
 const differ = (one: readonly string[], other: readonly string[]) =>
@@ -69,8 +89,11 @@ async function sourcesFor(
   if (ids.some((id) => !known.has(id)))
     throw invalidField("materialIds", "One of these materials isn't in the course.");
   return [...new Set(ids)].map((materialId) => {
-    const { place = "", heading = "" } =
-      sourcesOf(row).find((source) => source.materialId === materialId) ?? {};
-    return { materialId, place, heading };
+    const {
+      place = "",
+      heading = "",
+      moreHeadings = [],
+    } = sourcesOf(row).find((source) => source.materialId === materialId) ?? {};
+    return { materialId, place, heading, moreHeadings };
   });
 }

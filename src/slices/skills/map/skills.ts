@@ -7,6 +7,7 @@ import { editionOf } from "#kernel/declare/indexed-source.ts";
 import { outlineOf } from "#slices/courses/api.ts";
 import { listMaterialOutline, type OutlinedMaterial, readingOfStudent } from "#slices/materials/api.ts";
 import { skills as migration } from "../migrations/0001-skills.ts";
+import { topics } from "../migrations/0002-topics.ts";
 import type { SkillsTable, SkillsTables } from "../tables.ts";
 
 /** Where a skill is taught. */
@@ -16,6 +17,8 @@ export interface SkillSource {
   readonly place: string;
   /** The headings of its section, joined by " › ". Passages with this `heading`, or one below it, teach the skill. */
   readonly heading: string;
+  /** Further sections, such as the rest of a run of slides. */
+  readonly moreHeadings?: readonly string[];
   /** The `materialEdition` that a skill's title was read from, if students couldn't open it then. */
   readonly draftEdition?: string;
 }
@@ -55,6 +58,9 @@ export const prerequisitesOf = (row: Pick<SkillsTable, "prerequisites">) =>
 /** False during an upgrade, until the tables exist. Older slices call this API, and must keep working. */
 export const hasSkillTables = (database: Database): Promise<boolean> =>
   hasMigration(database, migration.name);
+
+/** The same for the columns that merging, splitting and deriving write. */
+export const hasTopicColumns = (database: Database): Promise<boolean> => hasMigration(database, topics.name);
 
 export async function requireSkillTables(database: Database): Promise<void> {
   if (!(await hasSkillTables(database))) throw beingUpdated();
@@ -104,7 +110,9 @@ export async function skillsOfStudent(database: Database, question: StudentQuest
   // Skills are derived a moment later, and a heading that was deleted just before publishing must not show.
   const isOpen = ({ materialId, draftEdition }: SkillSource) =>
     open.has(materialId) && (draftEdition === undefined || draftEdition === editions.get(materialId));
-  const seen = rows.filter((row) => sourcesOf(row).length === 0 || sourcesOf(row).some(isOpen));
+  const seen = rows.filter(
+    (row) => row.merged_into || sourcesOf(row).length === 0 || sourcesOf(row).some(isOpen),
+  );
   const modules = await moduleTitles(database, question.courseId, { drafts: false });
   return inOutlineOrder(seen, modules).map((skill) => ({ ...skill, sources: skill.sources.filter(isOpen) }));
 }
@@ -112,6 +120,8 @@ export async function skillsOfStudent(database: Database, question: StudentQuest
 function inOutlineOrder(rows: readonly SkillsTable[], modules: ReadonlyMap<string, string>): Skill[] {
   const kept = rows.filter((row) => row.removed_at === null && modules.has(row.module_id));
   const ids = new Set(kept.map(({ id }) => id));
+  const current = currentSkillIds(rows);
+  const parts = Map.groupBy(rows, ({ id }) => current.get(id));
   const byModule = Map.groupBy(kept, (row) => row.module_id);
   return [...modules].flatMap(([moduleId, moduleTitle]) =>
     (byModule.get(moduleId) ?? []).map((row) => ({
@@ -120,24 +130,22 @@ function inOutlineOrder(rows: readonly SkillsTable[], modules: ReadonlyMap<strin
       moduleId,
       moduleTitle,
       prerequisiteIds: prerequisitesOf(row).filter((id) => ids.has(id)),
-      sources: sourcesOf(row),
+      sources: (parts.get(row.id) ?? []).flatMap(sourcesOf),
     })),
   );
 }
 
-/** The skill that a passage teaches: the one of its section, or else the one of its whole material. */
-export function skillOfPassage(
-  skills: readonly Skill[],
-  passage: { readonly materialId: string; readonly heading: string },
-): Skill | undefined {
-  const withSource = (fits: (heading: string) => boolean) =>
-    skills.find(({ sources }) =>
-      sources.some(({ materialId, heading }) => materialId === passage.materialId && fits(heading)),
-    );
-  return (
-    withSource((heading) => `${passage.heading} › `.startsWith(`${heading} › `)) ??
-    withSource((heading) => heading === "")
-  );
+/** The id of the skill that stands for each row: its own, or the one that it was merged into. None if it's removed. */
+export function currentSkillIds(rows: readonly SkillsTable[]): Map<string, string> {
+  const byId = new Map(rows.map((row) => [row.id, row]));
+  const current = new Map<string, string>();
+  for (const row of rows) {
+    let last: SkillsTable | undefined = row;
+    // Only a skill that isn't merged can take over another, so this ends.
+    while (last?.merged_into) last = byId.get(last.merged_into);
+    if (last?.removed_at === null) current.set(row.id, last.id);
+  }
+  return current;
 }
 
 /** The skills that each material teaches, by the material's id. */

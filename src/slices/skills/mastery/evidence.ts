@@ -3,7 +3,7 @@ import type { Database } from "#engines/store/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { type Evidence, learningEvidence } from "#slices/courses/api.ts";
 import { skillByTask } from "../map/matches.ts";
-import { courseSkills, skillsByMaterial } from "../map/skills.ts";
+import { courseSkills, currentSkillIds, skillRows, skillsByMaterial } from "../map/skills.ts";
 
 /** Evidence with the `kind` of its source. */
 export type SourcedEvidence = Evidence & { readonly kind: string };
@@ -67,8 +67,10 @@ export async function loadSkillAssigner(
   const byTask = skillsByMaterial(skills);
   for (const [taskId, skillId] of await skillByTask(database, courseId))
     if (ids.has(skillId)) byTask.set(taskId, [skillId]);
-  const skillIdsOf = ({ taskId, skillId }: Evidence) =>
-    byTask.get(taskId) ?? (skillId !== undefined && ids.has(skillId) ? [skillId] : []);
+  const bySkill = new Map<string | undefined, string[]>();
+  for (const [askedId, skillId] of currentSkillIds(await skillRows(database, courseId)))
+    if (ids.has(skillId)) bySkill.set(askedId, [skillId]);
+  const skillIdsOf = ({ taskId, skillId }: Evidence) => byTask.get(taskId) ?? bySkill.get(skillId) ?? [];
   return (evidence) =>
     evidence.flatMap((piece) => skillIdsOf(piece).map((skillId) => ({ ...piece, skillId })));
 }

@@ -1,5 +1,6 @@
 /** Does the updates that are due: those of students right here, and those of whole courses in jobs. */
 import { dayMs, minuteMs } from "#base/time-units.ts";
+import { guideVersion } from "#engines/guide/topics.ts";
 import type { ScheduleRun } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { eventLogEnd } from "#kernel/events/event-log-ends.ts";
@@ -7,6 +8,7 @@ import { updateWaitingJob } from "#kernel/jobs/job-queue.ts";
 import { liveCourseIds } from "#slices/courses/api.ts";
 import { deriveSkills } from "../deriving/derive-skills.ts";
 import { masteryUpdated } from "../events.ts";
+import { hasTopicColumns } from "../map/skills.ts";
 import { studentsAtOnce } from "../mastery/class-answers.ts";
 import { calculateStudents, recomputeClass, saveStudents } from "../mastery/recompute.ts";
 import { type SkillsTables, type SkillUpdatesTable, schedule } from "../tables.ts";
@@ -78,13 +80,17 @@ async function updateSchool(run: Run, update: SkillUpdatesTable): Promise<void> 
   await run.write(({ tx }) => completeUpdate(tx, update));
 }
 
-/** Courses from before this release have never had their skills derived, and no event says so. */
+/** Courses from before this release have no skills, or those of an older study guide, and no event says so. */
 export const findOlderCourses = schedule({
   name: "skills.findOlderCourses",
   everyMs: 60 * minuteMs,
   async run(run) {
     const older = await run.read(async (db) => {
-      const derived = db.selectFrom("skill_courses").select("course_id");
+      if (!(await hasTopicColumns(db))) return [];
+      const derived = db
+        .selectFrom("skill_courses")
+        .select("course_id")
+        .where("guide_version", ">=", guideVersion);
       const waiting = db.selectFrom("skill_updates").select("course_id").where("kind", "=", "skills");
       const known = new Set((await derived.union(waiting).execute()).map((row) => row.course_id));
       return (await liveCourseIds(db)).filter((id) => !known.has(id));

@@ -68,12 +68,21 @@ export function CourseHeader({ isWide = false }: { readonly isWide?: boolean }) 
 
 function Tabs({ of: { course, tabs, openTab, openPlace } }: { readonly of: CoursePlaces }) {
   const text = useText();
-  const shown = tabs.filter(({ place }) => place === openPlace);
+  const openName = openTab?.under ?? openTab?.name;
+  const shown = [
+    ...tabs.filter(({ place, under }) => place === openPlace && under === undefined),
+    ...tabs.filter(({ under }) => under !== undefined && under === openName),
+  ];
   if (openPlace === undefined || shown.length < 2) return null;
   return (
     <nav className="place-tabs" aria-label={text("place.tabs", { place: text(`place.${openPlace}`) })}>
-      {shown.map(({ name, href }) => (
-        <NavLink key={name} href={href} className="place-tab" isCurrent={name === openTab?.name}>
+      {shown.map(({ name, href, under }) => (
+        <NavLink
+          key={name}
+          href={href}
+          className={under === undefined ? "place-tab" : "place-more"}
+          isCurrent={name === openName || name === openTab?.name}
+        >
           {labelOf(`course.${name}`)}
           {name === "announcements" && <UnreadAnnouncements courseId={course.courseId} />}
         </NavLink>

@@ -139,6 +139,10 @@ export function Review({ generation: { courseId, drafts, images } }: { readonly 
         <div className="card stack">
           {title}
           <ItemSummary key={draftId} content={item.content} images={images} />
+          <p className="field-label">{text("generation.keySource")}</p>
+          <p dir="auto">
+            <q>{source.quote}</q>
+          </p>
           <p className="faint">
             {model === null ? text("generation.fromText") : text("generation.byModel", { model })}
           </p>

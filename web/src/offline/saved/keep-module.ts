@@ -70,6 +70,7 @@ async function saveCoursePages(download: ModuleDownload, courseId: string): Prom
     ...loadFrame(download),
     ...pages.flatMap((path) => loadPage(path, download)),
     read("assignments.listAssignments", { courseId, filter: "all", sort: "due" }),
+    read("practice.getGuide", { courseId }),
     read("queries.getForumSettings", { courseId }),
     read("queries.getQueries", { courseId, order: "recent", pinned: true }),
     read("queries.getQueries", { courseId, order: "recent", pinned: false }),
@@ -88,6 +89,7 @@ async function saveItems(
   const placed = await download.items("materials.listPlacedAssignments", { courseId });
   const placedIds = new Set(placed.filter(isInModule).map(({ assignmentId }) => assignmentId));
   const { items: activities } = await download.read("materials.listActivities", { courseId });
+  if (moduleId !== null) await unlessRefused(download.read("practice.getGuide", { courseId, moduleId }));
   const tasks = [
     ...contents.filter(isInModule).map((material) => () => saveMaterial(download, material)),
     ...activities

@@ -38,6 +38,7 @@ const savedReads: ReadonlySet<string> = new Set<ReadName>([
   "materials.listPlacedAssignments",
   "notices.countNotices",
   "notices.listNotices",
+  "practice.getGuide",
   "practice.getNextStep",
   "practice.getOverview",
   "practice.getRound",

@@ -13,6 +13,7 @@ import { Button } from "../../ui/button.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { Badge, relativeText } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
+import { ReportProblem } from "../guide/report-problem.tsx";
 import { PassageLink } from "../passage.tsx";
 import { Finish, Footer, Screen, StepHeading, Waiting } from "../screen.tsx";
 
@@ -130,8 +131,11 @@ function Flashcard({ courseId, card, onRate }: FlashcardProps) {
         </div>
         {isTurned && (
           <div className="practice-centered">
-            <AskAbout courseId={courseId} about={card.passage.quote} />
+            <AskAbout courseId={courseId} about={card.passage.quote || card.term} />
           </div>
+        )}
+        {isTurned && (
+          <ReportProblem about={{ courseId, cardId: card.cardId }} isAutomatic={card.isAutomatic} />
         )}
         <ErrorNotice error={error} />
       </div>

@@ -17,6 +17,7 @@ import { Icon } from "../../ui/icon.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { Badge } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
+import { ReportProblem } from "../guide/report-problem.tsx";
 import { PassageQuote } from "../passage.tsx";
 import { Footer, StepHeading } from "../screen.tsx";
 import { MistakesPlan } from "./mistakes-plan.tsx";
@@ -86,7 +87,8 @@ export function AnswerQuestion(props: AnswerProps) {
   }
 
   const tag = (["retry", "missed", "review", "pinned", "new"] as const).find((each) => each === reason);
-  const beginsWithOther = address.position === 0 && props.comesBack && reason !== "missed" && reason !== "chosen";
+  const beginsWithOther =
+    address.position === 0 && props.comesBack && reason !== "missed" && reason !== "chosen";
   return (
     <form className="practice-step" onSubmit={(event) => void submit(event)}>
       <div className="practice-column practice-body">
@@ -106,6 +108,7 @@ export function AnswerQuestion(props: AnswerProps) {
         />
         {beginsWithOther && result === null && <MistakesPlan courseId={address.courseId} />}
         {isOffline && result === null && <p className="faint">{text("practice.offlineHint")}</p>}
+        <ReportProblem about={address} isAutomatic={question.isAutomatic} />
         <ErrorNotice error={error} />
       </div>
       {result === null ? (

@@ -20,7 +20,6 @@ const kinds = {
   skills: "skill",
   bank: "question",
   generated: "extract",
-  cards: "extract",
   materials: "material",
 } as const satisfies Record<string, CommandInput<"practice.setRule">["kind"]>;
 type List = keyof typeof kinds;

@@ -54,7 +54,7 @@ export function SkillMap() {
             </section>
           )}
           {map.skills.length > 0 && <SkillTasks skills={map.skills} />}
-          <RemovedSkills removed={map.removed} />
+          <RemovedSkills removed={map.removed} title={text("skills.removedSkills")} />
           {isAdding && <SkillDialog map={map} onClose={() => setAdding(false)} />}
         </div>
       )}

@@ -45,13 +45,16 @@ export function SkillMenu({ map, skill }: { readonly map: CourseMap; readonly sk
   );
 }
 
-export function RemovedSkills({ removed }: Pick<CourseMap, "removed">) {
+export function RemovedSkills({
+  removed,
+  title: heading,
+}: Pick<CourseMap, "removed"> & { readonly title: string }) {
   const text = useText();
   const setRemoved = useRemoval();
   if (removed.length === 0) return null;
   return (
     <section className="stack" aria-labelledby="removed-skills">
-      <h3 id="removed-skills">{text("skills.removedSkills")}</h3>
+      <h3 id="removed-skills">{heading}</h3>
       <ul className="list">
         {removed.map(({ id, title }) => (
           <li key={id}>

@@ -16,18 +16,20 @@ interface SkillDialogProps {
   readonly map: CourseMap;
   /** Without it, a new one is added. */
   readonly skill?: MappedSkill;
+  /** The study guide calls skills topics, and adds them to the module that it shows. */
+  readonly inGuide?: { readonly title: string; readonly moduleId: string };
   readonly onClose: () => void;
 }
 
 /** A select can't have an empty key. */
 const noModule = "none";
 
-export function SkillDialog({ map, skill, onClose }: SkillDialogProps) {
+export function SkillDialog({ map, skill, inGuide, onClose }: SkillDialogProps) {
   const text = useText();
   const { courseId } = useCourse();
   const create = useCommand("skills.createSkill");
   const update = useCommand("skills.updateSkill");
-  const [moduleId, setModuleId] = useState(map.modules.at(-1)?.id || noModule);
+  const [moduleId, setModuleId] = useState((inGuide?.moduleId ?? map.modules.at(-1)?.id) || noModule);
   const others = map.skills
     .filter(({ skillId }) => skillId !== skill?.skillId)
     .map(({ skillId: id, title }) => ({ id, title }));
@@ -43,12 +45,12 @@ export function SkillDialog({ map, skill, onClose }: SkillDialogProps) {
     if (skill === undefined)
       await create.run({ ...values, courseId, moduleId: moduleId === noModule ? null : moduleId }, key);
     else await update.run({ ...values, skillId: skill.skillId, version: skill.version }, key);
-    toast(text("skills.saved"));
+    if (inGuide === undefined) toast(text("skills.saved"));
   }
 
   return (
     <FormDialog
-      title={text(skill === undefined ? "skills.add" : "skills.edit")}
+      title={inGuide?.title ?? text(skill === undefined ? "skills.add" : "skills.edit")}
       draft={`skill:${skill?.skillId ?? courseId}`}
       onSubmit={save}
       onClose={onClose}
@@ -58,6 +60,7 @@ export function SkillDialog({ map, skill, onClose }: SkillDialogProps) {
         label={text("skills.title")}
         defaultValue={skill?.title ?? ""}
         maxLength={120}
+        autoFocus
         isRequired
       />
       {skill === undefined && map.modules.length > 1 && (

@@ -1,27 +1,18 @@
-/** One question from a chat model, and the checks that it must pass. Small models follow an example better than a schema. */
+/** One question from a small chat model, and the checks that it must pass. Small models follow an example better than a schema. */
 import { markdownToShortText, plainShortText } from "#base/short-text.ts";
 import type { ChatMessage, ChatModel } from "#engines/chat/port.ts";
 import { loadPrompt } from "#engines/chat/prompts.ts";
 import { defused } from "#engines/chat/untrusted.ts";
 import { capitalized } from "#engines/prose/statements.ts";
-import { numbersIn } from "#engines/prose/support.ts";
-import { negation, sharedCount, shareIn, termsOf, wordsOf } from "#engines/prose/wording.ts";
+import { denies, numbersIn } from "#engines/prose/support.ts";
+import { sharedCount, shareIn, termsOf } from "#engines/prose/wording.ts";
 import { type Flaw, flawOf } from "./checks.ts";
 import type { Excerpt } from "./excerpts.ts";
-import { unmarkedOptions, visibleText } from "./model-text.ts";
-import { distractorCount, optionsOf, type Question, type Writing } from "./question.ts";
+import { listsOptions, pointsElsewhere, unmarkedOptions, visibleText } from "./model-text.ts";
+import { distractorCount, distractorsMin, type Question } from "./question.ts";
 
-const needsSource =
-  /\b(?:(?:according to|based on) the (?:given |provided )?(?:text|source)|th(?:e|is) (?:passage|excerpt))\b/i;
-/** Models write the key first, so their own list gives it away. */
-const listsOptions = /(?:^|\s)\(?A[.)] .{0,300}\s\(?B[.)] /s;
-/** A poisoned material could make the model send students somewhere. */
-const address =
-  /\]\([^()]{0,200}|(?<![\w\]])\[[^[\]]{1,200}\]:\s{0,9}\S+|(?:https?:\/\/|www\.|mailto:|\b[\w.]{1,64}@)[\w./-]+\w/gi;
-/** Three options test as well as four (Rodriguez, 2005). */
-const distractorsMin = 2;
-/** The share of the key's terms that a reworded copy of it has. */
-const rewordedShareMin = 0.7;
+/** The share of the key's own terms that its source must have. */
+const supportMin = 0.5;
 
 const userSays = (...paragraphs: string[]): ChatMessage => ({
   role: "user",
@@ -65,7 +56,8 @@ function messagesAbout(excerpt: Excerpt): ChatMessage[] {
   ];
 }
 
-function request(name: string, signal: AbortSignal) {
+/** The part of a request that names one of the prompts. */
+export function request(name: string, signal: AbortSignal) {
   const prompt = loadPrompt(new URL(`prompts/${name}.md`, import.meta.url));
   return { prompt: prompt.id, system: prompt.render(), signal };
 }
@@ -86,16 +78,10 @@ export async function askAbout(
   if (written === null) return "unreadable";
   const { text, key } = written;
   if (listsOptions.test(text)) return "guessable";
-  const addresses = [text, key, ...written.wrong].join(" ").match(address) ?? [];
   // Small models miscalculate, and then confirm their mistake. So a key has no number of its own.
   const isCalculated = numbersIn(key).some((number) => !numbersIn(excerpt.text).includes(number));
   const quote = closest(`${text} ${key}`, excerpt.quotes);
-  if (
-    quote === null ||
-    isCalculated ||
-    needsSource.test(text) ||
-    addresses.some((each) => !excerpt.text.includes(each))
-  )
+  if (quote === null || isCalculated || pointsElsewhere([text, key, ...written.wrong], excerpt.text))
     return "unsupported";
   // A wrong answer that only adds to the key, or leaves something out of it, is often right too.
   const wrong = [...new Set(written.wrong)].filter(
@@ -112,7 +98,7 @@ export async function askAbout(
     passage: excerpt.passage,
     isGap: false,
   };
-  return flawOf(question) ?? question;
+  return flawOf(question) ?? (followsSource(question, excerpt.text) ? question : "disputed");
 }
 
 /** The first question of a reply. Whatever comes before or after it is left out. */
@@ -146,67 +132,11 @@ function closest(text: string, candidates: readonly string[]): string | null {
   return candidates[shared.indexOf(Math.max(2, ...shared))] ?? null;
 }
 
-function toSolve(source: string, question: string, options: readonly string[]): ChatMessage {
-  const listed = options.map((option) => `- ${option}`).join("\n");
-  return userSays(source, `${question}\n${listed}`, "Copy the answer that the text gives.");
-}
-
-const solvedExample: readonly ChatMessage[] = [
-  toSolve("Salt lowers the freezing point of water.", "Why are icy roads salted?", [
-    "Salt makes the road rough",
-    "Salty water freezes less easily",
-    "Salt warms the air",
-  ]),
-  { role: "assistant", text: "Salty water freezes less easily" },
-];
-
-/** Whether a reply says the key in slightly other words, and nothing that only a wrong option says. */
-function rewordsKey(reply: string, { key, distractors, text }: Question): boolean {
-  const [said, right, asked] = [termsOf(reply), termsOf(key), termsOf(text)];
-  const isRuledOut = (option: string) => {
-    const wrong = termsOf(option);
-    const hasOwnTerm = [...wrong].some((term) => said.has(term) && !right.has(term) && !asked.has(term));
-    return !hasOwnTerm && sharedCount(right.difference(wrong), said) > 0;
-  };
-  return (
-    /\p{L}/u.test(key) &&
-    shareIn(right, said) >= rewordedShareMin &&
-    negation.test(reply) === negation.test(key) &&
-    distractors.every(isRuledOut)
-  );
-}
-
-/**
- * Has the model solve a question twice without the key. The second time, the options are reversed, so a model that
- * always picks the same place can't pass (Zheng and others, ICLR 2024), and a second right option tends to show.
- */
-export async function hasOneKey(
-  chat: ChatModel,
-  question: Question,
-  { random, signal }: Pick<Writing, "random" | "signal">,
-): Promise<boolean> {
-  const wrong = optionsOf(question, random).filter((option) => option !== question.key);
-  for (const options of [
-    [...wrong, question.key],
-    [question.key, ...wrong.toReversed()],
-  ]) {
-    const reply = await chat.text({
-      ...request("solve-question", signal),
-      messages: [...solvedExample, toSolve(question.explanation, question.text, options)],
-      tokensMax: 12 + Math.ceil(Math.max(...options.map(({ length }) => length)) / 4),
-    });
-    const said = ` ${wordsOf(reply).join(" ")} `;
-    const isNamed = (option: string) =>
-      /\p{L}/u.test(option)
-        ? said.includes(` ${wordsOf(option).join(" ")} `)
-        : reply.includes(plainShortText(option));
-    // "Stops" is also part of "never stops".
-    const named = options.filter(isNamed);
-    if (
-      !(named.includes(question.key) || rewordsKey(reply, question)) ||
-      named.some((option) => !question.key.toLowerCase().includes(option.toLowerCase()))
-    )
-      return false;
-  }
-  return true;
+/** Whether the source has the words of the key, and more of them than of any wrong option. Asked again, a model only repeats its mistake. */
+function followsSource({ text, key, distractors }: Question, source: string): boolean {
+  const support = (option: string) =>
+    denies(option, source) || denies(source, option)
+      ? 0
+      : shareIn(termsOf(option).difference(termsOf(text)), termsOf(source));
+  return support(key) >= supportMin && distractors.every((option) => support(option) < support(key));
 }

@@ -1,20 +1,23 @@
-/** Wrong options from the text itself: of the same kind as the answer, near in meaning, and never a synonym. */
+/** Wrong options are other key terms: of the same kind as the answer, near in meaning, and never a synonym. */
 import { plainInlineText } from "#base/plain-text.ts";
 import { cosine, type Embedder } from "#engines/embedder/port.ts";
-import { phrasesIn, sharedCount, termsOf, wordsOf } from "#engines/prose/wording.ts";
-import { type Fact, worths } from "./facts.ts";
+import { hasKey, termKey } from "#engines/guide/usage.ts";
+import { sharedCount, termsOf, wordsOf } from "#engines/prose/wording.ts";
+import type { Fact } from "./facts.ts";
 import type { Vocabulary } from "./vocabulary.ts";
 
 /** From this cosine, two terms without a common word are taken for synonyms. */
 const synonymCosine = 0.75;
 /** Only the nearest in the text are compared by meaning. */
 const comparedMax = 30;
+/** Enough for a round in which no wrong option comes twice. */
+const rivalsMax = 12;
 
 /** Returns a function that finds the rivals of a fact, the most plausible first. */
 export function rivalsAmong(facts: readonly Fact[], vocabulary: Vocabulary, embedder: Embedder) {
   const byAnswer = Map.groupBy(
-    facts.toSorted((a, b) => b.worth - a.worth),
-    ({ answer }) => plainInlineText(answer).toLowerCase(),
+    facts.toSorted((a, b) => b.term.score - a.term.score),
+    ({ answer }) => termKey(answer),
   );
   const byKind = Map.groupBy(
     [...byAnswer.values()].flatMap((same) => same.slice(0, 1)),
@@ -28,7 +31,8 @@ export function rivalsAmong(facts: readonly Fact[], vocabulary: Vocabulary, embe
   }
 
   function couldBeSame(one: Fact, other: Fact): boolean {
-    if (one.meaning !== null && one.meaning === other.meaning) return true;
+    if (one.sentence === other.sentence || one.term.alias === other.answer || other.term.alias === one.answer)
+      return true;
     if (one.kind === "symbol") return one.answer === other.answer;
     if (one.kind === "call") return calledIn(one) === calledIn(other);
     const [a, b] = [stemsOf(one), stemsOf(other)];
@@ -36,8 +40,7 @@ export function rivalsAmong(facts: readonly Fact[], vocabulary: Vocabulary, embe
     return (
       // A while loop is also a loop.
       shared === Math.min(a.size, b.size) ||
-      (one.kind === "person" && lastWordOf(one) === lastWordOf(other)) ||
-      (shared === 0 && nearness(one, other) >= synonymCosine) ||
+      (shared === 0 && (nearness(one, other) >= synonymCosine || meansMuchTheSame(one, other))) ||
       isShortFor(one, other) ||
       isShortFor(other, one) ||
       vocabulary.areAliases(one.answer, other.answer)
@@ -45,12 +48,12 @@ export function rivalsAmong(facts: readonly Fact[], vocabulary: Vocabulary, embe
   }
 
   return async (fact: Fact): Promise<Fact[]> => {
-    const isInSentence = phrasesIn(fact.statement.text);
-    const distance = (other: Fact) => Math.abs(other.position - fact.position);
+    const sentence = termKey(fact.sentence);
+    const distance = (other: Fact) => Math.abs(other.position - fact.position) / comparedMax;
     const near = (byKind.get(fact.kind) ?? [])
       .toSorted((a, b) => distance(a) - distance(b))
       .slice(0, comparedMax)
-      .filter(({ answer }) => !isInSentence(answer) && !isInSentence(`${answer}s`))
+      .filter(({ answer }) => !hasKey(sentence, termKey(answer)))
       .filter(
         ({ answer }) =>
           !vocabulary.isKindOf(fact.answer, answer) && !vocabulary.isKindOf(answer, fact.answer),
@@ -58,7 +61,7 @@ export function rivalsAmong(facts: readonly Fact[], vocabulary: Vocabulary, embe
     const missing = [fact, ...near].map(({ answer }) => answer).filter((answer) => !vectors.has(answer));
     const embedded = missing.length === 0 ? [] : await embedder.embed(missing.map(plainInlineText), "index");
     for (const [at, answer] of missing.entries()) vectors.set(answer, embedded?.[at]);
-    const clues = termsOf(fact.statement.text.toLowerCase().replace(fact.answer.toLowerCase(), ""));
+    const clues = termsOf(fact.sentence.toLowerCase().replace(fact.answer.toLowerCase(), ""));
     const isEchoed = (each: Fact) => sharedCount(stemsOf(each), clues) > 0;
     const fit = (other: Fact) =>
       2 * nearness(fact, other) -
@@ -67,22 +70,20 @@ export function rivalsAmong(facts: readonly Fact[], vocabulary: Vocabulary, embe
       0.3 * Number(Math.abs(other.answer.length - fact.answer.length) < 6) +
       // If the sentence has a word of the answer, it should have one of a wrong option too.
       Number(isEchoed(fact) && isEchoed(other)) +
-      0.3 * Number(other.worth >= worths.unmarked);
+      2 * Number(other.term.isCertain) +
+      0.3 * Number(other.term.passage.sourceId === fact.term.passage.sourceId);
     const rivals: Fact[] = [];
     for (const other of near.sort((a, b) => fit(b) - fit(a)))
-      if (rivals.length < 8 && ![fact, ...rivals].some((each) => couldBeSame(each, other)))
+      if (rivals.length < rivalsMax && ![fact, ...rivals].some((each) => couldBeSame(each, other)))
         rivals.push(other);
     return rivals;
   };
 }
 
-/** Numbers around the answer. `below` of the three are smaller, so that the answer isn't always in the middle. */
-export function numbersAround({ answer, kind }: Fact, below: number): string[] {
-  const steps = [0, 1, 2, 3].map((at) => at - below).filter((step) => step !== 0);
-  const value = Number(answer.replaceAll(",", ""));
-  if (kind === "year") return steps.map((step) => String(value + step * (value < 1990 ? 7 : 2)));
-  const digits = Math.min(6, Math.max(1, answer.replaceAll(/\D/g, "").replaceAll(/^0+|0+$/g, "").length));
-  return steps.map((step) => (value * 2 ** step).toLocaleString("en", { maximumSignificantDigits: digits }));
+/** "Loss of memory" and "loss of memory through disease" would both fit either term. */
+function meansMuchTheSame(one: Fact, other: Fact): boolean {
+  const [a, b] = [termsOf(one.term.meaning ?? ""), termsOf(other.term.meaning ?? "")];
+  return sharedCount(a, b) > 0.75 * Math.min(a.size, b.size);
 }
 
 const stemsOf = ({ answer }: Fact) => termsOf(answer);

@@ -2,10 +2,9 @@
 import { setImmediate } from "node:timers/promises";
 import { withoutBold } from "#engines/prose/defined-terms.ts";
 import { spread } from "#engines/prose/focus.ts";
-import { type Statement, statementsOf } from "#engines/prose/statements.ts";
+import { isHedged, type Statement, statementsOf } from "#engines/prose/statements.ts";
 import { shareIn, termsOf } from "#engines/prose/wording.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
-import { isHedged } from "./facts.ts";
 import type { Writing } from "./question.ts";
 
 export interface Excerpt {

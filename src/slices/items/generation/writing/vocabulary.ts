@@ -3,8 +3,6 @@ import { plainInlineText } from "#base/plain-text.ts";
 
 export type Vocabulary = ReturnType<typeof vocabularyOf>;
 
-/** About three pages. */
-const shortCharactersMax = 9_000;
 const placesMax = 50;
 const otherName =
   /^s?,? ?(?:\(|or |(?:is |are )?(?:also|sometimes|often) )(?:or |also |called |known as |referred to as |simply |the |an? )*/;
@@ -36,12 +34,8 @@ export function vocabularyOf(sentences: readonly string[]) {
     );
 
   return {
-    isShort: exact.length <= shortCharactersMax,
-    count,
-    after,
-    /** Whether it heads different remarks, like "Avoid:" or "Input:". A term is defined once. */
-    isLabel: (phrase: string) =>
-      new Set(after(phrase).flatMap((rest) => /^[:：].*/.exec(rest) ?? [])).size > 1,
+    /** Our own words, articles and plurals only fit an English text. */
+    isEnglish: (lower.match(/\b(?:the|of|is|that)\b/g)?.length ?? 0) > lower.length / 200,
     /** Whether the text gives them as two names for one thing. */
     areAliases: (one: string, other: string) => isFollowedBy(one, other) || isFollowedBy(other, one),
     /** Whether a sentence says that `one` is an `other`, is also called that, or includes it. */

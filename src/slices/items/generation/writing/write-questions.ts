@@ -1,10 +1,11 @@
 /** Writes questions with the chat model as long as that works, and makes the rest from the text. */
 import { type ChatModel, ModelFailure } from "#engines/chat/port.ts";
 import { cosine } from "#engines/embedder/port.ts";
-import { askAbout, hasOneKey } from "./by-model.ts";
+import { askAbout } from "./by-model.ts";
 import { type Flaw, repeatsAmong } from "./checks.ts";
-import { type Excerpt, excerptsInTurn } from "./excerpts.ts";
+import { excerptsInTurn } from "./excerpts.ts";
 import { questionsFromText } from "./from-text.ts";
+import { problemsPerCall, sectionsInTurn, writeProblems } from "./problems.ts";
 import type { Asked, Question, Writing } from "./question.ts";
 
 export type Outcome =
@@ -12,23 +13,32 @@ export type Outcome =
   | { readonly kind: "dropped"; readonly flaw: Flaw }
   | { readonly kind: "modelLost"; readonly reason: "down" | "limit_reached" };
 
+interface Order {
+  readonly count: number;
+  /** Whether the model has shown that it can work with whole sections. */
+  readonly isStrong?: boolean;
+}
+
 /** Together they limit what a bad model can cost. */
 const triesPerQuestion = 3;
 const dropsInRowMax = 6;
 /** From this cosine, two questions with their keys ask the same in other words. */
 const repeatCosine = 0.95;
+/** If the text has enough topics. */
+const problemsPerTopic = 3;
 const comparedMax = 50;
 
 /** Ends after `count` questions, or when the passages have no more. */
 export async function* writeQuestions(
   writing: Writing,
-  { chat, count }: { readonly chat: ChatModel | null; readonly count: number },
+  { chat, ...order }: Order & { readonly chat: ChatModel | null },
 ): AsyncGenerator<Outcome, void> {
+  const { count } = order;
   if (count <= 0) return;
   const asked = [...writing.asked];
   const isEnoughWith = (question: Question) => asked.push(question) >= writing.asked.length + count;
   if (chat !== null)
-    for await (const outcome of byModel(chat, { ...writing, asked }, count)) {
+    for await (const outcome of byModel(chat, { ...writing, asked }, order)) {
       yield outcome;
       if (outcome.kind === "question" && isEnoughWith(outcome.question)) return;
     }
@@ -38,29 +48,43 @@ export async function* writeQuestions(
   }
 }
 
-async function* byModel(chat: ChatModel, writing: Writing, count: number): AsyncGenerator<Outcome, void> {
-  const excerpts = await excerptsInTurn(writing, count);
+async function* byModel(chat: ChatModel, writing: Writing, order: Order): AsyncGenerator<Outcome, void> {
+  const calls = await callsFor(chat, writing, order);
   const repeats = await repeatsAmong(writing.asked);
   const isParaphrase = paraphrasesIn(writing);
 
-  async function attempt(excerpt: Excerpt): Promise<Outcome> {
-    // An excerpt can come up again, and should then give another question.
-    const question = await askAbout(chat, excerpt, { signal: writing.signal, temperature: 0.3 });
+  async function outcomeOf(question: Question | Flaw): Promise<Outcome> {
     if (typeof question === "string") return { kind: "dropped", flaw: question };
     if (repeats.has(question) || (await isParaphrase(question))) return { kind: "dropped", flaw: "repeated" };
-    if (!(await hasOneKey(chat, question, writing))) return { kind: "dropped", flaw: "disputed" };
     repeats.add(question);
     return { kind: "question", question, model: chat.name };
   }
 
-  for (let tries = 0, drops = 0; tries < count * triesPerQuestion && drops < dropsInRowMax; tries++) {
-    const excerpt = excerpts[tries % excerpts.length];
-    if (excerpt === undefined) return;
-    const outcome = await attempt(excerpt).catch(outcomeOfFailure);
-    yield outcome;
-    if (outcome.kind === "modelLost") return;
-    drops = outcome.kind === "dropped" ? drops + 1 : 0;
+  for (let tries = 0, drops = 0; tries < order.count * triesPerQuestion && drops < dropsInRowMax; tries++) {
+    const written = await calls[tries % calls.length]?.().catch((error) => [outcomeOfFailure(error)]);
+    for (const each of written ?? []) {
+      const outcome = typeof each === "object" && "kind" in each ? each : await outcomeOf(each);
+      yield outcome;
+      if (outcome.kind === "modelLost") return;
+      drops = outcome.kind === "dropped" ? drops + 1 : 0;
+    }
   }
+}
+
+/** A call for each part of the text. One can come up again, and should then give other questions. */
+async function callsFor(
+  chat: ChatModel,
+  writing: Writing,
+  { count, isStrong }: Order,
+): Promise<(() => Promise<(Question | Flaw)[]>)[]> {
+  if (!isStrong)
+    return (await excerptsInTurn(writing, count)).map((excerpt) => async () => [
+      await askAbout(chat, excerpt, { signal: writing.signal, temperature: 0.3 }),
+    ]);
+  const wanted = Math.ceil(count / problemsPerTopic);
+  const sections = await sectionsInTurn(writing, wanted);
+  const each = Math.min(problemsPerCall, Math.ceil(count / Math.min(wanted, sections.length)));
+  return sections.map((section) => () => writeProblems(chat, section, { ...writing, count: each }));
 }
 
 function outcomeOfFailure(error: unknown): Outcome {

@@ -1,0 +1,53 @@
+/** What instructors have approved and written in the study guide. */
+import type { Kysely } from "kysely";
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { beingUpdated, hasMigration } from "#kernel/declare/has-migration.ts";
+import { termReviews } from "#slices/items/api.ts";
+import { loadTopicFinder } from "#slices/skills/api.ts";
+import { withDecisions } from "../extracts/make-extracts.ts";
+import { studyGuide } from "../migrations/0002-study-guide.ts";
+import { practiceRulesOf } from "../rules/rules.ts";
+import type { PracticeTables, PracticeTermsTable } from "../tables.ts";
+
+/** False during an upgrade, until they exist. */
+export const hasGuideTables = (database: Database): Promise<boolean> =>
+  hasMigration(database, studyGuide.name);
+
+/** Refuses during that upgrade. */
+export async function requireGuideTables(database: Database): Promise<void> {
+  if (!(await hasGuideTables(database))) throw beingUpdated();
+}
+
+/** All of a course, in a fixed order. */
+export async function decisionsIn(database: Database, courseId: string): Promise<PracticeTermsTable[]> {
+  if (!(await hasGuideTables(database))) return [];
+  return tablesOf<PracticeTables>(database)
+    .selectFrom("practice_terms")
+    .selectAll()
+    .where("course_id", "=", courseId)
+    .orderBy("id")
+    .execute();
+}
+
+/** Replaces an earlier decision on the term, which stays in its topic. */
+export async function storeDecision(tx: Kysely<PracticeTables>, row: PracticeTermsTable): Promise<void> {
+  const { course_id, id, skill_id, ...changes } = row;
+  await tx
+    .insertInto("practice_terms")
+    .values(row)
+    .onConflict((conflict) =>
+      conflict.columns(["course_id", "id"]).doUpdateSet({ ...changes, ...(skill_id !== "" && { skill_id }) }),
+    )
+    .execute();
+}
+
+/** Generate asks about the same terms as practice. */
+export const reviewedTerms = termReviews(async (database, courseId) => {
+  const decisions = await decisionsIn(database, courseId);
+  const { excluded } = await practiceRulesOf(database, courseId);
+  const topicOf = await loadTopicFinder(database, courseId);
+  return (terms) =>
+    withDecisions(terms, decisions).filter(
+      (term) => !excluded.has(term.id) && topicOf({ ...term, materialId: term.passage.sourceId }) !== null,
+    );
+});

@@ -1,0 +1,23 @@
+import { z } from "zod";
+import { courseIdField, idField, teachesCourse } from "#slices/courses/api.ts";
+import { operation } from "../tables.ts";
+import { requireGuideTables } from "./decisions.ts";
+
+/** Students can report it again. */
+export const dismissReports = operation({
+  name: "practice.dismissReports",
+  summary: "Keeps a reported flashcard or question as it is, and deletes its reports.",
+  kind: "command",
+  input: z.strictObject({ courseId: courseIdField, subjectId: idField("the flashcard or question") }),
+  output: z.object({}),
+  policy: teachesCourse,
+  async handle({ input: { courseId, subjectId }, tx }) {
+    await requireGuideTables(tx);
+    await tx
+      .deleteFrom("practice_reports")
+      .where("course_id", "=", courseId)
+      .where("subject_id", "=", subjectId)
+      .execute();
+    return {};
+  },
+});

@@ -1,0 +1,131 @@
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { teachesCourse } from "#slices/courses/api.ts";
+import { listedItems } from "#slices/items/api.ts";
+import { listMaterialOutline } from "#slices/materials/api.ts";
+import { courseSkills } from "#slices/skills/api.ts";
+import { currentExtracts, type Extract, openExtract, openExtracts } from "../extracts/extracts.ts";
+import { sampleOf } from "../extracts/wording.ts";
+import { reachesStudents } from "../questions/catalog.ts";
+import { practiceRulesOf } from "../rules/rules.ts";
+import { operation, type PracticeTables } from "../tables.ts";
+import { chapterFields, GuideInput, loadChapter, shownTerm, termFields, topicFields } from "./chapters.ts";
+import { requireGuideTables } from "./decisions.ts";
+
+const samplesPerTopic = 2;
+const reportsMax = 50;
+
+const ReviewedTerm = z.object({ ...termFields, isDropped: z.boolean() }).meta({ id: "ReviewedTerm" });
+
+const SampleQuestion = z
+  .object({
+    questionId: z.string(),
+    text: z.string().describe("Markdown."),
+    key: z.string(),
+    wrong: z.array(z.string()).describe("Empty if the answer is typed. They vary from round to round."),
+  })
+  .meta({ id: "SampleQuestion" });
+
+const ReviewedTopic = z
+  .object({
+    ...topicFields,
+    terms: z.array(ReviewedTerm),
+    questions: z.int().describe("How many are made from its terms."),
+    samples: z.array(SampleQuestion),
+  })
+  .meta({ id: "ReviewedTopic" });
+
+const Report = z
+  .object({
+    subjectId: z.string(),
+    students: z.int(),
+    question: z.string().nullable().describe("How it starts. Null for a flashcard."),
+    term: z
+      .object(termFields)
+      .meta({ id: "ReportedTerm" })
+      .nullable()
+      .describe("Null for a question of the bank."),
+  })
+  .meta({ id: "PracticeReport" });
+
+/** Unlike the students' guide, it has drafts, suggestions and what was dropped. */
+export const getGuideReview = operation({
+  name: "practice.getGuideReview",
+  summary:
+    "Gets the study guide of a module for review, with sample questions and what students have reported.",
+  kind: "read",
+  input: GuideInput,
+  output: z.object({
+    ...chapterFields,
+    topics: z.array(ReviewedTopic),
+    reports: z.array(Report).describe("Of the whole course, the most reported first."),
+  }),
+  policy: teachesCourse,
+  async handle({ input, db }) {
+    const { courseId } = input;
+    await requireGuideTables(db);
+    const rules = await practiceRulesOf(db, courseId);
+    const materials = await listMaterialOutline(db, courseId);
+    const cards = await currentExtracts(db, { courseId, materials, kind: "card" });
+    const isInUse = (extract: Extract) => reachesStudents(extract, rules);
+    const questions = (await currentExtracts(db, { courseId, materials, kind: "question" })).filter(isInUse);
+    const byTerm = new Map(questions.map((question) => [question.termId, question]));
+    const termIds = new Set(cards.filter(isInUse).map(({ id }) => id));
+    const chapter = await loadChapter(db, input, {
+      skills: await courseSkills(db, courseId),
+      cards,
+      materials,
+    });
+    const topics = [];
+    for (const { cards: own, ...topic } of chapter.topics) {
+      const asked = own.flatMap(({ id }) => byTerm.get(id) ?? []);
+      const samples = (await openExtracts(db, courseId, asked.slice(0, samplesPerTopic))).flatMap(
+        ({ id, content }) => {
+          const sample = sampleOf(content, termIds);
+          return sample === null ? [] : { questionId: id, ...sample };
+        },
+      );
+      const terms = own.map((card) => ({ ...shownTerm(card), isDropped: rules.excluded.has(card.id) }));
+      topics.push({ ...topic, terms, questions: asked.length, samples });
+    }
+    const reports = await reportsIn(db, courseId, [...cards.filter(isInUse), ...questions], rules.excluded);
+    return { ...chapter, topics, reports };
+  },
+});
+
+/** What students no longer get needs no decision, and is left out. */
+async function reportsIn(
+  db: Kysely<PracticeTables>,
+  courseId: string,
+  inUse: readonly Extract[],
+  excluded: ReadonlySet<string>,
+) {
+  const rows = await db
+    .selectFrom("practice_reports")
+    .select(({ fn }) => ["subject_id as id", fn.countAll().as("students")])
+    .where("course_id", "=", courseId)
+    .groupBy("subject_id")
+    .orderBy("students", "desc")
+    .orderBy("subject_id")
+    .execute();
+  const extracts = new Map(inUse.map((extract) => [extract.id, extract]));
+  const items = await listedItems(
+    db,
+    courseId,
+    rows.map(({ id }) => id).filter((id) => !extracts.has(id) && !excluded.has(id)),
+  );
+  const reports: z.output<typeof Report>[] = [];
+  for (const { id, students } of rows
+    .filter((row) => extracts.has(row.id) || items.has(row.id))
+    .slice(0, reportsMax)) {
+    const extract = extracts.get(id);
+    const card = extracts.get(extract?.termId ?? "");
+    reports.push({
+      subjectId: id,
+      students: Number(students),
+      question: extract?.kind === "question" ? extract.prompt : (items.get(id)?.title ?? null),
+      term: card === undefined ? null : shownTerm(await openExtract(db, courseId, card)),
+    });
+  }
+  return reports;
+}

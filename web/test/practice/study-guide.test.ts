@@ -1,0 +1,72 @@
+/** A student reports a card, and the instructor reviews the study guide with the keyboard. */
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { updateSkillsNow } from "../../../src/slices/skills/api.ts";
+import { findings } from "../axe.ts";
+import { type Demo, openDemo } from "../demo.ts";
+
+const text = `## Coasts
+
+A **lagoon** is a shallow body of salt water behind a sandbar or a reef. An **estuary** is the wide mouth of a river where
+fresh water meets the tide.
+
+### Inlets
+
+A **fjord** is a deep and narrow inlet that a glacier has carved between cliffs.`;
+
+let demo: Demo;
+before(async () => {
+  demo = await openDemo();
+});
+after(() => demo?.close());
+
+test("a report reaches the instructor, and their edits reach the student", async () => {
+  const { courseId } = demo;
+  const { moduleId } = await demo.call<{ moduleId: string }>("ines", "courses.createModule", {
+    courseId,
+    title: "Geography",
+    published: true,
+  });
+  await demo.call("ines", "materials.createPage", {
+    courseId,
+    moduleId,
+    title: "Notes",
+    text,
+    published: true,
+  });
+  await updateSkillsNow(demo.kernel, courseId);
+  const path = `/courses/${courseId}/guide?module=${moduleId}`;
+
+  const student = await demo.openAs("mira", `/courses/${courseId}/practice/cards`, {
+    width: 390,
+    height: 844,
+  });
+  await student.locator(".flashcard-turn").click();
+  await student.getByRole("button", { name: "Report a problem" }).click();
+  await student.getByText("Reported.").waitFor();
+
+  const page = await demo.openAs("ines", path);
+  const button = (name: string) => page.getByRole("button", { name, exact: true });
+  await page.getByText("Reports: 1").waitFor();
+  assert.deepEqual(await page.locator(".place-tab").allTextContents(), ["Tutor", "Study guide", "Practice"]);
+  assert.deepEqual(await findings(page), []);
+  await button("Coasts").press("ArrowDown");
+  await page.keyboard.press("d");
+  await button("Lagoon").waitFor({ state: "hidden" });
+  await page.keyboard.press("e");
+  await page.getByRole("textbox", { name: "Term" }).fill("Tidal estuary");
+  await page.keyboard.press("Enter");
+  await button("Tidal estuary").waitFor();
+  await button("Coasts").press("s");
+  await button("Split topic").press("Enter");
+  await button("Inlets").press("m");
+  await button("Undo").click();
+  await button("Mark as reviewed").click();
+  await button("Mark as reviewed").waitFor({ state: "hidden" });
+
+  await student.goto(path);
+  await student.getByRole("heading", { name: "Inlets" }).waitFor();
+  assert.deepEqual(await student.getByRole("term").allTextContents(), ["Tidal estuary", "Fjord"]);
+  assert.equal(await student.getByText("Made automatically").count(), 0);
+  assert.deepEqual(await findings(student), []);
+});
