@@ -41,6 +41,14 @@ test("topics have no numbers, and continuations, examples and welcomes aren't to
   ]);
 });
 
+test("a subject can start or end like a summary or exercises", async () => {
+  const titles = ["Summary statistics", "Research questions", "Background radiation"];
+  assert.deepEqual(
+    await topics(titles.map((title) => `## ${title}\n\n${about(title)}`).join("\n\n")),
+    titles,
+  );
+});
+
 test("a long deck without sections is cut into runs of related slides", async () => {
   const subjects = ["Erosion", "Glaciers", "Deserts"];
   const slides = subjects.flatMap((subject) =>

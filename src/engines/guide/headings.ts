@@ -21,8 +21,8 @@ const continuation = pattern(
 const framing = pattern(
   `^(?:${inAnyLanguage("framing")} (?:to|of|in|zu|der|al?|de|à)|definition|einführung) (.+)`,
 );
-const aside = pattern(`^${inAnyLanguage("asides")}(?![\\p{L}-])| (?:examples?|beispiel)$`);
-const teachesNothing = wholly("exercises", "objectives", "glossary");
+const example = pattern(`^${inAnyLanguage("examples")}(?![\\p{L}-])| ${inAnyLanguage("examples")}$`);
+const teachesNothing = wholly("asides", "exercises", "objectives", "glossary");
 const isFraming = wholly("framing");
 const nameCharactersMax = 70;
 
@@ -37,7 +37,7 @@ const partsOfTitle = (title: string) =>
 
 /** Whether it announces an example, a summary or exercises. */
 export function isAsideTitle(title: string): boolean {
-  return partsOfTitle(title).some((part) => aside.test(part) || teachesNothing.test(part));
+  return partsOfTitle(title).some((part) => example.test(part) || teachesNothing.test(part));
 }
 
 /** Whether it announces an introduction or a welcome. */

@@ -27,6 +27,7 @@ interface Grammar {
   readonly framing: string;
   /** The same for texts that teach nothing new. */
   readonly asides: string;
+  readonly examples: string;
   readonly exercises: string;
   readonly objectives: string;
   readonly glossary: string;
@@ -54,9 +55,10 @@ const grammars: Readonly<Record<Language, Grammar>> = {
     framing:
       "introduction|intro|overview|welcome|motivation|background|definitions?|terminology|notes?|remarks?|discussion|idea|basics",
     asides:
-      "examples?|case study|aside|(?:chapter |section |key concepts and )?summary|conclusions?|recap|review|wrap-up|outline|agenda|today|announcements|key (?:points|takeaways)|thank you|acknowledge?ments|demo|link to learning|(?:further|additional) resources|next (?:steps|time)",
+      "case study|aside|(?:chapter |section |key concepts and )?summary|conclusions?|recap|review|wrap-up|outline|agenda|today|announcements|key (?:points|takeaways)|thank you|questions|acknowledge?ments|demo|link to learning|(?:further|additional) resources|next (?:steps|time)",
+    examples: "(?:worked )?examples?",
     exercises:
-      "exercises?|practice(?: problems)?|(?:\\S+ ){0,2}questions|(?:\\S+ )?application question|problems|homework|quiz|your turn|try it|references|bibliography|(?:table of )?contents|further reading",
+      "exercises?|practice(?: problems)?|(?:review|practice|discussion|self-check|critical thinking|personal application) questions?|homework|quiz|your turn|try it|references|bibliography|(?:table of )?contents|further reading",
     objectives: "(?:learning )?objectives|learning (?:goals|outcomes)",
     glossary: "glossary|key terms|vocabulary",
     units: "chapter|section|lecture|lesson|unit|week|part|module|slide|step",
@@ -79,7 +81,8 @@ const grammars: Readonly<Record<Language, Grammar>> = {
     within: "beim?|unter|als",
     framing:
       "einführung|einleitung|überblick|willkommen|(?:be|an)merkung(?:en)?|(?:weitere )?hinweise?|diskussion|idee|beobachtung(?:en)?|terminologie",
-    asides: "beispiele?|zusammenfassung|fazit|ausblick|wiederholung|erinnerung|gliederung|ergebnis",
+    asides: "zusammenfassung|fazit|ausblick|wiederholung|erinnerung|gliederung|ergebnis",
+    examples: "beispiele?",
     exercises: "übung(?:en)?|aufgaben?|literatur|quellen|inhalt(?:sverzeichnis)?",
     objectives: "lernziele",
     glossary: "glossar",
@@ -101,8 +104,9 @@ const grammars: Readonly<Record<Language, Grammar>> = {
     alias: "o|también llamad[oa]s?",
     within: "en|según",
     framing: "introducción|bienvenida|motivación|definición|notas?|observación",
-    asides: "ejemplos?|resumen|conclusi(?:ón|ones)|repaso",
-    exercises: "ejercicios?|problemas|preguntas(?: de .{1,30})?|práctica|referencias|bibliografía|índice",
+    asides: "resumen|conclusi(?:ón|ones)|repaso",
+    examples: "ejemplos?",
+    exercises: "ejercicios?|preguntas de repaso|práctica|referencias|bibliografía|índice",
     objectives: "objetivos(?: de aprendizaje)?",
     glossary: "glosario|términos clave",
     units: "capítulo|sección|lección|unidad|semana|tema|parte|paso",
@@ -122,7 +126,8 @@ const grammars: Readonly<Record<Language, Grammar>> = {
     alias: "ou|aussi appelée?s?",
     within: "dans|selon",
     framing: "bienvenue|définitions?|remarques?",
-    asides: "exemples?|résumé|rappels?",
+    asides: "résumé|rappels?",
+    examples: "exemples?",
     exercises: "exercices?|références|bibliographie|sommaire",
     objectives: "objectifs",
     glossary: "glossaire|lexique",
@@ -143,7 +148,8 @@ const grammars: Readonly<Record<Language, Grammar>> = {
     alias: "أو",
     within: "",
     framing: "مقدمة|تمهيد|تعريف|ملاحظة",
-    asides: "مثال|أمثلة|ملخص|الخلاصة",
+    asides: "ملخص|الخلاصة",
+    examples: "مثال|أمثلة",
     exercises: "تمارين|أسئلة|المراجع",
     objectives: "الأهداف|أهداف التعلم",
     glossary: "المصطلحات",

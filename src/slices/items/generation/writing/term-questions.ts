@@ -42,7 +42,8 @@ export async function termAsker(
     const gap = gapIn(fact) ?? (meaning === null ? null : { before: "", after: `: ${meaning}.` });
     if (gap === null) return null;
     const answers = [fact.answer, ...(term.alias === null ? [] : [term.alias])];
-    const canBeTyped = (meaning !== null || gap.before === "") && /^[\p{L} '’-]{1,30}$/u.test(fact.answer);
+    const canBeTyped =
+      (meaning !== null || (gap.before === "" && term.isCertain)) && /^[\p{L} '’-]{1,30}$/u.test(fact.answer);
     const typed = canBeTyped ? { text: gap.before + gapMark + gap.after, answers } : null;
     const isDescribed = meaning !== null && vocabulary.isEnglish;
     const inflects = fact.kind === "term" && vocabulary.isEnglish;
