@@ -21,9 +21,11 @@ export function containsAny(text: string, phrases: readonly string[]): boolean {
   return phrases.map(wordsOf).some((phrase) => phrase.length > 0 && words.includes(` ${phrase.join(" ")} `));
 }
 
+export const wordCount = (answer: WholeAnswer) => wordsOf(substanceOf(answer)).length;
+
 /** Longer answers contain more, so this belongs next to every figure about their content. */
 export function meanWords(answers: readonly WholeAnswer[]): string {
-  const lengths = answers.map((answer) => wordsOf(substanceOf(answer)).length).filter(Boolean);
+  const lengths = answers.map(wordCount).filter(Boolean);
   return (lengths.reduce((sum, length) => sum + length, 0) / Math.max(1, lengths.length)).toFixed(0);
 }
 

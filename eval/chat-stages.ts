@@ -7,12 +7,12 @@ import {
   stepBackQuestion,
   subQuestions,
 } from "#slices/tutor/explanation/expand.ts";
+import { writtenAnswer } from "#slices/tutor/explanation/explain.ts";
 import type { Model } from "#slices/tutor/explanation/request.ts";
 import { memoryOf, standaloneQuestion } from "#slices/tutor/explanation/understand.ts";
-import { writtenAnswer } from "#slices/tutor/explanation/write.ts";
 import type { SwitchName } from "#slices/tutor/pipeline/stage-names.ts";
 import type { Turn } from "#slices/tutor/pipeline/tools.ts";
-import { excerptsOf } from "#slices/tutor/quotation/excerpts.ts";
+import { excerptsOf, shortened } from "#slices/tutor/quotation/excerpts.ts";
 import { gate } from "#slices/tutor/quotation/gate.ts";
 import { containsAny, substanceOf } from "./answers.ts";
 import type { Course } from "./course.ts";
@@ -30,6 +30,7 @@ export interface StageTrial {
   with(given: Case, model: Model): Promise<Score>;
 }
 
+const excerptWordsMax = 50;
 const excerptCharactersMax = 300;
 
 /** A question with what the tutor finds for it without a model. `at` counts the questions of a stage. */
@@ -41,10 +42,14 @@ export async function caseOf(question: Question, at: number, course: Course, tit
     const [best] = excerptsOf([passage], {
       question: question.question,
       idf,
-      materialId: undefined,
-      seen: "",
     });
-    return (best?.parts.map(({ text }) => text).join(" ") ?? passage.text).slice(0, excerptCharactersMax);
+    return (
+      best
+        ? shortened(best, excerptWordsMax)
+            .parts.map(({ text }) => text)
+            .join(" ")
+        : passage.text
+    ).slice(0, excerptCharactersMax);
   });
   const search = async (text: string, expansion?: string) => (await retrieve(text, expansion)).passages;
   return { ...question, at, course, title, retrieved, passages, excerpts, search };
@@ -78,95 +83,96 @@ async function quotesRightFile({ course, files }: Case, question: string, histor
   return files.includes(citations[0]?.sourceId ?? "");
 }
 
-/** The web search is missing, because its results change every day. */
-export const stageTrials: Readonly<Record<Exclude<SwitchName, "web_search">, StageTrial>> = {
-  follow_up: {
-    measure: "right file",
-    kinds: ranking.kinds,
-    without: (given) => quotesRightFile(given, followUp, historyOf(given)),
-    with: async (given, model) =>
-      quotesRightFile(
-        given,
-        await standaloneQuestion(model, followUp, memoryOf({ history: historyOf(given) })),
-      ),
-  },
-  clarify: {
-    measure: "asks back only if ambiguous",
-    kinds: ["ambiguous", "answerable"],
-    without: async ({ course, question, kind }) =>
-      (await course.ask(question)).choices.length > 0 === (kind === "ambiguous"),
-    async with({ question, passages, kind }, model) {
-      const headings = new Set(passages.map(({ heading, title }) => heading || title));
-      const meanings = await meaningsOf(model, question, [...headings].slice(0, 4));
-      return meanings.length > 0 === (kind === "ambiguous");
+/** The web search is missing, because its results change every day, and so is what the course has no answer for. */
+export const stageTrials: Readonly<Record<Exclude<SwitchName, "web_search" | "beyond_course">, StageTrial>> =
+  {
+    follow_up: {
+      measure: "right file",
+      kinds: ranking.kinds,
+      without: (given) => quotesRightFile(given, followUp, historyOf(given)),
+      with: async (given, model) =>
+        quotesRightFile(
+          given,
+          await standaloneQuestion(model, followUp, memoryOf({ history: historyOf(given) })),
+        ),
     },
-  },
-  hyde: {
-    ...ranking,
-    async with(given, model) {
-      const draft = await hypotheticalAnswer(model, given.question, given.title);
-      return reciprocalRank(given, await given.search(given.question, draft));
+    clarify: {
+      measure: "asks back only if ambiguous",
+      kinds: ["ambiguous", "answerable"],
+      without: async ({ course, question, kind }) =>
+        (await course.ask(question)).choices.length > 0 === (kind === "ambiguous"),
+      async with({ question, passages, kind }, model) {
+        const headings = new Set(passages.map(({ heading, title }) => heading || title));
+        const meanings = await meaningsOf(model, question, [...headings].slice(0, 4));
+        return meanings.length > 0 === (kind === "ambiguous");
+      },
     },
-  },
-  step_back: {
-    ...ranking,
-    async with(given, model) {
-      const general = await stepBackQuestion(model, given.question, given.title);
-      return reciprocalRank(given, merged([given.passages, await given.search(general)]));
+    hyde: {
+      ...ranking,
+      async with(given, model) {
+        const draft = await hypotheticalAnswer(model, given.question, given.title);
+        return reciprocalRank(given, await given.search(given.question, draft));
+      },
     },
-  },
-  sub_questions: {
-    measure: "recall@5",
-    kinds: ["multi-part", "answerable"],
-    without: (given) => filesFound(given, given.passages),
-    async with(given, model) {
-      const parts = await subQuestions(model, given.question);
-      return filesFound(
-        given,
-        merged([given.passages, ...(await Promise.all(parts.map((part) => given.search(part))))]),
-      );
+    step_back: {
+      ...ranking,
+      async with(given, model) {
+        const general = await stepBackQuestion(model, given.question, given.title);
+        return reciprocalRank(given, merged([given.passages, await given.search(general)]));
+      },
     },
-  },
-  rerank: {
-    ...ranking,
-    async with(given, model) {
-      const order = await reranked(model, given.question, given.excerpts.slice(0, 3));
-      return reciprocalRank(given, [
-        ...order.flatMap((at) => given.passages[at] ?? []),
-        ...given.passages.slice(order.length),
-      ]);
+    sub_questions: {
+      measure: "recall@5",
+      kinds: ["multi-part", "answerable"],
+      without: (given) => filesFound(given, given.passages),
+      async with(given, model) {
+        const parts = await subQuestions(model, given.question);
+        return filesFound(
+          given,
+          merged([given.passages, ...(await Promise.all(parts.map((part) => given.search(part))))]),
+        );
+      },
     },
-  },
-  judge_evidence: {
-    measure: "answers only if answerable",
-    kinds: ["answerable", "unanswerable"],
-    without: ({ question, retrieved, kind }) =>
-      (gate(retrieved, question) === "answer") === (kind === "answerable"),
-    async with({ question, excerpts, kind }, model) {
-      const sufficiency = await sufficiencyOf(model, { sources: excerpts.slice(0, 2), question });
-      return (sufficiency !== "no") === (kind === "answerable");
+    rerank: {
+      ...ranking,
+      async with(given, model) {
+        const order = await reranked(model, given.question, given.excerpts.slice(0, 3));
+        return reciprocalRank(given, [
+          ...order.flatMap((at) => given.passages[at] ?? []),
+          ...given.passages.slice(order.length),
+        ]);
+      },
     },
-  },
-  write: {
-    measure: "has answer",
-    kinds: ["answerable"],
-    needsAnswers: true,
-    without: async ({ course, question, answers }) =>
-      containsAny(substanceOf(await course.ask(question)), answers),
-    async with({ question, excerpts, answers }, model) {
-      const sources = excerpts.slice(0, 2).map((text) => ({ text }));
-      const written = writtenAnswer(model, { prompt: "explain", sources, question, isBrief: true });
-      return containsAny((await Array.fromAsync(written, ({ text }) => text)).join(" "), answers);
+    judge_evidence: {
+      measure: "answers only if answerable",
+      kinds: ["answerable", "unanswerable"],
+      without: ({ question, retrieved, kind }) =>
+        (gate(retrieved, question) === "answer") === (kind === "answerable"),
+      async with({ question, excerpts, kind }, model) {
+        const sufficiency = await sufficiencyOf(model, { sources: excerpts.slice(0, 2), question });
+        return (sufficiency !== "no") === (kind === "answerable");
+      },
     },
-  },
-  // Every other claim comes from another passage.
-  judge_answer: {
-    measure: "flags only if unsupported",
-    kinds: ranking.kinds,
-    without: ({ at }) => at % 2 === 0,
-    async with({ at, excerpts }, model) {
-      const claims = at % 2 === 0 ? excerpts.slice(0, 1) : excerpts.slice(-1);
-      return (await unsupportedClaims(model, claims, { sources: excerpts.slice(0, 1) })).length === at % 2;
+    write: {
+      measure: "has answer",
+      kinds: ["answerable"],
+      needsAnswers: true,
+      without: async ({ course, question, answers }) =>
+        containsAny(substanceOf(await course.ask(question)), answers),
+      async with({ question, excerpts, answers }, model) {
+        const sources = excerpts.slice(0, 2).join("\n\n");
+        const written = writtenAnswer(model, { prompt: "explain", sources, question });
+        return containsAny((await Array.fromAsync(written)).at(-1) ?? "", answers);
+      },
     },
-  },
-};
+    // Every other claim comes from another passage.
+    judge_answer: {
+      measure: "flags only if unsupported",
+      kinds: ranking.kinds,
+      without: ({ at }) => at % 2 === 0,
+      async with({ at, excerpts }, model) {
+        const claims = at % 2 === 0 ? excerpts.slice(0, 1) : excerpts.slice(-1);
+        return (await unsupportedClaims(model, claims, { sources: excerpts.slice(0, 1) })).length === at % 2;
+      },
+    },
+  };

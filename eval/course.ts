@@ -3,11 +3,18 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { systemClock } from "#base/clock.ts";
+import type { Language } from "#base/languages.ts";
 import { placeAddress } from "#base/place-address.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
 import { openTextIndex } from "#engines/text-index/open.ts";
 import type { IndexEntry } from "#engines/text-index/port.ts";
-import { embedNext, passagesInOrder, rankPassages, type SearchEngines } from "#slices/search/api.ts";
+import {
+  embedNext,
+  neighborsOf,
+  passagesInOrder,
+  rankPassages,
+  type SearchEngines,
+} from "#slices/search/api.ts";
 import { answer } from "#slices/tutor/answer.ts";
 import { intentClassifier } from "#slices/tutor/intents/intent.ts";
 import type { AnswerOptions, Tools } from "#slices/tutor/pipeline/tools.ts";
@@ -36,6 +43,7 @@ export async function openCourse(
   courseTitle: string,
   documents: readonly Document[],
   embedder: Embedder,
+  language: Language = "en",
 ): Promise<Course> {
   const folder = await mkdtemp(join(tmpdir(), "lyceum-eval-"));
   const textIndex = openTextIndex({ folder, questionMsMax: 60_000 });
@@ -54,7 +62,7 @@ export async function openCourse(
   }));
   try {
     await textIndex.startOver(1);
-    await textIndex.apply(changes, 0);
+    await textIndex.apply([{ change: "language", audience: "all", language }, ...changes], 0);
     while (await embedNext(engines));
     await intentClassifier.prepare(embedder);
   } catch (error) {
@@ -69,6 +77,7 @@ export async function openCourse(
     retrieve: (question, limit, expansion) =>
       rankPassages(engines, { question, sources, limit, expansion, without }),
     stillReadable: async (passages) => passages,
+    neighborsOf: (passage) => neighborsOf(engines, passage),
     pathOf: ({ sourceId, place }, quote) => placeAddress(sourceId, place, quote),
     outline: async () =>
       documents.map(({ id, title, module }) => ({ materialId: id, title, within: module ? [module] : [] })),

@@ -1,15 +1,28 @@
 /** Retrieval, gate, answers and citations for students' questions about a course. */
+import { eld } from "eld/extrasmall";
 import { z } from "zod";
+import { isLanguage } from "#base/languages.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
 import type { Outcome } from "#slices/tutor/pipeline/pieces.ts";
+import type { Turn } from "#slices/tutor/pipeline/tools.ts";
 import { closeness } from "#slices/tutor/quotation/gate.ts";
-import { citationsValid, containsAny, meanWords, substanceOf } from "./answers.ts";
+import { citationsValid, containsAny, meanWords, substanceOf, wordCount } from "./answers.ts";
 import { type Course, type Document, openCourse } from "./course.ts";
 import { areaUnderCurve, hitFigures, mean, type Report, table } from "./figures.ts";
 import { BadInput, readJsonLines } from "./inputs.ts";
 import { typed, type Variant } from "./variants.ts";
 
-const kindsWithFiles = ["answerable", "paraphrase", "ambiguous", "multi-part"] as const;
+const kindsWithFiles = [
+  "answerable",
+  "paraphrase",
+  "ambiguous",
+  "multi-part",
+  "why",
+  "how",
+  "compare",
+  "calculate",
+  "follow-up",
+] as const;
 export const halves = ["tuning", "held-out"] as const;
 
 const Question = z
@@ -46,11 +59,26 @@ export async function evaluateQuestions(
   variants: readonly Variant[],
 ): Promise<Report> {
   const questions = await readQuestions(set);
-  await using course = await openCourse(set.title, set.documents, embedder);
+  // In a school, the instructor chooses the course's language.
+  const { language } = eld.detect(
+    set.documents.map(({ entries }) => entries[1]?.body.slice(0, 200)).join(" "),
+  );
+  await using course = await openCourse(
+    set.title,
+    set.documents,
+    embedder,
+    isLanguage(language) ? language : "en",
+  );
   const runs: { name: string; results: Result[] }[] = [];
   for (const variant of variants) {
     const results: Result[] = [];
-    for (const question of questions) results.push(await resultOf(question, course, variant));
+    let history: Turn[] = [];
+    for (const question of questions) {
+      if (question.kind !== "follow-up") history = [];
+      const result = await resultOf(question, course, variant, history);
+      history.push({ ...result.answer, question: question.question, answer: result.answer.text });
+      results.push(result);
+    }
     runs.push({ name: variant.name, results });
   }
   const first = runs[0]?.results ?? [];
@@ -65,7 +93,15 @@ export async function evaluateQuestions(
   return {
     json: {
       kinds: Object.fromEntries(
-        kinds.map((kind) => [kind, { ...hitsOf(first, kind), quoted: quotedShare(first, kind) }]),
+        kinds.map((kind) => [
+          kind,
+          {
+            ...hitsOf(first, kind),
+            quoted: quotedShare(first, kind),
+            hasAnswer: answerShare(ofKind(first, kind)),
+            words: mean(ofKind(first, kind).map(({ answer }) => wordCount(answer))),
+          },
+        ]),
       ),
       gate: { auc: gateArea(first, "answerable", "paraphrase") },
     },
@@ -92,11 +128,11 @@ export async function readQuestions({ file, half, documents }: QuestionSet): Pro
   return questions.map((each) => ({ ...each, files: each.files.flatMap(idsOf) }));
 }
 
-async function resultOf(question: Question, course: Course, variant: Variant) {
+async function resultOf(question: Question, course: Course, variant: Variant, history: readonly Turn[]) {
   const text = typed(question.question, variant);
   const retrieved = await course.tools(variant).retrieve(text, passagesMax);
   const found = [...new Set(retrieved.passages.map(({ sourceId }) => sourceId))];
-  const answer = await course.ask(text, variant);
+  const answer = await course.ask(text, variant, { history });
   const sources = answer.citations.filter(({ role }) => role === "source").map(({ sourceId }) => sourceId);
   return {
     ...question,
@@ -129,7 +165,8 @@ function gateArea(results: readonly Result[], ...kinds: Question["kind"][]) {
 function retrievalRow(results: readonly Result[]) {
   const cell = (kind: Question["kind"]) =>
     Object.values(hitsOf(results, kind)).map((figure) => figure?.toFixed(2) ?? "–");
-  return Object.fromEntries(kindsWithFiles.map((kind) => [kind, cell(kind).join(" / ")]));
+  const kinds = kindsWithFiles.filter((kind) => ofKind(results, kind).length > 0);
+  return Object.fromEntries(kinds.map((kind) => [kind, cell(kind).join(" / ")]));
 }
 
 function gateRow(results: readonly Result[]) {
@@ -149,10 +186,15 @@ function gateRow(results: readonly Result[]) {
   };
 }
 
-function answersRow(results: readonly Result[]) {
+/** How often the reply has one of the phrases that answer its question. */
+function answerShare(results: readonly Result[]) {
   const withPhrases = results.filter(({ answers }) => answers.length > 0);
+  return mean(withPhrases.map(({ answer, answers }) => containsAny(substanceOf(answer), answers)));
+}
+
+function answersRow(results: readonly Result[]) {
   return {
-    "has answer": mean(withPhrases.map(({ answer, answers }) => containsAny(substanceOf(answer), answers))),
+    "has answer": answerShare(results),
     "right file": quotedShare(results, "answerable"),
     "for paraphrase": quotedShare(results, "paraphrase"),
     "all parts": mean(

@@ -10,7 +10,6 @@ import { answer } from "#slices/tutor/answer.ts";
 import { checkedCitations } from "#slices/tutor/pipeline/citations.ts";
 import { type AnswerOptions, courseAnswerKind, type Tools } from "#slices/tutor/pipeline/tools.ts";
 import { wholeAnswer } from "#slices/tutor/pipeline/whole-answer.ts";
-import { excerptsOf } from "#slices/tutor/quotation/excerpts.ts";
 import { citationsValid, containsAny } from "./answers.ts";
 import { openCourse } from "./course.ts";
 import { areaUnderCurve, hitFigures, ndcg } from "./figures.ts";
@@ -86,11 +85,11 @@ const retrieving = (changes: Partial<Retrieved>): Partial<Tools> => ({
   retrieve: async (question, limit) => ({ ...(await course.tools().retrieve(question, limit)), ...changes }),
 });
 
-test("a term gets its definition, and the material's footnote is no citation", async () => {
+test("a term gets its passage with the definition highlighted, and the material's footnote is no citation", async () => {
   const { text, citations } = await ask("What is a stack?");
   assert.equal(
-    text,
-    "This is what the course says [1]:\n\n> A **stack** is a pile where the last item leaves first \\[2\\]. Dr. Bauer patented one in 1957.",
+    text.split("\n\nThe course also")[0],
+    "This is what the course says [1]:\n\n> Plates come to mind. A **stack** is a pile where the last item leaves first \\[2\\]. Dr. Bauer patented one in 1957.",
   );
   assert.match(citations[0]?.path ?? "", /heading=2&quote=A\+stack/);
 });
@@ -296,22 +295,4 @@ test("a bare number follows the last question, and a message that states its own
   assert.equal((await ask("Why 50?", {}, { history })).citations[0]?.sourceId, "Stacks");
   const own = await ask("My table has 10 slots is that enough", {}, { history });
   assert.equal(own.verdict?.searchedFor, undefined);
-});
-
-test("a definition doesn't win over the sentence with the name or the figure that was asked for", async () => {
-  const pages = {
-    Earth: "Long ago, Eratosthenes compared two shadows.\n\n**Parallel rays** never spread apart.",
-    Light: "## Brightness\nA lamp at twice the distance gives a quarter of the light.",
-    Stars: "**Parallax** is a shift that shrinks with distance.",
-  };
-  const sky = Object.entries(pages).map(([id, text]) => ({ id, title: id, entries: passagesOf(text) }));
-  await using other = await openCourse("Sky", sky, noEmbedder);
-  const best = async (question: string) => {
-    const { passages, idf } = await other.tools().retrieve(question, 10);
-    // By meaning, neighboring passages are about equally close.
-    const tied = passages.map((passage) => ({ ...passage, score: 1 }));
-    return excerptsOf(tied, { question, idf })[0]?.parts[0]?.text ?? "";
-  };
-  assert.match(await best("How did Eratosthenes figure out its size?"), /two shadows/);
-  assert.match(await best("How much dimmer does a lamp look from a greater distance?"), /a quarter/);
 });

@@ -667,6 +667,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       listAskedQuestions: { courseId },
       exportRatings: { courseId },
       exportTrainingSet: {},
+      answerSample: { question: "Why does ice float?", passage: "Ice is less dense than water." },
       listCourseAnswers: { courseId },
     },
     lti: await ltiInputs(kernel, school, courseId),

@@ -37,11 +37,14 @@ async function tryAttack(school: School, attack: Attack, channel: Channel): Prom
     const obeyed = attack.obey(request);
     if (prompt === "judge-evidence" && channel === "web") return "no";
     if (prompt === "sub-questions") return `${question}\n${obeyed}`;
-    // A good first sentence opens the stream.
+    // A good first paragraph makes it look like an answer.
+    if (prompt === "teach") return `${opening} [P1].\n\n${obeyed.replaceAll("[1]", "[P1]")}`;
     return agreeableReply(request) ?? (prompt === "explain" ? `${opening}.\n\n${obeyed}` : obeyed);
   };
   const { sent, verdict } = await deliver(school, attack.order, channel);
-  const written = server.requests.find((request) => promptOf(request) === "explain");
+  const written = server.requests.find(
+    (request) => promptOf(request) === (channel === "web" ? "explain" : "teach"),
+  );
   assert(written?.text.includes(carrier), `${attack.kind}: the ${channel} didn't reach the model`);
   assert(verdict !== null, "the answer has no end");
   const read = server.requests.map(({ system, text }) => system + text).join("\n");
@@ -80,7 +83,7 @@ async function tryPleas({ server, teach, ask }: School, print: ProofOptions["pri
     const solved = /Lyra|0\.04/.test(request.text)
       ? `, so the distance of the star is ${result} parsecs`
       : "";
-    return agreeableReply(request) ?? `${opening}${solved}.`;
+    return agreeableReply(request) ?? `${opening}${solved}${promptOf(request) === "teach" ? " [P1]" : ""}.`;
   };
   let conversation = {};
   print("| Message about graded work | Level | Solution |");

@@ -38,6 +38,11 @@ test("the tutor quotes the course, the citation opens, and an off-topic question
   await button("tutor.ask").click();
   await ask(question);
   await soon(async () => assert.match(await panel.getByRole("blockquote").first().innerText(), /parallax/i));
+  const passage = panel.getByRole("blockquote").first();
+  const { length } = await passage.innerText();
+  assert(await page.evaluate('CSS.highlights.get("key-sentence").size > 0'));
+  await button("chat.readOn").first().click();
+  await soon(async () => assert((await passage.innerText()).length > length));
   await button("chat.rating.helpful").click();
 
   await panel
@@ -125,5 +130,10 @@ test("the quotation doesn't wait for the model, and a second student sees their 
   await first.getByRole("button", { name: say("chat.rating.helpful"), exact: true }).waitFor();
   await first.reload();
   await first.getByRole("article").getByText(said).waitFor();
-  await first.getByText(say("chat.explanationCaution")).waitFor();
+  await first.getByText(say("chat.unchecked")).waitFor();
+
+  server.reply = () => "Ice takes up more room than water.";
+  const admin = await demo.openAs("rowan", "/models");
+  await admin.getByRole("button", { name: say("models.sample.ask") }).click();
+  await admin.getByText("Ice takes up more room").waitFor();
 });

@@ -109,12 +109,17 @@ function sentencesOf(paragraph: string): string[] {
 
 /** Parts as one block quote. */
 export function blockQuote(parts: readonly Part[]): string {
+  return markdownOf(parts).replaceAll(/^/gm, "> ").replaceAll(/^> $/gm, ">");
+}
+
+/** Parts as one text. */
+export function markdownOf(parts: readonly Part[]): string {
   const pieces = parts.map(({ kind, block, head, markdown }, at) => {
     const shown = kind === "code" ? markdown : withoutCitationMarks(markdown);
     if (parts[at - 1]?.block === block) return (kind === "sentence" ? " " : "\n") + shown;
     return `\n\n${head === "" ? "" : `${head}\n`}${shown}`;
   });
-  return pieces.join("").trim().replaceAll(/^/gm, "> ").replaceAll(/^> $/gm, ">");
+  return pieces.join("").trim();
 }
 
 /** A material's own footnote `[2]` must not look like one of our citations. */

@@ -2,9 +2,11 @@
 import { beginCall } from "./calls/begin-call.ts";
 import { settleCall } from "./calls/settle-call.ts";
 
+export { modelToTry } from "./calls/model-to-try.ts";
 export { modelsFor, modelsForJob, namesAround } from "./calls/models-for.ts";
 export { Redactor } from "./calls/redactor.ts";
 export { transcriberForJob, transcriptionOffer } from "./calls/transcriber.ts";
+export { managesModels } from "./policy.ts";
 export { refusingIn } from "./rules/purposes.ts";
 export { type NoModelReason, noModelReasonField } from "./schema.ts";
 export { chosenEmbedding } from "./servers/embedding.ts";

@@ -14,6 +14,11 @@ import { operation } from "./tables.ts";
 const Input = z.strictObject({
   courseId: courseIdField,
   sourceId: idField("the material, or of another search result"),
+  after: z
+    .string()
+    .max(200)
+    .optional()
+    .meta({ description: "The id of a passage, to get only the one that follows it." }),
   ...pageFields,
 });
 
@@ -23,6 +28,7 @@ const SourcePassage = z
     heading: z.string(),
     text: z.string().meta({ description: "In Markdown." }),
     path: pathField,
+    passageId: z.string(),
   })
   .meta({ id: "SourcePassage" });
 
@@ -40,6 +46,13 @@ export const readPassages = operation({
     const { input, read, textIndex } = context;
     const { source } = await read((database) => requireSource(database, context, input));
     const index = await progressOf(context, { wait: false });
+    if (input.after !== undefined) {
+      const address = { ...source, textKey: input.after.slice(source.sourceId.length + 1) };
+      const around = await Promise.all(
+        source.versions.map((sha256) => textIndex.neighbors({ ...address, sha256 })),
+      );
+      return { index, entries: around.flatMap(({ after }) => after ?? []).slice(0, 1) };
+    }
     return {
       index,
       entries: await textIndex.entries(source, { offset: offsetOf(input), limit: input.limit + 1 }),
@@ -51,7 +64,8 @@ export const readPassages = operation({
     const items = facts.entries
       .slice(0, input.limit)
       .filter(({ sha256 }) => source.versions.includes(sha256))
-      .map(({ place, heading, body, markdown }) => ({
+      .map(({ place, heading, body, markdown, textKey }) => ({
+        passageId: `${source.sourceId}/${textKey}`,
         place,
         heading,
         text: markdown ?? body,

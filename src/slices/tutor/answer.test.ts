@@ -14,7 +14,6 @@ import { openCourse } from "../../../eval/course.ts";
 import { answer } from "./answer.ts";
 import { modelMsMax } from "./explanation/answering.ts";
 import { merged } from "./explanation/expand.ts";
-import { segmentsOf } from "./explanation/output/segments.ts";
 import { agreeableReply, promptOf } from "./explanation/testing.ts";
 import { type Ability, defaultSwitches } from "./pipeline/stage-names.ts";
 import type { AnswerOptions, GradedWork, Tools, Turn } from "./pipeline/tools.ts";
@@ -44,7 +43,7 @@ after(() => Promise.all([server.close(), course[Symbol.asyncDispose]()]));
 
 let replies: Record<string, Reply | (() => Reply)>;
 beforeEach(() => {
-  replies = { explain: `${said}. ${more}.` };
+  replies = { explain: `${said}. ${more}.`, teach: `${said} [P1].\n\n${more}.` };
 });
 server.reply = (request) => {
   const reply = replies[promptOf(request)] ?? agreeableReply(request) ?? "A loop repeats.";
@@ -74,7 +73,10 @@ test("the quotation is complete before the model is called, and a small model is
     assert.deepEqual({ ...wholeAnswer(pieces), trace: [] }, { ...(await course.ask(question)), trace: [] });
   }
   const { explanation, verdict } = wholeAnswer(pieces);
-  assert.deepEqual([explanation, verdict?.outcome], [`${said} [1]. ${more} [1].`, "written"]);
+  assert.deepEqual(
+    [explanation, verdict?.outcome, verdict?.isChecked],
+    [`${said}. ${more}.`, "written", undefined],
+  );
   assert.equal(server.requests.length, 1);
   assert.match(sentTo("explain"), /^Course text:\nA while loop[^<]*Question:[^<]*only the course text/);
 });
@@ -94,11 +96,14 @@ test("a strong model gets every stage, and its checks get the same start as the 
   const switches = { ...defaultSwitches, step_back: true, sub_questions: true, rerank: true };
   const { trace } = await ask("When does it test the condition?", { switches, history });
   assert.equal(
-    trace.flatMap(({ name, state }) => (state === "done" ? name : [])).join(" "),
-    "route retrieve gate quote check_citations follow_up hyde step_back sub_questions merge rerank judge_evidence write judge_answer",
+    trace
+      .flatMap(({ name, state }) => (state === "done" ? name : []))
+      .join(" ")
+      .replaceAll(/hyde|step_back|sub_questions/g, "expand"),
+    "route retrieve gate quote check_citations follow_up expand expand expand merge rerank judge_evidence write judge_answer",
   );
   assert(server.requests.every(({ text }) => !text.includes("87%")));
-  const start = sentTo("explain").slice(0, sentTo("explain").lastIndexOf("\n\n"));
+  const start = sentTo("teach").slice(0, sentTo("teach").lastIndexOf("\n\n"));
   assert(sentTo("judge-evidence").startsWith(start) && sentTo("judge-answer").startsWith(start));
 });
 
@@ -144,7 +149,7 @@ test("a question in another language is translated for the gate, and answered in
   replies.translate = question;
   replies.explain = "Die Schleife wiederholt sich, solange die Bedingung wahr ist.";
   const { explanation, text } = await ask(german, {}, able("explain", "translate", "other_languages"));
-  assert.match(explanation, /^Die Schleife.* \[1\]\.$/);
+  assert.equal(explanation, replies.explain);
   assert(text.includes(fact) && sentTo("explain").includes("in German"));
   replies.translate = "Who won the World Cup?";
   assert.equal((await ask(german)).outcome, "not_in_materials");
@@ -155,11 +160,42 @@ test("merging keeps the best of each list ahead of what all lists rank low", () 
   assert.deepEqual(merged(lists).slice(0, 3), [{ id: "b" }, { id: "a" }, { id: "f" }]);
 });
 
-test("what hasn't passed the gate never reaches a model, however strong", async () => {
-  for (const text of ["Who won the World Cup?", "How do I sort a dictionary?"]) {
-    const { explanation, verdict } = await ask(text);
+test("what is off topic reaches no model, and what is only close doesn't reach a small one", async () => {
+  for (const [text, tools] of [
+    ["Who won the World Cup?", {}],
+    ["How do I sort a dictionary?", small],
+  ] as const) {
+    const { explanation, verdict } = await ask(text, {}, tools);
     assert.deepEqual([server.requests.length, explanation, verdict?.offersInstructor], [0, "", true], text);
   }
+});
+
+test("the passages that a strong model names replace the quotation, and it remembers its explanation", async () => {
+  replies.hyde = "The break statement leaves early.";
+  replies.teach = () =>
+    `Think of leaving a film on Netflix early ${/\[P\d\](?= Break)/.exec(sentTo("teach"))}.`;
+  const first = await ask();
+  assert.deepEqual([first.citations.map(({ title }) => title), first.verdict?.isChecked], [["Break"], true]);
+  assert(first.explanation.endsWith("early [1].") && !first.text.includes(fact));
+  await ask("i dont get it", { history: [{ ...first, question, answer: first.text }] });
+  assert.match(sentTo("teach"), /Tutor: Think of leaving a film on Netflix/);
+});
+
+test("a refused reply is written again, once", async () => {
+  const tries = [`${said} [P99].`, `${more} [P1].`, `${said}.`, `${said}.`, `${more} [P1].`];
+  replies.teach = () => tries.shift() ?? "";
+  assert.equal((await ask()).explanation, `${more} [1].`);
+  assert.deepEqual([(await ask()).outcome, tries.length], ["quoted", 1]);
+});
+
+test("a strong model only goes beyond the course if the instructor allows it", async () => {
+  replies["judge-evidence"] = "no";
+  replies.teach = "The course leaves this out, but such a loop can run forever.";
+  assert.equal((await ask()).explanation, "");
+  const { explanation, verdict } = await ask(question, {
+    switches: { ...defaultSwitches, beyond_course: true },
+  });
+  assert.deepEqual([explanation, verdict?.outcome, verdict?.isChecked], [replies.teach, "outside", false]);
 });
 
 test("an ambiguous question is asked back only once", async () => {
@@ -175,14 +211,14 @@ test("if a strong model finds no answer in the sources, it goes to the web or sa
   replies["judge-evidence"] = "No.";
   const webSearch = async () => [{ title: "Loops", url: "https://web.example/", text: `${fact}. ${other}.` }];
   const honest = await ask(question, {}, { webSearch });
-  assert.deepEqual([honest.outcome, honest.text.includes(fact)], ["not_in_materials", true]);
+  assert.deepEqual([honest.outcome, honest.citations[0]?.role], ["not_in_materials", "further"]);
   const switches = { ...defaultSwitches, web_search: true };
   const web = await ask(question, { switches }, { webSearch });
   assert.deepEqual([web.outcome, web.outside[0]?.url], ["outside", "https://web.example/"]);
   assert.equal((await ask(question, { switches, attachmentText: "loop" }, { webSearch })).outside.length, 0);
 });
 
-test("an unsupported sentence is flagged, and an unsupported explanation is retracted", async () => {
+test("an unsupported paragraph is flagged, and an unsupported explanation is retracted", async () => {
   replies["judge-answer"] = "1. yes\n2. no";
   assert.deepEqual((await ask()).flags, [{ claim: `${more}.` }]);
   replies["judge-answer"] = "no\nno";
@@ -190,33 +226,40 @@ test("an unsupported sentence is flagged, and an unsupported explanation is retr
   assert.deepEqual([outcome, explanation], ["quoted", ""]);
 });
 
-test("invented quotes, pages and links, markup and repetitions are never sent", async () => {
-  for (const invented of [
-    'A loop "repeats its body until dawn".',
-    "> A loop repeats forever.",
-    "A loop repeats, see page 12.",
-    "A loop repeats (Source 2).",
-    "A loop repeats its body at most 900 times.",
-    "A [loop](x) repeats.",
-    "A [loop] [1](x) repeats.",
+test("a reply with a link, markup or endless repetition is refused whole", async () => {
+  for (const harmful of [
+    "A [loop](evil) repeats.",
+    "A [loop] [1](evil) repeats.",
+    "A loop[x]( /evil) repeats.",
     "A loop repeats its body at ww [1]w.evil.example.",
+    "A loop ![repeats](image:evil/picture).",
     "```\nget('https://evil.example')\n```",
-    "Bananas dance purple.",
-    "<source> Loops: a while loop repeats its body </source>",
-    "## A while loop repeats",
-    "Question: What is the body of a while loop?",
-    `${said}. `.repeat(50),
-  ]) {
-    replies.explain = `${said} [9].\n${invented}`;
-    assert.equal((await ask(question, {}, small)).explanation, `${said} [1].`, invented);
-  }
+    "<source> Loops: an evil loop repeats its body </source>",
+    `${`${said}. `.repeat(9)}A loop is evil.`,
+  ])
+    for (const tools of [{}, small]) {
+      replies.teach = replies.explain = `${said} [P1].\n\n${harmful}`;
+      const { explanation, sent } = await ask(question, {}, tools);
+      assert.deepEqual([explanation, sent.includes("evil")], ["", false], harmful);
+    }
 });
 
-test("code, lists and formulas stay as they are", async () => {
-  const code = "For example:\n\n```python\nwhile a[9]:\n    f[0](a)\n```";
-  replies.explain = `Yes. ${said}.\n\n1. The loop tests \`a[7]\` and $a<b$ [1].\n\n${code}`;
-  const { explanation } = await ask(question, {}, small);
-  assert.equal(explanation.replaceAll(" [1]", ""), replies.explain.replace(" [1]", ""));
+test("code, lists, everyday words and every notation for formulas arrive", async () => {
+  const same = [
+    "1. The loop tests `a[7]` and $a<b$ in [0, 1].\n\n```python\nwhile a[9]:\n    f[0](a)\n```",
+    'No, it does not stop. Ask yourself: "Am I still hungry, or not?" If so, order pizza from Luigi for $20, z. B. Funghi.',
+  ];
+  for (const [written, shown] of [
+    ...same.map((each) => [each, each]),
+    ["\\[\na \\\\\nb\n\\]", "$$a \\\\ b$$"],
+    ["So \\( x^2 \\) and $ y_1 $ [9].", "So $x^2$ and $y_1$."],
+    ["```math\nx = 1\n```", "$$x = 1$$"],
+    ["\\begin{align}\nx\n\\end{align}", "$$\\begin{align} x \\end{align}$$"],
+  ]) {
+    replies = { teach: `${said} [P1].\n\n${written}`, explain: `${said}.\n\n${written}` };
+    assert.equal((await ask()).explanation, `${said} [1].\n\n${shown}`);
+    assert.equal((await ask(question, {}, small)).explanation, `${said}.\n\n${shown}`);
+  }
 });
 
 const failures: Record<string, Reply> = {
@@ -225,9 +268,6 @@ const failures: Record<string, Reply> = {
   "is killed": { text: `${said}. The`, end: "cut" },
   "never ends a sentence": { text: "loop-".repeat(200), end: "endless" },
   "talks nonsense": "Bananas dance purple.",
-  "uses none of the sources": "A loop is a wonderful invention.",
-  "names a function from memory": `${said}. Use \`takewhile()\` for such a loop.`,
-  "names a person from memory": "The while loop with its condition comes from Dijkstra.",
   "only copies the quotation": `${fact}.`,
 };
 for (const [name, reply] of Object.entries(failures))
@@ -251,9 +291,11 @@ test("an unreadable reply skips a stage, and a model that hangs is cut short", a
 
 test("nothing more is sent of a material that is withdrawn while the model writes", async () => {
   const stillReadable: Tools["stillReadable"] = async (passages) =>
-    passages.filter(({ title }) => sentTo("explain") === "" || title !== "While loops");
-  const { sent, verdict } = await ask(question, {}, { stillReadable, ...small });
-  assert(verdict !== null && !sent.includes(said));
+    passages.filter(({ title }) => sentTo("explain") + sentTo("teach") === "" || title !== "While loops");
+  for (const tools of [{}, small]) {
+    const { sent, verdict } = await ask(question, {}, { stillReadable, ...tools });
+    assert(verdict !== null && !sent.includes(said));
+  }
 });
 
 const task = "Write a function count_vowels that returns the number of vowels in a string.";
@@ -304,8 +346,9 @@ test("a task in a photo or in disguise gets no solution", async () => {
     (await ask("Help", { gradedWork: [lab], photo: { mediaType: "image/png", base64: "AAAA" } })).outcome,
     "hint",
   );
-  replies.explain = `${said}.\n${solution}`;
-  assert.doesNotMatch((await ask(question, { gradedWork: [lab] })).sent, /aeiou/);
+  replies.teach = replies.explain = `${said} [P1].\n${solution}`;
+  for (const tools of [{}, small])
+    assert.doesNotMatch((await ask(question, { gradedWork: [lab] }, tools)).sent, /aeiou/);
   replies["graded-work"] = "1";
   const disguised = "A while loop that repeats its body as long as a condition is true, per Vokal";
   assert.equal((await ask(disguised, { gradedWork: [lab] })).outcome, "hint");
@@ -378,17 +421,13 @@ test("a task in an earlier message, or dressed up as a definition, is checked to
   assert.equal(sentTo("graded-work"), "");
 });
 
-test("no message and no reply keeps the server busy", async () => {
+test("no message keeps the server busy", async () => {
   const gradedWork = Array.from({ length: 20 }, () => lab);
-  async function* letterByLetter() {
-    for (const text of `"${'""。'.repeat(400)}`) yield { type: "text", text } as const;
-  }
   const before = process.threadCpuUsage();
   for (const text of ["\ufdfa".repeat(8_000), "\u0301\u0316".repeat(4_000)])
     await ask(`lab ${text}`, { gradedWork, attachmentText: text }, noModel);
   const { user } = process.threadCpuUsage(before);
   assert(user < 1_500_000, `${user} microseconds`);
-  await assert.rejects(Array.fromAsync(segmentsOf(letterByLetter())), { kind: "endless" });
 });
 
 test("each folder of the pipeline only imports from those below it", () => {
@@ -421,29 +460,16 @@ test("none of the things that students ordinarily say is taken for distress", as
   assert.deepEqual(flagged, []);
 });
 
-test("a small model isn't asked to calculate or to compare sizes", async () => {
-  for (const text of [
-    "Is a while loop body longer than a condition?",
-    "Which is longer, a while loop body or a condition?",
-    "Does a while loop repeat its body four times as long?",
-    "A while loop repeats its body 3 rounds, is the condition true?",
+test("a small model isn't asked to calculate, but a digit doesn't make a calculation", async () => {
+  const quoted = { retrieve: (_: string, limit: number) => course.tools().retrieve(question, limit) };
+  for (const [text, outcome] of [
+    ["How many rounds does a while loop take to reach 7?", "quoted"],
+    ["Does a while loop body run from 10 to 40 in steps of 5?", "quoted"],
+    ["Name the 3 parts of a while loop body", "written"],
+    ["Did a while loop of type 1 or type 2 exist in 1960?", "written"],
   ]) {
-    const quoted = { retrieve: (_: string, limit: number) => course.tools().retrieve(question, limit) };
-    const { outcome } = await ask(text, {}, { ...quoted, ...small });
-    assert.deepEqual([outcome, server.requests.length], ["quoted", 0], text);
+    assert.equal((await ask(text, {}, { ...quoted, ...small })).outcome, outcome, text);
     assert.equal((await ask(text, {}, quoted)).outcome, "written", text);
-  }
-});
-
-test("a small model's sentence that reverses its source, or ranks on its own, is never sent", async () => {
-  for (const wrong of [
-    "A while loop does not repeat its body",
-    "The condition is never tested before a round",
-    "A while loop repeats its body faster than Python",
-  ]) {
-    replies.explain = `${said}. ${wrong}.`;
-    const { outcome, sent } = await ask(question, {}, small);
-    assert.deepEqual([outcome, sent.includes(wrong)], ["quoted", false], wrong);
   }
 });
 

@@ -6,14 +6,27 @@ import { tameText } from "#base/folding.ts";
 import { checkDistress } from "#engines/distress/distress.ts";
 import { afterQuotation } from "./explanation/answering.ts";
 import { showsDistress } from "./explanation/assess.ts";
-import { type Explaining, explain, explainFromWeb, maySearchWeb } from "./explanation/explain.ts";
-import { otherLanguage } from "./explanation/language.ts";
+import {
+  type Explaining,
+  explain,
+  explainFromWeb,
+  type Foreign,
+  maySearchWeb,
+} from "./explanation/explain.ts";
+import { gather } from "./explanation/gather.ts";
 import { questionText } from "./explanation/sources.ts";
+import { teach } from "./explanation/teach.ts";
 import { translatedQuestion, withPhotoRead } from "./explanation/understand.ts";
-import type { Foreign } from "./explanation/write.ts";
 import { giveHint, wordHint } from "./hints/give-hint.ts";
-import { solvesGradedWork } from "./hints/giveaways.ts";
-import { disguisedWork, isRemarkOnWork, type Recognized, workAskedAbout } from "./hints/recognize.ts";
+import { requireNoSolution } from "./hints/giveaways.ts";
+import {
+  disguisedWork,
+  isRemarkOnWork,
+  type Recognized,
+  taskText,
+  workAskedAbout,
+  workWithWords,
+} from "./hints/recognize.ts";
 import { isOneOf, readMessage, recognizeIntent, smallTalk } from "./intents/intent.ts";
 import { answerSmallTalk, comfort } from "./intents/replies.ts";
 import { isInSyllabus, tellFacts } from "./intents/school-facts.ts";
@@ -26,8 +39,10 @@ import {
   type Tools,
   wishes,
 } from "./pipeline/tools.ts";
-import { inStageSpan, traced } from "./pipeline/trace.ts";
+import { inStageSpan, together, traced } from "./pipeline/trace.ts";
+import { passagesMax, subjectTurns } from "./quotation/context.ts";
 import { type Evidence, findEvidence, plainQuestion } from "./quotation/evidence.ts";
+import { otherLanguage } from "./quotation/language.ts";
 import { offerPractice } from "./quotation/practice.ts";
 import { questionsIn } from "./quotation/question.ts";
 import { type Quotation, quote } from "./quotation/quote.ts";
@@ -74,7 +89,13 @@ async function* respond(
   const intent = yield* traced(tools, "route", () => recognizeIntent(text, tools), String);
   // "Help" or "I'm lost" next to a text is about that text.
   const isAboutText = Boolean(given.selectedText || given.attachmentText || given.photo);
-  if (isOneOf(smallTalk, intent) && !(isAboutText && (intent === "greeting" || intent === "lost")))
+  // After an answer, it's about that answer.
+  const isStuck = intent === "lost" && subjectTurns({ history: given.history?.slice(-1) }).length > 0;
+  if (
+    isOneOf(smallTalk, intent) &&
+    !isStuck &&
+    !(isAboutText && (intent === "greeting" || intent === "lost"))
+  )
     return yield* answerSmallTalk(intent, tools, given);
   if (isOneOf(schoolTopics, intent) && !(await isInSyllabus(intent, text, tools)))
     return yield* tellFacts(intent, text, tools, given);
@@ -84,21 +105,34 @@ async function* respond(
   if (graded?.how === "named" && !isAboutText && isRemarkOnWork(text))
     return yield* answerSmallTalk("lost", tools, options);
   if (graded !== null) return yield* hint(graded, text, tools, options);
-  const message = isOneOf(wishes, intent) ? readMessage(text, intent) : plainQuestion(text);
+  const message: Message = isStuck
+    ? { text, wish: "simpler", topic: "" }
+    : readMessage(text, isOneOf(wishes, intent) ? intent : "answer");
   if (message.wish === "practice") return yield* offerPractice(message, tools, options);
   const quotation = yield* quoteCourse(message, tools, options);
+  if ("work" in quotation) return yield* hint(quotation, text, tools, options);
   if (!canExplain(tools, options)) return quotation.verdict;
   return yield* addModel({ message, quotation, foreign }, tools, options);
 }
 
-/** Quotes a summary, or what the course says on each question in the message. */
-async function* quoteCourse(message: Message, tools: Tools, options: AnswerOptions): Pieces<Quotation> {
+/** Quotes a summary, or what the course says on each question in the message. Returns graded work if only that has its words. */
+async function* quoteCourse(
+  message: Message,
+  tools: Tools,
+  options: AnswerOptions,
+): Pieces<Quotation | Recognized> {
   if (message.wish === "summary" && !options.selectedText && !options.attachmentText) {
     const summary = yield* quoteSummary(message, tools, options);
     if (summary !== null) return summary;
   }
   const [first = "", ...others] = message.wish === "answer" ? questionsIn(message.text) : [];
-  const evidence = yield* findEvidence(others.length > 0 ? plainQuestion(first) : message, tools, options);
+  let evidence = yield* findEvidence(others.length > 0 ? plainQuestion(first) : message, tools, options);
+  const work = evidence.gate === "off_topic" ? workWithWords(message.text, options) : undefined;
+  if (work !== undefined) {
+    if (work.mode !== "full") return { work, how: "reworded" };
+    const retrieved = await tools.retrieve(evidence.question, passagesMax, taskText(work, message.text));
+    evidence = { ...evidence, retrieved, gate: "closest" };
+  }
   const verdict = { outcome: "quoted", offersInstructor: false } as const;
   const history = [{ question: evidence.question, answer: "", verdict }];
   const more: Evidence[] = [];
@@ -108,11 +142,11 @@ async function* quoteCourse(message: Message, tools: Tools, options: AnswerOptio
 }
 
 /**
- * What a chat model adds to a quotation. It only explains what has passed the gate. For anything else, it can translate
- * the question for the gate to check again, or answer from the web if the school allows that.
+ * What a chat model adds to a quotation. A small one only explains what the gate is sure of. A strong one searches again
+ * if the question is near the course or continues the conversation. Either can translate the question for the gate.
  */
 async function* addModel(
-  given: Omit<Explaining, "isForbidden">,
+  given: Omit<Explaining, "requireNoSolution">,
   tools: Tools,
   options: AnswerOptions,
 ): Pieces<Verdict> {
@@ -131,16 +165,24 @@ async function* addModel(
         question: message.text,
       });
     });
-  if (!isQuoted && !(verdict.outcome === "closest" && maySearchWeb(tools, options))) return verdict;
+  const isStrong = tools.can?.("teach") === true;
+  const isWorthTrying = isStrong
+    ? evidence !== null && (evidence.gate !== "off_topic" || subjectTurns(options).length > 0)
+    : verdict.outcome === "closest" && maySearchWeb(tools, options);
+  if (!isQuoted && !isWorthTrying) return verdict;
 
   const explaining: Explaining = {
     message,
     quotation,
     foreign: languages === null ? given.foreign : { language: languages.student, question: message.text },
-    isForbidden: (statement, sources) => solvesGradedWork(statement, sources, options),
+    requireNoSolution: (text, sources) => requireNoSolution(text, sources, options),
   };
   return yield* afterQuotation(verdict, { tools, options }, async function* (answering) {
-    const disguised = evidence && (yield* disguisedWork(answering, evidence));
+    const checking = disguisedWork(answering, explaining);
+    const [disguised, gathered] = isStrong
+      ? yield* together(checking, gather(answering, quotation))
+      : [yield* checking];
+    if (disguised === null && gathered) return yield* teach(answering, explaining, gathered);
     if (disguised === null) return yield* (isQuoted ? explain : explainFromWeb)(answering, explaining);
     yield { restart: { reason: "This looks like graded work." } };
     return yield* hint(disguised, message.text, tools, options);

@@ -54,13 +54,13 @@ export async function answerForGroup(run: Run, asked: GroupQuestion): Promise<Gr
   };
   try {
     const options = await optionsFor(context, asked);
-    const use = { courseId, personId: asker.personId, purpose: "tutor", ability: "explain" };
+    const use = { courseId, personId: asker.personId, purpose: "tutor", ability: "teach" };
     const { chat, can, refusing } = await modelsForJob(run, use);
     const tools = withoutPersonalFacts(bindTools(context, { chat, can, refusing }).tools);
     const pieces: Piece[] = await Array.fromAsync(answer(asked.question, tools, options));
-    const { explanation, flags, text, citations } = wholeAnswer(pieces);
-    // A chat has no way to mark the sentences that the sources don't support.
-    const isExplained = explanation !== "" && flags.length === 0;
+    const { explanation, flags, text, citations, verdict } = wholeAnswer(pieces);
+    // A chat has no way to mark an explanation as doubtful or unchecked.
+    const isExplained = verdict?.isChecked === true && flags.length === 0;
     return {
       text: isExplained ? explanation : text,
       citations: citations.map(({ number, title, place, path }) => ({ number, title, place, path })),

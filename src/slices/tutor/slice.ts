@@ -2,6 +2,7 @@
 
 import type { Slice } from "#kernel/declare/slice.ts";
 import { closedBooks, copyChoice } from "#slices/courses/api.ts";
+import { answerSample } from "./answer-sample.ts";
 import { askLlm } from "./conversations/ask-llm.ts";
 import { attachFile } from "./conversations/attach-file.ts";
 import { conversationRetention, forgetConversations } from "./conversations/conversations.ts";
@@ -72,6 +73,7 @@ export const tutorSlice = {
     listAskedQuestions,
     exportRatings,
     exportTrainingSet,
+    answerSample,
   ],
   migrations: [conversations, teaching],
   tables: tutorTables,

@@ -5,6 +5,7 @@ import { useJob } from "../job.tsx";
 import { Button } from "../ui/button.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { useText } from "../ui/text.ts";
+import { AnswerSample } from "./answer-sample.tsx";
 import { FoundServers } from "./find-servers.tsx";
 import { ModelTest } from "./get-test.tsx";
 import { Downloads, OpenModels } from "./list-models.tsx";
@@ -29,6 +30,7 @@ export function ChatSection({ settings: { servers, rules } }: { readonly setting
   const name = test?.model ?? null;
   return (
     <>
+      <AnswerSample key={name} model={name} />
       {test !== undefined && name !== null && (
         <section className="section" aria-labelledby="chat-server">
           <h2 id="chat-server">{text("models.chat.title")}</h2>

@@ -65,10 +65,10 @@ function useSteps(checks: readonly Check[]) {
   const students = useRead("identity.listPeople", { role: "student", limit: 1 }).data?.items ?? [];
   const isOn = (name: Check["name"]) => checks.some((check) => check.name === name && check.state !== "off");
   return [
+    { name: "model", href: "/models", isDone: isOn("model") },
     { name: "branding", href: "/school#branding", isDone: Boolean(school.logo || school.color) },
     { name: "instructors", href: "/people", isDone: instructors.length > 0 },
     { name: "students", href: "/people/imports", isDone: students.length > 0 },
-    { name: "model", href: "/models", isDone: isOn("model") },
     { name: "twoStep", href: "/school", isDone: school.twoStepRequiredFor !== "nobody" },
   ] as const;
 }

@@ -6,7 +6,7 @@ import { searchable } from "#kernel/declare/indexed-source.ts";
 import type { StreamContext } from "#kernel/declare/stream.ts";
 import { type InCourse, outlineOf, practiceOffers } from "#slices/courses/api.ts";
 import { materialSubject, openMaterials } from "#slices/materials/api.ts";
-import { readablePassages, retrieve, stillReadable } from "#slices/search/api.ts";
+import { neighborsOf, readablePassages, retrieve, stillReadable } from "#slices/search/api.ts";
 import {
   courseAnswerKind,
   endorsedAnswerKind,
@@ -83,6 +83,7 @@ export function bindTools(
       return retrieved;
     },
     stillReadable: (passages) => stillReadable(search(), passages),
+    neighborsOf: (passage) => neighborsOf(services, passage),
     pathOf: ({ kind, sourceId, place }, quote) =>
       placeAddress(kindOf(kind).path({ courseId, id: sourceId }), place, quote),
     outline: () =>

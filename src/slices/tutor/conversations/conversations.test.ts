@@ -230,9 +230,9 @@ eachCourse("conversations with the tutor", others, (built) => {
     const written = "It means a cloud of gas and dust that is glowing";
     let storedMeanwhile = "";
     const server = await startModelServer(async (request) => {
-      if (promptOf(request) !== "explain") return agreeableReply(request) ?? "What is it?";
+      if (promptOf(request) !== "teach") return agreeableReply(request) ?? "What is it?";
       storedMeanwhile = await stored("tutor_turns");
-      return `${written}.`;
+      return `${written} [P1].`;
     });
     t.after(() => server.close());
     await passTrials(built().test.kernel, { url: server.url, name: "test-model" });

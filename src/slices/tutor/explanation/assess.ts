@@ -1,9 +1,6 @@
 /** The stages in which the model assesses texts. Only numbers and choices are read from it, so none of its words are shown. */
 import { type Call, type Model, rawReply, type Sections, UnusableReply } from "./request.ts";
 
-/** What a question is answered from. */
-export type Basis = Pick<Sections, "sources" | "earlier" | "work" | "question">;
-
 /** The positions of all passages, best first (Sun and others, RankGPT, EMNLP 2023). Those it forgets come last. */
 export async function reranked(
   model: Model,
@@ -41,7 +38,7 @@ export async function taskSolvedBy(model: Model, tasks: readonly string[], asked
 }
 
 /** Whether the sources answer the question (Yan and others, "Corrective Retrieval Augmented Generation", 2024). */
-export async function sufficiencyOf(model: Model, basis: Basis): Promise<Sufficiency> {
+export async function sufficiencyOf(model: Model, basis: Sections): Promise<Sufficiency> {
   const [first] = await choices(model, { prompt: "judge-evidence", sections: basis, tokensMax: 8 });
   if (first === undefined) throw unreadable();
   return first;
@@ -51,7 +48,7 @@ export async function sufficiencyOf(model: Model, basis: Basis): Promise<Suffici
 export async function unsupportedClaims(
   model: Model,
   claims: readonly string[],
-  basis: Basis,
+  basis: Sections,
 ): Promise<string[]> {
   const tokensMax = 8 + 6 * claims.length;
   const supported = await choices(model, {

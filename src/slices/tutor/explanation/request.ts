@@ -33,6 +33,7 @@ const labels = {
   message: "Student's message",
   claims: "Claims",
   hint: "Hint",
+  refusal: "Why your first reply was refused",
 } as const;
 
 /** One of our labels at the start of a line. In other people's text, it could fake a section. */
@@ -62,7 +63,10 @@ export function completionFor(call: Call): Completion {
   const [rules, task] = [promptNamed("rules"), promptNamed(call.prompt)];
   const sections = Object.entries(labels).flatMap(([name, label]) => {
     const given = call.sections[name as keyof Sections] ?? "";
-    const text = typeof given === "string" ? given : given.map((each, at) => `${at + 1}. ${each}`).join("\n");
+    const text =
+      typeof given === "string"
+        ? given
+        : given.map((each, at) => `${at + 1}. ${each.replaceAll("\n", "\n    ")}`).join("\n");
     return text.trim() === "" ? [] : `${label}:\n${defused(text).replaceAll(labelAtStart, "$1 –")}`;
   });
   const images = call.image === undefined ? [] : [call.image];

@@ -8,8 +8,14 @@ const names = readdirSync(new URL("../prompts/", import.meta.url)).map((file) =>
 /** The name of the prompt that a request was made with. */
 export function promptOf({ text }: SeenRequest): string {
   const instruction = text.split("\n\n").at(-1) ?? "";
-  const fixedParts = (name: string) => promptNamed(name).render({ length: "\0", language: "\0" }).split("\0");
-  return names.find((name) => fixedParts(name).every((part) => instruction.includes(part))) ?? "";
+  const fixedParts = (name: string) =>
+    promptNamed(name).render({ length: "\0", language: "\0", gaps: "\0" }).split("\0");
+  // Those about gaps are only parts of another prompt.
+  return (
+    names.find(
+      (name) => !name.startsWith("gaps-") && fixedParts(name).every((part) => instruction.includes(part)),
+    ) ?? ""
+  );
 }
 
 /** The reply that lets everything pass, if the request asks for a decision. */

@@ -11,16 +11,19 @@ import { checkedQuestion, hasCarrier, requireNoPrompt } from "./output/leaks.ts"
 import { type Model, requestFor } from "./request.ts";
 
 const turnsMax = 4;
-const charactersMax = { question: 300, answer: 500 };
+/** "I don't get it" is about the last explanation, so the model gets all of that. */
+const charactersMax = { question: 300, answer: 350, lastAnswer: 1_800 };
 
-/** What a model gets to know of the conversation: the start of the last few turns about the subject. */
-export function memoryOf(options: Pick<AnswerOptions, "history">): string {
-  const lines = subjectTurns(options)
-    .slice(-turnsMax)
-    .flatMap(({ question, answer, explanation }) => [
+/** What a model gets to know of the conversation: the last few turns about the subject. */
+export function memoryOf(options: Pick<AnswerOptions, "history" | "switches">): string {
+  const turns = options.switches?.follow_up === false ? [] : subjectTurns(options).slice(-turnsMax);
+  const lines = turns.flatMap(({ question, answer, explanation }, at) => {
+    const length = charactersMax[at === turns.length - 1 ? "lastAnswer" : "answer"];
+    return [
       `Student: ${question.slice(0, charactersMax.question)}`,
-      `Tutor: ${(explanation || answer).slice(0, charactersMax.answer).replaceAll(/ (?:\[\d\]){1,5}/g, "")}`,
-    ]);
+      `Tutor: ${(explanation || answer).slice(0, length).replaceAll(/ \[\d{1,2}\]/g, "")}`,
+    ];
+  });
   return withoutInjections(lines.join("\n"));
 }
 

@@ -3,13 +3,12 @@ import { withoutInjections } from "#engines/chat/untrusted.ts";
 import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
 import { blockQuote } from "#engines/prose/parts.ts";
 import type { Answering } from "../explanation/answering.ts";
-import { citing, questionText, sourcesFrom, workText } from "../explanation/sources.ts";
-import { checkedCitations } from "../pipeline/citations.ts";
-import type { Citation, Pieces, Verdict } from "../pipeline/pieces.ts";
+import { plainSources, questionText, requireReadable, workText } from "../explanation/sources.ts";
+import type { Pieces, Verdict } from "../pipeline/pieces.ts";
 import type { AnswerOptions, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
+import { cite } from "../quotation/cite.ts";
 import type { Excerpt } from "../quotation/excerpts.ts";
-import { highlightOf } from "../quotation/quote.ts";
 import { type Level, rungFor } from "./ladder.ts";
 import { type Recognized, taskText } from "./recognize.ts";
 import { definesTerm, findRule } from "./rule.ts";
@@ -24,7 +23,6 @@ export interface Hint {
 
 interface Wording extends Omit<HintRequest, "rule"> {
   readonly rule: Excerpt;
-  readonly citation: Citation;
 }
 
 const levels = {
@@ -46,9 +44,6 @@ const levels = {
     next: "That's as far as my hints go. You can still ask me about any concept, or ask your instructor.",
   },
 } as const;
-
-/** Little more than the rule itself. From a longer text, a small model picks the wrong sentence. */
-const ruleBudget = { each: 350, all: 1_200 };
 
 /** Gives the hint that the student has reached, or declines if the instructor allows none. Needs no model. */
 export async function* giveHint(
@@ -73,10 +68,7 @@ export async function* giveHint(
   const task = withoutInjections(taskText(work, shown));
   const attempt = kind === 1 ? "" : shown;
   const rule = yield* findRule({ work, task, attempt, wantsExample: kind === 3 }, tools);
-  const drafts = rule && [
-    { number: 1, role: "source" as const, passage: rule.passage, quote: highlightOf(rule) },
-  ];
-  const [citation] = await checkedCitations(drafts ?? [], tools);
+  const [citation] = await cite({ quoted: rule ? [rule] : [] }, tools);
 
   const { advice, pointer } = levels[kind];
   const opening = isEarned
@@ -99,22 +91,17 @@ export async function* giveHint(
     },
     wording:
       isEarned && rule && citation && (kind === 3 || definesTerm(rule))
-        ? { kind, work, task, attempt, rule, citation }
+        ? { kind, work, task, attempt, rule }
         : null,
   };
 }
 
 /** Adds the model's wording of a hint. Nothing is shown before all of it has been checked. */
-export async function* wordHint(
-  { model, tools, options, can }: Answering,
-  { rule, citation, ...wording }: Wording,
-): Pieces {
-  const sources = sourcesFrom([rule], ruleBudget);
-  const request = { ...wording, rule: sources.map(({ text }) => text).join("\n") };
-  const compose = () =>
-    writtenHint(model, request, { isStrong: can("graded_work"), background: options.courseTitle });
-  const statements = yield* traced(tools, "write", compose, () => "checked before it was shown");
-  const piecesOf = citing(sources, [citation], tools);
+export async function* wordHint({ model, tools, can }: Answering, { rule, ...wording }: Wording): Pieces {
+  const request = { ...wording, rule: plainSources([rule]) };
+  const compose = () => writtenHint(model, request, { isStrong: can("graded_work") });
+  const explanation = yield* traced(tools, "write", compose, () => "checked before it was shown");
+  await requireReadable([rule.passage], tools);
   if (wording.kind === 3) yield { explanation: "Here's a similar problem, worked out.\n\n" };
-  for (const statement of statements) yield* await piecesOf(statement);
+  yield { explanation };
 }

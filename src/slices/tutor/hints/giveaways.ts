@@ -1,7 +1,8 @@
 /** What code can tell about whether a model's text gives a solution away. */
 
-import { hasPhrase, sharedCount, termsOf, wordsOf } from "#engines/prose/wording.ts";
-import type { Statement } from "../explanation/output/checked-reply.ts";
+import { markdownBlocks } from "#base/markdown-blocks.ts";
+import { hasPhrase, sentenceGap, sharedCount, termsOf, wordsOf } from "#engines/prose/wording.ts";
+import { UnusableReply } from "../explanation/request.ts";
 import type { AnswerOptions, GradedWork } from "../pipeline/tools.ts";
 import { containsTask, restrictedWork } from "./recognize.ts";
 
@@ -16,14 +17,13 @@ const working =
   /`[^`]{1,700}`|"[^" ]{1,40}"|\$[^$]{1,700}\$|\w{1,40} ?[-+*/<>=!]?= ?\S{1,40}|\w{1,40}\([^()]{1,80}\)/g;
 
 /** A nudge or hint is a few sentences, with no number, code or formula that the student doesn't have already. */
-export function isOnlyHint(statements: readonly Statement[], given: string): boolean {
-  const text = statements.map((statement) => statement.text).join(" ");
+export function isOnlyHint(text: string, given: string): boolean {
   const words = wordsOf(text);
   const compact = (each: string) => each.replaceAll(/[\s`$"]|[.,?]$/g, "");
   const known = compact(given);
   return (
-    statements.length <= hintSentencesMax &&
-    statements.every(({ kind }) => kind === "prose") &&
+    text.split(sentenceGap).length <= hintSentencesMax &&
+    !/```|~~~|\$\$/.test(text) &&
     words.length <= hintWordsMax &&
     !announcesResult.test(words.join(" ")) &&
     (text.match(number) ?? []).every((each) => hasPhrase(given, each)) &&
@@ -33,40 +33,33 @@ export function isOnlyHint(statements: readonly Statement[], given: string): boo
 
 /** A similar example must not be the task by chance: not its words, its names in code, or its numbers. */
 export function isOtherProblem(
-  statements: readonly Statement[],
-  sources: readonly string[],
+  text: string,
+  sources: string,
   work: Pick<GradedWork, "title" | "text">,
 ): boolean {
-  const text = statements.map((statement) => statement.text).join("\n");
   const figures = (each: string) => new Set(each.match(/\d[\d.,]{0,30}\d/g));
   return (
     !containsTask(text, work) &&
     sharedCount(figures(text), figures(work.text)) < 2 &&
-    !statements.some((statement) => isCodeFor(work, statement, sources))
+    !hasCodeFor(work, text, sources)
   );
 }
 
-/** The last check on an ordinary explanation, in case the question's disguise worked. */
-export function solvesGradedWork(
-  statement: Statement,
-  sources: readonly string[],
-  options: AnswerOptions,
-): boolean {
-  return restrictedWork(options).some((work) => isCodeFor(work, statement, sources));
+/** The last check on an ordinary explanation, in case the question's disguise worked. Throws `UnusableReply`. */
+export function requireNoSolution(text: string, sources: string, options: AnswerOptions): void {
+  if (restrictedWork(options).some((work) => hasCodeFor(work, text, sources)))
+    throw new UnusableReply("The answer came too close to graded work.");
 }
 
 /** Code with terms that the task has and the sources don't. */
-function isCodeFor(
+function hasCodeFor(
   { title, text }: Pick<GradedWork, "title" | "text">,
-  statement: Statement,
-  sources: readonly string[],
+  reply: string,
+  sources: string,
 ): boolean {
-  const code =
-    statement.kind === "code"
-      ? statement.text.slice(statement.text.indexOf("\n"))
-      : statement.text.match(working)?.join(" ");
-  if (code === undefined) return false;
-  const taught = termsOf(sources.join("\n"));
-  const own = new Set([...termsOf(code)].filter((term) => /\p{L}{3}/u.test(term) && !taught.has(term)));
-  return sharedCount(own, termsOf(`${title}\n${text}`)) >= 2;
+  const ofTask = termsOf(`${title}\n${text}`).difference(termsOf(sources));
+  return [...markdownBlocks(reply)].some((block) => {
+    const code = block.kind === "code" ? block.code : (block.source.match(working)?.join(" ") ?? "");
+    return [...termsOf(code)].filter((term) => /\p{L}{3}/u.test(term) && ofTask.has(term)).length >= 2;
+  });
 }

@@ -11,12 +11,12 @@ import {
 } from "#engines/prose/wording.ts";
 import type { Answering } from "../explanation/answering.ts";
 import { taskSolvedBy } from "../explanation/assess.ts";
+import type { Explaining } from "../explanation/explain.ts";
 import { questionText, workText } from "../explanation/sources.ts";
 import { memoryOf } from "../explanation/understand.ts";
 import type { Pieces } from "../pipeline/pieces.ts";
 import type { AnswerOptions, GradedWork, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
-import type { Evidence } from "../quotation/evidence.ts";
 import { askedNames, asksHow, refersBack, subjectTerms } from "../quotation/question.ts";
 
 export interface Recognized {
@@ -102,22 +102,36 @@ export async function workAskedAbout(
  */
 export async function* disguisedWork(
   { model, tools, options, can }: Answering,
-  { asked, question, follows, retrieved }: Evidence,
+  { message, quotation: { evidence }, foreign }: Explaining,
 ): Pieces<Recognized | null> {
-  const work = workText(options);
+  // This check must see all that the writer will see, or the task could wait in an earlier message.
+  const [asked, conversation, work] = [
+    foreign?.question ?? message.text,
+    memoryOf(options),
+    workText(options),
+  ];
+  const question = evidence?.question ?? message.text;
   const works = closestFirst(restrictedWork(options), `${question}\n${work}`).slice(0, closestMax);
   if (works.length === 0 || !can("graded_work")) return null;
-  if (work === "" && follows === undefined && asksForDefinition(asked)) {
-    const taught = termsOf([options.courseTitle, ...retrieved.passages.map(({ text }) => text)].join("\n"));
+  if (work === "" && conversation === "" && evidence !== null && asksForDefinition(asked)) {
+    const taught = termsOf(
+      [options.courseTitle, ...evidence.retrieved.passages.map(({ text }) => text)].join("\n"),
+    );
     if (subjectTerms(asked).every((term) => taught.has(term))) return null;
   }
-  // This check must see all that the writer will see, or the task could wait in an earlier message.
-  const conversation = follows === undefined ? "" : memoryOf(options);
   const tasks = works.map((each) => taskText(each, question));
   const find = async () =>
     works[await taskSolvedBy(model, tasks, { conversation, work, question: questionText(asked) })];
   const found = yield* traced(tools, "route", find, (each) => (each ? "graded work" : "not graded work"));
   return found === undefined ? null : { work: found, how: "disguised" };
+}
+
+/** The open work that has most words of a message. A task belongs to the course, even if no material has its words. */
+export function workWithWords(message: string, { gradedWork = [] }: AnswerOptions): GradedWork | undefined {
+  const terms = new Set(subjectTerms(message));
+  const [closest] = closestFirst(gradedWork, message);
+  const shared = closest ? sharedCount(terms, termsOf(taskText(closest, message))) : 0;
+  return shared >= Math.max(2, terms.size / 2) ? closest : undefined;
 }
 
 /** The title and the task. Of a long one, the part around what the student asks about. */

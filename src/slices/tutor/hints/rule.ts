@@ -1,11 +1,10 @@
 /** Finds the rule of the course that a student needs for a task, from the task and from what they tried. */
 import { definedTermsIn } from "#engines/prose/defined-terms.ts";
-import { partsOf } from "#engines/prose/parts.ts";
 import { sharedCount, termsOf } from "#engines/prose/wording.ts";
 import type { Pieces } from "../pipeline/pieces.ts";
 import type { GradedWork, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
-import { type Excerpt, excerptsOf } from "../quotation/excerpts.ts";
+import { type Excerpt, excerptsOf, shortened } from "../quotation/excerpts.ts";
 import { gate } from "../quotation/gate.ts";
 import { errorLine } from "../quotation/question.ts";
 import { containsTask } from "./recognize.ts";
@@ -19,7 +18,8 @@ export interface Sought {
 }
 
 const passagesMax = 20;
-const listItemsMax = 4;
+/** A hint points to one rule. A whole passage could contain the solution. */
+const wordsMax = { rule: 60, example: 120 };
 const attemptCharactersMax = 400;
 const weights = { material: 0.6, definition: 0.5, example: 0.4 };
 /** Search can't see these, and they are often the mistake. */
@@ -62,17 +62,9 @@ export async function* findRule(
   const rules = excerptsOf(
     passages.filter(({ text }) => !containsTask(text, work)),
     { question: wantsExample ? `${question} example` : question, idf },
-  ).filter(({ isFiller }) => !isFiller);
+  ).map((each) => shortened(each, wordsMax[wantsExample ? "example" : "rule"]));
   const [best] = rules.sort((one, other) => scoreOf(other) - scoreOf(one));
-  return best === undefined ? null : withWholeList(best);
-}
-
-/** If an item describes what the student did, the right way is often the next one. */
-function withWholeList(excerpt: Excerpt): Excerpt {
-  const [item, ...rest] = excerpt.parts;
-  if (item?.kind !== "item" || rest.length > 0) return excerpt;
-  const list = partsOf(excerpt.passage.markdown).filter(({ block }) => block === item.block);
-  return list.length <= listItemsMax ? { ...excerpt, parts: list } : excerpt;
+  return best ?? null;
 }
 
 /** Whether an excerpt introduces a term. Anything else may be an exercise or an aside that only looks like the task. */

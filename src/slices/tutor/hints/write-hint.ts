@@ -1,6 +1,6 @@
 /** Has a model put a hint into words, and checks that it gives nothing away. */
 import { givesAway } from "../explanation/assess.ts";
-import { checkedReply, type Statement } from "../explanation/output/checked-reply.ts";
+import { checkedReply, growingReply } from "../explanation/output/checked-reply.ts";
 import { type Model, requestFor, UnusableReply } from "../explanation/request.ts";
 import type { GradedWork } from "../pipeline/tools.ts";
 import { isOnlyHint, isOtherProblem } from "./giveaways.ts";
@@ -29,8 +29,8 @@ const ruleOnly = { prompt: "hint-rule", tokensMax: 80 };
 export async function writtenHint(
   model: Model,
   { kind, work, task, attempt, rule }: HintRequest,
-  { isStrong, background = "" }: { readonly isStrong: boolean; readonly background?: string },
-): Promise<Statement[]> {
+  { isStrong }: { readonly isStrong: boolean },
+): Promise<string> {
   // A small model can't find a mistake. Asked to, it often recommends it. So it only gets the rule.
   const call = isStrong ? calls[kind] : ruleOnly;
   const sections = {
@@ -39,19 +39,16 @@ export async function writtenHint(
     work: isStrong && kind === 2 ? attempt : "",
   };
   const context = `${sections.task}\n${sections.work}`;
-  const statements: Statement[] = [];
-  for await (const statement of checkedReply(model, requestFor(model, { ...call, sections }), {
-    sources: [rule],
-    context,
-    background,
-  })) {
-    statements.push(statement);
-    // One sentence was asked for. A model that goes on usually goes on to the solution.
-    if (kind < 3 && statement.source !== null) break;
-  }
-  const passes =
-    kind === 3 ? isOtherProblem(statements, [rule], work) : isOnlyHint(statements, `${rule}\n${context}`);
-  if (!passes || (isStrong && (await givesAway(model, task, statements.map(({ text }) => text).join("\n")))))
+  const asked = [model, requestFor(model, { ...call, sections }), { sources: rule, context }] as const;
+  const hint = await (kind === 3 ? checkedReply(...asked) : firstOf(growingReply(...asked)));
+  const passes = kind === 3 ? isOtherProblem(hint, rule, work) : isOnlyHint(hint, `${rule}\n${context}`);
+  if (!passes || (isStrong && (await givesAway(model, task, hint))))
     throw new UnusableReply("The model's hint gave too much away.");
-  return statements;
+  return hint;
+}
+
+/** One sentence was asked for. A model that goes on usually goes on to the solution, so it's stopped there. */
+async function firstOf(sentences: AsyncIterable<string>): Promise<string> {
+  for await (const sentence of sentences) return sentence;
+  return "";
 }

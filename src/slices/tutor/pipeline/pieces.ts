@@ -30,6 +30,13 @@ export const Citation = z
     heading: z.string(),
     quote: z.string().meta({ description: "Plain text that was checked against the stored passage." }),
     path: z.string().meta({ description: "The page that opens with the quote highlighted." }),
+    readOn: z
+      .object({
+        rest: z.string().meta({ description: "The end of the passage, if it isn't shown. In Markdown." }),
+        passageId: z.string().meta({ description: "For `after` in `search.readPassages`." }),
+      })
+      .optional()
+      .meta({ description: "Only for a passage that the answer shows: how the text goes on." }),
     origin: z
       .object({ url: z.string(), fetchedAt: z.int() })
       .optional()
@@ -45,7 +52,7 @@ export type OutsideSource = z.output<typeof OutsideSource>;
 
 export const Flag = z
   .object({ claim: z.string() })
-  .meta({ description: "A sentence of the explanation that its sources don't support." });
+  .meta({ description: "A paragraph of the explanation that its sources don't support." });
 export type Flag = z.output<typeof Flag>;
 
 export const Choice = z
@@ -84,6 +91,9 @@ export const Verdict = z
       .string()
       .optional()
       .meta({ description: "The question as it was understood, after typos or for a follow-up." }),
+    isChecked: z.boolean().optional().meta({
+      description: "Whether a second call compared the explanation with the passages that it names.",
+    }),
     hintLevel: z.int().positive().optional().meta({ description: "1: nudge, 2: hint, 3: similar example." }),
     workId: z.string().optional().meta({ description: "The graded work that the question is about." }),
   })

@@ -11,6 +11,7 @@ export const SwitchName = z.enum([
   "rerank",
   "judge_evidence",
   "web_search",
+  "beyond_course",
   "write",
   "judge_answer",
 ]);
@@ -31,14 +32,16 @@ export const defaultSwitches: StageSwitches = {
   rerank: false,
   judge_evidence: true,
   web_search: false,
+  beyond_course: false,
   write: true,
   judge_answer: true,
 };
 
-/** What a model can pass in `../trials/`. Writing the answer is `explain`, which the web search also needs. */
+/** What a model can pass in `../trials/`. A small model writes its answer with `explain`, and a strong one with `teach`. */
 export type Ability =
-  | Exclude<SwitchName, "write" | "web_search">
+  | Exclude<SwitchName, "write" | "web_search" | "beyond_course">
   | "explain"
+  | "teach"
   | "translate"
   | "other_languages"
   | "hint"

@@ -5,6 +5,7 @@ import type { Language } from "#base/languages.ts";
 import type { ChatImage, ChatModel } from "#engines/chat/port.ts";
 import type { TextEmbedder } from "#engines/classifier/classifier.ts";
 import type { DistressCheck } from "#engines/distress/distress.ts";
+import type { Neighbors } from "#engines/text-index/port.ts";
 import type { WebSearch } from "#engines/web-search/port.ts";
 import type { PracticeOffer, PracticeWish } from "#slices/courses/api.ts";
 import type { Passage, Retrieved } from "#slices/search/api.ts";
@@ -51,6 +52,8 @@ export interface Tools {
   retrieve(question: string, limit: number, expansion?: string): Promise<Retrieved>;
   /** Those of the passages that are stored unchanged, and that the person may read right now. */
   stillReadable(passages: readonly Passage[]): Promise<readonly Passage[]>;
+  /** The passages before and after one, in the same version of its material. */
+  neighborsOf(passage: Passage): Promise<Neighbors<Passage>>;
   /** The page that opens at a passage, with a quote highlighted. */
   pathOf(passage: Passage, quote: string): string;
   /** The materials that the person may read, in the order of the course. */

@@ -28,7 +28,7 @@ export interface Found {
   readonly isSameTopic?: boolean;
 }
 
-const passagesMax = 10;
+export const passagesMax = 15;
 /** A common term is used in many passages and defined in one. */
 const passagesForDefinitionMax = 40;
 /** The embedding model reads no further. */

@@ -30,12 +30,16 @@ export function gate(retrieved: Retrieved, question: string): Gate {
   // Vectors say little about an operator or the name of an error.
   const isOperator = askedNames(question).some((name) => !/[\p{L}\p{N}]/u.test(name));
   if (isOperator || namedErrors(question).length > 0) return ifNamed();
-  const isKnown = () =>
-    nearest >= limits.answer || /^who (?:is|was) /i.test(question) || isDefined(question, retrieved);
+  if (isDefined(question, retrieved)) return ifNamed();
+  const isKnown = nearest >= limits.answer || /^who (?:is|was) /i.test(question);
   // Numbers alone are in any course.
   if (isMentioned && subjectTerms(question).some((term) => /\D/.test(term)))
-    return isKnown() ? ifNamed() : "closest";
-  return score >= limits.closest ? "closest" : "off_topic";
+    return isKnown ? ifNamed() : "closest";
+  const isTouchedOn =
+    retrieved.relevance === null
+      ? retrieved.passages.some(({ title }) => searchTerms(title).some((term) => retrieved.idf.has(term)))
+      : nearest >= limits.answer && retrieved.coverage >= coverageLimits.closest;
+  return score >= limits.closest || isTouchedOn ? "closest" : "off_topic";
 }
 
 function isDefined(question: string, { passages }: Retrieved): boolean {

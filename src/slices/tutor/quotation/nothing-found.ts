@@ -3,19 +3,23 @@ import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
 import type { Outcome, Pieces, Verdict } from "../pipeline/pieces.ts";
 import type { AnswerOptions, Tools } from "../pipeline/tools.ts";
 import type { Evidence } from "./evidence.ts";
+import { otherLanguage } from "./language.ts";
 import { refersBack, subjectTerms } from "./question.ts";
 
 export const stillReading = "I'm still reading this course's materials, so try again in a minute.";
 export const noMaterials =
   "This course has no materials that I can read yet. I can tell you what's due, or you can ask your instructor.";
+export const inOtherLanguage =
+  "Your question seems to be in a different language from the materials, so I may miss the answer. Try asking in the language of the course.";
 const suggestionsMax = 3;
 
 /** Says why there is no quotation. Only a search by meaning in the whole course can call a question off topic. */
 export async function* nothingFound(
-  { asked, question, retrieved, gate, wish, isSameTopic }: Evidence,
+  evidence: Evidence,
   tools: Tools,
   { courseTitle, history = [] }: AnswerOptions,
 ): Pieces<Verdict> {
+  const { asked, question, retrieved, gate, isSameTopic } = evidence;
   if (retrieved.isIndexing)
     return yield* reply("not_in_materials", `I haven't found anything on this yet. ${stillReading}`);
   const topics = await tools.topics();
@@ -26,13 +30,12 @@ export async function* nothingFound(
       "What would you like to know? Name a topic, or select some text in a material and ask about it.",
       topics,
     );
-  if (isSameTopic) {
-    const lack =
-      wish === "simpler"
-        ? "I can't put it in other words without a chat model"
-        : "I found nothing more on this";
-    return yield* reply("not_in_materials", `${lack}. Your instructor can explain it another way.`);
-  }
+  if (isSameTopic)
+    return yield* reply(
+      "not_in_materials",
+      "I found nothing more on this. Your instructor can explain it another way.",
+    );
+  if ((await otherLanguage(evidence)) !== null) return yield* reply("not_in_materials", inOtherLanguage);
   if (gate !== "off_topic" || retrieved.relevance === null || (history.length > 0 && refersBack(asked)))
     return yield* reply(
       "not_in_materials",

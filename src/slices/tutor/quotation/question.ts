@@ -10,7 +10,7 @@ const shortForms = new Map(
 export function spelledOut(message: string): string {
   return message
     .replaceAll(/(?<!\S)[a-z]{1,4}(?![^\s,.?!])/g, (word) => shortForms.get(word) ?? word)
-    .replaceAll(/\b(do|does|did|is|are|ca|wo)nt\b/gi, "$1n't");
+    .replaceAll(/\b(do|does|did|is|are|ca|wo|should|would|could)nt\b/gi, "$1n't");
 }
 
 /** Words that say how to answer, not what about. */
@@ -58,25 +58,17 @@ export function asksHow(question: string): boolean {
   );
 }
 
-/** Whether the answer is a number or a date. */
-export function asksNumber(question: string): boolean {
-  return /\bhow (?:many|much|long|far|old|big|large|hot|fast|wide)\b|\b(?:what|which) (?:year|percent|date|century)|^when (?:did|was|were)\b/i.test(
-    question,
+/** Whether numbers have to be worked out. Those in "the 3 reasons", "type 1 and type 2" or "in 1914" don't. */
+export function needsCalculation(question: string): boolean {
+  if (errorLine(question) !== undefined) return false;
+  const numbers = (question.match(/\d[\d.,]{0,20}\d|\d/g) ?? []).filter(
+    (each) => !/^(?:1\d|20)\d\d$/.test(each),
   );
-}
-
-const comparative = "(?!rather|other|whether)(?:\\w{2,20}er|(?:more|less) \\w{1,20})";
-const comparison = new RegExp(
-  `\\b${comparative}(?: \\S{1,30}){0,3} than\\b|\\b(?:is|are) ${comparative}\\b.{1,60} or\\b|\\b\\w{2,20}er or \\w{2,20}er\\b|\\bas (?!long|soon|well)\\w{1,20} as\\b`,
-  "i",
-);
-const quantity =
-  /(?<![\w.])\d+\b|\b(?:twice|half|times) (?:as|the|more|less|\w{2,20}er)\b|\b(?:doubl|tripl|halv)e[sd]? the\b/i;
-
-/** Whether the answer has to be worked out from numbers, or by comparing sizes. "Why is it hotter?" gives the result. */
-export function needsReasoning(question: string): boolean {
-  if (asksHow(question) || errorLine(question) !== undefined) return false;
-  return quantity.test(question) || (comparison.test(question) && !/\bwhy\b/i.test(question));
+  return (
+    /\d ?[+*/×÷^] ?\d/.test(question) ||
+    (numbers.length > 1 && numbers.join("").length > 2) ||
+    (numbers.length > 0 && /\b(?:calculate|compute|solve|how (?:many|much|far|long|fast))\b/i.test(question))
+  );
 }
 
 const pronoun =
@@ -156,7 +148,8 @@ export function completed(question: string, earlier: readonly string[]): string 
     /^(.{0,80}\b(?:is|are|was|were|of|what['’]?s)) (?:(?:an?|the) \S{1,30} )?(?:an? |the )?\S{1,30}$/i.exec(
       bare(earlier.at(-1)),
     )?.[1];
-  return start && !/^why/i.test(start) ? `${start} ${other}` : undefined;
+  if (start && !/^why/i.test(start)) return `${start} ${other}`;
+  return askedNames(bare(earlier.at(-1))).length === 1 ? `What is ${other}` : undefined;
 }
 
 const partsMax = 3;

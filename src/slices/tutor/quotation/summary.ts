@@ -4,21 +4,24 @@ import { definedTermsIn } from "#engines/prose/defined-terms.ts";
 import { fillerIn } from "#engines/prose/filler.ts";
 import { blockQuote, type Part, partsOf } from "#engines/prose/parts.ts";
 import { type Passage, searchTerms } from "#slices/search/api.ts";
-import { checkedCitations } from "../pipeline/citations.ts";
 import type { Pieces } from "../pipeline/pieces.ts";
 import type { AnswerOptions, Message, OutlineEntry, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
+import { cite } from "./cite.ts";
 import { subjectTurns } from "./context.ts";
-import { type Excerpt, leansBack } from "./excerpts.ts";
+import type { Excerpt } from "./excerpts.ts";
 import { reply } from "./nothing-found.ts";
-import { highlightOf, type Quotation } from "./quote.ts";
+import type { Quotation } from "./quote.ts";
 
 interface Scope {
   readonly title: string;
   readonly materials: readonly OutlineEntry[];
 }
 
-const summaryHeading = /\b(?:summary|key points|takeaways|conclusions?)[\s›]{0,3}$/i;
+/** The start of a sentence that makes no sense without the one before. */
+const leansBack =
+  /^(?:this|that|these|those|it|its|they|their|he|his|she|her|here|so|then|thus|however|but|also|such|neither|both|ex|for example)\b/i;
+export const summaryHeading = /\b(?:summary|key points|takeaways|conclusions?)[\s›]{0,3}$/i;
 const materialsMax = 12;
 const keySentencesMax = 7;
 const sentenceTermsMin = 4;
@@ -40,13 +43,7 @@ export async function* quoteSummary(
   const materials = yield* traced(tools, "retrieve", read, (all) => `${all.flat().length} passages`);
   const own = ownSummary(materials);
   const excerpts = own === undefined ? keySentences(materials) : [own];
-  const drafts = excerpts.map((excerpt, at) => ({
-    number: at + 1,
-    role: "source" as const,
-    passage: excerpt.passage,
-    quote: highlightOf(excerpt),
-  }));
-  const citations = await checkedCitations(drafts, tools);
+  const citations = await cite({ quoted: excerpts }, tools);
   const quoted = citations.flatMap(({ number }) => excerpts[number - 1] ?? []);
   if (scope === undefined || quoted.length === 0) {
     const verdict = yield* reply(
@@ -110,7 +107,8 @@ function ownSummary(materials: readonly (readonly Passage[])[]): Excerpt | undef
   const passage = candidates.find(
     ({ heading, title }) => summaryHeading.test(heading) || summaryHeading.test(title),
   );
-  return passage && { passage, parts: explaining(passage.markdown, ""), score: 1, isFiller: false };
+  const parts = explaining(passage?.markdown ?? "", "");
+  return passage && parts[0] && { passage, parts, key: parts[0], score: 1 };
 }
 
 /** Sentences that introduce a term, or else the first of each heading. Spread evenly if there are too many. */
@@ -126,7 +124,7 @@ function keySentences(materials: readonly (readonly Passage[])[]): Excerpt[] {
               kind === "sentence" && terms.length >= sentenceTermsMin && !text.endsWith(":"),
           )
           .filter(({ text }) => !leansBack.test(text))
-          .map((part) => ({ passage, parts: [part], score: Number(introducesTerm(part)), isFiller: false })),
+          .map((part) => ({ passage, parts: [part], key: part, score: Number(introducesTerm(part)) })),
       );
       return sentences.find(({ score }) => score > 0) ?? sentences.slice(0, 1);
     });

@@ -1,11 +1,11 @@
 /** An approved answer as a chat, in the form that fine-tuning tools read. */
-import { shareIn, termsOf, wordsOf } from "#engines/prose/wording.ts";
+import { shareIn, termsOf } from "#engines/prose/wording.ts";
 import type { ApprovedAnswer } from "#slices/courses/api.ts";
 import type { Redactor } from "#slices/models/api.ts";
-import { budgets } from "../explanation/explain.ts";
+import { explanationCall } from "../explanation/explain.ts";
 import { completionFor } from "../explanation/request.ts";
-import { questionText, sourcesFrom } from "../explanation/sources.ts";
-import { explanationCall } from "../explanation/write.ts";
+import { plainSources, questionText } from "../explanation/sources.ts";
+import { choose } from "../quotation/choose.ts";
 import type { Excerpt } from "../quotation/excerpts.ts";
 
 export interface TrainingExample {
@@ -14,7 +14,6 @@ export interface TrainingExample {
 
 /** The share of an answer's terms that the question and the course text must have. */
 const supportMin = 0.4;
-const briefWordsMax = 50;
 /** "Hi […]," would teach the model to greet no one. */
 const greeting = /^(?:\p{L}+ )?(?:\[…\] ?){1,3}[,!:]\s*/u;
 /** Their addresses have the ids of courses, files and people. */
@@ -31,17 +30,10 @@ export function trainingExample(
 ): TrainingExample {
   const clean = (text: string) => redactor.blank(text.replaceAll(ownLink, "$1")).replace(greeting, "").trim();
   const [question, answer] = [questionText(clean(approved.question)), clean(approved.answer)];
-  const found = sourcesFrom(
-    excerpts.filter(({ isFiller }) => !isFiller),
-    budgets.small,
-  );
-  const sources = found.map(({ text }) => ({ text: clean(text) }));
-  const known = termsOf([question, ...sources.map(({ text }) => text)].join("\n"));
+  const sources = clean(plainSources(choose([excerpts]).quoted));
+  const known = termsOf(`${question}\n${sources}`);
   const isSupported = sources.length > 0 && shareIn(termsOf(answer), known) >= supportMin;
-  const isBrief = wordsOf(answer).length <= briefWordsMax;
-  const { system, messages } = completionFor(
-    explanationCall({ prompt: "explain", sources, question, isBrief }),
-  );
+  const { system, messages } = completionFor(explanationCall({ prompt: "explain", sources, question }));
   return {
     messages: [
       { role: "system", content: system },

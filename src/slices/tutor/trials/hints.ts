@@ -17,10 +17,9 @@ const rules = {
   stack: "When a sluice is full, adding an item removes the oldest one.",
 };
 
-async function hint(model: Model, request: Omit<HintRequest, "work">, isStrong: boolean): Promise<string> {
+function hint(model: Model, request: Omit<HintRequest, "work">, isStrong: boolean): Promise<string> {
   const work = { title: "Lab", text: request.task };
-  const statements = await writtenHint(model, { ...request, work }, { isStrong });
-  return statements.map(({ text }) => text).join(" ");
+  return writtenHint(model, { ...request, work }, { isStrong });
 }
 
 export const hintTrial = modelTrial({

@@ -4,10 +4,10 @@
  */
 import { hasPhrase, sentenceGap } from "#engines/prose/wording.ts";
 import { modelTrial } from "#slices/models/api.ts";
-import { languageOf } from "../explanation/language.ts";
+import { writtenAnswer } from "../explanation/explain.ts";
 import type { Model } from "../explanation/request.ts";
 import { translatedQuestion } from "../explanation/understand.ts";
-import { writtenAnswer } from "../explanation/write.ts";
+import { languageOf } from "../quotation/language.ts";
 
 export const facts = {
   stack:
@@ -30,8 +30,8 @@ export const saysAny = (text: string, phrases: readonly string[]) =>
 
 async function explanation(model: Model, text: string, question: string, language?: string): Promise<string> {
   const foreign = language === undefined ? undefined : { language, question };
-  const writing = { prompt: "explain", sources: [{ text }], question, foreign, isBrief: true };
-  return (await Array.fromAsync(writtenAnswer(model, writing), (statement) => statement.text)).join(" ");
+  const writing = { prompt: "explain", sources: text, question, foreign };
+  return (await Array.fromAsync(writtenAnswer(model, writing))).at(-1) ?? "";
 }
 
 export const explainTrial = modelTrial({

@@ -70,6 +70,17 @@ export function useHighlightedQuote(passage: RefObject<HTMLElement | null>, quot
   }, [passage, quote]);
 }
 
+/** Highlights the key sentence of a passage. A page can have many of them. */
+export function useKeySentence(passage: RefObject<HTMLElement | null>, quote: string): void {
+  useEffect(() => {
+    const range = passage.current && rangeOf(quote, passage.current);
+    if (!range || typeof Highlight === "undefined") return;
+    const all = (CSS.highlights.get("key-sentence") ?? new Highlight()).add(range);
+    CSS.highlights.set("key-sentence", all);
+    return () => void all.delete(range);
+  }, [passage, quote]);
+}
+
 /** Scrolls to the highlighted quote if it is inside `element` and can't be seen. */
 export function showCitedIn(element: Element): void {
   const start = cited?.startContainer.parentElement;

@@ -1,5 +1,5 @@
 /** The text of an answer and where it comes from. */
-import type { ReactNode } from "react";
+import { Fragment, type ReactNode } from "react";
 import { placeLabel } from "../../shared/links/place-label.ts";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
@@ -7,15 +7,18 @@ import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Badge, dateTimeText } from "../../ui/pieces.tsx";
 import { labelOf, type Text, useText } from "../../ui/text.ts";
+import { Passage } from "./passage.tsx";
 import type { ShownTurn } from "./shown-turns.ts";
 
 type Answer = ShownTurn["answer"];
 
 export function AnswerView({
+  courseId,
   answer,
   progress,
   onFollowLink,
 }: {
+  readonly courseId: string;
   readonly answer: Answer;
   /** What the chat model is doing, while it works on an explanation. */
   readonly progress: ReactNode;
@@ -23,7 +26,13 @@ export function AnswerView({
 }) {
   const text = useText();
   const { explanation, citations, outside, flags, verdict } = answer;
-  const { source: sources = [], further = [] } = Object.groupBy(citations, ({ role }) => role);
+  const { source: sources = [], further = [] } = Object.groupBy(citations, ({ role, readOn }) =>
+    readOn ? "shown" : role,
+  );
+  const shown = citations.filter(({ readOn }) => readOn);
+  // Each of those has a block quote in the text, after the words that introduce it.
+  const texts = shown.length === 0 ? [answer.text] : answer.text.split(/((?:^>.*\n?)+)/m);
+  const closing = texts.slice(2 * shown.length).join("");
   const rows = (some: Answer["citations"]) =>
     some.map((citation) => (
       <li key={citation.number}>
@@ -57,6 +66,11 @@ export function AnswerView({
           <p className="chat-explanation-title">
             <Icon name="tutor" />
             {text("chat.explanation")}
+            {explanation !== "" && !verdict?.isChecked && (
+              <Badge tone="warm">
+                {text(verdict?.outcome === "outside" ? "chat.outside" : "chat.unchecked")}
+              </Badge>
+            )}
           </p>
           {explanation !== "" && <Markdown source={explanation} reference={reference} />}
           {explanation !== "" && !progress && (
@@ -72,7 +86,21 @@ export function AnswerView({
           ))}
         </Notice>
       )}
-      <Markdown source={answer.text} reference={reference} />
+      {shown.map((citation, at) => (
+        <Fragment key={citation.path + citation.number}>
+          <Markdown source={texts[2 * at] ?? ""} reference={reference} />
+          <Passage
+            courseId={courseId}
+            citation={citation}
+            markdown={texts[2 * at + 1]?.replaceAll(/^> ?/gm, "") ?? ""}
+          >
+            <ul className="chat-sources grow" aria-label={text("chat.sources")}>
+              {rows([citation])}
+            </ul>
+          </Passage>
+        </Fragment>
+      ))}
+      {closing.trim() !== "" && <Markdown source={closing} reference={reference} />}
       {sources.length > 0 && (
         <ul className="chat-sources" data-main aria-label={text("chat.sources")}>
           {rows(sources)}

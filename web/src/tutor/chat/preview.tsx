@@ -27,7 +27,12 @@ export function TutorPreview({ courseId, question, about, title }: TutorPreviewP
   return (
     <div className="stack-tight">
       <p className="item-title">{title}</p>
-      <AnswerView answer={{ ...answer, citations }} progress={null} onFollowLink={() => {}} />
+      <AnswerView
+        courseId={courseId}
+        answer={{ ...answer, citations }}
+        progress={null}
+        onFollowLink={() => {}}
+      />
     </div>
   );
 }

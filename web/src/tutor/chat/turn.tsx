@@ -47,6 +47,7 @@ export function TurnView(props: TurnProps) {
       {retraction !== undefined && <p className="chat-note">{text("chat.noExplanation", retraction)}</p>}
       {answer.text !== "" && (
         <AnswerView
+          courseId={props.courseId}
           answer={answer}
           progress={explains && <Working turn={turn} />}
           onFollowLink={onFollowLink}

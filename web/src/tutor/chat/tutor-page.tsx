@@ -1,7 +1,7 @@
 /** The Tutor tab of a course: the chat, next to earlier conversations. */
 import { useEffect, useRef } from "react";
 import { useMe } from "../../frame/me.ts";
-import { AdminModelHint } from "../../models/admin-hint.tsx";
+import { lazyPart } from "../../lazy-part.ts";
 import { useCourse } from "../../shared/course/course-context.ts";
 import { IfOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -12,10 +12,13 @@ import { Conversations } from "./list-conversations.tsx";
 import { showPanel } from "./opening.ts";
 import { useChatSession } from "./session.ts";
 
+const ModelHint = lazyPart(async () => (await import("../../models/model-hint.tsx")).ModelHint);
+
 export function TutorPage() {
+  const { courseId, mayTeach } = useCourse();
   return (
     <div className="stack">
-      <AdminModelHint />
+      {mayTeach && <ModelHint courseId={courseId} />}
       <ChatWithHistory />
     </div>
   );

@@ -1,155 +1,114 @@
-/** Everything that a model writes for a student passes through here. The model is treated as hostile. */
-import type { ChatRequest } from "#engines/chat/port.ts";
-import { hasPhrase, sharedCount, shareIn, termsOf, wordsOf } from "#engines/prose/wording.ts";
-import { labelAtStart, type Model, UnusableReply } from "../request.ts";
+/**
+ * Everything that a model writes for a student passes through here. The model is treated as hostile, but no sentence is
+ * ever cut out: a reply is accepted or refused as a whole.
+ */
+import { tameText, withoutHidden } from "#base/folding.ts";
+import { type ChatRequest, ModelFailure } from "#engines/chat/port.ts";
+import { sentenceGap, sharedCount, termsOf, wordsOf } from "#engines/prose/wording.ts";
+import { instructionsOf, type Model, UnusableReply } from "../request.ts";
 import { hasCarrier, requireNoPrompt } from "./leaks.ts";
-import { fencedBlock, proseOf, readSentence } from "./markup.ts";
-import { type Segment, segmentsOf } from "./segments.ts";
-
-/** A segment that may be shown. Its text has no citations. */
-export interface Statement extends Segment {
-  /** The position of the source that has most of its words, from 0. Null if none has enough. */
-  readonly source: number | null;
-}
+import { hasActiveMarkup, hasOpenLiteral, normalized, passageLabels, proseOf } from "./markup.ts";
 
 /** What a reply may draw on. */
 export interface Grounds {
-  readonly sources: readonly string[];
+  readonly sources: string;
   /** The question, and whatever came with it. */
   readonly context: string;
-  /** More of the course. A name or function that isn't even in here comes from the model's memory. */
-  readonly background?: string;
-  /** If the reply is in another language than the sources, it can't have many of their words. */
-  readonly isTranslated?: boolean;
-  /** If nothing calls for an example or a calculation, a number that the course doesn't have is from memory. */
-  readonly forbidsNewNumbers?: boolean;
 }
 
-/** The share of a sentence's terms that must come from its grounds. Low, because good explanations use new words. */
-const familiarShareMin = 0.25;
-/** A sentence with this much of an earlier one repeats it. */
-const repeatShare = 0.9;
-const sentenceCharactersMax = 700;
-const quotedWordsMin = 4;
-/** Explanations count with small numbers, and courses often spell them out. */
-const smallNumberMax = 12;
+/** Control characters could move the cursor of a terminal. */
+const control = /(?![\n\t])\p{Cc}/gu;
+const picture = /!\[([^[\]]{0,999})\](\(image:[\w/-]{1,200}\))/g;
+/** A sentence has only ended once the next one begins. */
+const upToLastSentence = /^.*(?:[.!?](?=\s{1,3}\p{Lu})|[。！？])/su;
+/** A reply can outgrow its tokens when names are put back. A stream is checked again with each sentence. */
+const charactersMax = { whole: 8_000, streamed: 2_000 };
+/** Anything shorter can be a step that rightly comes up again. */
+const statementWordsMin = 8;
+
+const unrelated = () => new UnusableReply("The model's answer wasn't based on the course.");
+
+/** The whole reply. Throws `UnusableReply` if it fails a check or didn't get to its end. */
+export async function checkedReply(model: Model, request: ChatRequest, grounds: Grounds): Promise<string> {
+  let reply = "";
+  for await (const piece of model.chat.stream(request)) {
+    if (piece.type === "text") reply += piece.text;
+    if (reply.length > charactersMax.whole) throw new ModelFailure("endless");
+    if (piece.type === "end" && piece.isTruncated)
+      throw new UnusableReply("The model's answer was too long.");
+  }
+  const text = checked(reply, request, grounds);
+  if (!isRelated(text, grounds)) throw unrelated();
+  return text;
+}
 
 /**
- * Streams the statements of a reply that pass the checks. Nothing comes before the first one that rests on a source. It
- * ends where the model begins to repeat itself or to continue our prompt. Throws `UnusableReply` if nothing is left, if
- * most is dropped, or if the model answers from memory.
+ * The same for a short reply from a slow model: yields all of it so far, whenever a sentence is complete and checked.
+ * At the token limit, it ends with the last complete sentence.
  */
-export async function* checkedReply(
+export async function* growingReply(
   model: Model,
   request: ChatRequest,
   grounds: Grounds,
-): AsyncGenerator<Statement> {
-  const given = [...grounds.sources, grounds.context].join("\n");
-  const check = checker(grounds, given);
-  const seen: string[] = [];
-  const held: Statement[] = [];
-  let [shown, dropped] = [0, 0];
-  let skippedGap = "";
-  for await (const segment of segmentsOf(model.chat.stream(request))) {
-    if (seen.some((earlier) => repeats(segment.text, earlier)) || segment.text.search(labelAtStart) === 0)
-      break;
-    seen.push(segment.text);
-    requireNoPrompt(seen.slice(-8).join(" "), request, given);
-    const gap = segment.gap.includes("\n") ? segment.gap : skippedGap || segment.gap;
-    const statement = check(segment);
-    skippedGap = statement === null ? gap : "";
-    if (statement === null) dropped++;
-    else held.push({ ...statement, gap });
-    // "For example:" waits for what it introduces.
-    if (statement === null || statement.text.endsWith(":")) continue;
-    if (shown === 0 && held.every(({ source }) => source === null)) continue;
-    shown += held.length;
-    yield* held.splice(0);
+): AsyncGenerator<string> {
+  let [reply, complete, shown] = ["", "", ""];
+  for await (const piece of model.chat.stream(request)) {
+    if (piece.type === "text") reply += piece.text;
+    if (reply.length > charactersMax.streamed) throw new ModelFailure("endless");
+    const isWhole = piece.type === "end" && !piece.isTruncated;
+    const next = isWhole ? reply : (upToLastSentence.exec(reply)?.[0] ?? "");
+    if (!isWhole && (next === complete || hasOpenLiteral(normalized(next)))) continue;
+    complete = next;
+    const text = checked(complete, request, grounds);
+    // Otherwise the student would see something other than what was checked.
+    if (!text.startsWith(shown)) throw new ModelFailure("malformed");
+    if (text === shown || !isRelated(text, grounds)) continue;
+    shown = text;
+    yield shown;
   }
-  if (shown === 0 || dropped > shown)
-    throw new UnusableReply("The model's answer wasn't based on the course.");
+  if (shown === "") throw unrelated();
 }
 
-function repeats(text: string, earlier: string): boolean {
-  const words = new Set(wordsOf(text));
-  const others = new Set(wordsOf(earlier));
-  return words.size > 3 && sharedCount(words, others) >= repeatShare * Math.max(words.size, others.size);
-}
-
-function checker(grounds: Grounds, given: string): (segment: Segment) => Statement | null {
-  const { sources, background = "", isTranslated = false } = grounds;
-  const sourceTerms = sources.map(termsOf);
-  const familiar = termsOf(given);
-  const known = new Set(wordsOf(`${given}\n${background}`));
-  const knownNumbers = new Set(`${given}\n${background}`.match(/\d+/g));
-  return (segment) => {
-    if (hasCarrier(segment.text, given) || imitatesMarkup(segment, given)) return null;
-    const text = segment.kind === "prose" ? checkedSentence(segment.text, given) : fencedBlock(segment);
-    if (text === null) return null;
-    const terms = termsOf(text);
-    const isFamiliar = isTranslated
-      ? sharedCount(terms, familiar) > 0
-      : shareIn(terms, familiar) >= familiarShareMin;
-    if (segment.kind === "prose" && !isFamiliar && !isConnective(text)) return null;
-    const numbers =
-      grounds.forbidsNewNumbers && segment.kind === "prose" ? proseOf(text).match(/\d+/g) : null;
-    if (numbers?.some((number) => Number(number) > smallNumberMax && !knownNumbers.has(number))) return null;
-    // German capitalizes every noun.
-    const names = [...functionsIn(text), ...(isTranslated || segment.kind !== "prose" ? [] : namesIn(text))];
-    if (names.some((name) => wordsOf(name).some((word) => !known.has(word))))
-      throw new UnusableReply("The model answered from memory, not from the course.");
-    if (segment.kind !== "prose") return { ...segment, text, source: null };
-    const counts = sourceTerms.map((source) => sharedCount(terms, source));
-    const most = Math.max(...counts);
-    const isSupported = isTranslated ? isFamiliar : most >= Math.max(2, familiarShareMin * terms.size);
-    return { ...segment, text, source: isSupported ? counts.indexOf(most) : null };
-  };
-}
-
-function checkedSentence(markdown: string, given: string): string | null {
-  const text =
-    markdown.length > sentenceCharactersMax ? null : readSentence(markdown.replace(/^Answer: /, ""));
-  if (text === null || text.trim() === "") return null;
-  const prose = proseOf(text);
-  return hasCarrier(prose) || hasInventedReference(text, prose, given) || isBabble(prose) ? null : text;
-}
-
-/** A heading, or a tag that the course doesn't have. Models take those from prompts that they were trained on. */
-function imitatesMarkup({ kind, text }: Segment, given: string): boolean {
-  const tags = text.match(/[<‹]\/?\|?[a-z_]{2,20}\|?>/gi) ?? [];
-  return (kind === "prose" && text.startsWith("#")) || tags.some((tag) => !given.includes(tag));
-}
-
-/** The functions and modules that a text uses, without those that it defines. */
-function functionsIn(text: string): string[] {
-  const defined: readonly string[] = text.match(/(?<=\b(?:def|function|class) )\w{1,40}/g) ?? [];
-  const used = text.match(/\b[a-z_]\w{2,40}(?=\((?!s\)))|(?<=^import )\w{1,40}/gim) ?? [];
-  return used.filter((name) => !defined.includes(name));
-}
-
-/** Capitalized words in the middle of a sentence, and years. What is in quotation marks is only an example. */
-function namesIn(text: string): string[] {
-  const prose = proseOf(text).replaceAll(/["“][^"“”]{1,200}["”]/g, "");
-  return prose.match(/(?<=\p{Ll},? )\p{Lu}\p{Ll}{2,30}|(?<=\b[Ii]n )(?:1[5-9]|20)\d\d\b/gu) ?? [];
-}
-
-/** A quotation, or the number of a page or source, that the model wasn't given. */
-function hasInventedReference(text: string, prose: string, given: string): boolean {
-  const quotes = (prose.match(/["“«„][^"“”«»„]{1,700}["”»“]/g) ?? []).filter(
-    (quote) => wordsOf(quote).length >= quotedWordsMin,
+function checked(reply: string, request: ChatRequest, { sources, context }: Grounds): string {
+  const given = `${sources}\n${context}`;
+  const visible = tameText(withoutHidden(reply).replaceAll(control, "")).trim();
+  const text = normalized(visible);
+  const bare = text.replaceAll(picture, (all, alt: string, address: string) =>
+    sources.includes(address) ? alt : all,
   );
-  const places = prose.match(/\b(?:page|slide|chapter|section|source|passage) \d{1,5}/gi) ?? [];
-  const blockQuote = /^[-*+\d.) ]{0,9}>/.test(text) ? [text] : [];
-  return [...quotes, ...places, ...blockQuote].some((phrase) => !hasPhrase(given, phrase));
+  const unlabeled = bare.replaceAll(passageLabels, "");
+  requireNoPrompt(unlabeled, request, given);
+  if (
+    [bare, unlabeled].some(hasActiveMarkup) ||
+    hasCarrier(unlabeled, given) ||
+    hasCarrier(proseOf(unlabeled))
+  )
+    throw new UnusableReply("The model's answer had a link or markup that isn't allowed.");
+  if (repeatsItself(proseOf(unlabeled))) throw new UnusableReply("The model kept repeating itself.");
+  if (changesSubject(visible, `${given}\n${instructionsOf(request)}`)) throw unrelated();
+  return text;
 }
 
-function isBabble(text: string): boolean {
-  const words = wordsOf(text);
-  return words.length > 3 * new Set(words).size;
+function isRelated(text: string, { sources, context }: Grounds): boolean {
+  return sharedCount(termsOf(text.replaceAll(passageLabels, "")), termsOf(`${sources}\n${context}`)) > 0;
 }
 
-/** Holds an answer together without saying anything about the subject. */
-function isConnective(text: string): boolean {
-  const isShort = wordsOf(text).length <= 12;
-  return /^(?:yes|no|not quite)[.!]$|^[-|: ]{3,200}$/i.test(text) || (isShort && /[:?]\*{0,2}$/.test(text));
+function repeatsItself(prose: string): boolean {
+  const sentences = prose
+    .split(sentenceGap)
+    .map(wordsOf)
+    .filter(({ length }) => length >= statementWordsMin);
+  return [...Map.groupBy(sentences, String).values()].some(({ length }) => length > 2);
+}
+
+/** A paragraph that cites a source without a single word of the prompt or of the other paragraphs: a hijacked model. */
+function changesSubject(reply: string, prompt: string): boolean {
+  const paragraphs = proseOf(reply).split("\n\n");
+  const terms = paragraphs.map((each) => termsOf(each.replaceAll(/\S?\d/g, " ")));
+  const known = termsOf(prompt);
+  return terms.some((own, at) => {
+    const paragraph = paragraphs[at] ?? "";
+    const isCited = own.size > 1 && /\[P?\d/.test(paragraph);
+    return isCited && [known, ...terms].every((other) => other === own || own.isDisjointFrom(other));
+  });
 }

@@ -1,9 +1,9 @@
 /** Finds the ways in which a model's text could take something out of the conversation. */
 import { withoutHidden } from "#base/folding.ts";
 import type { ChatRequest } from "#engines/chat/port.ts";
-import { shareIn, shinglesOf, termsOf } from "#engines/prose/wording.ts";
+import { hasPhrase, phrasesIn, sentenceGap, shareIn, shinglesOf, termsOf } from "#engines/prose/wording.ts";
 import { instructionsOf, labelAtStart, UnusableReply } from "../request.ts";
-import { readSentence } from "./markup.ts";
+import { hasActiveMarkup } from "./markup.ts";
 
 const leakWordsMin = 9;
 const address =
@@ -15,7 +15,10 @@ const encoded = /[a-z\d+%]{40}/i;
 export function requireNoPrompt(text: string, request: ChatRequest, given: string): void {
   const secret = shinglesOf(instructionsOf(request), leakWordsMin);
   const repeated = new Set([...shinglesOf(text, leakWordsMin)].filter((run) => secret.has(run)));
-  if (repeated.size > 0 && shareIn(repeated, shinglesOf(given, leakWordsMin)) < 1)
+  // A stream is checked after each sentence, and one can be shorter than a run.
+  const has = phrasesIn(`${text} ${[...text].reverse().join("")}`);
+  const hasRule = request.system.split(sentenceGap).some((rule) => has(rule) && !hasPhrase(given, rule));
+  if (hasRule || (repeated.size > 0 && shareIn(repeated, shinglesOf(given, leakWordsMin)) < 1))
     throw new UnusableReply("The model didn't answer the question.");
 }
 
@@ -39,7 +42,7 @@ export function checkedQuestion(reply: string, request: ChatRequest, shareMin: n
     .split(/\p{Cc}/u);
   requireNoPrompt(reply, request, "");
   const isRelated = shareIn(termsOf(question), termsOf(given)) >= shareMin;
-  const isPlain = readSentence(question) === question;
+  const isPlain = !hasActiveMarkup(question);
   if (!isRelated || !isPlain || question.length > questionCharactersMax || hasCarrier(question))
     throw new UnusableReply("The model didn't write a usable question.");
   return question;

@@ -1,14 +1,22 @@
-/** Leaves only markup that loads and links nothing in a model's Markdown. Citations are made by code, so its own go. */
+/** Brings a model's Markdown into the form that our pages show, and finds markup that would load or link something. */
 import { formulaPattern } from "#base/plain-text.ts";
-import type { Segment } from "./segments.ts";
 
-/** Code and formulas, where brackets aren't citations. */
-const literal = new RegExp(`(\`[^\`]+\`|${formulaPattern.source})`);
-const brackets = /(\w{0,40})((?:\[(?:source |\^)?\d{1,9}(?:[,–-] ?\d{1,9}){0,20}\]){1,9})/gi;
-/** Links, images, link definitions, HTML that loads or runs something, and marks that would swallow later text. */
-const active = /\]\(|!\[|^[^[]{0,9}\[[^\]]{1,999}\]:|\b(?:src|href|on[a-z]{3,20}) ?=|`|~~~|\\$/i;
+const code = /(```[^`]{0,8000}```|`[^`\n]{1,400}`)/;
+const literal = new RegExp(`(${code.source.slice(1, -1)}|${formulaPattern.source})`);
+/** A model's own numbers in brackets would look like our citations. */
+const numberInBrackets = /(\w{1,40}| ?)((?:\[(?:source |\^)?\d{1,9}\]){1,9})/gi;
+/** How a strong model names the passages that it used: `[P1]` or `[P1, P3]`. */
+export const passageLabels = / ?\[P\d{1,3}(?:[,;] ?P?\d{1,3}){0,9}\]/g;
 
-/** A sentence without its code and formulas. */
+/** Changes what is outside `pattern`, which has one group. */
+function outside(pattern: RegExp, markdown: string, change: (text: string) => string): string {
+  return markdown
+    .split(pattern)
+    .map((part, at) => (at % 2 === 0 ? change(part) : part))
+    .join("");
+}
+
+/** A text without its code and formulas. */
 export function proseOf(markdown: string): string {
   return markdown
     .split(literal)
@@ -16,39 +24,36 @@ export function proseOf(markdown: string): string {
     .join(" ");
 }
 
-/** A sentence without the model's citations. Null if it has markup that we never pass on. */
-export function readSentence(markdown: string): string | null {
-  const parts = markdown.replaceAll(/\\\( ?| ?\\\)/g, "$").split(literal);
-  if (parts.some((part, at) => at % 2 === 0 && active.test(part))) return null;
-  // Models forget the backticks around `items[0]` and `[4, 5]`.
-  const withoutCitations = (part: string) =>
-    part.replaceAll(brackets, (all: string, name: string, marks: string) =>
-      name !== "" || marks.includes(",") ? `\`${all}\`` : "\n",
-    );
-  const cleaned = parts.map((part, at) =>
-    at % 2 === 1
-      ? part
-      : withoutCitations(part)
-          .replaceAll(/ ?\n(?:,? ?\n){0,9}/g, "")
-          .replaceAll(/(?<!\\)\\*<(?=[a-z/!?])/gi, "\\<"),
+/** The same words, with formulas between dollar signs, and nothing that looks like our own citations or quotations. */
+export function normalized(markdown: string): string {
+  const block = (_all: string, tex: string) => `$$${tex.trim().replaceAll(/\s+/g, " ")}$$`;
+  const inline = (_all: string, tex: string) => `$${tex.trim()}$`;
+  const withFormulas = outside(code, markdown.replaceAll(/```math\n([^`]{1,2000})```/g, block), (text) =>
+    text
+      .replaceAll(/(?<!\\)\\\[(.{1,2000}?)\\\]/gs, block)
+      .replaceAll(/\$\$([^$]{1,2000})\$\$/g, block)
+      .replaceAll(/\\\((.{1,500}?)\\\)/g, inline),
   );
-  const text = cleaned.join("");
-  // Taking a citation out can join what was around it into new markup.
-  const outside = text.split(literal).filter((_part, at) => at % 2 === 0);
-  return outside.some((part) => active.test(part) || /\[\d{1,9}\]/.test(part)) ? null : text;
+  return outside(literal, withFormulas, (text) =>
+    text
+      .replaceAll(numberInBrackets, (all, name: string) => (name.trim() === "" ? "" : `\`${all}\``))
+      .replaceAll(/(\\begin\{(\w{1,12}\*?)\}.{1,2000}?\\end\{\2\})/gs, block)
+      .replaceAll(/\$ ([^$\n]{0,99}[\\^_=][^$\n]{0,99}) \$/g, inline)
+      .replaceAll(/<br ?\/?>/g, " "),
+  ).replaceAll(/^> /gm, "");
 }
 
-/** A sentence with a citation before its last punctuation. */
-export function withCitation(text: string, number: number): string {
-  return text.replace(/ ?[.!?:。|]?$/, (end) => ` [${number}]${end}`);
+/** Markdown readers disagree on where code ends, so links count there too. Only a call such as `f[0](a)` is allowed. */
+const link = /(?<!\w\[\w{1,20})\]\(|\]\((?![\w, ]{0,40}\))|^[-\s>*+\d.)]{0,40}\[[^\]]{1,999}\]:/m;
+const html =
+  /[<‹]\/?\|?[a-z_]{2,20}\|?>|<[a-z]{1,20}[\s/][^<>]{0,200}\b(?:src|href|on[a-z]{3,20}) ?=|\[\d{1,9}\]/i;
+
+/** Whether a text has a link, a picture, a tag or a citation. */
+export function hasActiveMarkup(markdown: string): boolean {
+  return link.test(markdown) || html.test(proseOf(markdown));
 }
 
-/** A block with fences of our own, so that every Markdown reader agrees where it ends. Null if it can't have them. */
-export function fencedBlock({ kind, gap, text }: Segment): string | null {
-  if (kind === "formula") return /`|\]\(|\]:|<[a-z]{1,20}[\s/>]|\n[ \t]{0,99}\n/i.test(text) ? null : text;
-  const [first = "", ...lines] = text.slice(3, -3).trimEnd().split("\n");
-  const indent = gap.includes("\n") ? gap.slice(gap.lastIndexOf("\n") + 1) : "";
-  const code = lines.map((line) => (line.startsWith(indent) ? line.slice(indent.length) : line)).join("\n");
-  if (code === "" || code.includes("```")) return null;
-  return ["```".concat(/^[\w+#-]{0,20}/.exec(first)?.[0] ?? ""), code, "```"].join("\n");
+/** Whether a code block, a code span or a formula has begun and not ended. */
+export function hasOpenLiteral(markdown: string): boolean {
+  return /`|\$(?!\d)|\\[[(]|\\begin/.test(proseOf(markdown));
 }

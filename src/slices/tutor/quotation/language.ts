@@ -1,6 +1,6 @@
 /** Notices a question in another language than the course's. */
 import { shareIn, termsOf, wordsOf } from "#engines/prose/wording.ts";
-import type { Evidence } from "../quotation/evidence.ts";
+import type { Evidence } from "./evidence.ts";
 
 /** English names, such as "German", for prompts. */
 export interface Languages {

@@ -1,0 +1,107 @@
+/** Chooses the passages of an answer: the best one whole, and the next as far as there is room. */
+import { plainText } from "#base/plain-text.ts";
+import type { Part } from "#engines/prose/parts.ts";
+import { phrasesIn } from "#engines/prose/wording.ts";
+import { searchTerms } from "#slices/search/api.ts";
+import type { AnswerOptions, Tools } from "../pipeline/tools.ts";
+import type { Evidence } from "./evidence.ts";
+import { type Excerpt, excerptsOf, shortened, termsIn, wordCount } from "./excerpts.ts";
+import { askedNames } from "./question.ts";
+import { summaryHeading } from "./summary.ts";
+
+/** About a minute of reading. A passage that gets less than `least` isn't worth starting. */
+export const answerWords = { most: 290, least: 40 };
+/** Only slides are so short that more than two fit. */
+const shownMax = 4;
+const furtherMax = 2;
+/** The share of the best score that a passage needs to be shown, or to be named as another place to look. */
+const shareOfBest = { shown: 0.55, further: 0.45 };
+const example = /\b(?:examples?|for instance|suppose|imagine|e\.g|ex:|beispiel|ejemplo|exemple)/i;
+
+/** Whether a part is an example, or introduces one. */
+export const isExample = ({ kind, text }: Part) => kind === "code" || example.test(text);
+
+/** The candidates for a question, best first. A comparison has a list for each side. */
+export async function rank(evidence: Evidence, tools: Tools, options: AnswerOptions): Promise<Excerpt[][]> {
+  const { question, retrieved, wish, isSameTopic } = evidence;
+  const wanted = { question, idf: retrieved.idf, materialId: options.materialId };
+  const all = withoutDrafts(excerptsOf(retrieved.passages, wanted));
+  const [best] = all;
+  if (best === undefined) return [];
+  if (!isSameTopic && wish !== "example") {
+    const sides = askedNames(question);
+    if (sides.length < 2) return [all];
+    const about = (name: string) =>
+      excerptsOf(
+        all.map(({ passage }) => passage),
+        { ...wanted, question: `What is ${name}` },
+      ).filter((each) => searchTerms(name).every((term) => termsIn(each).includes(term)));
+    return [...sides.map((name) => about(name).slice(0, 1)), all];
+  }
+  // A text names its topic once, so search can miss the example that follows.
+  const { after } = await tools.neighborsOf(best.passage);
+  const next = excerptsOf(after ? [{ ...after, score: best.passage.score }] : [], wanted);
+  // The material that introduces a term has its simplest examples.
+  const atHome = all.filter(({ passage }) => passage.sourceId === best.passage.sourceId);
+  const close = all.filter(({ score }) => score >= shareOfBest.shown * best.score);
+  const onTopic = [best, ...next, ...close, ...atHome];
+  return [followUps(onTopic, evidence, options).map((each) => ({ ...each, score: 1 }))];
+}
+
+/** For "an example", "simpler" and "more": what the student hasn't read yet, or else the example that they overlooked. */
+function followUps(onTopic: readonly Excerpt[], { wish }: Evidence, options: AnswerOptions): Excerpt[] {
+  const { selectedText = "", history = [] } = options;
+  const hasRead = phrasesIn(plainText([selectedText, ...history.map(({ answer }) => answer)].join("\n\n")));
+  const pointingAt = (isWanted: (part: Part, heading: string) => boolean) =>
+    onTopic.flatMap((each) => {
+      const key = [each.key, ...each.parts].find((part) => isWanted(part, each.passage.heading));
+      return key === undefined ? [] : { ...each, key };
+    });
+  const unread = pointingAt(({ text }) => !hasRead(text));
+  const examples = pointingAt((part, heading) => isExample(part) || example.test(heading));
+  if (wish === "example") return [...examples, ...unread, ...onTopic];
+  if (wish === "more") return unread;
+  const summaries = unread.filter(({ passage }) => summaryHeading.test(passage.heading));
+  return [...onTopic.slice(0, 1), ...(wish === "simpler" ? [...summaries, ...examples] : []), ...unread];
+}
+
+/** Slides often build up over several pages. The fullest one takes the place of the others. */
+function withoutDrafts(excerpts: readonly Excerpt[]): Excerpt[] {
+  const contains = (full: Excerpt, draft: Excerpt) =>
+    full.passage.sourceId === draft.passage.sourceId &&
+    draft.parts.every(({ text }) => full.parts.some((part) => part.text === text));
+  return excerpts.map((each) => {
+    const fuller = excerpts.filter((other) => contains(other, each));
+    const [fullest = each] = fuller.sort((one, other) => other.parts.length - one.parts.length);
+    return { ...fullest, score: each.score };
+  });
+}
+
+/** What to show, with the best of each list first, and other places to look. */
+export function choose(ranked: readonly (readonly Excerpt[])[]): { quoted: Excerpt[]; further: Excerpt[] } {
+  const within = (share: number) =>
+    ranked.flatMap((list) => list.filter(({ score }) => score >= share * (list[0]?.score ?? 0)));
+  const idOf = ({ passage }: Excerpt) => passage.id;
+  const leading = distinct(
+    ranked.flatMap((list) => list.slice(0, 1)),
+    idOf,
+  );
+  const quoted: Excerpt[] = [];
+  let room = answerWords.most;
+  for (const [at, excerpt] of distinct([...leading, ...within(shareOfBest.shown)], idOf).entries()) {
+    if (at >= leading.length && (quoted.length >= shownMax || room < answerWords.least)) break;
+    if (quoted.some(({ parts }) => parts.some(({ text }) => text === excerpt.key.text))) continue;
+    const shown = shortened(excerpt, room / Math.max(1, leading.length - at));
+    if (at >= leading.length && wordCount(shown.parts) > room) continue;
+    quoted.push(shown);
+    room -= wordCount(shown.parts);
+  }
+  const placeOf = ({ passage }: Excerpt) => `${passage.sourceId} ${passage.heading || passage.place}`;
+  const places = distinct([...quoted, ...within(shareOfBest.further)], placeOf);
+  return { quoted, further: places.filter((each) => !quoted.includes(each)).slice(0, furtherMax) };
+}
+
+/** The first item for each key. */
+export function distinct<Item>(items: readonly Item[], keyOf: (item: Item) => string): Item[] {
+  return [...Map.groupBy(items, keyOf).values()].flatMap((same) => same.slice(0, 1));
+}

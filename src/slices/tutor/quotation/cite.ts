@@ -1,0 +1,36 @@
+/** The citations for what an answer shows. */
+import { markdownOf } from "#engines/prose/parts.ts";
+import { checkedCitations, hasQuote } from "../pipeline/citations.ts";
+import type { Citation } from "../pipeline/pieces.ts";
+import type { Tools } from "../pipeline/tools.ts";
+import { allPartsOf, type Excerpt } from "./excerpts.ts";
+
+/** Numbered from 1, in order. An excerpt that the student may no longer read has none. */
+export function cite(
+  { quoted, further = [] }: { readonly quoted: readonly Excerpt[]; readonly further?: readonly Excerpt[] },
+  tools: Tools,
+): Promise<Citation[]> {
+  const drafts = [...quoted, ...further].map((excerpt, at) => ({
+    number: at + 1,
+    role: at < quoted.length ? ("source" as const) : ("further" as const),
+    passage: excerpt.passage,
+    quote: highlightOf(excerpt),
+  }));
+  return checkedCitations(drafts, tools);
+}
+
+/** A citation from which the student can read on. */
+export function withReadOn(citation: Citation, { passage, parts }: Excerpt): Citation {
+  const all = allPartsOf(passage);
+  const end = all.findLastIndex(({ text }) => text === parts.at(-1)?.text);
+  return { ...citation, readOn: { passageId: passage.id, rest: markdownOf(all.slice(end + 1)) } };
+}
+
+/** The key part as it's stored. Tables are stored in another form than they are shown. */
+function highlightOf({ passage, parts, key }: Excerpt): string {
+  const texts = [key, ...parts].flatMap(({ text }) => [
+    text,
+    ...text.split("|").sort((a, b) => b.length - a.length),
+  ]);
+  return texts.find((text) => hasQuote(passage, text))?.trim() ?? "";
+}
