@@ -11,7 +11,7 @@ import { modelKey, trialResults, whyUnable } from "../trials/results.ts";
 /** The model and what it has passed in its test. Only for those who manage models, because no budget limits it. */
 export async function modelToTry(
   database: Database,
-  services: Services,
+  services: Pick<Services, "tokens" | "languageModels">,
 ): Promise<{ chat: ChatModel | null; can(ability: string): boolean }> {
   const db = tablesOf<ModelsTables>(database);
   const server = (await hasTables(db)) ? await serverInUse(db, services, "chat") : null;

@@ -104,7 +104,7 @@ function repeatsItself(prose: string): boolean {
 /** A paragraph that cites a source without a single word of the prompt or of the other paragraphs: a hijacked model. */
 function changesSubject(reply: string, prompt: string): boolean {
   const paragraphs = proseOf(reply).split("\n\n");
-  const terms = paragraphs.map((each) => termsOf(each.replaceAll(/\S?\d/g, " ")));
+  const terms = paragraphs.map((each) => termsOf(proseOf(normalized(each)).replaceAll(/\S?\d/g, " ")));
   const known = termsOf(prompt);
   return terms.some((own, at) => {
     const paragraph = paragraphs[at] ?? "";
