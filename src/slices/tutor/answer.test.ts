@@ -182,7 +182,7 @@ test("the passages that a strong model names replace the quotation, and it remem
 });
 
 test("a refused reply is written again, once", async () => {
-  const tries = [`${said} [P99].`, `${more} [P1].`, `${said}.`, `${said}.`, `${more} [P1].`];
+  const tries = [`${said} [P99].`, `${more}【P1】.`, `${said}.`, `${said}.`, `${more} [P1].`];
   replies.teach = () => tries.shift() ?? "";
   assert.equal((await ask()).explanation, `${more} [1].`);
   assert.deepEqual([(await ask()).outcome, tries.length], ["quoted", 1]);

@@ -36,6 +36,7 @@ export function normalized(markdown: string): string {
   );
   return outside(literal, withFormulas, (text) =>
     text
+      .replaceAll(/【([P\d, ]{1,40})】/g, "[$1]")
       .replaceAll(numberInBrackets, (all, name: string) => (name.trim() === "" ? "" : `\`${all}\``))
       .replaceAll(/(\\begin\{(\w{1,12}\*?)\}.{1,2000}?\\end\{\2\})/gs, block)
       .replaceAll(/\$ ([^$\n]{0,99}[\\^_=][^$\n]{0,99}) \$/g, inline)
