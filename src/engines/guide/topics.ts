@@ -23,6 +23,7 @@ const sizes = { least: 150, slide: 500, enough: 1_500, long: 7_000 };
 const topicsMax = 120;
 /** More headings in a row are the titles of slides. */
 const partsMax = 12;
+const editionsMax = 3;
 const objectivesMax = { count: 8, characters: 300 };
 
 /** In reading order. A file that teaches nothing, such as one of exercises or bare titles, has none. */
@@ -32,11 +33,17 @@ export async function topicsOf<Passage extends GuidePassage>(
   const files: [string, Section<Passage>[]][] = [];
   for (const [sourceId, file] of Map.groupBy(passages, (passage) => passage.sourceId))
     files.push([sourceId, await sectionsOf(file)]);
+  // The same title on many files is that of the course.
+  const titles = Map.groupBy(files, ([, sections]) => titleOf(sections));
+  const named = (sections: readonly Section<Passage>[]) => {
+    const title = titleOf(sections);
+    return { name: (titles.get(title)?.length ?? 0) > editionsMax ? "" : nameOf(title), sections };
+  };
   let topics: Topic<Passage>[] = [];
   for (const coarseness of [0, 1, 3, 9]) {
     topics = [];
     for (const [sourceId, sections] of files)
-      for (const branch of await topicsOfFile(sections, coarseness * sizes.long))
+      for (const branch of await topicsOfFile(named(sections), coarseness * sizes.long))
         topics.push({ ...branch, sourceId, objectives: [] });
     if (topics.length <= topicsMax) break;
   }
@@ -44,19 +51,29 @@ export async function topicsOf<Passage extends GuidePassage>(
   return topics;
 }
 
-async function topicsOfFile<Passage extends GuidePassage>(
-  sections: readonly Section<Passage>[],
-  wholeSizeMax: number,
-): Promise<Branch<Passage>[]> {
-  await setImmediate();
-  const size = sizeOf({ sections });
-  if (size < sizes.least) return [];
-  const titles = new Set(sections.flatMap(({ heading }) => heading.split(" › ")[0] || []));
-  const depth = titles.size === 1 ? 1 : 0;
+const topHeadingsOf = (sections: readonly Section[]) =>
+  new Set(sections.flatMap(({ heading }) => heading.split(" › ")[0] || []));
+
+/** What a file calls itself: in its front matter, in the heading above all others, or on a title slide. Otherwise empty. */
+function titleOf(sections: readonly Section[]): string {
   const declared = /^---\n(?:.*\n){0,20}?title: ["']?(.+?)["']?$/m.exec(
     sections[0]?.passages[0]?.markdown ?? "",
   )?.[1];
-  const file = { name: nameOf(declared ?? (depth === 1 ? [...titles].join() : "")), sections };
+  const [first = "", ...others] = topHeadingsOf(sections);
+  const own = sections.filter(({ heading }) => heading.split(" › ")[0] === first);
+  return declared ?? (others.length === 0 || sizeOf({ sections: own }) < sizes.least ? first : "");
+}
+
+async function topicsOfFile<Passage extends GuidePassage>(
+  file: Branch<Passage>,
+  wholeSizeMax: number,
+): Promise<Branch<Passage>[]> {
+  await setImmediate();
+  const { sections } = file;
+  const size = sizeOf(file);
+  if (size < sizes.least) return [];
+  const titles = topHeadingsOf(sections);
+  const depth = titles.size === 1 ? 1 : 0;
   // A short "Introduction" or "Welcome" only says what is to come.
   if (
     depth === 1 &&

@@ -139,7 +139,7 @@ function Samples({ topic: { samples, questions }, changes }: Pick<TopicProps, "t
                   <ShortText source={text("guide.key", { answer: key })} />
                 </strong>
                 <span className="soft">
-                  <ShortText source={["", ...wrong].join(" · ")} />
+                  <ShortText source={wrong.join(" · ")} />
                 </span>
               </p>
             </div>
