@@ -81,6 +81,11 @@ export interface Migration {
    * numbers of up to 53 bits, `real`, `blob`). The engine makes tables STRICT and integers wide.
    */
   readonly up: (schema: SchemaModule) => readonly { compile(): CompiledQuery }[];
+  /**
+   * Tables whose rows grow soon after they are added. PostgreSQL then fills their pages only half, so that an update stays
+   * on its page. Otherwise it changes every index, and conflicts with those who read the rows next to it.
+   */
+  readonly leavesRoomIn?: readonly string[];
 }
 
 export interface StoreStatus {

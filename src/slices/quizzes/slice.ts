@@ -29,6 +29,7 @@ import { dueQuizzes, lastAttempts } from "./contributions/work.ts";
 import { quizzesLife } from "./course-life.ts";
 import { quizzes } from "./migrations/0001-quizzes.ts";
 import { keyVersions } from "./migrations/0002-key-versions.ts";
+import { roomForAnswers } from "./migrations/0003-room-for-answers.ts";
 import { quizzesPerson } from "./person-life.ts";
 import { createQuiz } from "./quiz/create-quiz.ts";
 import { deleteQuiz } from "./quiz/delete-quiz.ts";
@@ -75,7 +76,7 @@ export const quizzesSlice = {
     regradeItem,
     getQuizStatistics,
   ],
-  migrations: [quizzes, keyVersions],
+  migrations: [quizzes, keyVersions, roomForAnswers],
   tables: quizzesTables,
   course: quizzesLife,
   person: quizzesPerson,

@@ -88,6 +88,8 @@ async function runOne(client: pg.PoolClient, migration: Migration, now: number):
     );
     await client.query(sql);
   }
+  for (const table of migration.leavesRoomIn ?? [])
+    await client.query(`alter table ${client.escapeIdentifier(table)} set (fillfactor = 50)`);
 }
 
 /** Nodes of version 0.2 need the triggers, and announce nothing on the bus. So they have to be gone first. */
