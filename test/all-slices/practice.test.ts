@@ -156,7 +156,7 @@ eachCourse("practice without any questions", used, (built) => {
       title,
     );
 
-  /** Answers a whole round. `keys` has the term for a word of each definition, and the rest is given up. */
+  /** Answers a whole round. `keys` has the term for a word of each definition, and the rest is left blank. */
   async function play(
     wish: Omit<InputOf<"practice.startRound">, "courseId">,
     keys: ReadonlyMap<string, string>,

@@ -19,7 +19,7 @@ export interface CourseTab {
   readonly place: Place;
   /** Within its place. A place opens with its first tab. */
   readonly order: number;
-  /** The name of another tab. This is then no tab itself, but a link beside the tabs while that one is open. */
+  /** The name of another tab. This is then no tab itself, but a link next to the tabs while that one is open. */
   readonly under?: string;
   /** `participants` are students and staff, without observers. */
   readonly shownTo: "everyone" | "participants" | "students" | "staff" | "managers";

@@ -98,7 +98,7 @@ const label = wholly("framing", "asides", "examples", "exercises", "objectives",
 const vague = new RegExp(
   `^${anyOf(`one two three four five six seven eight nine ten nobody everyone nothing everything task all each every many most more much few several other another same first second third last next
     final main only important common good best better key major simple easiest typical possible different similar certain
-    example result reason way problem answer question goal purpose idea point thing fact difference advantage benefit exception
+    example result reason way problem answer question goal purpose idea point thing fact difference advantage benefit
     note tip hint warning ex step figure table source today often usually now still never always however upon out up over under among
     through without within after before during once until since although like directly exactly entirely following above below`)}s?$`,
   "i",

@@ -13,7 +13,7 @@ import { termsMax } from "../schema.ts";
 import { operation, type PracticeTables } from "../tables.ts";
 import { decisionsIn, requireGuideTables, storeDecision } from "./decisions.ts";
 
-/** Its card changes at once, and its question is made again a moment later. The wording outlives new versions of the file. */
+/** Its card changes immediately, and its question is made again a moment later. The wording outlives new versions of the file. */
 export const saveTerm = operation({
   name: "practice.saveTerm",
   summary: "Rewords a key term of the study guide, or adds one to a topic.",

@@ -135,7 +135,7 @@ function inOutlineOrder(rows: readonly SkillsTable[], modules: ReadonlyMap<strin
   );
 }
 
-/** The id of the skill that stands for each row: its own, or the one that it was merged into. None if it's removed. */
+/** The id of the skill that each row counts toward: its own, or the one that it was merged into. None if it's removed. */
 export function currentSkillIds(rows: readonly SkillsTable[]): Map<string, string> {
   const byId = new Map(rows.map((row) => [row.id, row]));
   const current = new Map<string, string>();

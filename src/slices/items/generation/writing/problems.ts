@@ -1,4 +1,4 @@
-/** A strong model reads a whole topic and writes problems with feedback. Code finds the source of each key, and a person judges it. */
+/** A strong model reads a whole topic and writes problems with feedback. Code finds the source of each key, and a person checks it. */
 import { z } from "zod";
 import { markdownToShortText } from "#base/short-text.ts";
 import type { ChatModel } from "#engines/chat/port.ts";
