@@ -69,7 +69,8 @@ async function raise({ node, users }: Side, { sample, against, print }: BenchOpt
     const step = {
       users: count,
       errorShare: errors / (errors + times.length || 1),
-      p99Ms: quantile(times, 0.99),
+      // A step of a sample can be too short for any request.
+        p99Ms: times.length === 0 ? 0 : quantile(times, 0.99),
     };
     print(
       `${count} users: ${Math.round(finished / (durationMs / 1_000))} actions a second, ` +

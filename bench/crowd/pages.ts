@@ -1,4 +1,4 @@
-/** What the web app reads and watches on a student's common pages. `web/test/crowd.test.ts` compares this with a browser. */
+/** What the web app reads and watches on a student's common pages. `web/test/navigation/crowd.test.ts` compares this with a browser. */
 import { comingWeek } from "../../web/src/calendar/coming-week.ts";
 import { contentsPaging } from "../../web/src/shared/course/contents-paging.ts";
 
@@ -83,6 +83,12 @@ export const pages = {
       later: reads({}, "models.getConsent"),
     }),
 };
+
+/** The same page in a version that had no batches, and no stable pages either. */
+export function beforeBatches({ first, later, unwatched }: Page): Page {
+  const older = ({ read, input: { stablePages: _, ...input } }: Read) => ({ read, input });
+  return { first: first.map(older), later, unwatched: unwatched.map(older) };
+}
 
 /** The address of an operation, with the input of a read. */
 export function addressOf({ read, input }: Read): string {

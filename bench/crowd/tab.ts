@@ -12,7 +12,7 @@ import { batchPath } from "#base/read-batch.ts";
 import type { LiveMessage, LiveRequest } from "#kernel/live/protocol.ts";
 import { latestPosition } from "#kernel/run/position.ts";
 import { ClientSocket } from "../game/socket.ts";
-import { addressOf, type Page, type Read } from "./pages.ts";
+import { addressOf, beforeBatches, type Page, type Read } from "./pages.ts";
 
 const triesMax = 4;
 const timeoutMs = 30_000;
@@ -70,7 +70,8 @@ export class Tab {
   }
 
   /** Goes to a page inside the app, which keeps the reads that both pages have. */
-  async follow({ first, later, unwatched }: Page): Promise<void> {
+  async follow(page: Page): Promise<void> {
+    const { first, later, unwatched } = this.#options.hasBatches ? page : beforeBatches(page);
     const wanted = [...first, ...later].map(addressOf);
     const drop = [...this.#shown.keys()].filter((id) => !wanted.includes(id));
     const added = wanted.filter((id) => !this.#shown.has(id));

@@ -38,7 +38,7 @@ const { values, positionals } = parseArgs({
 });
 const count = Number(values.count ?? (values.sample ? 8 : 500));
 const seed = Number(values.seed ?? Date.now() % 1_000_000);
-const named = globSync(["*.ts", "servers/*.ts"], { cwd: import.meta.dirname })
+const named = globSync(["*.ts", "reads/*.ts", "servers/*.ts"], { cwd: import.meta.dirname })
   .filter((file) => file !== "run.ts" && !file.endsWith(".test.ts"))
   .sort()
   .map((file) => ({ file, name: basename(file, ".ts") }))

@@ -30,7 +30,7 @@ export class ChangeHistory {
   /** We know every change after the first of these versions, up to the second. */
   #from = Infinity;
   #to = -Infinity;
-  /** Versions by key, in two generations, so that old ones can be forgotten all at once. */
+  /** Versions by key, in two generations, so that old ones can be forgotten together. */
   #recent = new Map<number, number>();
   #older = new Map<number, number>();
   #recentFrom = Infinity;

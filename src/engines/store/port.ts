@@ -83,7 +83,7 @@ export interface Migration {
   readonly up: (schema: SchemaModule) => readonly { compile(): CompiledQuery }[];
   /**
    * Tables whose rows grow soon after they are added. PostgreSQL then fills their pages only half, so that an update stays
-   * on its page. Otherwise it changes every index, and conflicts with those who read the rows next to it.
+   * on its page. Otherwise it changes every index, and conflicts with commands that read the rows next to it.
    */
   readonly leavesRoomIn?: readonly string[];
 }

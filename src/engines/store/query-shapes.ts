@@ -115,7 +115,7 @@ function withCall(calls: Calls, method: string, given: readonly unknown[]): Call
   return { shape, values, replay };
 }
 
-/** Stands in for Kysely's `JoinBuilder`. */
+/** Takes the place of Kysely's `JoinBuilder`. */
 class NotedJoin {
   readonly calls: Calls | null;
 
@@ -140,7 +140,7 @@ class NotedJoin {
   }
 }
 
-/** Stands in for Kysely's `SelectQueryBuilder`. `addOtherMembers` completes it. */
+/** Takes the place of Kysely's `SelectQueryBuilder`. `addOtherMembers` completes it. */
 class NotedSelect {
   readonly db: Kysely<unknown>;
   readonly calls: Calls;

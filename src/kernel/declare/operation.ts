@@ -197,7 +197,7 @@ export interface CommandSpec<
 > extends CommonSpec<Input, Output, Found> {
   readonly kind: "command";
   /**
-   * For commands that a whole class sends at once, and that search and change the same index. On PostgreSQL, those with
+   * For commands that a whole class sends together, and that search and change the same index. On PostgreSQL, those with
    * the same name here take turns on a node, instead of conflicting.
    */
   readonly line?: string;

@@ -26,7 +26,7 @@ export interface Analysis {
   readonly idColumns: IdColumns;
 }
 
-/** Stands for one of a statement's parameters. */
+/** Takes the place of one of a statement's parameters. */
 class Parameter {
   index = -1;
 }

@@ -1,4 +1,4 @@
-/** What a read keeps, and when that may be used. `test/proofs/read-cache.ts` tries the real reads. */
+/** What a read keeps, and when that may be used. `test/proofs/reads/read-cache.ts` tries the real reads. */
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { z } from "zod";

@@ -49,7 +49,7 @@ export interface ReadersOptions {
 }
 
 export class Readers {
-  /** By position. Whoever hears of the commits records them here. */
+  /** By position. The owner of these readers records the commits here. */
   readonly changes = new ChangeHistory();
   readonly #options: ReadersOptions;
   #file: string;

@@ -1,11 +1,11 @@
 /** The crowd benchmark is only worth something while its users load and watch what a browser does. */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { addressOf, type Page, pages, type Read } from "../../bench/crowd/pages.ts";
-import { batchPath } from "../../src/base/read-batch.ts";
-import { type Demo, openDemo } from "./demo.ts";
-import { openSettled } from "./settled.ts";
-import { soon } from "./soon.ts";
+import { addressOf, type Page, pages, type Read } from "../../../bench/crowd/pages.ts";
+import { batchPath } from "../../../src/base/read-batch.ts";
+import { type Demo, openDemo } from "../demo.ts";
+import { openSettled } from "../settled.ts";
+import { soon } from "../soon.ts";
 
 let demo: Demo;
 before(async () => {

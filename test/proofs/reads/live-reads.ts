@@ -18,10 +18,10 @@ import { Tracer } from "#kernel/reads/tracer.ts";
 import { answerRead } from "#kernel/run/read.ts";
 import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
 import { actorOfSession, createAuthenticator } from "#slices/identity/api.ts";
-import { chanceOf } from "../../nemesis/chance.ts";
-import { buildMatrixSchool } from "../all-slices/matrix-school.ts";
-import { randomCommands, roles } from "./read-cache/random-commands.ts";
-import type { ProofOptions } from "./run.ts";
+import { chanceOf } from "../../../nemesis/chance.ts";
+import { buildMatrixSchool } from "../../all-slices/matrix-school.ts";
+import type { ProofOptions } from "../run.ts";
+import { randomCommands, roles } from "./random-commands.ts";
 
 export async function prove(options: ProofOptions): Promise<void> {
   const test = await openTestKernel({ slices, authenticator: createAuthenticator });

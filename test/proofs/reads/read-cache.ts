@@ -18,11 +18,11 @@ import type { CallAnswer } from "#kernel/run/call.ts";
 import { answerRead } from "#kernel/run/read.ts";
 import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
-import { chanceOf } from "../../nemesis/chance.ts";
-import { buildMatrixSchool, type MatrixSchool } from "../all-slices/matrix-school.ts";
-import { randomCommands, roles } from "./read-cache/random-commands.ts";
-import { type SetUp, setUps } from "./read-cache/set-ups.ts";
-import type { ProofOptions } from "./run.ts";
+import { chanceOf } from "../../../nemesis/chance.ts";
+import { buildMatrixSchool, type MatrixSchool } from "../../all-slices/matrix-school.ts";
+import type { ProofOptions } from "../run.ts";
+import { randomCommands, roles } from "./random-commands.ts";
+import { type SetUp, setUps } from "./set-ups.ts";
 
 /** After a random command, a node repeats one in so many reads. So kept rows have all ages. */
 const sampleOneIn = 12;
