@@ -22,7 +22,7 @@ const framing = pattern(
   `^(?:${inAnyLanguage("framing")} (?:to|of|in|zu|der|al?|de|à)|definition|einführung) (.+)`,
 );
 const example = pattern(`^${inAnyLanguage("examples")}(?![\\p{L}-])| ${inAnyLanguage("examples")}$`);
-const teachesNothing = wholly("asides", "exercises", "objectives", "glossary");
+const teachesNothing = wholly("asides", "summaries", "exercises", "objectives", "glossary");
 const isFraming = wholly("framing");
 const nameCharactersMax = 70;
 

@@ -93,7 +93,7 @@ const around = {
 };
 const joiner = pattern(` ${inAnyLanguage("joiners")} `, "g");
 const functionWord = wholly("definite", "indefinite", "functionWords", "pronouns");
-const label = wholly("framing", "asides", "examples", "exercises", "objectives", "units");
+const label = wholly("framing", "asides", "summaries", "examples", "exercises", "objectives", "units");
 /** Words that describe or point instead of naming. */
 const vague = new RegExp(
   `^${anyOf(`one two three four five six seven eight nine ten nobody everyone nothing everything task all each every many most more much few several other another same first second third last next

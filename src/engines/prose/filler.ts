@@ -14,7 +14,7 @@ const setsTask =
 const pointsElsewhere =
   /\b(?:the following questions?|questions? below)\b|^(?:in )?this (?:chapter|section|lecture|unit)\b|^(?:consider|given) the (?:following|code|example)|^(?:for each|which) of the following|^(?:please )?refer to\b/i;
 const credit =
-  /(?:^|\()(?:(?:photo|image) )?(?:credits?|sources?)(?: \S{1,12})?: |©|\bCC[ -]BY\b|\ball rights reserved\b/i;
+  /(?:^|\()(?:(?:photo|image) )?(?:credits?|sources?)(?: \S{1,12})?: |©|\bCC(?:[ -]BY|0)\b|\ball rights reserved\b/i;
 const teaser =
   /\b(?:view|visit|watch|read|see|explore|check out|listen to) this (?:\S{1,20} ){0,3}(?:website|site|video|clip|link|animation|article|page)\b|\bclick here\b/i;
 /** "Figure 3.2 A cell" names a figure. "Figure 3.2 shows a cell" is a sentence about it. */

@@ -28,6 +28,10 @@ interface Grammar {
   /** The same for texts that teach nothing new. */
   readonly asides: string;
   readonly examples: string;
+  /** Those in which authors state their main points again. */
+  readonly summaries: string;
+  /** Words that point to a picture. */
+  readonly pictures: string;
   readonly exercises: string;
   readonly objectives: string;
   readonly glossary: string;
@@ -55,8 +59,12 @@ const grammars: Readonly<Record<Language, Grammar>> = {
     framing:
       "introduction|intro|overview|welcome|motivation|background|definitions?|terminology|notes?|remarks?|discussion|idea|basics",
     asides:
-      "case study|aside|(?:chapter |section |key concepts and )?summary|conclusions?|recap|review|wrap-up|outline|agenda|today|announcements|key (?:points|takeaways)|thank you|questions|acknowledge?ments|demo|link to learning|(?:further|additional) resources|next (?:steps|time)",
+      "case study|aside|review|outline|agenda|today|announcements|thank you|questions|acknowledge?ments|demo|link to learning|(?:further|additional) resources|next (?:steps|time)",
     examples: "(?:worked )?examples?",
+    summaries:
+      "(?:chapter |section |key concepts and )?summary|conclusions?|recap|wrap-up|key (?:points|takeaways)",
+    pictures:
+      "fig(?:ure|\\.) ?\\d+|(?:the|this) (?:figure|diagram|picture|photo|illustration)|(?:the|this) (?:graph|chart|plot|image) (?:shows|above|below)",
     exercises:
       "exercises?|practice(?: problems)?|(?:review|practice|discussion|self-check|critical thinking|personal application) questions?|homework|quiz|your turn|try it|references|bibliography|(?:table of )?contents|further reading",
     objectives: "(?:learning )?objectives|learning (?:goals|outcomes)",
@@ -81,8 +89,10 @@ const grammars: Readonly<Record<Language, Grammar>> = {
     within: "beim?|unter|als",
     framing:
       "einführung|einleitung|überblick|willkommen|(?:be|an)merkung(?:en)?|(?:weitere )?hinweise?|diskussion|idee|beobachtung(?:en)?|terminologie",
-    asides: "zusammenfassung|fazit|ausblick|wiederholung|erinnerung|gliederung|ergebnis",
+    asides: "ausblick|wiederholung|erinnerung|gliederung|ergebnis",
     examples: "beispiele?",
+    summaries: "zusammenfassung|fazit",
+    pictures: "abb(?:ildung|\\.) ?\\d+|in der (?:abbildung|grafik)|im bild",
     exercises: "übung(?:en)?|aufgaben?|literatur|quellen|inhalt(?:sverzeichnis)?",
     objectives: "lernziele",
     glossary: "glossar",
@@ -104,8 +114,10 @@ const grammars: Readonly<Record<Language, Grammar>> = {
     alias: "o|también llamad[oa]s?",
     within: "en|según",
     framing: "introducción|bienvenida|motivación|definición|notas?|observación",
-    asides: "resumen|conclusi(?:ón|ones)|repaso",
+    asides: "repaso",
     examples: "ejemplos?",
+    summaries: "resumen|conclusi(?:ón|ones)",
+    pictures: "figura \\d+|la figura|el diagrama",
     exercises: "ejercicios?|preguntas de repaso|práctica|referencias|bibliografía|índice",
     objectives: "objetivos(?: de aprendizaje)?",
     glossary: "glosario|términos clave",
@@ -126,8 +138,10 @@ const grammars: Readonly<Record<Language, Grammar>> = {
     alias: "ou|aussi appelée?s?",
     within: "dans|selon",
     framing: "bienvenue|définitions?|remarques?",
-    asides: "résumé|rappels?",
+    asides: "rappels?",
     examples: "exemples?",
+    summaries: "résumé",
+    pictures: "la figure|le schéma",
     exercises: "exercices?|références|bibliographie|sommaire",
     objectives: "objectifs",
     glossary: "glossaire|lexique",
@@ -148,8 +162,10 @@ const grammars: Readonly<Record<Language, Grammar>> = {
     alias: "أو",
     within: "",
     framing: "مقدمة|تمهيد|تعريف|ملاحظة",
-    asides: "ملخص|الخلاصة",
+    asides: "",
     examples: "مثال|أمثلة",
+    summaries: "ملخص|الخلاصة",
+    pictures: "الشكل \\d+|في الشكل",
     exercises: "تمارين|أسئلة|المراجع",
     objectives: "الأهداف|أهداف التعلم",
     glossary: "المصطلحات",

@@ -56,7 +56,7 @@ const pointsAway =
 const imperative = new RegExp(
   `^(?!${anyOf(`In On At For From With Without Within By To As If When Whenever Where What While Once After Before Because Since Although Though
     Like Unlike During Under Over Until Unless Through Throughout Among Between Across Along Around About Against Inside Outside Near Upon
-    Despite Both All Only Even Half Of Today Sometimes Often Thus Whereas`)} )[A-Z][a-z]+(?<!ing|ly) (?:the|each|your) |, (?:select|choose) the `,
+    Above Below Beyond Despite Both All Only Even Half Of Today Sometimes Often Thus Whereas`)} )[A-Z][a-z]+(?<!ing|ly) (?:the|each|your) |, (?:select|choose) the `,
 );
 /** The head of a table in a PDF, or a heading in bold. */
 const label = /^\*\*[^*:.]+\*\*(?:$| `)/;

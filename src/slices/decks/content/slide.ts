@@ -23,6 +23,8 @@ export const slidesMax = 500;
 export const titleLengthMax = 150;
 export const statementLengthMax = 600;
 export const exampleLengthMax = 300;
+export const captionLengthMax = 200;
+export const altLengthMax = 500;
 /** As JSON. The limits of the single fields would add up to far more. */
 const slideLengthMax = 30_000;
 
@@ -62,8 +64,8 @@ export const SlidePoint = z
 export type SlidePoint = z.output<typeof SlidePoint>;
 
 const points = z.array(SlidePoint).min(1, "Add at least one point.").max(40);
-const caption = plainText(200).default("");
-const alt = plainText(500).meta({ description: "What it shows, for people who can't see it." });
+const caption = plainText(captionLengthMax).default("");
+const alt = plainText(altLengthMax).meta({ description: "What it shows, for people who can't see it." });
 const Column = z.strictObject({ heading: plainText(80), points }).meta({ id: "SlideColumn" });
 const cells = z.array(plainText(300)).min(1).max(8, "A table can have up to 8 columns.");
 

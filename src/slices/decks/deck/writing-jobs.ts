@@ -37,7 +37,10 @@ async function begin(run: Run): Promise<{ deck: DeckRow; writer: Writer } | null
     ability: slidesTrial.trial.ability,
   });
   const chat = models.chat ?? failingModel(models.reason);
-  return { deck, writer: { chat, passages, prompt: deck.prompt, signal: run.signal } };
+  return {
+    deck,
+    writer: { chat, isStrong: models.can("teach"), passages, prompt: deck.prompt, signal: run.signal },
+  };
 }
 
 /** Replaces a model that is down or over its budget, so that each slide says why it was made without it. */

@@ -6,6 +6,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import { fileRefusals } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { requireStorage } from "#slices/courses/api.ts";
+import type { OutlineEntry } from "../content/outline.ts";
 import { deckIdField, teachesDeck } from "../policy.ts";
 import { slideIn, slidesOf } from "../slides/slides.ts";
 import { type DecksTables, operation } from "../tables.ts";
@@ -55,8 +56,16 @@ export const addDeckImage = operation({
 });
 
 async function dropUnused(step: Step<DecksTables>, deckId: string): Promise<void> {
-  const slides = await slidesOf(step.tx, deckId).select(["content", "previous"]).execute();
-  const used = new Set(slides.flatMap(Object.values).map((column) => slideIn(column)?.figure?.imageId));
+  const slides = await slidesOf(step.tx, deckId).select(["content", "previous", "entry"]).execute();
+  const used = new Set(
+    slides
+      .flatMap(({ content, previous, entry }) => [
+        slideIn(content),
+        slideIn(previous),
+        JSON.parse(entry) as OutlineEntry,
+      ])
+      .map((each) => each?.figure?.imageId),
+  );
   const images = await deckImages.list(step.tx, { deck_id: deckId });
   await deckImages.remove(
     step,

@@ -12,6 +12,7 @@ import type { IndexedPassage } from "#slices/search/api.ts";
 import { readMarks } from "../content/marks.ts";
 import type { SlideKind } from "../content/slide.ts";
 import { listMark } from "./briefs.ts";
+import { needsFigure } from "./figures.ts";
 import { asBullet } from "./key-points.ts";
 import { clipped } from "./writer.ts";
 
@@ -152,7 +153,9 @@ export async function writeBrief(model: Model, { title, kind, wishes, passages }
   const [prose = ""] = reply.split("```");
   const lines = prose
     .split("\n")
-    .filter((line) => (kind === "table" ? line.includes("|") : listMark.test(line)));
+    .filter((line) =>
+      kind === "table" ? line.includes("|") : listMark.test(line) && !needsFigure(line, passages),
+    );
   const code = kind === "code" ? (/```.*?```/s.exec(reply)?.[0] ?? "") : "";
   return kind === "code" && code === "" ? "" : [...new Set(lines), code].join("\n");
 }

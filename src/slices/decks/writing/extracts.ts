@@ -9,7 +9,8 @@ import { gapMark, optionsOf, questionsFromText } from "#slices/items/api.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
 import { exampleLengthMax, type SlideKind } from "../content/slide.ts";
 import { dedented } from "./briefs.ts";
-import { keyPoints, room } from "./key-points.ts";
+import { needsFigure } from "./figures.ts";
+import { keyPoints, type Point, room, type Subject } from "./key-points.ts";
 
 type Passages = readonly IndexedPassage[];
 
@@ -41,8 +42,9 @@ export function stepsIn(passages: Passages): string {
     : "";
 }
 
-/** The examples that fit on a slide: first code, then sentences that the author gave as an example. */
-export function examplesIn(passages: Passages): Example[] {
+/** The examples that fit on a slide: first code, then sentences that the author gave as an example of these points. */
+export function examplesIn(passages: Passages, points: readonly Point[] = []): Example[] {
+  const illustrated = new Set(points.map(({ quote }) => quote));
   const code = passages.flatMap((passage) =>
     teachingPartsOf(passage)
       .flatMap(({ kind, markdown }) => (kind === "code" ? [...markdownBlocks(markdown)] : []))
@@ -51,9 +53,12 @@ export function examplesIn(passages: Passages): Example[] {
   );
   const sentences = passages.flatMap((passage) =>
     statementsOf(passage)
-      .filter(({ opensExample, markdown }) => opensExample && !formulaPattern.test(markdown))
+      .filter(({ opensExample }, at, all) => opensExample && illustrated.has(all[at - 1]?.quote ?? ""))
+      .filter(({ markdown }) => !formulaPattern.test(markdown))
       .map(({ markdown }) => `> ${markdownToShortText(markdown.replace(/^Ex:/, "Example:"))}`)
-      .filter((text) => text.length <= exampleLengthMax && !text.endsWith(":"))
+      .filter(
+        (text) => text.length <= exampleLengthMax && !text.endsWith(":") && !needsFigure(text, passages),
+      )
       .map((text): Example => ({ kind: "bullets", text, passage })),
   );
   return [...code, ...sentences];
@@ -81,9 +86,17 @@ export function tablesIn(passages: Passages): string[] {
   const cellText = (cell: string) =>
     markdownToShortText(cell.trim().replaceAll(/(?<=^|\. )- (?=\p{L})/gu, "")).replaceAll("|", "\\|");
   const line = (row: string) => `| ${cellsOf(row).map(cellText).join(" | ")} |`;
-  return [...Map.groupBy(rows, ({ head }) => head.split("\n")[0] ?? "")]
-    .filter(([, own]) => own.length >= 2)
-    .map(([head, own]) => [head, ...own.map(({ markdown }) => markdown)].map(line).join("\n"));
+  return (
+    [...Map.groupBy(rows, ({ head }) => head.split("\n")[0] ?? "")]
+      .filter(([, own]) => own.length >= 2)
+      // A head with gaps has lost its merged cells.
+      .filter(([head]) =>
+        cellsOf(head)
+          .slice(1)
+          .every((cell) => cell.trim() !== ""),
+      )
+      .map(([head, own]) => [head, ...own.map(({ markdown }) => markdown)].map(line).join("\n"))
+  );
 }
 
 /** A question with options, and the passage that it's about. */
@@ -92,7 +105,8 @@ export async function quizIn(passages: Passages, signal: AbortSignal, shown = ""
   for await (const question of questionsFromText(writing)) {
     const text = markdownToShortText(question.text.replace("\n\n> ", " ").replaceAll(/\s+/g, " "));
     const asked = text.replace(gapMark, "_____");
-    if (question.distractors.length === 0 || shown.includes(asked)) continue;
+    if (question.distractors.length === 0 || shown.includes(asked) || needsFigure(asked, [question.passage]))
+      continue;
     const options = optionsOf(question, systemRandom).map(
       (each) => `${each === question.key ? "*" : "-"} ${each}`,
     );
@@ -102,17 +116,18 @@ export async function quizIn(passages: Passages, signal: AbortSignal, shown = ""
 }
 
 /** Briefs that could make a slide of this kind, the best first. */
-export function briefsFor(kind: SlideKind, passages: Passages, topic: string, shown: string): string[] {
+export function briefsFor(kind: SlideKind, subject: Subject, shown: string): string[] {
+  const { passages } = subject;
   if (kind === "code") {
-    const points = keyPoints(passages, topic, { size: room.withExample });
+    const points = keyPoints(subject, { size: room.withExample });
     return examplesIn(passages).flatMap((each) => (each.kind === "code" ? briefOf(points, each) : []));
   }
   if (kind === "table" || kind === "chart") return tablesIn(passages);
   if (kind === "quote")
     return passages.flatMap((passage) =>
       statementsOf(passage)
-        .filter(({ standsAlone }) => standsAlone)
+        .filter(({ standsAlone, quote }) => standsAlone && !needsFigure(quote, passages))
         .map(({ quote }) => `${quote}\n— ${passage.title}`),
     );
-  return kind === "cover" ? [] : [briefOf(keyPoints(passages, topic, { shown }))];
+  return kind === "cover" ? [] : [briefOf(keyPoints(subject, { shown }))];
 }

@@ -1,20 +1,30 @@
-/** Plans a lecture from materials: objectives, each concept with its example, a question and a summary. */
+/** Plans a lecture from materials: objectives, each concept with its example and figure, a question and a summary. */
+
 import { setImmediate } from "node:timers/promises";
-import { withoutInjections } from "#engines/chat/untrusted.ts";
-import { objectivesIn } from "#engines/prose/filler.ts";
+import { plainShortText } from "#base/short-text.ts";
+import { type Topic, topicsOf } from "#engines/guide/topics.ts";
 import { spread } from "#engines/prose/focus.ts";
-import { partsOf } from "#engines/prose/parts.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
-import { OutlineEntry } from "../content/outline.ts";
-import { type SlideKind, titleLengthMax } from "../content/slide.ts";
-import { slideOfBrief } from "./briefs.ts";
+import type { OutlineEntry } from "../content/outline.ts";
+import { entryOf, figureEntry } from "./entries.ts";
 import { briefOf, examplesIn, quizIn, stepsIn, tablesIn } from "./extracts.ts";
+import { figuresIn, needsFigure } from "./figures.ts";
 import { asBullet, keyPoints, type Point, room } from "./key-points.ts";
-import { type Section, sectionsOf } from "./sections.ts";
-import { clipped, passageIdOf, passagesPerSlideMax } from "./writer.ts";
+import { deckSections, type Section } from "./sections.ts";
+
+/** The slides between the objectives and the question, the sections that they teach, and their summary. */
+export interface Lecture {
+  readonly entries: readonly OutlineEntry[];
+  readonly taught: readonly Section[];
+  readonly summary: readonly OutlineEntry[];
+}
+
+/** Plans up to `count` slides. */
+export type Planner = (sections: readonly Section[], count: number, signal: AbortSignal) => Promise<Lecture>;
 
 interface Candidate {
   readonly entry: OutlineEntry;
+  readonly section: Section;
   readonly points: readonly Point[];
   readonly score: number;
 }
@@ -23,119 +33,169 @@ interface Candidate {
 const framedFrom = 5;
 const quizFrom = 7;
 const listMax = 6;
-/** The first table ranks like a good concept, and each further one lower. */
-const tableScore = 6.5;
+/** Each further slide of the same topic, and each further figure or table, counts this much less. */
+const repeatFactor = 0.85;
 
 /** Up to `count` entries. */
 export async function outlineFromText(
   passages: readonly IndexedPassage[],
   count: number,
   signal: AbortSignal,
+  plan: Planner = planByScore,
 ): Promise<OutlineEntry[]> {
   const bodyCount = count - 2 * Number(count >= framedFrom) - Number(count >= quizFrom);
-  const sections = await sectionsOf(passages, bodyCount);
+  const topics = await topicsOf(passages);
+  const sections = await deckSections(passages, topics, bodyCount);
+  if (sections.length === 0) return [];
+  const { entries, taught, summary } = await plan(sections, bodyCount, signal);
+  if (entries.length === 0 || count < framedFrom) return [...entries];
+  const quiz =
+    count < quizFrom
+      ? null
+      : await quizIn(
+          taught.flatMap((each) => each.passages),
+          signal,
+        );
+  const question = quiz && entryOf("Check your understanding", [quiz.passage], "quiz", quiz.brief);
+  return [...objectives(topics, taught), ...entries, ...(question ?? []), ...summary];
+}
+
+async function planByScore(
+  sections: readonly Section[],
+  count: number,
+  signal: AbortSignal,
+): Promise<Lecture> {
   const candidates: Candidate[] = [];
   for (const section of sections) {
     await setImmediate();
     signal.throwIfAborted();
     const concepts = conceptsIn(section, sections.length < 3);
-    const tables = candidates.filter(({ entry }) => entry.kind === "table" || entry.kind === "chart").length;
-    candidates.push(...concepts, ...tableIn(section, concepts, tableScore - (20 * tables) / count));
+    candidates.push(...concepts, ...exhibitsIn(section, concepts[0]));
   }
-  const best = new Set(candidates.toSorted((a, b) => b.score - a.score).slice(0, bodyCount));
-  const body = candidates.filter((each) => best.has(each));
-  const entries = body.map(({ entry }) => entry);
-  if (body.length === 0 || count < framedFrom) return entries;
-  const taught = new Set(entries.flatMap(({ passageIds }) => passageIds));
-  const shown = sections.flatMap((each) => each.passages).filter((each) => taught.has(passageIdOf(each)));
-  const quiz = count < quizFrom ? null : await quizIn(shown, signal);
-  const question = quiz && entryOf("Check your understanding", [quiz.passage], "quiz", quiz.brief);
-  return [...objectives(passages, shown, body), ...entries, ...(question ?? []), ...summary(body)];
+  const chosen = bestOf(candidates, count);
+  const body = candidates.filter((each) => chosen.has(each));
+  return {
+    entries: body.map(({ entry }) => entry),
+    taught: [...new Set(body.map(({ section }) => section))],
+    summary: summaryOf(body),
+  };
 }
 
-/** The section's main concept with its example. Then what else it says, for a deck with room to spare. */
-function conceptsIn({ title, passages }: Section, isAllThereIs: boolean): Candidate[] {
-  const steps = passages.length <= 2 ? stepsIn(passages) : "";
-  const [example] = steps === "" ? examplesIn(passages) : [];
-  // What follows an example is about something else.
-  const end = example === undefined ? passages.length : passages.indexOf(example.passage) + 1;
-  const own = passages.slice(0, end);
-  const points = keyPoints(own, title, { size: example ? room.withExample : room.alone });
+/** Topics take turns. A figure, a table or a second slide only comes with its section's first slide. */
+function bestOf(candidates: readonly Candidate[], count: number): Set<Candidate> {
+  const firstOf = new Map(candidates.toReversed().map((each) => [each.section, each]));
+  const chosen = new Set<Candidate>();
+  const repeats = new Map<string, number>();
+  const groupOf = ({ points, section, entry }: Candidate) => (points.length > 0 ? section.topic : entry.kind);
+  const worthOf = (each: Candidate) => each.score * repeatFactor ** (repeats.get(groupOf(each)) ?? 0);
+  while (chosen.size < Math.min(count, candidates.length)) {
+    const best = candidates
+      .filter((each) => {
+        const first = firstOf.get(each.section) ?? each;
+        return !chosen.has(each) && (first === each || chosen.has(first));
+      })
+      .reduce((one, other) => (worthOf(other) > worthOf(one) ? other : one));
+    chosen.add(best);
+    repeats.set(groupOf(best), (repeats.get(groupOf(best)) ?? 0) + 1);
+  }
+  return chosen;
+}
+
+/** The best point counts most, so that a short definition beats a long digression. */
+function scoreOf(points: readonly Point[]): number {
   const ranked = points.map(({ score }) => score).sort((a, b) => b - a);
-  // The best point counts most, so that a short definition beats a long digression.
-  const score = ranked.reduce((sum, each, at) => sum + each / 3 ** at, example?.kind === "code" ? 1 : 0);
-  // A single weak sentence doesn't make a slide.
-  if (points.length < 2 && score < 4 && example?.kind !== "code" && !isAllThereIs) return [];
-  const [entry] = entryOf(title, own, example?.kind ?? "bullets", steps || briefOf(points, example));
-  if (entry === undefined) return [];
-  const main = { entry, points, score };
-  const rest = passages.slice(end);
-  if (rest[0] !== undefined) {
-    const heading = rest[0].heading.split(" › ").at(-1) || title;
-    const next = conceptsIn(
-      { title: heading === title ? `${title} (continued)` : heading, passages: rest },
-      false,
-    );
-    return [main, ...next.map((each) => ({ ...each, score: 0.7 * each.score }))];
-  }
-  const more = steps === "" ? keyPoints(own, title, { shown: briefOf(points) }) : [];
-  const continued = more.length < 3 ? [] : entryOf(`${title} (continued)`, own, "bullets", briefOf(more));
-  return [main, ...continued.map((each) => ({ entry: each, points: [], score: score / 20 }))];
+  return ranked.reduce((sum, each, at) => sum + each / 3 ** at, 0);
 }
 
-function tableIn({ title, passages }: Section, [concept]: readonly Candidate[], score: number): Candidate[] {
+/** The section's main points with their example. Then its steps or what else it says, for a deck with room to spare. */
+function conceptsIn(section: Section, isAllThereIs: boolean): Candidate[] {
+  const { title, passages } = section;
+  const [code] = examplesIn(passages);
+  const points = keyPoints(section, { size: code ? room.withExample : room.alone });
+  const [example] = points.length <= room.withExample.points ? examplesIn(passages, points) : [];
+  const score = scoreOf(points) + Number(code !== undefined);
+  const slide = (
+    name: string,
+    own: readonly Point[],
+    brief: string,
+    worth: number,
+    kind: OutlineEntry["kind"] = "bullets",
+  ) => {
+    const cited = [...own, ...(example ? [example] : [])].map(({ passage }) => passage);
+    return entryOf(name, [...cited, ...passages], kind, brief).map((entry) => ({
+      entry,
+      section,
+      points: own,
+      score: worth,
+    }));
+  };
+  const steps = stepsIn(passages);
+  if (steps !== "" && code === undefined && !needsFigure(steps, passages)) {
+    const lead = points
+      .filter(({ quote }) => !plainShortText(steps).includes(quote))
+      .sort((a, b) => b.score - a.score)
+      .slice(0, 1);
+    return slide(
+      title,
+      lead,
+      briefOf([...lead, { text: steps.replaceAll(/^/gm, "  ".repeat(lead.length)) }]),
+      score,
+    );
+  }
+  // A single weak sentence doesn't make a slide.
+  if (points.length < 2 && score < 4 && code === undefined && !isAllThereIs) return [];
+  const more = keyPoints(section, { shown: briefOf(points) });
+  return [
+    ...slide(title, points, briefOf(points, example), score, example?.kind),
+    ...(more.length < 3 ? [] : slide(`${title} (continued)`, more, briefOf(more), 0.7 * scoreOf(more))),
+  ];
+}
+
+/** Its first figure and its first table. They're worth about as much as the concept that they show. */
+function exhibitsIn(section: Section, concept: Candidate | undefined): Candidate[] {
+  const { title, passages } = section;
   const [table = ""] = tablesIn(passages);
   const named = (suffix: string) => (concept === undefined ? title : `${title}: ${suffix}`);
-  return [
+  const tables = [
     ...entryOf(named("the numbers"), passages, "chart", table),
     ...entryOf(named("at a glance"), passages, "table", table),
-  ]
-    .slice(0, 1)
-    .map((entry) => ({ entry, points: [], score: Math.min(score, concept?.score ?? score) - 0.1 }));
+  ];
+  const figures = figuresIn(passages).flatMap((figure) => figureEntry(title, figure));
+  const score = concept?.score ?? 4;
+  return [
+    ...figures.slice(0, 1).map((entry) => ({ entry, section, points: [], score: 1.2 * score })),
+    ...tables.slice(0, 1).map((entry) => ({ entry, section, points: [], score: 0.9 * score })),
+  ];
 }
 
-/** The authors' own objectives for the materials that the deck shows, one from each list first. Otherwise its topics. */
-function objectives(
-  passages: readonly IndexedPassage[],
-  shown: readonly IndexedPassage[],
-  body: readonly Candidate[],
-): OutlineEntry[] {
-  const chapterOf = ({ sourceId, heading }: IndexedPassage) => `${sourceId} ${heading.split(" › ")[0]}`;
-  const chapters = new Set(shown.map(chapterOf));
-  const lists = passages
-    .filter((passage) => chapters.has(chapterOf(passage)))
-    .map(({ markdown, heading }) => objectivesIn(partsOf(withoutInjections(markdown)), heading))
-    .filter(({ length }) => length > 0);
-  const each = Math.max(1, Math.floor(listMax / lists.length));
-  const goals = spread(lists, listMax).flatMap((list) => list.slice(0, each).map(asBullet));
-  if (goals.length > 1) return entryOf("Learning objectives", [], "bullets", goals.join("\n"));
-  const topics = body.filter(({ points }) => points.length > 0).map(({ entry }) => entry.title);
-  return topics.length > 1 ? entryOf("What you'll learn", [], "bullets", spread(topics, 8).join("\n")) : [];
+/** The authors' own objectives for the topics that the deck teaches. Otherwise its sections, or their topics if they're many. */
+function objectives(topics: readonly Topic[], taught: readonly Section[]): OutlineEntry[] {
+  const names = new Set(taught.map(({ topic }) => topic));
+  const goals = topics
+    .flatMap((topic) => (names.has(topic.name) ? topic.objectives : []))
+    .map(({ text }) => asBullet(text));
+  if (goals.length > 1)
+    return entryOf("Learning objectives", [], "bullets", spread(goals, listMax).join("\n"));
+  const titles = taught.length > listMax && names.size > 2 ? [...names] : taught.map(({ title }) => title);
+  return titles.length > 1 ? entryOf("What you'll learn", [], "bullets", spread(titles, 8).join("\n")) : [];
 }
 
-/** The best point of each slide, or of those whose points are best. Points with a bold term come first. */
-function summary(body: readonly Candidate[]): OutlineEntry[] {
-  const hasTerm = ({ text }: Point) => Number(text.includes("**"));
+/** The best point of each section. What the author's own summary has left gets a bonus, because it's no repeat. */
+function summaryOf(body: readonly Candidate[]): OutlineEntry[] {
   const best = (points: readonly Point[], count: number) =>
-    points.toSorted((a, b) => hasTerm(b) - hasTerm(a) || b.score - a.score).slice(0, count);
-  const leads = body.flatMap((each) => best(each.points, 1));
-  const points = leads.filter((point) => best(leads, listMax).includes(point));
-  const passages = points.map(({ passage }) => passage);
-  return points.length > 1 ? entryOf("Summary", passages, "bullets", briefOf(points)) : [];
-}
-
-/** None if it wouldn't make a slide. */
-function entryOf(
-  title: string,
-  passages: readonly IndexedPassage[],
-  kind: SlideKind,
-  brief: string,
-): OutlineEntry[] {
-  const { data } = OutlineEntry.safeParse({
-    title: clipped(title, titleLengthMax),
-    kind,
-    brief,
-    passageIds: passages.slice(0, passagesPerSlideMax).map(passageIdOf),
+    points.toSorted((a, b) => b.score - a.score).slice(0, count);
+  const leads = [...Map.groupBy(body, ({ section }) => section)].flatMap(([section, slides]) => {
+    const said = slides.flatMap(({ points }) => points);
+    const unsaid = keyPoints({ ...section, passages: [] }, { shown: briefOf(said) });
+    return best([...unsaid.map((point) => ({ ...point, score: point.score + 1 })), ...said], 1);
   });
-  return data !== undefined && slideOfBrief(data) !== null ? [data] : [];
+  const points = leads.filter((point) => best(leads, listMax).includes(point));
+  return points.length > 1
+    ? entryOf(
+        "Summary",
+        points.map(({ passage }) => passage),
+        "bullets",
+        briefOf(points),
+      )
+    : [];
 }

@@ -1,73 +1,118 @@
-/** Divides passages along their headings, about as finely as a deck of some length needs. */
+/** What a deck can have a slide about: the sections of the study guide's topics, each with its key terms and main points. */
 import { setImmediate } from "node:timers/promises";
-import { spread } from "#engines/prose/focus.ts";
-import { teachingPartsOf } from "#engines/prose/statements.ts";
+import { ownHeading } from "#engines/guide/headings.ts";
+import { type KeyTerm, keyTermsOf } from "#engines/guide/key-terms.ts";
+import { type Branch, sectionsOf } from "#engines/guide/sections.ts";
+import type { Topic } from "#engines/guide/topics.ts";
+import { spread, taughtTermsOf } from "#engines/prose/focus.ts";
+import { wholly } from "#engines/prose/languages.ts";
+import { type Statement, statementsOf } from "#engines/prose/statements.ts";
+import { shareIn, termsOf } from "#engines/prose/wording.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
 import { examplesIn } from "./extracts.ts";
-import { keyPoints } from "./key-points.ts";
-import { passagesPerSlideMax } from "./writer.ts";
+import { keyPoints, type Subject } from "./key-points.ts";
 
-export interface Section {
-  readonly title: string;
-  readonly passages: readonly IndexedPassage[];
+export interface Section extends Subject {
+  /** The name of its topic. */
+  readonly topic: string;
 }
 
-const depthMax = 4;
-/** The deck has its own objectives and summary. */
-const announcement = /\bwhat this \w+ is about$|(?:^|: |› )(?:chapter )?summary$/i;
+const summaryTitle = wholly("summaries");
+/** A section has at least this share of the words of a sentence that sums it up. */
+const recapShareMin = 0.6;
+/** So that a whole book is planned in seconds. */
+const sectionsPerSlideMax = 8;
 
-/** At most three times `count` sections, in reading order. */
-export async function sectionsOf(passages: readonly IndexedPassage[], count: number): Promise<Section[]> {
-  const teaching: IndexedPassage[] = [];
-  for (const passage of passages) {
-    await setImmediate();
-    if (teachingPartsOf(passage).length > 0 && !announcement.test(passage.heading)) teaching.push(passage);
-  }
-  const atDepth = (depth: number) => {
-    const pathOf = ({ title, heading }: IndexedPassage) => (heading || title).split(" › ").slice(0, depth);
-    const groups = Map.groupBy(teaching, (each) => [each.sourceId, ...pathOf(each)].join("\n"));
-    return [...groups].map(([path, own]) => ({
-      title: path.slice(path.lastIndexOf("\n") + 1),
-      passages: own,
-    }));
-  };
-  let sections: Section[] = atDepth(1);
-  // Some sections will have too little to say.
-  for (let depth = 2; depth <= depthMax && sections.length < 1.5 * count; depth++) sections = atDepth(depth);
-  sections = withTheirExamples(sections);
-  // Without enough headings, long sections are divided.
-  const size = Math.max(2, Math.ceil(teaching.length / count));
-  if (sections.length < count / 2)
-    sections = sections.flatMap(({ title, passages: own }) =>
-      [...Map.groupBy(own, (_, at) => Math.floor(at / size))].map(([at, part]) => ({
-        title: at === 0 ? title : `${title} (${at + 1})`,
-        passages: part,
-      })),
-    );
-  // "Loops: While loop" in a deck that is all about loops.
-  const [chapter = ""] = /^[^:]+: /.exec(sections[0]?.title ?? "") ?? [];
-  const prefix = teaching.every(({ heading }) => heading.startsWith(chapter)) ? chapter : "";
-  return spread(sections, 3 * count).map(({ title, passages: own }) => ({
-    title: title.replace(prefix, ""),
-    passages: spread(own, passagesPerSlideMax),
+/** In reading order. `count` is the number of slides to fill. */
+export async function deckSections(
+  passages: readonly IndexedPassage[],
+  topics: readonly Topic<IndexedPassage>[],
+  count: number,
+): Promise<Section[]> {
+  // A few lines make no topic, but they can make a slide.
+  const branches =
+    topics.length > 0 ? topics : [{ name: passages[0]?.title ?? "", sections: await sectionsOf(passages) }];
+  const whole: Section[] = [];
+  for (const branch of branches) whole.push(...(await sectionsOfTopic(branch)));
+  const startOf = ({ passages: [first] }: Section) => (first === undefined ? 0 : passages.indexOf(first));
+  whole.sort((one, other) => startOf(one) - startOf(other));
+  const sections =
+    whole.length < count / 2 ? divided(whole, count) : spread(whole, sectionsPerSlideMax * count);
+  const terms = await keyTermsOf(passages);
+  const recaps = await recapsOf(sections, passages);
+  return sections.map((section) => ({
+    ...section,
+    terms: terms.filter((term) => isTaughtIn(section, term)),
+    recap: recaps.get(section) ?? [],
   }));
 }
 
-/** Books often give an example its own heading. It joins the section before it, unless that has code already. */
-function withTheirExamples(sections: readonly Section[]): Section[] {
-  const hasCode = ({ passages }: Section) => examplesIn(passages)[0]?.kind === "code";
-  const joined: Section[] = [];
-  for (const section of sections) {
-    const last = joined.at(-1);
-    const isExampleOf = ({ passages: [first] }: Section) => {
-      const [own] = section.passages;
-      if (own?.sourceId !== first?.sourceId || section.passages.length > 3 || !hasCode(section)) return false;
-      const isBelow = own?.heading.startsWith(`${first?.heading} › `);
-      return keyPoints(section.passages, section.title).length <= Number(isBelow);
-    };
-    if (last !== undefined && isExampleOf(last) && !hasCode(last))
-      joined[joined.length - 1] = { ...last, passages: [...last.passages, ...section.passages] };
-    else joined.push(section);
+const isSummary = (heading: string) => summaryTitle.test(ownHeading(heading));
+
+function isTaughtIn({ passages }: Section, { passage, heading }: KeyTerm<IndexedPassage>): boolean {
+  if (heading === passage.heading) return passages.includes(passage);
+  return passages.some((each) => each.sourceId === passage.sourceId && each.heading === heading);
+}
+
+/** "Variance (cont.)" joins "Variance", and so does code that only has a heading of its own. */
+async function sectionsOfTopic({ name: topic, sections }: Branch<IndexedPassage>): Promise<Section[]> {
+  const hasCode = (passages: readonly IndexedPassage[]) => examplesIn(passages)[0]?.kind === "code";
+  const byTitle = new Map<string, Section>();
+  for (const { name, heading, size, passages } of sections) {
+    await setImmediate();
+    const section = { topic, title: name || topic, passages, terms: [], recap: [] };
+    const last = [...byTitle.values()].at(-1);
+    const isExample =
+      last !== undefined &&
+      hasCode(passages) &&
+      !hasCode(last.passages) &&
+      (size === 0 || keyPoints(section).length === 0);
+    if (isSummary(heading) || (size === 0 && !isExample)) continue;
+    const title = isExample ? last.title : section.title;
+    byTitle.set(title, {
+      ...section,
+      title,
+      passages: [...(byTitle.get(title)?.passages ?? []), ...passages],
+    });
   }
-  return joined;
+  return [...byTitle.values()];
+}
+
+/** For a text without enough headings. */
+function divided(sections: readonly Section[], count: number): Section[] {
+  const size = Math.max(2, Math.ceil(sections.flatMap(({ passages }) => passages).length / count));
+  return sections.flatMap((section) =>
+    [...Map.groupBy(section.passages, (_, at) => Math.floor(at / size))].map(([at, passages]) => ({
+      ...section,
+      title: at === 0 ? section.title : `${section.title} (${at + 1})`,
+      passages,
+    })),
+  );
+}
+
+/** Authors state their main points in summaries. Each sentence goes to the section of its file that it's most about. */
+async function recapsOf(sections: readonly Section[], passages: readonly IndexedPassage[]) {
+  const recaps = new Map<Section, (Statement & { passage: IndexedPassage })[]>();
+  const described = sections.map((section) => ({
+    section,
+    title: termsOf(section.title),
+    text: new Set(section.passages.flatMap((passage) => [...taughtTermsOf(passage)])),
+  }));
+  for (const passage of passages.filter(({ heading }) => isSummary(heading))) {
+    await setImmediate();
+    const ofFile = described.filter(({ section }) => section.passages[0]?.sourceId === passage.sourceId);
+    for (const statement of statementsOf(passage)) {
+      const words = termsOf(statement.text);
+      const [best] = ofFile
+        .filter(({ text }) => shareIn(words, text) >= recapShareMin)
+        .map(({ section, title, text }) => ({
+          section,
+          fit: shareIn(words, text) + shareIn(title, words) / 2,
+        }))
+        .sort((one, other) => other.fit - one.fit);
+      if (best !== undefined)
+        recaps.set(best.section, [...(recaps.get(best.section) ?? []), { ...statement, passage }]);
+    }
+  }
+  return recaps;
 }

@@ -1,12 +1,13 @@
-/** Plans a deck. Code plans it from the materials. A chat model is only asked if there are none. */
+/** Plans a deck. A strong model or code plans it from the materials. Any other model is only asked if there are none. */
 import { focusOn } from "#engines/prose/focus.ts";
 import { type Outline, OutlineEntry } from "../content/outline.ts";
 import { type SlideRepair, titleLengthMax } from "../content/slide.ts";
 import { planTitles } from "./by-model.ts";
+import { plannerOf } from "./outline-by-model.ts";
 import { outlineFromText } from "./outline-from-text.ts";
 import { clipped, type Writer, whyModelFailed } from "./writer.ts";
 
-/** What a small model can list in one call. */
+/** What a model can plan in one call. */
 const titlesMax = 40;
 const usualParts = ["Learning objectives", "Key ideas", "An example", "Common mistakes", "Summary"];
 
@@ -17,7 +18,7 @@ const emptyEntries = (titles: readonly string[]) =>
 
 /** A title slide, and up to `slideCount` slides in all. */
 export async function writeOutline(
-  { chat, passages, prompt, signal }: Writer,
+  { chat, isStrong, passages, prompt, signal }: Writer,
   { title, slideCount }: { readonly title: string; readonly slideCount: number },
 ): Promise<{ outline: Outline; repairs: SlideRepair[] }> {
   const cover = OutlineEntry.parse({ title: clipped(title, titleLengthMax), kind: "cover" });
@@ -25,7 +26,16 @@ export async function writeOutline(
   const repairs: SlideRepair[] = [];
   if (count < 1) return { outline: [cover], repairs };
   const focused = await focusOn(passages, prompt);
-  let entries = await outlineFromText(focused.length > 0 ? focused : passages, count, signal);
+  const used = focused.length > 0 ? focused : passages;
+  const withoutModel = (error: unknown): OutlineEntry[] => {
+    repairs.push({ what: "Made the outline without the chat model", why: whyModelFailed(error) });
+    return [];
+  };
+  let entries =
+    chat !== null && isStrong && count <= titlesMax
+      ? await outlineFromText(used, count, signal, plannerOf(chat, `${title}\n${prompt}`)).catch(withoutModel)
+      : [];
+  if (entries.length === 0) entries = await outlineFromText(used, count, signal);
   let whyFewer = "The materials don't have enough for more.";
   if (entries.length > 0 && focused.length === 0)
     repairs.push({
@@ -39,7 +49,7 @@ export async function writeOutline(
       );
       whyFewer = "The chat model didn't come up with more.";
     } catch (error) {
-      repairs.push({ what: "Made the outline without the chat model", why: whyModelFailed(error) });
+      entries = withoutModel(error);
     }
   if (entries.length === 0) {
     entries = emptyEntries(usualParts.slice(0, count));

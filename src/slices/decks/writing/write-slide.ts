@@ -1,17 +1,20 @@
 /** Writes one slide of an outline. It always ends with a valid slide, and says what it had to change. */
+
 import { setImmediate } from "node:timers/promises";
 import { formulaPattern } from "#base/plain-text.ts";
 import { plainShortText } from "#base/short-text.ts";
 import { type ChatModel, ModelFailure } from "#engines/chat/port.ts";
+import { keyTermsOf } from "#engines/guide/key-terms.ts";
 import { focusOn, taughtTermsOf } from "#engines/prose/focus.ts";
 import { statementsOf } from "#engines/prose/statements.ts";
 import { shareIn, termsOf } from "#engines/prose/wording.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
 import type { OutlineEntry } from "../content/outline.ts";
-import { listedPoints, Slide, type SlideKind, type SlideRepair } from "../content/slide.ts";
+import { captionLengthMax, listedPoints, Slide, type SlideKind, type SlideRepair } from "../content/slide.ts";
 import { needs, slideOfBrief } from "./briefs.ts";
 import { formats, shortenPoints, writeBrief } from "./by-model.ts";
 import { briefsFor, quizIn } from "./extracts.ts";
+import { needsFigure } from "./figures.ts";
 import { claimsOf, withSources } from "./sources.ts";
 import { clipped, passageIdOf, passagesPerSlideMax, type Writer, whyModelFailed } from "./writer.ts";
 
@@ -37,6 +40,8 @@ export async function writeSlide(
   again?: { readonly previous: Slide; readonly wish: string },
 ): Promise<WrittenSlide> {
   const passages = entry.kind === "cover" ? [] : await passagesFor(writer, entry);
+  const figure = figureSlide(entry, passages);
+  if (figure !== undefined) return { slide: figure, repairs: [] };
   const kind = entry.kind === "figure" ? "bullets" : entry.kind;
   const repairs = kind === entry.kind ? [] : [asBullets(entry.kind)];
   const shown = again ? claimsOf(again.previous).join("\n") : "";
@@ -63,14 +68,32 @@ export async function writeSlide(
     return { slide: Slide.parse({ title: entry.title, cover: {}, notes: entry.brief }), repairs };
   }
   if (made === null) repairs.push(asBullets(kind));
-  ({ slide } = await withSources(slide, passages));
+  const sourced = await withSources(slide, passages);
+  slide = sourced.slide;
+  // An outline that someone typed, and the authors' objectives, keep their words and need no source.
+  const isFromMaterials = entry.passageIds.length > 0;
+  if (writer.isStrong && isFromMaterials) repairs.push(...warningsAbout(sourced.unsupported, writer));
   try {
-    // An outline that someone typed, and the authors' objectives, keep their words.
-    if (chat !== null && entry.passageIds.length > 0) slide = await shortened(chat, writer, slide);
+    if (chat !== null && !writer.isStrong && isFromMaterials) slide = await shortened(chat, writer, slide);
   } catch (error) {
     repairs.push({ what: withoutModel, why: whyModelFailed(error) });
   }
   return { slide: Slide.safeParse({ ...slide, notes: notesFor(slide, passages) }).data ?? slide, repairs };
+}
+
+/** Undefined unless the entry is a figure whose image the deck has. */
+function figureSlide(
+  { title, kind, brief, figure }: OutlineEntry,
+  passages: readonly IndexedPassage[],
+): Slide | undefined {
+  if (kind !== "figure" || figure === undefined) return undefined;
+  const { materialId, imageId, alt } = figure;
+  const { title: source = "", place = "" } = passages.find(({ sourceId }) => sourceId === materialId) ?? {};
+  return Slide.safeParse({
+    title,
+    figure: { imageId, alt, caption: clipped(brief.replaceAll("\n", " "), captionLengthMax) },
+    sources: [{ statement: "", materialId, title: clipped(source, 300), place, quote: "" }],
+  }).data;
 }
 
 /** The model only changes the words of points. Their order, examples and sources stay. */
@@ -161,7 +184,11 @@ async function slideFromText({ passages: all, signal }: Writer, plan: Plan): Pro
   const found =
     kind === "quiz"
       ? [(await quizIn(all, signal, shown))?.brief ?? ""]
-      : briefsFor(kind, passages, `${title} ${wish}`, shown);
+      : briefsFor(
+          kind,
+          { title: `${title} ${wish}`, passages, terms: await keyTermsOf(passages), recap: [] },
+          shown,
+        );
   return found.map(ofBrief).find((slide) => slide !== null) ?? own;
 }
 
@@ -180,7 +207,8 @@ function notesFor(slide: Slide, passages: readonly IndexedPassage[]): string {
   for (const { text, isRow } of cited.flatMap((passage) => statementsOf(passage))) {
     if (notes.length + text.length > notesLengthMax) break;
     const isNew = !said.includes(text.slice(0, -1));
-    if (isNew && !isRow && !text.endsWith(":") && !formulaPattern.test(text)) notes += `${text} `;
+    if (isNew && !needsFigure(text, passages) && !isRow && !text.endsWith(":") && !formulaPattern.test(text))
+      notes += `${text} `;
   }
   return notes.trim();
 }

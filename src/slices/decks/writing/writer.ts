@@ -6,6 +6,8 @@ import type { IndexedPassage } from "#slices/search/api.ts";
 export interface Writer {
   /** Without one, slides are made from the words of the outline and the materials. */
   readonly chat: ChatModel | null;
+  /** A strong model writes the outline. Others only shorten its points. */
+  readonly isStrong?: boolean;
   readonly passages: readonly IndexedPassage[];
   /** The instructor's topic or wishes. */
   readonly prompt: string;

@@ -1,9 +1,11 @@
 /** The outline, which instructors edit before the slides are written. */
+
 import { useRef, useState } from "react";
-import { command } from "../../client.ts";
+import { CallError, command, isDenied } from "../../client.ts";
 import { refresh } from "../../data.ts";
 import { forgetDraft } from "../../drafts.ts";
 import { useIsOpen } from "../../shared/course/if-open.tsx";
+import { QuotedImage } from "../../shared/markdown/quoted-image.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { Draft, textRows, useKeptState } from "../../ui/forms/draft.tsx";
@@ -13,6 +15,7 @@ import { Menu } from "../../ui/menu.tsx";
 import { type Text, useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { Repairs } from "../slides/notes.tsx";
+import { copyFigure } from "./copy-figure.ts";
 import { type DeckView, kindOptions } from "./decks.ts";
 
 type Entry = DeckView["outline"][number] & { readonly key: string };
@@ -53,16 +56,38 @@ export function OutlineEditor({ view: { deck, outline, repairs } }: { readonly v
       toast(text("decks.needsTitle", { number: blank + 1 }));
       return notSent;
     }
+    const ready = writesNow ? await withImages() : entries;
+    if (ready === null) return notSent;
     const saved = await command("decks.updateDeck", {
       deckId,
       version,
-      outline: entries.map(({ key: _, ...entry }) => entry),
+      outline: ready.map(({ key: _, ...entry }) => entry),
     });
     // Before the editor starts again with the saved outline.
     forgetDraft(draft);
     if (writesNow) await command("decks.writeSlides", { deckId, version: saved.version });
     else toast(text("decks.outlineSaved"));
     return refresh();
+  }
+
+  /** Copies the materials' figures to the deck. If one fails, it says so and returns null. */
+  async function withImages(): Promise<readonly Entry[] | null> {
+    let ready = entries;
+    for (const [at, { figure, ...entry }] of entries.entries()) {
+      if (entry.kind !== "figure" || figure === undefined) continue;
+      const imageId = await copyFigure(deckId, figure).catch((error: unknown) => {
+        // The form explains a full course or a lost connection.
+        if (error instanceof CallError && !isDenied(error)) throw error;
+        return null;
+      });
+      if (imageId === null) {
+        show(at);
+        toast(text("decks.figureMissing", { number: at + 1 }));
+        return null;
+      }
+      ready = ready.with(at, { ...entry, figure: { ...figure, imageId } });
+    }
+    return ready;
   }
 
   function insert(
@@ -95,6 +120,7 @@ export function OutlineEditor({ view: { deck, outline, repairs } }: { readonly v
   function fieldsOf(entry: Entry, at: number) {
     const change = (changes: Partial<Entry>) => setEntries(entries.with(at, { ...entry, ...changes }));
     const label = text("decks.slideNumber", { number: at + 1 });
+    const figure = entry.kind === "figure" ? entry.figure : undefined;
     return (
       <li key={entry.key} className="card deck-entry">
         <TextField
@@ -107,14 +133,21 @@ export function OutlineEditor({ view: { deck, outline, repairs } }: { readonly v
         />
         <Select
           label={text("decks.kind")}
-          options={kindOptions().filter(({ value }) => value !== "figure" || entry.kind === value)}
+          options={kindOptions().filter(
+            ({ value }) => value !== "figure" || entry.kind === value || entry.figure !== undefined,
+          )}
           value={entry.kind}
           onChange={(kind) => change({ kind })}
         />
         <Menu label={text("actionsFor", { name: label })} actions={actionsOf(entry, at)} />
+        {figure && (
+          <div className="deck-entry-figure">
+            <QuotedImage materialId={figure.materialId} id={figure.pictureId} alt={figure.alt} />
+          </div>
+        )}
         <TextField
           name={`outline.${at}.brief`}
-          label={text("decks.brief")}
+          label={text(figure ? "decks.field.caption" : "decks.brief")}
           {...hintFor(entry.kind, text)}
           value={entry.brief}
           onChange={(brief) => change({ brief })}

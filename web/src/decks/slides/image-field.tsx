@@ -43,7 +43,7 @@ export function ImageField({ deckId, name, value, onChange }: ImageFieldProps) {
 }
 
 /** Upright, no larger than a screen, without a photo's location, and on white so that it also works in dark themes. */
-async function forSlide(file: File): Promise<File> {
+export async function forSlide(file: File): Promise<File> {
   const image = await createImageBitmap(file);
   const scale = Math.min(1, 1_920 / image.width, 1_080 / image.height);
   const canvas = new OffscreenCanvas(Math.ceil(image.width * scale), Math.ceil(image.height * scale));

@@ -1,7 +1,7 @@
 /** Sends the text and files of a draft, and submits it. */
-import { CallError, command, offline, readOnce } from "../../client.ts";
+import { CallError, command, readOnce } from "../../client.ts";
 import type { MySubmission } from "../../contract.ts";
-import { UploadQueue } from "../../shared/files/upload-queue.ts";
+import { uploadFile } from "../../shared/files/upload-file.ts";
 import type { Entry, SeenDraft } from "./outbox.ts";
 import { conflictsWith, findUnsavedText, forgetUnsavedText } from "./unsaved-text.ts";
 
@@ -21,19 +21,7 @@ export async function sendDraftText(assignmentId: string, signal: AbortSignal): 
 
 /** An upload that was cut off continues where it stopped. The key belongs to the file's content, not to the upload. */
 export async function sendDraftFile(assignmentId: string, file: File, key: string): Promise<void> {
-  const { promise, resolve, reject } = Promise.withResolvers<void>();
-  const queue = new UploadQueue();
-  queue.finish = async (uploadId) => {
-    await command("assignments.addDraftFile", { assignmentId, uploadId }, key);
-  };
-  queue.subscribe(() => {
-    const [item] = queue.items();
-    if (item?.state === "done") resolve();
-    else if (item?.state === "failed") reject(item.error);
-    else if (item?.isCutOff) reject(offline());
-  });
-  queue.add([file]);
-  await promise.finally(() => queue.stop());
+  await uploadFile(file, (uploadId) => command("assignments.addDraftFile", { assignmentId, uploadId }, key));
 }
 
 /**

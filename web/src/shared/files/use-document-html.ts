@@ -3,19 +3,23 @@ import { read } from "../../client.ts";
 import { atNode } from "../../nodes.ts";
 import { bytesOf } from "./file-bytes.ts";
 
+type Address = { readonly materialId: string; readonly revision?: number };
+
 /** Loads a converted document. `file` is null until it is ready. */
-export function useDocumentHtml(
-  material: { readonly materialId: string; readonly revision?: number },
-  file: { readonly sha256: string } | null,
-) {
-  const getUrl = async () => {
-    const { html } = await read("materials.getMaterialDocument", material);
-    return html !== null && "url" in html ? atNode(String(html.url)) : "";
-  };
+export function useDocumentHtml(material: Address, file: { readonly sha256: string } | null) {
   return useQuery({
     queryKey: ["document", file?.sha256 ?? ""],
     enabled: file !== null,
     staleTime: Number.POSITIVE_INFINITY,
-    queryFn: async ({ signal }) => new TextDecoder().decode(await bytesOf(getUrl)(null, signal)),
+    queryFn: ({ signal }) => loadDocumentHtml(material, signal),
   });
+}
+
+/** The same outside a component. */
+export async function loadDocumentHtml(material: Address, signal?: AbortSignal): Promise<string> {
+  const getUrl = async () => {
+    const { html } = await read("materials.getMaterialDocument", material);
+    return html !== null && "url" in html ? atNode(String(html.url)) : "";
+  };
+  return new TextDecoder().decode(await bytesOf(getUrl)(null, signal));
 }

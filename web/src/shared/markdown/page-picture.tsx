@@ -28,7 +28,8 @@ export function PagePicture({ materialId, area, alt }: { materialId: string; are
     queryKey: ["page picture", file?.sha256, area],
     enabled: Boolean(file),
     staleTime: Number.POSITIVE_INFINITY,
-    queryFn: () => (file ? drawn({ materialId, sha256: file.sha256, bytes: file.bytes }, area) : null),
+    queryFn: () =>
+      file ? drawPagePicture({ materialId, sha256: file.sha256, bytes: file.bytes }, area) : null,
   }).data;
   if (!picture) return <em>{alt}</em>;
   return (
@@ -44,7 +45,8 @@ export function PagePicture({ materialId, area, alt }: { materialId: string; are
 /** The pictures of a text share their file while they are being drawn. */
 const openFiles = new Map<string, { task: PDFDocumentLoadingTask; users: number }>();
 
-async function drawn({ materialId, sha256, bytes }: PdfFile, area: Area): Promise<string> {
+/** The area as a data URL. */
+export async function drawPagePicture({ materialId, sha256, bytes }: PdfFile, area: Area): Promise<string> {
   const { openPdf } = await import("../files/pdf-open.ts");
   const getUrl = async () => atNode((await read("materials.getCourseMaterial", { materialId })).url);
   const onLost = () => void openFiles.get(sha256)?.task.destroy();

@@ -6,7 +6,7 @@ import { PagePicture } from "./page-picture.tsx";
 import { imageUrlOf, Picture } from "./picture.tsx";
 
 /** The third picture of a document has the id `document-3`. */
-const inDocument = "document-";
+export const inDocument = "document-";
 
 type QuotedProps = Readonly<Record<"materialId" | "id" | "alt", string>>;
 
@@ -30,6 +30,11 @@ function FromPage({ materialId, id, alt }: QuotedProps) {
 function FromDocument({ materialId, id, alt }: QuotedProps) {
   const found = useRead("materials.getMaterialDocument", { materialId });
   const html = useDocumentHtml({ materialId }, found.data?.html ?? null).data ?? "";
+  return <Picture url={pictureInDocument(html, id)} alt={alt} />;
+}
+
+/** Its data URL, if the document has this picture. */
+export function pictureInDocument(html: string, id: string): string | undefined {
   const tag = html.split("<img")[Number(id.slice(inDocument.length))] ?? "";
-  return <Picture url={/^[^>]*? src="(data:image\/[^"]+)"/.exec(tag)?.[1]} alt={alt} />;
+  return /^[^>]*? src="(data:image\/[^"]+)"/.exec(tag)?.[1];
 }
