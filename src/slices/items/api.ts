@@ -18,7 +18,6 @@ export { gapMark, optionsOf } from "./generation/writing/question.ts";
 export {
   type TermQuestion,
   termAsker,
-  type Wording,
   withOptions,
 } from "./generation/writing/term-questions.ts";
 export { ItemResponse, ItemScore, ItemSolution, ShownItem } from "./item/answering.ts";
