@@ -3,8 +3,7 @@
  * answered the others, so a slow server doesn't slow the load down.
  */
 import { Agent } from "node:http";
-import { batchesOf } from "#base/batches.ts";
-import { batchPath } from "#base/read-batch.ts";
+import { batchesOf, batchPath } from "#base/batches.ts";
 import { type ActionName, actions, type Progress, randomAction, takesQuiz, type User } from "./actions.ts";
 import { Tab } from "./tab.ts";
 

@@ -31,7 +31,6 @@ export const sharedWithWeb = [
   "src/base/languages.ts",
   "src/base/plain-text.ts",
   "src/base/push-message.ts",
-  "src/base/read-batch.ts",
   "src/base/short-text.ts",
   "src/base/sign-out-cookie.ts",
   "src/base/stream-events.ts",

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test, { after, before } from "node:test";
-import { batchPath, readsPerBatchMax } from "#base/read-batch.ts";
+import { batchPath, readsPerBatchMax } from "#base/batches.ts";
 import { defaultRateLimits } from "./rate-limits.ts";
 import { openTestDoor, type TestDoor } from "./test-door.ts";
 

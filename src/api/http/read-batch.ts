@@ -4,8 +4,8 @@
  */
 import { parse } from "node:querystring";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { batchPath, readsPerBatchMax } from "#base/batches.ts";
 import type { JsonValue } from "#base/json.ts";
-import { batchPath, readsPerBatchMax } from "#base/read-batch.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import type { Told } from "./position.ts";

@@ -6,9 +6,10 @@ import { courseIdField, coursePolicy, only, studies } from "#slices/courses/api.
 import { interestsOf, practiceRulesOf } from "#slices/practice/api.ts";
 import { allowedSources } from "#slices/search/api.ts";
 import {
-  isOnTrack, notStarted,
+  isOnTrack,
   isPersonalized,
   masteryOfStudent,
+  notStarted,
   type Skill,
   skillsOfStudent,
 } from "#slices/skills/api.ts";

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { before, test } from "node:test";
 import { temporalLoaded } from "../shared/dates/temporal.ts";
 import { dayAfter, dayOfAddress, daysShown, itemsByDay, type Shown } from "./days.ts";
 
-await temporalLoaded;
+before(() => temporalLoaded);
 
 const berlin = { timeZone: "Europe/Berlin", firstWeekday: 1 } as const;
 const hours = ({ from, to }: { from: number; to: number }) => (to - from) / 3_600_000;

@@ -1,6 +1,5 @@
 /** Sends the reads that a page starts at the same moment as one request. */
-import { batchesOf } from "../../../src/base/batches.ts";
-import { batchPath, readsPerBatchMax } from "../../../src/base/read-batch.ts";
+import { batchesOf, batchPath, readsPerBatchMax } from "../../../src/base/batches.ts";
 import { type Fetched, fetchRead, isNotFound, problemIn } from "../client.ts";
 
 interface Waiting {

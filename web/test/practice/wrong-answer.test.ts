@@ -119,10 +119,7 @@ test("a student gets a quiz wrong, reads, asks and practices, and the instructor
   const tutor = page.getByRole("dialog");
   await tutor.getByRole("textbox").fill("Why does a coast have two high tides a day?");
   await page.keyboard.press("Enter");
-  await tutor
-    .getByText("two bulges")
-    .first()
-    .waitFor();
+  await tutor.getByText("two bulges").first().waitFor();
   await look(page, "tutor");
   await page.keyboard.press("Escape");
 

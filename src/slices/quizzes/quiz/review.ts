@@ -82,7 +82,11 @@ export function partsShownFrom(quiz: ReviewedQuiz, rules: ClassRules): number[] 
 }
 
 /** What the first hidden part of a student's review waits for. Null if nothing is hidden. */
-export function reviewWaitsFor(quiz: ReviewedQuiz, own: Review, ofClass: Review): "open_attempt" | "never" | "release" | "close" | null {
+export function reviewWaitsFor(
+  quiz: ReviewedQuiz,
+  own: Review,
+  ofClass: Review,
+): "open_attempt" | "never" | "release" | "close" | null {
   if (own.solutions) return null;
   if (ofClass.answers && !own.answers) return "open_attempt";
   const times = own.answers ? [quiz.review_solutions] : [quiz.review_grade, quiz.review_answers];

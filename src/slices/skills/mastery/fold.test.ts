@@ -14,15 +14,13 @@ const model = { weights: shippedWeights, difficulties: difficultiesOf(new Map())
 
 /** `+` is a right answer, `-` a wrong one, `r` reading, and a space is a night. */
 function levelAfter(marks: string) {
-  const evidence = marks
-    .split(" ")
-    .flatMap((sitting, day) =>
-      [...sitting].map((mark, at) => ({
-        skillId: "a",
-        at: day * dayMs + at,
-        credit: mark === "r" ? null : Number(mark === "+"),
-      })),
-    );
+  const evidence = marks.split(" ").flatMap((sitting, day) =>
+    [...sitting].map((mark, at) => ({
+      skillId: "a",
+      at: day * dayMs + at,
+      credit: mark === "r" ? null : Number(mark === "+"),
+    })),
+  );
   return foldMastery(model, evidence).skills.get("a")?.level;
 }
 

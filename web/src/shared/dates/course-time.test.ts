@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { before, test } from "node:test";
 import { Temporal } from "temporal-polyfill";
 import { clockChangeAt, fieldOf, instantOf } from "./course-time.ts";
 import { temporalLoaded } from "./temporal.ts";
 
-await temporalLoaded;
+before(() => temporalLoaded);
 
 const cases: readonly [field: string, zone: string, instant: string][] = [
   ["2026-11-21T17:00", "Europe/Berlin", "2026-11-21T16:00:00Z"],
