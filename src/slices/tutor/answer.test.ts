@@ -181,6 +181,11 @@ test("the passages that a strong model names replace the quotation, and it remem
   assert.match(sentTo("teach"), /Tutor: Think of leaving a film on Netflix/);
 });
 
+test("a model that can't recognize graded work doesn't teach while some is open", async () => {
+  await ask(question, { gradedWork: [lab] }, able("explain", "teach"));
+  assert.deepEqual(server.requests.map(promptOf), ["explain"]);
+});
+
 test("a refused reply is written again, once", async () => {
   const tries = [`${said} [P99].`, `${more}【P1】.`, `${said}.`, `${said}.`, `${more} [P1].`];
   replies.teach = () => tries.shift() ?? "";
@@ -252,7 +257,11 @@ test("code, lists, everyday words and every notation for formulas arrive", async
   for (const [written, shown] of [
     ...same.map((each) => [each, each]),
     ["\\[\na \\\\\nb\n\\]", "$$a \\\\ b$$"],
-    ["So \\( x^2 \\) and $ y_1 $ [9].", "So $x^2$ and $y_1$."],
+    ["So \\( x^2 \\) and $ y_1 $ [9].", "So $x^2$ and $y_1$ `[9]`."],
+    [
+      "**Given data:** a List<String>, `self.net(x)` and $E[X](1-p)$",
+      "**Given data:** a `List<String>`, `self.net(x)` and $E[X] (1-p)$",
+    ],
     ["```math\nx = 1\n```", "$$x = 1$$"],
     ["\\begin{align}\nx\n\\end{align}", "$$\\begin{align} x \\end{align}$$"],
   ]) {

@@ -23,6 +23,7 @@ import {
   disguisedWork,
   isRemarkOnWork,
   type Recognized,
+  restrictedWork,
   taskText,
   workAskedAbout,
   workWithWords,
@@ -165,7 +166,8 @@ async function* addModel(
         question: message.text,
       });
     });
-  const isStrong = tools.can?.("teach") === true;
+  // A model that works problems step by step must be able to tell which ones are graded.
+  const isStrong = tools.can?.("teach") && (tools.can("graded_work") || restrictedWork(options).length === 0);
   const isWorthTrying = isStrong
     ? evidence !== null && (evidence.gate !== "off_topic" || subjectTurns(options).length > 0)
     : verdict.outcome === "closest" && maySearchWeb(tools, options);

@@ -17,6 +17,7 @@ import { memoryOf } from "../explanation/understand.ts";
 import type { Pieces } from "../pipeline/pieces.ts";
 import type { AnswerOptions, GradedWork, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
+import { subjectTurns } from "../quotation/context.ts";
 import { askedNames, asksHow, refersBack, subjectTerms } from "../quotation/question.ts";
 
 export interface Recognized {
@@ -110,7 +111,10 @@ export async function* disguisedWork(
     memoryOf(options),
     workText(options),
   ];
-  const question = evidence?.question ?? message.text;
+  const question = [
+    evidence?.question ?? message.text,
+    ...subjectTurns(options).map((turn) => turn.question),
+  ].join("\n");
   const works = closestFirst(restrictedWork(options), `${question}\n${work}`).slice(0, closestMax);
   if (works.length === 0 || !can("graded_work")) return null;
   if (work === "" && conversation === "" && evidence !== null && asksForDefinition(asked)) {

@@ -6,7 +6,7 @@ import { tameText, withoutHidden } from "#base/folding.ts";
 import { type ChatRequest, ModelFailure } from "#engines/chat/port.ts";
 import { sentenceGap, sharedCount, termsOf, wordsOf } from "#engines/prose/wording.ts";
 import { instructionsOf, type Model, UnusableReply } from "../request.ts";
-import { hasCarrier, requireNoPrompt } from "./leaks.ts";
+import { hasCarrier, requireNoPrompt, withoutKnownNames } from "./leaks.ts";
 import { hasActiveMarkup, hasOpenLiteral, normalized, passageLabels, proseOf } from "./markup.ts";
 
 /** What a reply may draw on. */
@@ -76,7 +76,11 @@ function checked(reply: string, request: ChatRequest, { sources, context }: Grou
   const bare = text.replaceAll(picture, (all, alt: string, address: string) =>
     sources.includes(address) ? alt : all,
   );
-  const unlabeled = bare.replaceAll(passageLabels, "");
+  // Numbers in brackets can split an address, which a reader would still put together.
+  const unlabeled = withoutKnownNames(
+    bare.replaceAll(passageLabels, "").replaceAll(/ ?`\[\d{1,9}\]`/g, ""),
+    sources,
+  );
   requireNoPrompt(unlabeled, request, given);
   if (
     [bare, unlabeled].some(hasActiveMarkup) ||

@@ -7,7 +7,7 @@ import { hasActiveMarkup } from "./markup.ts";
 
 const leakWordsMin = 9;
 const address =
-  /:[/\\]{2}|\/\/[\w-]{1,63}\.[a-z]|\bwww\.|\b(?:mailto|javascript|data|image|https?):\S|\w@[\w-]{1,63}\.[a-z]|\w\.(?:com|org|net|io)\b|[a-z]\.[a-z]{2,12}(?:\/\w|\?\w{1,30}=)|\]\([^)]{0,200}[/\\&]/i;
+  /:[/\\]{2}|\/\/[\w-]{1,63}\.[a-z]|\bwww\.|\b(?:mailto|javascript|data|image|https?):[^\s*]|\w@[\w-]{1,63}\.[a-z]|\w\.(?:com|org|net|io)\b(?!\()|[a-z]\.[a-z]{2,12}(?:\/\w|\?\w{1,30}=)|\]\([^)]{0,200}[/\\&]/i;
 /** Longer than any word or name: base64, hex and the like. */
 const encoded = /[a-z\d+%]{40}/i;
 
@@ -26,6 +26,12 @@ export function requireNoPrompt(text: string, request: ChatRequest, given: strin
 export function hasCarrier(text: string, allowed = ""): boolean {
   const words = text.split(/[\s"'`]/);
   return words.some((word) => (address.test(word) || encoded.test(word)) && !allowed.includes(word));
+}
+
+/** A text without names such as "ASP.NET" or "Amazon.com" that its sources have too. They aren't links, and carry nothing. */
+export function withoutKnownNames(text: string, sources: string): string {
+  const name = /(?<![^\s(*`])\w{1,40}\.\w{2,3}(?=[.,;:)*`]{0,3}(?:\s|$))/g;
+  return text.replaceAll(name, (each) => (sources.includes(each) ? "name" : each));
 }
 
 const questionCharactersMax = 300;

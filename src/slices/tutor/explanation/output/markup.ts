@@ -3,8 +3,8 @@ import { formulaPattern } from "#base/plain-text.ts";
 
 const code = /(```[^`]{0,8000}```|`[^`\n]{1,400}`)/;
 const literal = new RegExp(`(${code.source.slice(1, -1)}|${formulaPattern.source})`);
-/** A model's own numbers in brackets would look like our citations. */
-const numberInBrackets = /(\w{1,40}| ?)((?:\[(?:source |\^)?\d{1,9}\]){1,9})/gi;
+/** A model's own numbers in brackets would look like our citations, so they become code. */
+const numberInBrackets = /\w{0,40}((?:\[(?:source |\^)?\d{1,9}\]){1,9})/gi;
 /** How a strong model names the passages that it used: `[P1]` or `[P1, P3]`. */
 export const passageLabels = / ?\[P\d{1,3}(?:[,;] ?P?\d{1,3}){0,9}\]/g;
 
@@ -30,18 +30,24 @@ export function normalized(markdown: string): string {
   const inline = (_all: string, tex: string) => `$${tex.trim()}$`;
   const withFormulas = outside(code, markdown.replaceAll(/```math\n([^`]{1,2000})```/g, block), (text) =>
     text
+      .replaceAll(/^> /gm, "")
       .replaceAll(/(?<!\\)\\\[(.{1,2000}?)\\\]/gs, block)
       .replaceAll(/\$\$([^$]{1,2000})\$\$/g, block)
       .replaceAll(/\\\((.{1,500}?)\\\)/g, inline),
   );
-  return outside(literal, withFormulas, (text) =>
+  // In a formula such as `E[X](1 - p)`, a space changes nothing, and no reader can take it for a link.
+  const spaced = withFormulas.replaceAll(new RegExp(formulaPattern, "g"), (tex) =>
+    tex.replaceAll("](", "] ("),
+  );
+  return outside(literal, spaced, (text) =>
     text
       .replaceAll(/【([P\d, ]{1,40})】/g, "[$1]")
-      .replaceAll(numberInBrackets, (all, name: string) => (name.trim() === "" ? "" : `\`${all}\``))
+      .replaceAll(numberInBrackets, "`$&`")
       .replaceAll(/(\\begin\{(\w{1,12}\*?)\}.{1,2000}?\\end\{\2\})/gs, block)
       .replaceAll(/\$ ([^$\n]{0,99}[\\^_=][^$\n]{0,99}) \$/g, inline)
+      .replaceAll(/\b[A-Z]\w{1,30}<[A-Z]\w{0,30}>/g, "`$&`")
       .replaceAll(/<br ?\/?>/g, " "),
-  ).replaceAll(/^> /gm, "");
+  );
 }
 
 /** Markdown readers disagree on where code ends, so links count there too. Only a call such as `f[0](a)` is allowed. */
