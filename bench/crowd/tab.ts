@@ -181,7 +181,7 @@ export class Tab {
     };
     for (let tries = 1; ; tries++) {
       const began = performance.now();
-      const sent = request(url + address, {
+      const sent = request(new URL(address, url), {
         method: input ? "POST" : "GET",
         headers,
         agent,
@@ -191,6 +191,8 @@ export class Tab {
       sent.end(JSON.stringify(input));
       const [response] = (await once(sent, "response")) as [IncomingMessage];
       const bytes = await buffer(response);
+      // A file has an address of its own.
+      if (response.headers.location !== undefined) return this.#request(response.headers.location);
       const {
         "content-type": type = "",
         "lyceum-digest": digest,
