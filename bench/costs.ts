@@ -68,9 +68,10 @@ async function measure(options: BenchOptions, serverUrl: string | null): Promise
         runs.map(({ costs }) => cell(costs)),
       );
     }
+    // An older version gets a fifth of the quiz, because its retries can take minutes.
     for (const side of sides)
       print(
-        `${side.name}: ${await (serverUrl === null ? repeatsAfterStranger(side) : conflictsInQuiz(side, side.users.slice(visitors)))}`,
+        `${side.name}: ${await (serverUrl === null ? repeatsAfterStranger(side) : conflictsInQuiz(side, side.users.slice(side === sides.at(-1) ? visitors : -quizTakers / 5)))}`,
       );
   });
 }

@@ -70,7 +70,7 @@ async function raise({ node, users }: Side, { sample, against, print }: BenchOpt
       users: count,
       errorShare: errors / (errors + times.length || 1),
       // A step of a sample can be too short for any request.
-        p99Ms: times.length === 0 ? 0 : quantile(times, 0.99),
+      p99Ms: times.length === 0 ? 0 : quantile(times, 0.99),
     };
     print(
       `${count} users: ${Math.round(finished / (durationMs / 1_000))} actions a second, ` +
