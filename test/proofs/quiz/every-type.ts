@@ -87,7 +87,7 @@ export async function everyType({ school, teach, signIn, shoot, keyOf }: Stage):
   const { courseId } = school;
   const { imageId } = await teach("items.addItemImage", {
     courseId,
-    uploadId: await school.upload("04-orion.png"),
+    uploadId: await school.upload("sky/04-orion.png"),
   });
   const slots = [];
   for (const content of contentsWith(imageId))

@@ -13,12 +13,12 @@ export async function fromAChapter(stage: Stage): Promise<void> {
   const leader = await school.leader();
   const survivor = school.urls.find((url) => url !== leader.url);
 
-  const title = "A first look at the sky";
+  const title = "Words we use";
   await teach("materials.courseMaterialUpload", {
     courseId,
     title,
     published: true,
-    uploadId: await school.upload("09-a-first-look-at-the-sky.md"),
+    uploadId: await school.upload("data/03-words-we-use.md"),
   });
   const instructor = await signIn(school.instructor, "laptop", survivor);
   await instructor.goto(`/courses/${courseId}/items/generate`);

@@ -1,7 +1,7 @@
 /** A school with one course on three real nodes. Its people are signed in from the start, which saves hashing passwords. */
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { InputOf, Operations, OutputOf } from "#app/client-types.ts";
 import { type ChildNode, startChildNode } from "#app/cluster/local/child-node.ts";
@@ -30,7 +30,7 @@ export interface QuizSchool {
   /** Calls as this person, on any node that answers. */
   as(person: BuiltPerson): Ask;
   /** Uploads a file of the demo course as the instructor. Returns the upload's id. */
-  upload(fileName: string): Promise<string>;
+  upload(path: string): Promise<string>;
   leader(): Promise<ChildNode>;
   /** Ends a node without warning. */
   kill(node: ChildNode): Promise<void>;
@@ -71,7 +71,7 @@ export async function withQuizSchool(
       instructor,
       students,
       as,
-      upload: (fileName) => upload(urls[0], instructor, fileName),
+      upload: (path) => upload(urls[0], instructor, path),
       leader: () =>
         until("there is a leader", async () => {
           const { leader } = await teach("cluster.getLeader", {});
@@ -120,8 +120,9 @@ async function buildPeople(data: string, count: number) {
   }
 }
 
-async function upload(url: string, { token }: BuiltPerson, fileName: string): Promise<string> {
-  const body = await readFile(join(import.meta.dirname, "../../../src/app/demo/content/sky", fileName));
+async function upload(url: string, { token }: BuiltPerson, path: string): Promise<string> {
+  const fileName = basename(path);
+  const body = await readFile(join(import.meta.dirname, "../../../src/app/demo/content", path));
   const response = await fetch(`${url}/api/v1/uploads`, {
     method: "POST",
     body,
