@@ -298,4 +298,18 @@ eachCourse("skills", [...used, skillsSlice], (built) => {
     assert.deepEqual(titles(await map(copy.courseId)), titles(await map()));
     assert.deepEqual(shape(await map(copy.courseId)), expected);
   });
+
+  test("a topic keeps its skill when it gets another name, or another file teaches it first", async () => {
+    const text = section("", "A meteor is a grain of dust that burns up high in the air.").slice(3);
+    const page = { ...inCourse(), moduleId, title: "Meteors", published: true, text };
+    const first = await call("materials.createPage", { ...page, title: "Dust", text: "Soon." });
+    const { materialId = "" } = await call("materials.createPage", page);
+    await settle();
+    const { skillId } = named(await map(), "Meteors");
+    for (const id of [materialId, first.materialId ?? ""]) {
+      await call("materials.savePage", { materialId: id, baseRevision: 1, text: `## Burning dust${text}` });
+      await settle();
+      assert.equal(named(await map(), "Burning dust").skillId, skillId);
+    }
+  });
 });

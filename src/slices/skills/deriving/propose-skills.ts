@@ -55,7 +55,7 @@ export async function proposeSkills(
         skillsOfTopic(topic, material, { origins, editions }),
       ),
     );
-    if (skills.length > 0 || moduleId === "") return merged(skills);
+    if (skills.length > 0 || moduleId === "") return merged(skills, origins);
     return {
       origin: `module:${moduleId}`,
       moduleId,
@@ -109,12 +109,14 @@ function skillsOfTopic(
 }
 
 /** Skills with the same title become one, such as those of slides and notes, or of two editions of a chapter. */
-function merged(skills: readonly ProposedSkill[]): ProposedSkill[] {
+function merged(skills: readonly ProposedSkill[], origins: ReadonlySet<string>): ProposedSkill[] {
   const keyOf = ({ origin, title }: ProposedSkill) =>
     origin.startsWith("split:") ? origin : foldText(title);
   return [...Map.groupBy(skills, keyOf).values()].flatMap((same) =>
     same.slice(0, 1).map((first) => ({
       ...first,
+      // The order of the files must not decide which skill it is.
+      origin: same.find(({ origin }) => origins.has(origin))?.origin ?? first.origin,
       sources: same.flatMap(({ sources }) => sources).slice(0, sourcesMax),
       outline: {
         sections: same.flatMap(({ outline }) => outline.sections).slice(0, sectionsMax),

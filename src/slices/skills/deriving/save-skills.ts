@@ -2,7 +2,8 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Step } from "#kernel/declare/step.ts";
 import { cycleThrough } from "../map/prerequisites.ts";
-import { editedFieldsOf, prerequisitesOf, skillRows } from "../map/skills.ts";
+import { skillOfPassage } from "../map/sections.ts";
+import { editedFieldsOf, prerequisitesOf, skillRows, sourcesOf } from "../map/skills.ts";
 import { skillsMax } from "../schema.ts";
 import type { SkillsTable, SkillsTables } from "../tables.ts";
 import type { ProposedSkill } from "./propose-skills.ts";
@@ -14,6 +15,7 @@ export async function saveProposedSkills(
   proposed: readonly ProposedSkill[],
 ): Promise<boolean> {
   const { tx, now, newId } = step;
+  await followRenamedTopics(step, courseId, proposed);
   const rows = await skillRows(tx, courseId);
   const obsolete = await obsoleteIds(step, rows, new Set(proposed.map(({ origin }) => origin)));
   if (obsolete.length > 0) await tx.deleteFrom("skills").where("id", "in", obsolete).execute();
@@ -45,6 +47,29 @@ export async function saveProposedSkills(
     hasChanged = true;
   }
   return hasChanged;
+}
+
+/** A new topic that starts where a vanished one was takes over its skill, with its answers, pins and edits. */
+async function followRenamedTopics(
+  { tx }: Step<SkillsTables>,
+  courseId: string,
+  proposed: readonly ProposedSkill[],
+): Promise<void> {
+  const rows = await skillRows(tx, courseId);
+  const [stored, current] = [
+    new Set(rows.map(({ origin }) => origin)),
+    new Set(proposed.map(({ origin }) => origin)),
+  ];
+  let orphans = rows
+    .filter(({ origin }) => origin !== "" && !origin.startsWith("split:") && !current.has(origin))
+    .map((row) => ({ id: row.id, sources: sourcesOf(row) }));
+  for (const { origin, sources } of proposed) {
+    if (stored.has(origin) || !origin.startsWith("heading:")) continue;
+    const [former] = sources.flatMap((source) => skillOfPassage(orphans, source) ?? []);
+    if (former === undefined) continue;
+    orphans = orphans.filter((each) => each !== former);
+    await tx.updateTable("skills").set({ origin }).where("id", "=", former.id).execute();
+  }
 }
 
 /** Skills whose origin is gone. They stay if an instructor has edited them, or chosen them for a question or skill. */
