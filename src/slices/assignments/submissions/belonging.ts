@@ -89,7 +89,7 @@ export async function workThatCounts(
   const grades = await graded
     .$if(isSome, (each) => each.where("grades.student_id", "in", ids))
     // One student's grades are found by their course. Given the assignments too, SQLite would read the whole class's.
-    .$if(ids.length === 1, (each) => each.where("grades.course_id", "in", courseIds))
+    .$if(isSome, (each) => each.where("grades.course_id", "in", courseIds))
     .$if(ids.length !== 1, (each) => each.where("submissions.assignment_id", "in", assignmentIds))
     .execute();
   const asked = new Set(assignmentIds);
