@@ -22,7 +22,7 @@ export async function evaluateStudy(documents: readonly Document[], embedder: Em
   const topics = (await proposeSkills(new Map([["", ""]]), materials, new Set())).map(({ title }) => ({
     name: title,
   }));
-  const all = await makeExtracts(await keyTermsOf(passages), [], {
+  const all = await makeExtracts(await keyTermsOf(passages, "file"), [], {
     passages,
     embedder,
     signal: new AbortController().signal,

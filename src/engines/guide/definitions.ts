@@ -1,6 +1,6 @@
 /** Words a definition so that it makes sense on the back of a card, without the text around it. */
 import { plainInlineText } from "#base/plain-text.ts";
-import type { DefinedTerm } from "../prose/defined-terms.ts";
+import { type DefinedTerm, isTerm } from "../prose/defined-terms.ts";
 import { inAnyLanguage } from "../prose/languages.ts";
 import { capitalized, needsContext, type Statement } from "../prose/statements.ts";
 import { termsOf } from "../prose/wording.ts";
@@ -31,6 +31,13 @@ const namesWhatItDescribes = new RegExp(
   `^(?!.*(?<!,|\\bis|\\bare|times|often) (?:called|known as) ).*${inAnyLanguage("names")} `,
   "u",
 );
+/** "The last step, known as X, is hard" and "we get what is called X" name a thing without describing it. */
+const namesInPassing = new RegExp(
+  `(?:^(?:[^ ,]+ ){0,3}[^ ,]+,|\\bwhat (?:is|are)) ${inAnyLanguage("names")} `,
+  "u",
+);
+/** A definition says what a thing is, not what it isn't, would be or means for the reader. */
+const remark = /^\W?(?:not|(?:\w+ly )?that)\b|^(?:[^ ,]+ ){0,12}(?:would|thus|your) /;
 const nextClause = /(?:; |, (?:and|while|whereas|but) (?=(?:\S+ ){1,4}(?:is|are|refers?|occurs?) )).*/;
 
 /** Null if the sentence says too little about the term. */
@@ -60,12 +67,23 @@ export function definitionOf(
 }
 
 /** Without a phrase for its meaning, only a few kinds of sentences say what a term is. */
-function explains({ form, emphasis, meaning }: DefinedTerm, { markdown }: Statement): boolean {
+function explains({ term, form, emphasis, meaning }: DefinedTerm, { markdown }: Statement): boolean {
+  if ((emphasis !== "bold" || form === "entry") && remark.test(meaning ?? "")) return false;
+  if (
+    form === "subject" &&
+    markdown.startsWith("**") &&
+    !term.includes("`") &&
+    !isTerm(plainInlineText(term))
+  )
+    return false;
   // After a colon, a capital starts a new thought, and a second colon another entry.
   if (meaning !== null)
-    return form === "apposition" ? !/^\p{Lu}/u.test(meaning) : form !== "entry" || !/: |\$/.test(meaning);
+    return form === "apposition"
+      ? !/^\p{Lu}/u.test(meaning)
+      : form !== "entry" || !/: |\$|^\w+ = /.test(meaning);
   if (form === "named" && condition.test(markdown)) return true;
-  if (form === "named") return emphasis === "bold" && namesWhatItDescribes.test(markdown);
+  if (form === "named")
+    return emphasis === "bold" && namesWhatItDescribes.test(markdown) && !namesInPassing.test(markdown);
   const isSentence = /[.。]$/.test(markdown) || markdown.split(" ").length > 9;
   return (
     (form === "criterion" || (form === "subject" && emphasis !== "light")) &&

@@ -113,6 +113,59 @@ test("a glossary has the best definition, and its term belongs where it's taught
   ]);
 });
 
+test("bold words that only open a paragraph are no terms", async () => {
+  const paragraphs = [
+    "**_Once again_** the river leaves its bed and floods the fields nearby.",
+    "**_In recent years_** engineers have built higher walls along both banks.",
+    "**_Farmers claim_** that the floods bring fresh soil to their fields.",
+    delta.replace("A delta is", "**_A delta is_**"),
+  ];
+  assert.deepEqual(await terms(paragraphs.join("\n\n")), ["delta"]);
+  assert.deepEqual(await terms(...paragraphs.slice(0, 1)), []);
+});
+
+test("a claim in an exercise defines nothing", async () => {
+  for (const text of [
+    `Is this statement true or false? ${delta}`,
+    `True or false?\n\n- ${delta}`,
+    `Which is correct?\n\n1. ${delta}\n1. Rivers flow uphill.`,
+  ])
+    assert.deepEqual(await keyTermsOf(courseOf([text])), [], text);
+  assert.deepEqual(await terms(`What is a delta? ${delta}`), ["delta"]);
+});
+
+test("questions are no topic under any heading, and a topic's name has no attributes or labels", async () => {
+  const titles = [
+    "Erosion{-}",
+    "Glaciers {.unnumbered #ice}",
+    "Rule 1. Deserts",
+    "GEO 101 Lesson 7.3 Coasts",
+  ];
+  const quiz = `## Concept items\n\nWhich is correct?\n\n1. ${about("delta")}\n1. ${about("levee")}`;
+  assert.deepEqual(
+    await topics([...titles.map((title) => `## ${title}\n\n${about("land")}`), quiz].join("\n\n")),
+    ["Erosion", "Glaciers", "Deserts", "Coasts"],
+  );
+});
+
+test("a definition loses its references to earlier examples", async () => {
+  for (const text of [
+    delta.replace("A", "As we saw on the Nile, a"),
+    delta.replace(".", ", such as in the example of the sandbox."),
+  ])
+    assert.partialDeepStrictEqual(await keyTermsOf(courseOf([text])), [{ definition: delta }]);
+});
+
+test("a remark about a term gives no card", async () => {
+  for (const text of [
+    "The last stage, known as **deposition**, is the slowest and least visible of the three.",
+    "After many years of floods, we have what is known as a **mature** valley.",
+    "Flood control is not claiming that rivers can be tamed for good.",
+    "Peer review means someone is looking over your field notes.",
+  ])
+    assert.deepEqual(await terms(text), [], text);
+});
+
 test("an abbreviation ends no sentence", () => {
   assert.equal(
     partsOf("Flüsse bzw. Bäche tragen z. B. Sand. La Sra. Ruiz mide el río. It rains, e.g. In May.").length,

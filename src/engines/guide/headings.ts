@@ -12,10 +12,14 @@ export interface GuidePassage extends Prose {
 
 const pattern = (source: string) => new RegExp(source, "iu");
 const numbering = pattern(
-  `^(?:${inAnyLanguage("units")} (?:[\\d.]+|[IVX]+\\b)|\\d{1,2}(?:\\.\\d{1,2}){0,3}(?=[.:)]? )|[IVX]+(?=\\. ))[.:)]?(?: [-–—|]+)? ?`,
+  `^(?:${inAnyLanguage("units")} (?:[\\d.]+|[IVX]+\\b)|\\d{1,2}(?:\\.\\d{1,2}){0,3}(?=[.:)]? )|(?:[IVX]+|\\p{L}{1,20} \\d{1,2})(?=\\. ))[.:)]?(?: [-–—|]+)? ?`,
 );
+/** Pandoc's and kramdown's: `{-}`, `{#id}`, `{.class}`, `{key=value}`. */
+const attributes = / ?\{ ?(?:-(?=[ }])|[#.:]|[a-z-]{2,30}=)[^{}]{0,200}\}$/;
+/** A title slide has it before "Lesson 7.3 Code reviews". */
+const courseName = pattern(`^.{1,80} (?=${inAnyLanguage("units")} \\d{1,2}\\.\\d{1,2}:? )`);
 const continuation = pattern(
-  `[ ,–-]*(?:\\((?:${inAnyLanguage("continued")}\\.?|[\\d/ ]+|[IVX]+|[^()]*, \\d{4})\\)|[,–-] ${inAnyLanguage("continued")}\\.?| cont(?:\\.|inued)|\\{#.*|[.:!…]+)$`,
+  `[ ,–-]*(?:\\((?:${inAnyLanguage("continued")}\\.?|[\\d/ ]+|[IVX]+|[^()]*, \\d{4})\\)|[,–-] ${inAnyLanguage("continued")}\\.?| cont(?:\\.|inued)|[.:!…]+)$`,
 );
 /** "Introduction to waves", but not "Background radiation". */
 const framing = pattern(
@@ -31,6 +35,8 @@ export const ownHeading = (heading: string): string => heading.split(" › ").at
 
 const partsOfTitle = (title: string) =>
   title
+    .replace(attributes, "")
+    .replace(courseName, "")
     .replace(numbering, "")
     .replace(continuation, "")
     .split(/: | [-–—]{1,2} /);

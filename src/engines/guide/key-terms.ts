@@ -4,7 +4,9 @@ import { type DefinedTerm, definedTermsIn, emphasisIn, type Form, isTerm } from 
 import { inAnyLanguage, wholly } from "../prose/languages.ts";
 import { isHedged, type Statement, statementsOf } from "../prose/statements.ts";
 import { type Definition, definitionOf } from "./definitions.ts";
+import { choiceQuestionsIn } from "./exercises.ts";
 import { type GuidePassage, isAsideTitle, nameOf, ownHeading } from "./headings.ts";
+import { hasLeadIns, withoutLeadIn } from "./lead-ins.ts";
 import { hasKey, termKey, Usage } from "./usage.ts";
 
 export interface KeyTerm<Passage = GuidePassage>
@@ -54,11 +56,12 @@ const hasCopula = new RegExp(` ${inAnyLanguage("copulas")} `, "u");
 const titleGap = new RegExp(`: |, | \\(| (?:and|und|y|et|vs\\.?|&) |^${inAnyLanguage("definite")} `, "iu");
 
 /**
- * In reading order, each with its best definition. A term comes once for each file that defines it equally well, because
- * a student may only be able to open one of them.
+ * In reading order, each with its best definition. A term comes once for each file that defines it equally well. With
+ * the scope `file`, each file keeps its own best, because a student may only be able to open one of them.
  */
 export async function keyTermsOf<Passage extends GuidePassage>(
   passages: readonly Passage[],
+  scope: "course" | "file" = "course",
 ): Promise<KeyTerm<Passage>[]> {
   const course = await read(passages);
   const chosen = new Map<Candidate<Passage>, KeyTerm<Passage>>();
@@ -83,11 +86,12 @@ export async function keyTermsOf<Passage extends GuidePassage>(
         candidate,
         score: candidate.isClear ? score : Math.min(score - 1, scoreMin.certain - 0.5),
       }));
-    const best = Math.max(scoreMin.suggested, ...scored.map(({ score }) => score));
+    scored.sort((one, other) => other.score - one.score);
+    const least = Math.max(scoreMin.suggested, scope === "course" ? (scored[0]?.score ?? 0) : 0);
     const sources = new Set<string>();
     for (const { candidate, score } of scored) {
       const { term, alias, definition, meaning, quote, passage } = candidate;
-      if (score < best || sources.has(passage.sourceId)) continue;
+      if (score < least || sources.has(passage.sourceId)) continue;
       sources.add(passage.sourceId);
       const heading = homeOf(passage, uses);
       chosen.set(candidate, {
@@ -117,11 +121,10 @@ async function read<Passage extends GuidePassage>(passages: readonly Passage[]) 
   const candidates: Candidate<Passage>[] = [];
   const emphasized = new Set<string>();
   const titles = new Set<string>();
-  for (const passage of passages) {
+  for await (const { passage, statements } of withStatements(passages)) {
     await setImmediate();
     for (const title of passage.heading.split(" › "))
       for (const part of nameOf(title).split(titleGap)) titles.add(termKey(part));
-    const statements = statementsOf(passage);
     for (const { text, markdown } of statements) {
       usage.add(text, passage);
       for (const { term, start } of emphasisIn(markdown).spans) if (start > 0) emphasized.add(termKey(term));
@@ -146,6 +149,24 @@ async function read<Passage extends GuidePassage>(passages: readonly Passage[]) 
   /** Where an author sets terms in bold, what isn't bold is less likely to be one. */
   const usesBold = (sourceId: string) => (bold.get(sourceId)?.length ?? 0) >= 3;
   return { usage, candidates, emphasized, titles, usesBold };
+}
+
+/** Each passage with its sentences, but without multiple-choice questions and decorative bold. */
+async function* withStatements<Passage extends GuidePassage>(passages: readonly Passage[]) {
+  for (const file of Map.groupBy(passages, ({ sourceId }) => sourceId).values()) {
+    const all = new Map<Passage, Statement[]>();
+    for (const passage of file) {
+      await setImmediate();
+      const asked = choiceQuestionsIn(passage).flat();
+      all.set(
+        passage,
+        statementsOf(passage).filter(({ quote }) => !asked.some(({ text }) => text.includes(quote))),
+      );
+    }
+    const isDecorated = hasLeadIns([...all.values()].flat());
+    for (const [passage, statements] of all)
+      yield { passage, statements: isDecorated ? statements.map(withoutLeadIn) : statements };
+  }
 }
 
 /** A slide has the term as its title, and starts with "A stream that …". */

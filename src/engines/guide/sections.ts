@@ -1,6 +1,7 @@
 /** The outline of one file: its sections, how much each teaches, and how they nest. */
 import { setImmediate } from "node:timers/promises";
 import { teachingPartsOf } from "../prose/statements.ts";
+import { isExerciseSection } from "./exercises.ts";
 import { type GuidePassage, isAsideTitle, nameOf, ownHeading } from "./headings.ts";
 import { termKey } from "./usage.ts";
 
@@ -14,7 +15,7 @@ export interface Section<Passage = GuidePassage> {
   readonly passages: readonly Passage[];
   /** What it teaches, as a `termKey`. */
   readonly words: string;
-  /** The characters that it teaches. Examples and summaries count for nothing. */
+  /** The characters that it teaches. Examples, exercises and summaries count for nothing. */
   readonly size: number;
 }
 
@@ -44,7 +45,7 @@ export async function sectionsOf<Passage extends GuidePassage>(
       words += ` ${termKey(texts.join(" "))}`;
       size += texts.join(" ").length;
     }
-    const isAside = heading.split(" › ").some(isAsideTitle);
+    const isAside = heading.split(" › ").some(isAsideTitle) || isExerciseSection(passages);
     const name = nameOf(ownHeading(heading));
     sections.push({
       name,

@@ -34,7 +34,8 @@ export function isAboutItsText(branch: Branch): boolean {
 export function nameFromHeadings(branches: readonly Branch[], countMax: number): string {
   const words = branches.map((branch) => ` ${termKey(branch.name)}${wordsIn(branch)}`).join("");
   const candidates = branches.filter(isAboutItsText).map((branch) => {
-    const [name = ""] = branch.name.split(": ");
+    // "Pattern 2" only counts what follows it.
+    const name = capitalized(branch.name.split(": ").find((part) => !/^\S+ \d+$/.test(part)) ?? branch.name);
     const uses = words.split(` ${termKey(name)} `).length - 1;
     return { name, weight: Math.sqrt(sizeOf(branch)) * Math.min(uses, 5) * (isTerm(name) ? 2 : 1) };
   });

@@ -1,9 +1,11 @@
 /** What isn't content. Objectives, exercises, captions and teasers sound just like students' questions, and explain nothing. */
-import { wholly } from "./languages.ts";
+import { inAnyLanguage, wholly } from "./languages.ts";
 import type { Part } from "./parts.ts";
 
 const goalsHeading = wholly("objectives");
 const fillerHeading = wholly("exercises");
+const trueOrFalse = inAnyLanguage("trueOrFalse");
+const asksIfTrue = new RegExp(`^${trueOrFalse} ?[:.—]|${trueOrFalse} ?[?؟]`, "iu");
 const numberedGoal = /^\W{0,4}LO ?\d{1,2}[.:]\W{0,2} /;
 /** "< Previous | Contents | Next >", the settings at the top of a Markdown file, or an address on its own. */
 const navigation =
@@ -44,7 +46,7 @@ export function fillerIn(parts: readonly Part[], heading: string): Set<Part> {
         // Code from a table cell has lost its line breaks.
         markdown.includes("```")),
   );
-  filler.push(...announcedGoals(parts), ...captionsIn(parts));
+  filler.push(...announcedGoals(parts), ...captionsIn(parts), ...claimsToJudge(parts));
   const task = parts.findIndex(({ kind, text }) => kind !== "code" && setsTask.test(text));
   if (task >= 0) {
     // A few sentences before a task set its scene, unless they introduce a term.
@@ -66,6 +68,16 @@ export function objectivesIn(parts: readonly Part[], heading: string): string[] 
   return (goalsHeading.test(lastOf(heading)) ? parts : announcedGoals(parts))
     .filter(({ kind }) => kind === "item")
     .map(({ markdown }) => markdown.replace(/^\S+\s+/, ""));
+}
+
+/** The paragraph or list of a true-or-false exercise. If the question stands alone, its claims follow it. */
+function claimsToJudge(parts: readonly Part[]): Part[] {
+  const blocks = [...Map.groupBy(parts, ({ block }) => block).values()];
+  return blocks.flatMap((block, at) => {
+    if (!block.some(({ kind, text }) => kind !== "code" && asksIfTrue.test(text))) return [];
+    const isAlone = block.length === 1 && /[:?؟]$/.test(block[0]?.text ?? "");
+    return blocks.slice(at, at + (isAlone ? 2 : 1)).flat();
+  });
 }
 
 /** The paragraph that announces objectives, and the list after it. */

@@ -33,6 +33,8 @@ interface Grammar {
   /** Words that point to a picture. */
   readonly pictures: string;
   readonly exercises: string;
+  /** Asks whether a claim holds. */
+  readonly trueOrFalse: string;
   readonly objectives: string;
   readonly glossary: string;
   /** Counted parts of a course. */
@@ -66,8 +68,9 @@ const grammars: Readonly<Record<Language, Grammar>> = {
     pictures:
       "fig(?:ure|\\.) ?\\d+|(?:the|this) (?:figure|diagram|picture|photo|illustration)|(?:the|this) (?:graph|chart|plot|image) (?:shows|above|below)",
     exercises:
-      "exercises?|practice(?: problems)?|(?:review|practice|discussion|self-check|critical thinking|personal application) questions?|homework|quiz|your turn|try it|references|bibliography|(?:table of )?contents|further reading",
-    objectives: "(?:learning )?objectives|learning (?:goals|outcomes)",
+      "exercises?|practice(?: problems)?|(?:review|practice|discussion|self-check|critical thinking|personal application) questions?|(?:test prep )?(?:multiple.choice|short answer|extended response)(?: questions)?|check your understanding|homework|quiz|your turn|try it|references|bibliography|(?:table of )?contents|further reading",
+    trueOrFalse: "true(?: or |/)false",
+    objectives: "(?:(?:chapter |section )?learning )?objectives|learning (?:goals|outcomes)",
     glossary: "glossary|key terms|vocabulary",
     units: "chapter|section|lecture|lesson|unit|week|part|module|slide|step",
     continued: "cont|cont['’]?d|continued|cnt|ctd",
@@ -94,6 +97,7 @@ const grammars: Readonly<Record<Language, Grammar>> = {
     summaries: "zusammenfassung|fazit",
     pictures: "abb(?:ildung|\\.) ?\\d+|in der (?:abbildung|grafik)|im bild",
     exercises: "übung(?:en)?|aufgaben?|literatur|quellen|inhalt(?:sverzeichnis)?",
+    trueOrFalse: "(?:wahr|richtig) oder falsch",
     objectives: "lernziele",
     glossary: "glossar",
     units: "kapitel|abschnitt|vorlesung|woche|teil|folie|schritt",
@@ -119,6 +123,7 @@ const grammars: Readonly<Record<Language, Grammar>> = {
     summaries: "resumen|conclusi(?:ón|ones)",
     pictures: "figura \\d+|la figura|el diagrama",
     exercises: "ejercicios?|preguntas de repaso|práctica|referencias|bibliografía|índice",
+    trueOrFalse: "verdadero o falso",
     objectives: "objetivos(?: de aprendizaje)?",
     glossary: "glosario|términos clave",
     units: "capítulo|sección|lección|unidad|semana|tema|parte|paso",
@@ -143,6 +148,7 @@ const grammars: Readonly<Record<Language, Grammar>> = {
     summaries: "résumé",
     pictures: "la figure|le schéma",
     exercises: "exercices?|références|bibliographie|sommaire",
+    trueOrFalse: "vrai ou faux",
     objectives: "objectifs",
     glossary: "glossaire|lexique",
     units: "chapitre|leçon|semaine|partie|étape",
@@ -167,6 +173,7 @@ const grammars: Readonly<Record<Language, Grammar>> = {
     summaries: "ملخص|الخلاصة",
     pictures: "الشكل \\d+|في الشكل",
     exercises: "تمارين|أسئلة|المراجع",
+    trueOrFalse: "صح (?:أم|أو) خطأ",
     objectives: "الأهداف|أهداف التعلم",
     glossary: "المصطلحات",
     units: "الفصل|الدرس|الوحدة",

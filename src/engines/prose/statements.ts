@@ -36,17 +36,17 @@ export const anyOf = (words: string) => `(?:${words.trim().split(/\s+/).join("|"
 const opener = new RegExp(
   `^(?:${anyOf(`however thus therefore also finally moreover furthermore additionally similarly likewise conversely indeed
     hence consequently meanwhile nonetheless nevertheless first second third lastly alternatively technically remember in_addition in_contrast by_contrast in_fact
-    in_short in_other_words as_a_result of_course on_the_other_hand`)}, |note: |(?:note|recall|remember) that )`,
+    in_short in_other_words as_a_result of_course on_the_other_hand`)}, |as (?:we|you) (?:saw|have seen|learned)[^,]{0,100}, |note: |(?:note|recall|remember) that )`,
   "i",
 );
 const reference =
-  / ?\((?:see )?(?:fig(?:ure|\.)|table|chapter|section|page) ?\d[^()]{0,20}\)| \((?:see )?the (?:figure|table)\)| \([^()]{0,160}(?:, (?:19|20)\d\d[a-z]?|\[@[^()]{1,60})\)|(?<=[.,])\[\d{1,3}\]/gi;
+  / ?\((?:see )?(?:fig(?:ure|\.)|table|chapter|section|page) ?\d[^()]{0,20}\)| \((?:see )?the (?:figure|table)\)| \([^()]{0,160}(?:, (?:19|20)\d\d[a-z]?|\[@[^()]{1,60})\)|(?<=[.,])\[\d{1,3}\]|, (?:such )?as in the (?:example|case) of the [^,.]{1,40}(?:,(?= and )|(?=\.$))/gi;
 const definitionLabel =
   /^\**D[eé]fini(?:tion|ción)(?: [\d.]{1,8})?(?: \([^()]{1,60}\))?(?:[.:]\**|\*\*[.:]?) /;
 const startsWithPronoun = new RegExp(`^${inAnyLanguage("pronouns")} `, "iu");
 const leansBack = new RegExp(
   `^(?:[^,]{1,60}, )?${anyOf("this that these those it its they their he his she her such both neither another others here")}\\b|^${anyOf(`so then
-    but and or yet now next instead otherwise again later ex for_example for_instance if_true if_false if_so if_not the_two the_same
+    but and or yet now next instead otherwise again later ex for_example for_instance as_it as_they if_true if_false if_so if_not the_two the_same
     the_other the_second the_third in_the_first in_the_second at_the_same`)}\\b`,
   "i",
 );

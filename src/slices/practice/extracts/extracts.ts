@@ -28,6 +28,9 @@ interface ExtractQuery {
   readonly ids?: readonly string[] | undefined;
 }
 
+/** Where several materials define a term, the first of the highest rank is used. */
+const ranks: Readonly<Record<Extract["status"], number>> = { suggested: 0, automatic: 1, approved: 2 };
+
 /**
  * The extracts of these materials in reading order, one for each term, suggestions included. A removed topic gives none,
  * nor does a replaced text until it's read again.
@@ -64,8 +67,11 @@ export async function currentExtracts(
     if (sources.get(materialId)?.revision === revision)
       for (const row of byMaterial.get(materialId) ?? []) {
         const skillId = topicOf(row);
-        if (skillId !== null && !extracts.has(row.termId))
-          extracts.set(row.termId, { ...row, skillId, materialTitle: title });
+        const earlier = extracts.get(row.termId);
+        if (skillId === null || (earlier !== undefined && ranks[earlier.status] >= ranks[row.status]))
+          continue;
+        extracts.delete(row.termId);
+        extracts.set(row.termId, { ...row, skillId, materialTitle: title });
       }
   return [...extracts.values()];
 }

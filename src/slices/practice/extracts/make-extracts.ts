@@ -39,11 +39,11 @@ export async function makeExtracts(
   const terms = withDecisions(
     found.filter((term) => best.has(term)),
     decisions,
+    new Set(tools.passages.map(({ sourceId }) => sourceId)),
   );
-  const known = new Set(terms.map(({ id }) => id));
-  terms.push(
-    ...decisions.filter(({ id, decision }) => decision === "written" && !known.has(id)).map(ownTerm),
-  );
+  const written = decisions.filter(({ decision }) => decision === "written");
+  const placed = new Set(terms.flatMap(({ id, status }) => (status === "approved" ? id : [])));
+  terms.push(...written.filter(({ id }) => !placed.has(id)).map(ownTerm));
   const ids = new Map(terms.map(({ term, id }) => [term, id]));
   const ask = await termAsker(
     terms.filter(({ isCertain }) => isCertain),
@@ -70,6 +70,8 @@ export async function makeExtracts(
       prompt: plainInlineText(capitalized(term.term)),
       content: term.definition,
     });
+    // No question may bring back a wording that an instructor has replaced.
+    if (status !== "approved" && written.some((row) => row.id === id)) continue;
     const question = await ask(term);
     const wording = question && withOptions(question);
     if (question === null || wording === null) continue;
@@ -85,10 +87,14 @@ export async function makeExtracts(
   return extracts;
 }
 
-/** The terms of the materials, as instructors have approved or reworded them. */
+/**
+ * The terms of the materials, as instructors have approved or reworded them. What was written for one of `materialIds`
+ * stays there, so that it's shown and hidden with that material.
+ */
 export function withDecisions(
   found: readonly CourseTerm[],
   decisions: readonly PracticeTermsTable[],
+  materialIds: ReadonlySet<string> = new Set(),
 ): DecidedTerm[] {
   const byId = new Map(decisions.map((row) => [row.id, row]));
   // Another file or version may have the term in the plural.
@@ -96,7 +102,12 @@ export function withDecisions(
   return found.map((term) => {
     const id = ids.get(termKey(term.term)) ?? termIdOf(term.term);
     ids.set(termKey(term.term), id);
-    const row = byId.get(id);
+    const decided = byId.get(id);
+    const isElsewhere =
+      decided?.decision === "written" &&
+      decided.material_id !== term.passage.sourceId &&
+      materialIds.has(decided.material_id);
+    const row = isElsewhere ? undefined : decided;
     if (row?.decision === "written") return { ...term, ...asWritten(row) };
     const status =
       row?.definition === term.definition ? "approved" : term.isCertain ? "automatic" : "suggested";

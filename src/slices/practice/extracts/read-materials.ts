@@ -14,7 +14,9 @@ import { listMaterialOutline, materialSubject } from "#slices/materials/api.ts";
 import { type IndexedPassage, passagesOfSources, StillReading } from "#slices/search/api.ts";
 import { skillsDerived } from "#slices/skills/api.ts";
 import { decisionsIn, hasGuideTables } from "../guide/decisions.ts";
+import { storeRule } from "../rules/rules.ts";
 import { job, type PracticeSourcesTable, type PracticeTables } from "../tables.ts";
+import { loadExclusionFinder } from "./exclusions.ts";
 import { sourcesIn } from "./extracts.ts";
 import { makeExtracts, type NewExtract } from "./make-extracts.ts";
 
@@ -42,6 +44,7 @@ export const readMaterials = job({
         await passagesOfSources(run, { courseId, kind: materialSubject.kind, sourceIds: [materialId] }),
       );
     }
+    const excludedAmong = await read((db) => loadExclusionFinder(db, courseId));
     for (const materialId of sources.keys())
       while (!texts.has(materialId) && (await write(({ tx }) => dropSource(tx, courseId, materialId))));
     const passages = [...texts.values()].flat();
@@ -52,11 +55,15 @@ export const readMaterials = job({
       passages.reduce((sum, { markdown }) => sum + markdown.length, 0),
     );
     if (materials.every(({ materialId }) => sources.get(materialId)?.edition === edition)) return {};
-    const extracts = await makeExtracts(await keyTermsOf(passages), decisions, {
+    const extracts = await makeExtracts(await keyTermsOf(passages, "file"), decisions, {
       passages,
       embedder: services.embedder,
       signal,
     });
+    for (const id of excludedAmong(extracts))
+      await write(({ tx }) =>
+        storeRule(tx, { course_id: courseId, subject_id: id, kind: "extract", rule: "excluded" }),
+      );
     const byMaterial = Map.groupBy(extracts, (extract) => extract.material_id);
     for (const { materialId, revision } of materials) {
       const words = (texts.get(materialId) ?? []).reduce(

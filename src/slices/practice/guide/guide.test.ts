@@ -153,6 +153,40 @@ eachCourse("the study guide", practiceSlices, (school) => {
     );
   });
 
+  onSqlite().test("a draft with better definitions takes no card away, and what is written for it stays hidden", async () => {
+    const { courseId, call, add, idOf, shown, review } = await buildGuide();
+    const reword = (termId: string, term: string, definition: string) =>
+      call("practice.saveTerm", { courseId, termId, term, definition }, "instructor");
+    await reword(idOf("Lagoon"), "Lagoon", "Calm water behind a barrier.");
+    const before = await shown();
+    const glossary = (...terms: string[]) =>
+      `## Glossary\n\n${terms.map((term) => `${term}: a landform that the sea has shaped over many years.`).join("\n\n")}`;
+    await add(glossary("Lagoon", "Fjord", "Atoll"), false);
+    assert.deepEqual(await shown(), before);
+    const atoll = (await review()).topics.flatMap(({ terms }) => terms).find(({ term }) => term === "Atoll");
+    await reword(present(atoll, "it's in the draft").termId, "Atoll", "The secret ring of coral.");
+    await add(glossary("Atoll"));
+    const guide = JSON.stringify(await call("practice.getGuide", { courseId }));
+    assert.match(guide, /Calm water.*Atoll/);
+    assert.doesNotMatch(guide, /secret/);
+  });
+
+  test("dropped terms and questions stay dropped when their wording changes", async () => {
+    const { courseId, call, idOf, setRule, replace, derive, shown, review, startRound } = await buildGuide();
+    const { roundId } = await startRound({ skillId: idOf("Weather") });
+    await call("practice.reportProblem", { courseId, roundId, position: 0 });
+    await setRule("extract", (await review()).reports[0]?.subjectId ?? "", "excluded");
+    await setRule("extract", idOf("Fjord"), "excluded");
+    await replace(
+      chapter
+        .replace("A **fjord** is a deep and narrow inlet", "**Fjords** are deep inlets")
+        .replaceAll(/seasonal|severe|long/g, "very $&"),
+    );
+    await derive();
+    assert.equal((await shown())[0], "Coasts: Lagoon* Estuary*");
+    assert.equal((await review()).topics[1]?.questions, 2);
+  });
+
   test("reports count each student once, until an instructor decides", async () => {
     const { courseId, call, idOf, review, setRule, startRound } = await buildGuide();
     for (const who of ["student", "student", "classmate"] as const)

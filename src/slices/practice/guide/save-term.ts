@@ -63,7 +63,7 @@ export const saveTerm = operation({
       await tx
         .updateTable("practice_extracts")
         .set(wording)
-        .where((each) => each.and(own))
+        .where((each) => each.and({ ...own, material_id: card.materialId }))
         .execute();
     await tx
       .deleteFrom("practice_reports")

@@ -1,0 +1,19 @@
+/** Some authors set the first words of a paragraph in bold, whatever they are. That marks no term. */
+import { plainInlineText } from "#base/plain-text.ts";
+import { isTerm } from "../prose/defined-terms.ts";
+import type { Statement } from "../prose/statements.ts";
+
+/** Unlike a label, it runs on into its sentence. */
+const opening = /^\*\*_?([^*_`:.()]{1,80})_?\*\*(?=,? [\p{L}"“])/u;
+
+/** Whether the bold openings of a file are decoration: at least a third of them can't be terms. */
+export function hasLeadIns(file: readonly Statement[]): boolean {
+  const openings = file.flatMap(({ markdown }) => opening.exec(markdown)?.[1] ?? []);
+  const others = openings.filter((words) => !isTerm(plainInlineText(words)));
+  return others.length > 1 && 3 * others.length >= openings.length;
+}
+
+/** The sentence can still define a term, as any plain one can. */
+export function withoutLeadIn(statement: Statement): Statement {
+  return { ...statement, markdown: statement.markdown.replace(opening, "$1") };
+}
