@@ -1,9 +1,9 @@
 /** The passage that a draft was made from, with the words that support its key highlighted. */
 import { useRef } from "react";
 import type { ReadOutput } from "../../contract.ts";
-import { useHighlightedQuote } from "../../materials/places/show-destination.ts";
 import { placeLabel } from "../../shared/links/place-label.ts";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
+import { useHighlightedQuote } from "../../shared/places/show-destination.ts";
 import { useText } from "../../ui/text.ts";
 
 type Source = ReadOutput<"items.getGeneration">["drafts"][number]["source"];

@@ -2,8 +2,8 @@
 
 import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from "react";
 import type { PDFDocumentProxy } from "../../shared/files/pdf-open.ts";
+import { moves, showCitedIn } from "../../shared/places/show-destination.ts";
 import { useText } from "../../ui/text.ts";
-import { moves, showCitedIn } from "../places/show-destination.ts";
 import type { Found, Hit } from "./pdf-find.ts";
 import { PdfPage } from "./pdf-page.tsx";
 

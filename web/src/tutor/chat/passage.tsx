@@ -2,8 +2,8 @@
 import { type ReactNode, useRef, useState } from "react";
 import { withImagesFrom } from "../../../../src/base/place-address.ts";
 import { read } from "../../client.ts";
-import { useKeySentence } from "../../materials/places/show-destination.ts";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
+import { useKeySentence } from "../../shared/places/show-destination.ts";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
