@@ -13,16 +13,13 @@ import { ReadCache } from "#kernel/reads/read-cache.ts";
 import { actorAuthenticator as authenticator, openTestKernel } from "#kernel/testing.ts";
 import { type BuiltCourse, buildBareCourse, buildCourse, type Persona } from "#slices/courses/fixtures.ts";
 import { numberQuestion } from "#slices/games/fixtures.ts";
+import { readingByCourse, readingOfStudent } from "#slices/materials/api.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
+import { shownEvidence, shownEvidenceByCourse } from "#slices/skills/api.ts";
 import { type Page, pages } from "../../bench/crowd/pages.ts";
 
 /** Statements for a student in three courses: on a first visit after a classmate's, and on a return. */
-const budgets = { home: [90, 10], course: [12, 1], material: [12, 0], assignment: [40, 0] } as const;
-/** On a first visit, these still load the student's own rows course by course: so many statements for each. */
-const budgetsPerCourse: Readonly<Record<string, number>> = {
-  "practice.getNextStep": 10,
-  "progress.getToday": 3,
-};
+const budgets = { home: [60, 10], course: [12, 1], material: [12, 0], assignment: [40, 0] } as const;
 /** These have a few rows, however large the school is. */
 const settingsTables = /\b(consent_defaults|prediction_versions)\b/;
 
@@ -75,6 +72,17 @@ async function addCourse(teacher: Persona, students: readonly Persona[]) {
       acceptsText: true,
     });
     const quizId = await buildQuiz(built, [{ itemId: (await buildItem(built, numberQuestion(7))).itemId }]);
+    await school.test.kernel.settle();
+    const next = await call(teacher, "materials.createPage", { ...common, text: "So does the Sun." });
+    await call(teacher, "materials.setMaterialRelease", {
+      materialId: next.materialId,
+      version: 1,
+      publishAt: null,
+      availableFrom: null,
+      availableUntil: dueAt,
+      after: [{ kind: "assignment", id: assignmentId }],
+      groupIds: [],
+    });
     async function doAs(as: Persona) {
       await call(as, "materials.recordReading", { materialId });
       await call(as, "assignments.saveDraft", { assignmentId, text: "Twice a day.", version: 0 });
@@ -190,7 +198,7 @@ test("each page stays within its budget of statements", async (t) => {
   assert.deepEqual(over, []);
 });
 
-test("more courses add no statements, except on the first visit to the home page", async (t) => {
+test("more courses add no statements to a visit that follows a classmate's", async (t) => {
   const countAll = async () => {
     const counts = [];
     for (const page of Object.values(shown)) counts.push(await countVisits(t, page));
@@ -199,13 +207,28 @@ test("more courses add no statements, except on the first visit to the home page
   const withThree = await countAll();
   await addCourse("instructor", ["student", "classmate"]);
   await addCourse("instructor", ["student", "classmate"]);
-  for (const [at, [first, next]] of (await countAll()).entries()) {
-    const [firstBefore, nextBefore] = withThree[at] ?? assert.fail();
-    assert.deepEqual(next, nextBefore);
-    for (const [read, count] of Object.entries(first))
-      assert(
-        count - (firstBefore[read] ?? 0) <= 2 * (budgetsPerCourse[read] ?? 0),
-        `${read}: ${firstBefore[read]}, then ${count}`,
-      );
-  }
+  assert.deepEqual(await countAll(), withThree);
+});
+
+test("courses that are loaded together give the same as each alone", async () => {
+  const other = await addCourse("instructor", ["student"]);
+  const courseIds = [work.courseId, other.courseId];
+  const studentId = school.people.student.id;
+  const asked = {
+    slices,
+    studentId,
+    studentIds: [studentId],
+    isForGraders: false,
+    now: school.test.clock.now(),
+  };
+  await school.test.kernel.store.read(async (db) => {
+    const reading = await readingByCourse(db, { ...asked, courseIds });
+    const evidence = await shownEvidenceByCourse(db, { ...asked, courseIds });
+    assert.equal(reading.get(other.courseId)?.filter(({ state }) => state === "locked").length, 1);
+    for (const courseId of courseIds) {
+      assert.notDeepEqual(evidence.get(courseId)?.get(studentId)?.evidence, []);
+      assert.deepEqual(evidence.get(courseId), await shownEvidence(db, { ...asked, courseId }));
+      assert.deepEqual(reading.get(courseId), await readingOfStudent(db, { ...asked, courseId }));
+    }
+  });
 });

@@ -19,7 +19,7 @@ export {
   onlyStaff,
   optionalCoursePolicy,
 } from "./access/decide-in-course.ts";
-export { loadCourseAccess } from "./access/load-course-access.ts";
+export { loadAccessByCourse, loadCourseAccess } from "./access/load-course-access.ts";
 export { type ApprovedAnswer, approvedAnswers } from "./contributions/approved-answers.ts";
 export {
   type CalendarQuestion,
@@ -36,6 +36,7 @@ export {
 } from "./contributions/contents.ts";
 export { copyChoice, groupSetUses } from "./contributions/course-setup.ts";
 export {
+  type CourseEvidence,
   type Evidence,
   type GradedCriterion,
   learningEvidence,
@@ -162,6 +163,7 @@ export {
   groupsByIds,
   groupsOfPerson,
   groupsOfPersonAnywhere,
+  groupsOfPersonByCourse,
   membersBySet,
   membersOfGroup,
   membersOfGroups,
@@ -177,7 +179,6 @@ export {
   audienceOfCourse,
   audienceOfPerson,
   audienceOfStaff,
-  loadAccessByCourse,
 } from "./members/audiences.ts";
 export { type RunningCourse, runningCourses } from "./members/catalog.ts";
 export { joinCourseAs } from "./members/enrolments.ts";

@@ -13,7 +13,7 @@ export { idsInModule, placeImported } from "./contents/portable.ts";
 export { materialChanges } from "./events.ts";
 export { addingRefusals } from "./material/new-material.ts";
 export { addPage } from "./pages/add-page.ts";
-export { readingOfStudent } from "./reading/reading-of-courses.ts";
+export { readingByCourse, readingOfStudent } from "./reading/reading-of-courses.ts";
 export {
   materialIdField,
   materialIdsField,

@@ -31,22 +31,20 @@ export async function datedMaterials({
     .limit(limit)
     .execute();
   const dated: DatedThing[] = [];
-  for (const [courseId, ofCourse] of Map.groupBy(rows, (row) => row.course_id)) {
-    const byId = new Map(ofCourse.map((row) => [row.id, row]));
-    for (const material of await seenOf(database, actor, courseId, ofCourse, now)) {
-      const row = byId.get(material.materialId);
-      // Materials for other groups don't open or close for this person.
-      if (row === undefined || material.locks.some(({ kind }) => kind === "group")) continue;
-      dated.push({
-        id: row.id,
-        courseId,
-        title: row.title,
-        isDraft: material.state !== "published",
-        dates: { material_available: opensAt(row), material_until: row.available_until },
-        version: row.version,
-        updatedAt: row.updated_at,
-      });
-    }
+  const byId = new Map(rows.map((row) => [row.id, row]));
+  for (const material of await seenOf(database, actor, rows, now)) {
+    const row = byId.get(material.materialId);
+    // Materials for other groups don't open or close for this person.
+    if (row === undefined || material.locks.some(({ kind }) => kind === "group")) continue;
+    dated.push({
+      id: row.id,
+      courseId: row.course_id,
+      title: row.title,
+      isDraft: material.state !== "published",
+      dates: { material_available: opensAt(row), material_until: row.available_until },
+      version: row.version,
+      updatedAt: row.updated_at,
+    });
   }
   return dated;
 }

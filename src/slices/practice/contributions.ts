@@ -13,16 +13,18 @@ import type { PracticeTables } from "./tables.ts";
 /** A second try comes right after the solution was shown, so it proves nothing. */
 export const practiceEvidence = learningEvidence({
   kind: "practice",
-  async ofStudents(database, { courseId, studentIds }) {
+  async ofStudents(database, { courseIds, studentIds }) {
     const rows = await tablesOf<PracticeTables>(database)
       .selectFrom("practice_answers")
       .select(["person_id", "round_id", "position", "question_id", "skill_id", "credit", "answered_at"])
-      .where("course_id", "=", courseId)
+      .select("course_id")
+      .where("course_id", "in", courseIds)
       .where("person_id", "in", studentIds)
       .where("answered_at", "is not", null)
       .where("reason", "!=", "retry")
       .execute();
     return rows.map((row) => ({
+      courseId: row.course_id,
       studentId: row.person_id,
       id: `${row.round_id}/${String(row.position).padStart(2, "0")}`,
       taskId: row.question_id,

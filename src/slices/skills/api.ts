@@ -11,7 +11,12 @@ export {
   skillsByMaterial,
   skillsOfStudent,
 } from "./map/skills.ts";
-export { type SkillEvidence, type SourcedEvidence, shownEvidence } from "./mastery/evidence.ts";
+export {
+  type SkillEvidence,
+  type SourcedEvidence,
+  shownEvidence,
+  shownEvidenceByCourse,
+} from "./mastery/evidence.ts";
 export {
   isOnTrack,
   type MasteryLevel,
@@ -27,6 +32,11 @@ export {
   classMastery,
   type DayOfActivity,
 } from "./mastery/stored-mastery.ts";
-export { masteryOfStudent, masteryOfStudents, type StudentMastery } from "./mastery/student-mastery.ts";
+export {
+  type MasteryFacts,
+  masteryOfStudent,
+  masteryOfStudents,
+  type StudentMastery,
+} from "./mastery/student-mastery.ts";
 export { isPersonalized, loadPersonalized } from "./personalization/opt-outs.ts";
 export { updateSkillsNow } from "./updates/update-now.ts";

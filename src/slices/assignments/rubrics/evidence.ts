@@ -1,7 +1,7 @@
 /** Each criterion of a rubric counts toward a skill, once its grade is released. */
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
-import { type Evidence, learningEvidence } from "#slices/courses/api.ts";
+import { type CourseEvidence, learningEvidence } from "#slices/courses/api.ts";
 import {
   assignmentPublished,
   gradeChanged,
@@ -28,7 +28,7 @@ export const rubricEvidence = learningEvidence({
     })),
     on([namesShown, rubricChanged], ({ courseId }) => ({ courseId })),
   ],
-  async ofStudents(database, { courseId, studentIds }) {
+  async ofStudents(database, { courseIds, studentIds }) {
     const db = tablesOf<AssignmentsTables>(database);
     const grades = await db
       .selectFrom("grades")
@@ -38,7 +38,8 @@ export const rubricEvidence = learningEvidence({
           .onRef("attempt.attempt", "=", "grades.attempt"),
       )
       .select(["student_id", "assignment_id", "levels", "rubric_version", "released_at", "received_at"])
-      .where("grades.course_id", "=", courseId)
+      .select("grades.course_id")
+      .where("grades.course_id", "in", courseIds)
       .where("student_id", "in", studentIds)
       .where("levels", "is not", null)
       .execute();
@@ -47,16 +48,17 @@ export const rubricEvidence = learningEvidence({
     const settings = await db
       .selectFrom("assignment_grading")
       .select(["assignment_id", "pseudonym_key", "names_shown_at"])
-      .where("course_id", "=", courseId)
+      .where("course_id", "in", courseIds)
       .execute();
     // Graders see mastery by name, which would tell them whose anonymous work this is.
     const anonymous = new Set(settings.filter(hidesNames).map((row) => row.assignment_id));
     return grades.flatMap((grade) =>
       levelsOf(grade)
         .filter(({ pointsMax }) => pointsMax > 0)
-        .map(({ criterionId, points, pointsMax }): Evidence => {
+        .map(({ criterionId, points, pointsMax }): CourseEvidence => {
           const taskId = taskIdOf(grade.assignment_id, criterionId);
           return {
+            courseId: grade.course_id,
             studentId: grade.student_id,
             id: taskId,
             taskId,

@@ -1,6 +1,6 @@
 /** Finds out what someone is in a course, with one query on the snapshot or in the transaction of the work. */
 
-import type { Database } from "#engines/store/port.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Actor, isWithinCourses, previewsCourse } from "#kernel/declare/actor.ts";
 import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
 import type { CourseRole } from "../schema.ts";
@@ -12,6 +12,15 @@ import {
   limitByCourseState,
 } from "./course-access.ts";
 
+const accessColumns = [
+  "enrolments.role as known_role",
+  "enrolments.ended_at as ended_at",
+  "courses.published as published",
+  "courses.staged as staged",
+  "courses.archived_at as archivedAt",
+  "courses.trashed_at as trashedAt",
+] as const;
+
 const courseAndEnrolment = prepared<CoursesTables>()(
   (db, p: Parameter<{ courseId: string; personId: string }>) =>
     db
@@ -19,14 +28,7 @@ const courseAndEnrolment = prepared<CoursesTables>()(
       .leftJoin("enrolments", (join) =>
         join.onRef("enrolments.course_id", "=", "courses.id").on("enrolments.person_id", "=", p("personId")),
       )
-      .select([
-        "enrolments.role as known_role",
-        "enrolments.ended_at as ended_at",
-        "courses.published as published",
-        "courses.staged as staged",
-        "courses.archived_at as archivedAt",
-        "courses.trashed_at as trashedAt",
-      ])
+      .select(accessColumns)
       .where("courses.id", "=", p("courseId")),
 );
 
@@ -50,25 +52,57 @@ export async function loadCourseAccess(
   return (await lookUpCourse(database, actor, courseId)).access;
 }
 
+/** `loadCourseAccess` for several courses, in one query. */
+export async function loadAccessByCourse(
+  database: Database,
+  actor: Actor,
+  courseIds: Iterable<string>,
+): Promise<ReadonlyMap<string, CourseAccess>> {
+  const access = new Map<string, CourseAccess>();
+  for (const courseId of courseIds) access.set(courseId, { kind: "outsider" });
+  if (access.size === 0) return access;
+  const rows = await tablesOf<CoursesTables>(database)
+    .selectFrom("courses")
+    .leftJoin("enrolments", (join) =>
+      join
+        .onRef("enrolments.course_id", "=", "courses.id")
+        .on("enrolments.person_id", "=", personIdOf(actor)),
+    )
+    .select(accessColumns)
+    .select("courses.id as courseId")
+    .where("courses.id", "in", [...access.keys()].sort())
+    .execute();
+  for (const { courseId, ...row } of rows)
+    access.set(courseId, await accessTo(database, actor, courseId, withRole(row)));
+  return access;
+}
+
+const personIdOf = (actor: Actor) => (actor.kind === "person" ? actor.personId : "");
+
 /** The course, if it exists, and the access of `actor` to it. */
 export async function lookUpCourse(
   database: Database,
   actor: Actor,
   courseId: string,
 ): Promise<{ readonly course: CourseWithRole | null; readonly access: CourseAccess }> {
-  const course = await courseWithRole(database, courseId, actor.kind === "person" ? actor.personId : "");
-  if (course === null || !(await mayStillView(database, actor, courseId)))
-    return { course, access: { kind: "outsider" } };
+  const course = await courseWithRole(database, courseId, personIdOf(actor));
+  return { course, access: await accessTo(database, actor, courseId, course) };
+}
+
+async function accessTo(
+  database: Database,
+  actor: Actor,
+  courseId: string,
+  course: CourseWithRole | null,
+): Promise<CourseAccess> {
+  if (course === null || !(await mayStillView(database, actor, courseId))) return { kind: "outsider" };
   // You can preview a draft before you publish it.
   if (previewsCourse(actor, courseId))
-    return {
-      course,
-      access: limitByCourseState(courseAccessOf(actor, "student"), { ...course, published: 1 }),
-    };
+    return limitByCourseState(courseAccessOf(actor, "student"), { ...course, published: 1 });
   const access = courseAccessOf(actor, course.role);
   const known =
     access.kind === "outsider" && course.hasLeft ? ({ ...access, hasLeft: true } as const) : access;
-  return { course, access: limitByCourseState(known, course) };
+  return limitByCourseState(known, course);
 }
 
 async function courseWithRole(
@@ -77,7 +111,10 @@ async function courseWithRole(
   personId: string,
 ): Promise<CourseWithRole | null> {
   const [row] = await courseAndEnrolment(database, { courseId, personId });
-  if (row === undefined) return null;
+  return row === undefined ? null : withRole(row);
+}
+
+function withRole(row: Awaited<ReturnType<typeof courseAndEnrolment>>[number]): CourseWithRole {
   const { known_role, ended_at, ...course } = row;
   const hasLeft = known_role !== null && ended_at !== null;
   return { ...course, role: hasLeft ? null : known_role, hasLeft };

@@ -2,7 +2,7 @@
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { editionOf } from "#kernel/declare/indexed-source.ts";
-import { loadAccessByCourse } from "../members/audiences.ts";
+import { loadAccessByCourse } from "../access/load-course-access.ts";
 import type { CoursesTables } from "../tables.ts";
 import { decideAnnouncement } from "./announcement-policy.ts";
 

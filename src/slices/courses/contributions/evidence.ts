@@ -26,8 +26,14 @@ export interface Evidence {
   readonly subjectId?: string;
 }
 
-export interface EvidenceQuestion {
+/** Evidence with the course that it counts in. */
+export interface CourseEvidence extends Evidence {
   readonly courseId: string;
+}
+
+export interface EvidenceQuestion {
+  /** Never empty. */
+  readonly courseIds: readonly string[];
   /** Never empty, and at most 100. */
   readonly studentIds: readonly string[];
 }
@@ -54,7 +60,7 @@ export interface EvidenceSource {
   /** Gives the titles and pages of `subjectId`. */
   readonly about?: Subject;
   /** All evidence of these students, in any order, whether they may know it or not. */
-  ofStudents(database: Database, question: EvidenceQuestion): Promise<readonly Evidence[]>;
+  ofStudents(database: Database, question: EvidenceQuestion): Promise<readonly CourseEvidence[]>;
   /** The events after which the class's stored mastery is out of date. */
   readonly changes: readonly EventRule<EvidenceChange>[];
   /** For sources whose tasks are neither questions nor materials. */

@@ -13,20 +13,34 @@ export async function groupsOfPerson(
   courseId: string,
   personId: string,
 ): Promise<GroupOfPerson[]> {
-  return tablesOf<CoursesTables>(database)
+  return (await groupsOfPersonByCourse(database, [courseId], personId)).get(courseId) ?? [];
+}
+
+/** The same for several courses, in one query. */
+export async function groupsOfPersonByCourse(
+  database: Database,
+  courseIds: readonly string[],
+  personId: string,
+): Promise<ReadonlyMap<string, GroupOfPerson[]>> {
+  const groups = new Map(courseIds.map((id): [string, GroupOfPerson[]] => [id, []]));
+  if (groups.size === 0) return groups;
+  const rows = await tablesOf<CoursesTables>(database)
     .selectFrom("group_members")
     .innerJoin("course_groups", "course_groups.id", "group_members.group_id")
     .innerJoin("group_sets", "group_sets.id", "group_members.group_set_id")
     .select([
+      "group_sets.course_id as courseId",
       "group_members.group_set_id as groupSetId",
       "course_groups.id as groupId",
       "course_groups.name as name",
     ])
     .where("group_members.person_id", "=", personId)
-    .where("group_sets.course_id", "=", courseId)
+    .where("group_sets.course_id", "in", courseIds)
     .where("group_sets.removed_at", "is", null)
     .orderBy("group_members.group_set_id")
     .execute();
+  for (const { courseId, ...group } of rows) groups.get(courseId)?.push(group);
+  return groups;
 }
 
 /** A person's current groups in all courses, by group set. */

@@ -1,7 +1,7 @@
 /** Answers in games count toward skills: those of homework immediately, and those of a live game when it's over. */
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
-import { type Evidence, learningEvidence } from "#slices/courses/api.ts";
+import { type CourseEvidence, learningEvidence } from "#slices/courses/api.ts";
 import { gameDeleted, gameFinished, homeworkAnswered } from "../events.ts";
 import { frozenQuestions } from "../game/games.ts";
 import { showsResults } from "../results/results.ts";
@@ -16,7 +16,7 @@ export const gameEvidence = learningEvidence({
     on([homeworkAnswered], ({ courseId, studentId }) => ({ courseId, studentIds: [studentId] })),
     on([gameFinished, gameDeleted], ({ courseId }) => ({ courseId })),
   ],
-  async ofStudents(database, { courseId, studentIds }) {
+  async ofStudents(database, { courseIds, studentIds }) {
     const db = tablesOf<GamesTables>(database);
     const rows = await db
       .selectFrom("game_players as player")
@@ -27,7 +27,7 @@ export const gameEvidence = learningEvidence({
       .select(["answer.player_id", "answer.number", "answer.fraction"])
       .where("player.person_id", "in", studentIds)
       // Not by the player's course, whose index also has every guest.
-      .where("player.game_id", "in", db.selectFrom("games").select("id").where("course_id", "=", courseId))
+      .where("player.game_id", "in", db.selectFrom("games").select("id").where("course_id", "in", courseIds))
       .where("player.removed", "=", 0)
       .execute();
     if (rows.length === 0) return [];
@@ -39,10 +39,11 @@ export const gameEvidence = learningEvidence({
     const byGame = Map.groupBy(rows, (row) => row.game_id);
     return games.flatMap((game) => {
       const questions = frozenQuestions(game);
-      return (byGame.get(game.id) ?? []).flatMap((row): Evidence | [] => {
+      return (byGame.get(game.id) ?? []).flatMap((row): CourseEvidence | [] => {
         const question = questions[row.number - 1];
         if (question === undefined || !isItem(question) || row.fraction === null) return [];
         return {
+          courseId: game.course_id,
           studentId: row.person_id ?? "",
           id: answerIdOf(row),
           taskId: question.itemId,

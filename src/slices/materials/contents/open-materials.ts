@@ -1,8 +1,8 @@
 /** Which materials someone can open now, for other slices that know their ids. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
-import { loadCourseAccess } from "#slices/courses/api.ts";
-import { materialsAsSeen, seenModuleIds, viewerOf } from "../reading/viewing.ts";
+import { loadAccessByCourse } from "#slices/courses/api.ts";
+import { materialsAsSeen, seenModuleIds, type Viewer, viewerOf } from "../reading/viewing.ts";
 import type { Material } from "../schema.ts";
 import type { MaterialsTable, MaterialsTables } from "../tables.ts";
 
@@ -22,34 +22,35 @@ export async function openMaterials(
     .where("id", "in", materialIds)
     .where("removed_at", "is", null)
     .execute();
-  const open = new Map<string, Material>();
-  for (const courseId of new Set(rows.map((row) => row.course_id))) {
-    const those = rows.filter((row) => row.course_id === courseId);
-    for (const material of await seenOf(database, actor, courseId, those, now))
-      if (material.locks.length === 0) open.set(material.materialId, material);
-  }
-  return open;
+  const open = (await seenOf(database, actor, rows, now)).filter(({ locks }) => locks.length === 0);
+  return new Map(open.map((material) => [material.materialId, material]));
 }
 
-/** The materials of a course as `actor` sees them, without hidden ones. */
+/** Materials of any courses as `actor` sees them, course by course and without hidden ones. */
 export async function seenOf(
   database: Database,
   actor: Actor,
-  courseId: string,
   rows: readonly MaterialsTable[],
   now: number,
 ): Promise<Material[]> {
-  const access = await loadCourseAccess(database, actor, courseId);
-  if (access.kind === "outsider") return [];
-  const viewer = viewerOf(actor, access);
-  if (viewer.seesAll) return materialsAsSeen(database, viewer, rows, now);
-  const modules = new Set(await seenModuleIds(database, courseId));
-  return materialsAsSeen(
-    database,
-    viewer,
-    rows.filter((row) => modules.has(row.module_id)),
-    now,
-  );
+  const courses = Map.groupBy(rows, (row) => row.course_id);
+  const courseIds = [...courses.keys()];
+  const accessByCourse = await loadAccessByCourse(database, actor, courseIds);
+  // Courses that the actor sees in the same way are loaded together.
+  const views = new Map<string, { viewer: Viewer; shown: MaterialsTable[] }>();
+  for (const [courseId, ofCourse] of courses) {
+    const access = accessByCourse.get(courseId);
+    if (access === undefined || access.kind === "outsider") continue;
+    const viewer = viewerOf(actor, access);
+    const modules = viewer.seesAll ? null : new Set(await seenModuleIds(database, courseId));
+    const shown = ofCourse.filter((row) => modules === null || modules.has(row.module_id));
+    const key = JSON.stringify(viewer);
+    views.set(key, { viewer, shown: [...(views.get(key)?.shown ?? []), ...shown] });
+  }
+  const seen: Material[] = [];
+  for (const { viewer, shown } of views.values())
+    seen.push(...(await materialsAsSeen(database, viewer, shown, now)));
+  return seen.sort((one, other) => courseIds.indexOf(one.courseId) - courseIds.indexOf(other.courseId));
 }
 
 /** Those of `materialIds` that every student of the course can open now, whatever their group or progress. */

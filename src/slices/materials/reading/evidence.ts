@@ -10,15 +10,17 @@ export const readingEvidence = learningEvidence({
   kind: "reading",
   about: materialSubject,
   changes: [on([materialRead], ({ courseId, personId }) => ({ courseId, studentIds: [personId] }))],
-  async ofStudents(database, { courseId, studentIds }) {
+  async ofStudents(database, { courseIds, studentIds }) {
     const rows = await tablesOf<MaterialsTables>(database)
       .selectFrom("material_readings")
-      .select(["material_id", "person_id", "read_at"])
-      .where("course_id", "=", courseId)
+      .select(["course_id", "material_id", "person_id", "read_at"])
+      .where("course_id", "in", courseIds)
       .where("person_id", "in", studentIds)
       .execute();
-    return rows.flatMap(({ material_id: id, person_id: studentId, read_at: at }) =>
-      at === null ? [] : { studentId, id, taskId: id, at, credit: null, shownFrom: 0, subjectId: id },
+    return rows.flatMap(({ course_id: courseId, material_id: id, person_id: studentId, read_at: at }) =>
+      at === null
+        ? []
+        : { courseId, studentId, id, taskId: id, at, credit: null, shownFrom: 0, subjectId: id },
     );
   },
 });

@@ -2,10 +2,10 @@ import { z } from "zod";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Person } from "#kernel/declare/actor.ts";
 import { signedIn } from "#kernel/declare/policy.ts";
-import { courseIdField, coursesOf, loadCourseAccess } from "#slices/courses/api.ts";
+import { courseIdField, coursesOf } from "#slices/courses/api.ts";
+import { seenOf } from "../contents/open-materials.ts";
 import { Material } from "../schema.ts";
 import { type MaterialsTables, operation } from "../tables.ts";
-import { materialsAsSeen, seenModuleIds, viewerOf } from "./viewing.ts";
 
 const recentMax = 10;
 /** How many to check for those that are still open and unfinished. */
@@ -58,16 +58,7 @@ export async function recentReading(
     .orderBy("material_readings.opened_at", "desc")
     .limit(lookedAtMax)
     .execute();
-  const seen: Material[] = [];
-  for (const courseId of new Set(rows.map((row) => row.course_id))) {
-    const viewer = viewerOf(actor, await loadCourseAccess(db, actor, courseId));
-    const modules = viewer.seesAll ? null : await seenModuleIds(db, courseId);
-    const those = rows.filter(
-      (row) => row.course_id === courseId && (modules === null || modules.includes(row.module_id)),
-    );
-    seen.push(...(await materialsAsSeen(db, viewer, those, now)));
-  }
-  return seen
+  return (await seenOf(db, actor, rows, now))
     .filter(({ locks }) => locks.length === 0)
     .sort((one, other) => (other.myReading?.openedAt ?? 0) - (one.myReading?.openedAt ?? 0))
     .slice(0, limit);

@@ -15,24 +15,30 @@ import {
 } from "#slices/courses/api.ts";
 import { openMaterials } from "../contents/open-materials.ts";
 import type { Material } from "../schema.ts";
-import type { MaterialsTables } from "../tables.ts";
+import type { MaterialsTable, MaterialsTables } from "../tables.ts";
 import { recentReading } from "./list-recent-reading.ts";
 import { materialsAsSeen, seenModuleIds, studentViewer } from "./viewing.ts";
 
 type Db = Kysely<MaterialsTables>;
 
+/** One statement for each course, so that its class shares the rows. */
+async function rowsInSeenModules(database: Database, courseId: string): Promise<MaterialsTable[]> {
+  return tablesOf<MaterialsTables>(database)
+    .selectFrom("materials")
+    .selectAll()
+    .where("course_id", "=", courseId)
+    .where("module_id", "in", await seenModuleIds(database, courseId))
+    .where("removed_at", "is", null)
+    .orderBy("module_id")
+    .orderBy("place")
+    .orderBy("id")
+    .execute();
+}
+
 const materialsOfStudent = oncePerSnapshot(
-  async (database, courseId: string, studentId: string, isForGraders: boolean, now: number) => {
-    const rows = await tablesOf<MaterialsTables>(database)
-      .selectFrom("materials")
-      .selectAll()
-      .where("course_id", "=", courseId)
-      .where("module_id", "in", await seenModuleIds(database, courseId))
-      .where("removed_at", "is", null)
-      .orderBy("module_id")
-      .orderBy("place")
-      .orderBy("id")
-      .execute();
+  async (database, courseIds: readonly string[], studentId: string, isForGraders: boolean, now: number) => {
+    const rows: MaterialsTable[] = [];
+    for (const courseId of courseIds) rows.push(...(await rowsInSeenModules(database, courseId)));
     return materialsAsSeen(database, studentViewer(studentId, { isForGraders }), rows, now);
   },
 );
@@ -42,8 +48,26 @@ export async function readingOfStudent(
   database: Database,
   { courseId, studentId, isForGraders, now }: ReaderQuestion,
 ): Promise<OwnReading[]> {
-  const materials = await materialsOfStudent(database, courseId, studentId, isForGraders, now);
-  return materials.map((material) => ({
+  return (await materialsOfStudent(database, [courseId], studentId, isForGraders, now)).map(ownReadingOf);
+}
+
+/** The same for several courses. The student's own rows are loaded once. */
+export async function readingByCourse(
+  database: Database,
+  {
+    courseIds,
+    studentId,
+    isForGraders,
+    now,
+  }: Omit<ReaderQuestion, "courseId"> & { readonly courseIds: readonly string[] },
+): Promise<ReadonlyMap<string, OwnReading[]>> {
+  const materials = await materialsOfStudent(database, courseIds, studentId, isForGraders, now);
+  const courses = Map.groupBy(materials, ({ courseId }) => courseId);
+  return new Map([...courses].map(([courseId, own]) => [courseId, own.map(ownReadingOf)]));
+}
+
+function ownReadingOf(material: Material): OwnReading {
+  return {
     id: material.materialId,
     title: material.title,
     position: { moduleId: material.moduleId ?? "", order: material.order },
@@ -51,7 +75,7 @@ export async function readingOfStudent(
     isCounted: countsForStudent(material),
     locks: material.locks,
     place: material.myReading?.place ?? null,
-  }));
+  };
 }
 
 function stateOf({ myReading, locks }: Material): OwnReading["state"] {

@@ -11,17 +11,18 @@ import type { Actor } from "#kernel/declare/actor.ts";
 import {
   type CourseAccess,
   groupNamesOf,
-  groupsOfPerson,
+  groupsOfPersonByCourse,
   type MaterialLock,
   shownModuleIds,
   studies,
   teaches,
 } from "#slices/courses/api.ts";
 import { captionsOf } from "../captions/captions.ts";
-import { type Lock, locksOf, type ReaderFacts, type ReleaseRules, stateAt } from "../contents/release.ts";
+import { locksOf, type ReaderFacts, type ReleaseRules, stateAt } from "../contents/release.ts";
 import { datesOf, materialOf } from "../material/materials.ts";
 import type { Material, Prerequisite } from "../schema.ts";
 import type { MaterialReadingsTable, MaterialsTable, MaterialsTables } from "../tables.ts";
+import { type LockNames, sayLock } from "./lock-reasons.ts";
 
 type Db = Kysely<MaterialsTables>;
 
@@ -53,13 +54,10 @@ export function studentViewer(
   return { seesAll: false, personId, boundBy: "all rules", isForGraders };
 }
 
-interface Facts {
+interface Facts extends LockNames {
   readonly rules: ReadonlyMap<string, ReleaseRules>;
   readonly reader: ReaderFacts;
   readonly readings: ReadonlyMap<string, MaterialReadingsTable>;
-  /** The titles of prerequisites that the reader may know. */
-  readonly titles: ReadonlyMap<string, string>;
-  readonly groupNames: ReadonlyMap<string, string>;
 }
 
 type RuledRow = Pick<
@@ -75,8 +73,8 @@ export async function loadLocks(
   now: number,
 ): Promise<ReadonlyMap<string, readonly MaterialLock[]>> {
   if (viewer.seesAll || rows.length === 0) return new Map();
-  const facts = await loadFacts(tablesOf<MaterialsTables>(database), viewer, rows, now);
-  return new Map(rows.map((row) => [row.id, saidLocks(row.id, facts)]));
+  const factsOf = await loadFacts(tablesOf<MaterialsTables>(database), viewer, rows, now);
+  return new Map(rows.map((row) => [row.id, saidLocks(row.id, factsOf(row))]));
 }
 
 /** The rows as the viewer sees them, without hidden ones. All must be in modules that the viewer sees. */
@@ -89,12 +87,13 @@ export async function materialsAsSeen(
   const db = tablesOf<MaterialsTables>(database);
   const shown = viewer.seesAll ? rows : rows.filter((row) => isShown(row, now));
   if (shown.length === 0) return [];
-  const facts = await loadFacts(db, viewer, shown, now);
+  const factsOf = await loadFacts(db, viewer, shown, now);
   const captions = await captionsOf(
     db,
     shown.map((row) => row.id),
   );
   return shown.map((row) => {
+    const facts = factsOf(row);
     const locks = viewer.seesAll ? [] : saidLocks(row.id, facts);
     const reading = facts.readings.get(row.id);
     const whole = materialOf(row, now);
@@ -127,8 +126,13 @@ export async function shownToStaff(database: Database, row: MaterialsTable, now:
   return present(material, "staff see every row");
 }
 
-async function loadFacts(db: Db, viewer: Viewer, rows: readonly RuledRow[], now: number): Promise<Facts> {
-  const courseId = rows[0]?.course_id ?? "";
+/** Loads for the rows of any courses together. Returns a function that gives the facts of a row's course. */
+async function loadFacts(
+  db: Db,
+  viewer: Viewer,
+  rows: readonly RuledRow[],
+  now: number,
+): Promise<(row: RuledRow) => Facts> {
   const ids = rows.map((row) => row.id);
   const after = await db
     .selectFrom("material_prerequisites as rule")
@@ -155,53 +159,61 @@ async function loadFacts(db: Db, viewer: Viewer, rows: readonly RuledRow[], now:
     .execute();
   const requiredIds = after.filter(({ kind }) => kind === "material").map(({ id }) => id);
   const readings = await readingsOf(db, viewer, [...new Set([...ids, ...requiredIds])]);
+  const afterOf = Map.groupBy(after, ({ materialId }) => materialId);
+  const groupsOf = Map.groupBy(groups, ({ material_id }) => material_id);
+  const prerequisites = ({ id }: RuledRow) => afterOf.get(id) ?? [];
+  const groupIdsOf = ({ id }: RuledRow) => (groupsOf.get(id) ?? []).map(({ group_id }) => group_id);
   const rules = new Map(
     rows.map((row) => [
       row.id,
       {
         ...datesOf(row),
-        after: after
-          .filter(({ materialId }) => materialId === row.id)
-          .map(({ kind, id, removedAt }) => ({ kind, id, removed: removedAt !== null })),
-        groupIds: groups.filter(({ material_id }) => material_id === row.id).map(({ group_id }) => group_id),
+        after: prerequisites(row).map(({ kind, id, removedAt }) => ({
+          kind,
+          id,
+          removed: removedAt !== null,
+        })),
+        groupIds: groupIdsOf(row),
       },
     ]),
   );
-  const groupIds = [...new Set(groups.map(({ group_id }) => group_id))];
-  const asksForGroups = groupIds.length > 0 && viewer.personId !== null && !viewer.seesAll;
-  const seenModules = new Set(requiredIds.length === 0 ? [] : await seenModuleIds(db, courseId));
-  const mayBeNamed = after.filter(
-    ({ kind, title, published, publishAt, moduleId }) =>
-      kind === "material" &&
-      title !== null &&
-      seenModules.has(moduleId ?? "") &&
-      (published === 1 || (publishAt !== null && publishAt <= now)),
-  );
-  return {
-    rules,
-    readings,
-    titles: new Map(mayBeNamed.map(({ id, title }) => [id, title ?? ""])),
-    groupNames: asksForGroups ? await groupNamesOf(db, courseId, groupIds) : new Map(),
-    reader: {
-      now,
-      boundBy: viewer.boundBy,
-      readIds: new Set(
-        [...readings.values()]
-          .filter(({ read_at }) => read_at !== null)
-          .map(({ material_id }) => material_id),
-      ),
-      handedInIds: await handedInOf(
-        db,
-        viewer,
-        courseId,
-        after.some(({ kind }) => kind === "assignment"),
-      ),
-      groupIds: asksForGroups
-        ? new Set((await groupsOfPerson(db, courseId, viewer.personId ?? "")).map(({ groupId }) => groupId))
-        : new Set(),
-    },
-  };
+  const bound = viewer.personId === null || viewer.seesAll ? [] : rows;
+  const withGroups = courseIdsOf(bound.filter(({ id }) => groupsOf.has(id)));
+  const ownGroups = await groupsOfPersonByCourse(db, withGroups, viewer.personId ?? "");
+  const afterWork = bound.filter((row) => prerequisites(row).some(({ kind }) => kind === "assignment"));
+  const handedIn = await handedInOf(db, viewer, courseIdsOf(afterWork));
+  const readIds = new Set([...readings].flatMap(([id, { read_at }]) => (read_at === null ? [] : id)));
+  const facts = new Map<string, Facts>();
+  for (const [courseId, ofCourse] of Map.groupBy(rows, (row) => row.course_id)) {
+    const required = ofCourse.flatMap(prerequisites).filter(({ kind }) => kind === "material");
+    const seenModules = new Set(required.length === 0 ? [] : await seenModuleIds(db, courseId));
+    const mayBeNamed = required.filter(
+      ({ title, published, publishAt, moduleId }) =>
+        title !== null &&
+        seenModules.has(moduleId ?? "") &&
+        (published === 1 || (publishAt !== null && publishAt <= now)),
+    );
+    const groupIds = withGroups.includes(courseId) ? [...new Set(ofCourse.flatMap(groupIdsOf))].sort() : [];
+    facts.set(courseId, {
+      rules,
+      readings,
+      titles: new Map(mayBeNamed.map(({ id, title }) => [id, title ?? ""])),
+      groupNames: await groupNamesOf(db, courseId, groupIds),
+      reader: {
+        now,
+        boundBy: viewer.boundBy,
+        readIds,
+        handedInIds: new Set(
+          handedIn.flatMap((row) => (row.course_id === courseId ? row.assignment_id : [])),
+        ),
+        groupIds: new Set((ownGroups.get(courseId) ?? []).map(({ groupId }) => groupId)),
+      },
+    });
+  }
+  return (row) => present(facts.get(row.course_id), "each course has its facts");
 }
+
+const courseIdsOf = (rows: readonly RuledRow[]) => [...new Set(rows.map((row) => row.course_id))];
 
 async function readingsOf(db: Db, viewer: Viewer, ids: readonly string[]) {
   if (viewer.personId === null) return new Map<string, MaterialReadingsTable>();
@@ -214,74 +226,20 @@ async function readingsOf(db: Db, viewer: Viewer, ids: readonly string[]) {
   return new Map(rows.map((row) => [row.material_id, row]));
 }
 
-async function handedInOf(
-  db: Db,
-  viewer: Viewer,
-  courseId: string,
-  isAsked: boolean,
-): Promise<ReadonlySet<string>> {
-  if (!isAsked || viewer.personId === null || viewer.seesAll) return new Set();
+async function handedInOf(db: Db, viewer: Viewer, courseIds: readonly string[]) {
+  if (courseIds.length === 0 || viewer.personId === null) return [];
   let select = db
     .selectFrom("assignments_handed_in")
-    .select("assignment_id")
+    .select(["course_id", "assignment_id"])
     .where("person_id", "=", viewer.personId)
-    .where("course_id", "=", courseId);
+    .where("course_id", "in", courseIds);
   if (viewer.isForGraders) select = select.where("names_hidden", "=", 0);
-  const rows = await select.execute();
-  return new Set(rows.map(({ assignment_id }) => assignment_id));
+  return select.execute();
 }
 
 function saidLocks(materialId: string, facts: Facts): MaterialLock[] {
   const rules = facts.rules.get(materialId);
   return rules === undefined ? [] : locksOf(rules, facts.reader).map((lock) => sayLock(lock, facts));
-}
-
-const nothing = {
-  at: null,
-  materialId: null,
-  materialTitle: null,
-  assignmentId: null,
-  groupIds: [] as string[],
-};
-
-/** The lock with its reason as a sentence. It doesn't name what the reader may not know. */
-function sayLock(lock: Lock, { titles, groupNames }: Facts): MaterialLock {
-  switch (lock.kind) {
-    case "from":
-      return { ...nothing, kind: lock.kind, at: lock.at, reason: `Opens on ${instantText(lock.at)}.` };
-    case "until":
-      return {
-        ...nothing,
-        kind: lock.kind,
-        at: lock.at,
-        reason: `Closed on ${instantText(lock.at)}.`,
-      };
-    case "after_material": {
-      const title = titles.get(lock.id) ?? null;
-      const reason =
-        title === null
-          ? "Opens after a material that isn't published yet."
-          : `Opens when you've read “${title}”.`;
-      const materialId = title === null ? null : lock.id;
-      return { ...nothing, kind: lock.kind, materialId, materialTitle: title, reason };
-    }
-    case "after_assignment": {
-      const reason = "Opens when you've submitted an earlier assignment or quiz.";
-      return { ...nothing, kind: lock.kind, assignmentId: lock.id, reason };
-    }
-    case "group": {
-      const names = lock.groupIds.map((id) => groupNames.get(id)).filter((name) => name !== undefined);
-      const reason =
-        names.length === 1
-          ? `Only for the group ${names[0]}.`
-          : `Only for these groups: ${names.join(", ")}.`;
-      return { ...nothing, kind: lock.kind, groupIds: [...lock.groupIds], reason };
-    }
-  }
-}
-
-function instantText(at: number): string {
-  return `${new Date(at).toISOString().replace("T", " ").slice(0, 16)} UTC`;
 }
 
 function releaseOf(row: MaterialsTable, rules: ReleaseRules | undefined): NonNullable<Material["release"]> {

@@ -1,6 +1,6 @@
 /** The flashcards of one student in a course. */
 import { hourMs } from "#base/time-units.ts";
-import type { Catalog, Practicing } from "../questions/catalog.ts";
+import type { Attending, Catalog, Practicing } from "../questions/catalog.ts";
 import type { PracticeCardsTable } from "../tables.ts";
 import type { CardReview } from "./schedule.ts";
 
@@ -22,14 +22,32 @@ export function ownCards({ db, courseId, studentId }: Pick<Practicing, "db" | "c
   return db.selectFrom("practice_cards").where("course_id", "=", courseId).where("person_id", "=", studentId);
 }
 
-/** The cards that are due, the longest first, and those that the student has never seen, in reading order. */
-export async function loadDeck(practicing: Practicing, catalog: Catalog) {
-  const cards = new Map((await catalog.cards()).map((card) => [card.id, card]));
-  const all = await ownCards(practicing)
-    .select(["card_id", "due_at"])
+/** When the cards that a student has seen are due, the earliest first. */
+export type DueDates = readonly Pick<PracticeCardsTable, "card_id" | "due_at">[];
+
+/** The student's due dates in each course, in one query. */
+export async function dueDatesByCourse({
+  db,
+  courseIds,
+  studentId,
+}: Attending): Promise<ReadonlyMap<string, DueDates>> {
+  const rows = await db
+    .selectFrom("practice_cards")
+    .select(["course_id", "card_id", "due_at"])
+    .where("course_id", "in", courseIds)
+    .where("person_id", "=", studentId)
     .orderBy("due_at")
     .orderBy("card_id")
     .execute();
+  return Map.groupBy(rows, (row) => row.course_id);
+}
+
+/** The cards that are due, the longest first, and those that the student has never seen, in reading order. */
+export async function loadDeck(practicing: Practicing, catalog: Catalog, loaded?: DueDates) {
+  const { courseId } = practicing;
+  const cards = new Map((await catalog.cards()).map((card) => [card.id, card]));
+  const all =
+    loaded ?? (await dueDatesByCourse({ ...practicing, courseIds: [courseId] })).get(courseId) ?? [];
   const rows = all.filter(({ card_id }) => cards.has(card_id));
   const seen = new Set(rows.map(({ card_id }) => card_id));
   return {

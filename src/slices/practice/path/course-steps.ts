@@ -1,14 +1,16 @@
 /** What a student could do next in their courses, each with its reason. */
+import { present } from "#base/assert.ts";
 import { dayMs, minuteMs } from "#base/time-units.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { dueWork, type OwnReading, outlineOf } from "#slices/courses/api.ts";
-import { materialSubject } from "#slices/materials/api.ts";
+import { materialSubject, readingByCourse } from "#slices/materials/api.ts";
+import { type MasteryFacts, shownEvidenceByCourse } from "#slices/skills/api.ts";
 import { sourcesIn } from "../extracts/extracts.ts";
-import { cardMs, loadDeck, sessionLength } from "../flashcards/deck.ts";
+import { cardMs, type DueDates, dueDatesByCourse, loadDeck, sessionLength } from "../flashcards/deck.ts";
 import { cardsPath, roundPath } from "../paths.ts";
-import type { Practicing } from "../questions/catalog.ts";
+import type { Attending, Practicing } from "../questions/catalog.ts";
 import { loadStudent, type Student } from "../questions/student.ts";
-import { recentAnswers, slotsFor } from "../rounds/choose-questions.ts";
+import { type Recent, recentAnswersByCourse, slotsFor } from "../rounds/choose-questions.ts";
 import { activeSkills, offersPlacement, planPlacement, type Slot } from "../rounds/plan-round.ts";
 import { type NextStep, StepReason } from "./next-steps.ts";
 
@@ -18,11 +20,6 @@ const questionMs = 35_000;
 type Step = Pick<NextStep, "kind" | "reason" | "path"> & Partial<NextStep> & { readonly subjectId?: string };
 
 const minutesFor = (count: number, eachMs: number) => Math.ceil((count * eachMs) / minuteMs);
-
-/** A student in several courses. */
-interface Attending extends Omit<Practicing, "courseId"> {
-  readonly courseIds: readonly string[];
-}
 
 /**
  * The steps that the student hasn't postponed. Courses take turns: the one that they practiced longest ago comes first.
@@ -34,7 +31,8 @@ export async function possibleSteps({ courseIds, ...student }: Attending): Promi
   const due = (await workSteps({ ...student, courseIds })).filter((step) => !isPostponed(step));
   if (due.length > 0) return due;
   const courses = [];
-  for (const courseId of courseIds) courses.push(await studySteps({ ...student, courseId }));
+  for (const own of await loadOwnFacts({ ...student, courseIds }))
+    courses.push(await studySteps({ ...student, courseId: own.courseId }, own));
   return courses
     .sort((one, other) => one.practicedAt - other.practicedAt)
     .flatMap(({ steps }) => steps)
@@ -46,14 +44,35 @@ function completed(courseId: string, { subjectId, ...step }: Step): NextStep {
   return { courseId, title: "", skillTitle: "", dueAt: null, minutes: null, ...step, stepId };
 }
 
+interface OwnFacts extends MasteryFacts {
+  readonly courseId: string;
+  readonly recent: Recent;
+  readonly dueDates: DueDates;
+}
+
+/** The student's own rows, for all courses together. The rest is loaded course by course, so that a class shares it. */
+async function loadOwnFacts(attending: Attending): Promise<OwnFacts[]> {
+  const { db, slices, courseIds, studentId, now } = attending;
+  const reading = await readingByCourse(db, attending);
+  const evidence = await shownEvidenceByCourse(db, { slices, courseIds, studentIds: [studentId], now });
+  const recent = await recentAnswersByCourse(attending);
+  const dueDates = await dueDatesByCourse(attending);
+  return courseIds.map((courseId) => ({
+    courseId,
+    reading: reading.get(courseId) ?? [],
+    evidence: present(evidence.get(courseId), "each course has a result"),
+    recent: recent.get(courseId) ?? [],
+    dueDates: dueDates.get(courseId) ?? [],
+  }));
+}
+
 /** What there is to read and practice in a course, and when the student last practiced there (0 if never). */
-async function studySteps(practicing: Practicing) {
-  const student = await loadStudent(practicing);
-  const recent = await recentAnswers(practicing);
+async function studySteps(practicing: Practicing, { recent, dueDates, ...facts }: OwnFacts) {
+  const student = await loadStudent(practicing, facts);
   const steps = [
     ...(await readingSteps(practicing, student)),
     ...roundSteps(practicing, student, slotsFor(student, recent, { kind: "practice" })),
-    ...(await cardSteps(practicing, student)),
+    ...(await cardSteps(practicing, student, dueDates)),
   ];
   return {
     steps: steps.map((step) => completed(practicing.courseId, step)),
@@ -134,9 +153,13 @@ function roundSteps({ courseId }: Practicing, student: Student, slots: readonly 
   ];
 }
 
-async function cardSteps(practicing: Practicing, { catalog, isPersonalized }: Student): Promise<Step[]> {
+async function cardSteps(
+  practicing: Practicing,
+  { catalog, isPersonalized }: Student,
+  dueDates: DueDates,
+): Promise<Step[]> {
   if (!isPersonalized) return [];
-  const { due, unseen } = await loadDeck(practicing, catalog);
+  const { due, unseen } = await loadDeck(practicing, catalog, dueDates);
   const count = Math.min(sessionLength, due.length + unseen.length);
   if (count === 0) return [];
   const reason = due.length > 0 ? "cards_due" : "cards_new";

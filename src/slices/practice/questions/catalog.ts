@@ -1,6 +1,7 @@
 /** What one student can practice in a course right now: skills, questions and flashcards. */
 import type { Kysely } from "kysely";
 import type { Contributors } from "#kernel/contributions/point.ts";
+import type { OwnReading } from "#slices/courses/api.ts";
 import { excerptsInBank, itemsInPools, listedItems } from "#slices/items/api.ts";
 import { listMaterialOutline, readingOfStudent } from "#slices/materials/api.ts";
 import { type Skill, skillByQuestion } from "#slices/skills/api.ts";
@@ -21,6 +22,11 @@ export interface Practicing {
   readonly isForGraders: boolean;
 }
 
+/** A student in one or more courses. */
+export interface Attending extends Omit<Practicing, "courseId"> {
+  readonly courseIds: readonly string[];
+}
+
 export interface Question {
   readonly id: string;
   /** Of an item of the bank. Null for an extract. */
@@ -31,10 +37,10 @@ export interface Question {
 export type Catalog = Awaited<ReturnType<typeof loadCatalog>>;
 
 /** The rules of the course, and the materials that the student can open and that aren't excluded. */
-export async function loadCatalog(practicing: Practicing) {
+export async function loadCatalog(practicing: Practicing, loadedReading?: readonly OwnReading[]) {
   const { db, courseId, studentId, now, isForGraders } = practicing;
   const rules = await practiceRulesOf(db, courseId);
-  const all = await readingOfStudent(db, { courseId, studentId, now, isForGraders });
+  const all = loadedReading ?? (await readingOfStudent(db, { courseId, studentId, now, isForGraders }));
   const reading = all.filter(({ id, locks }) => locks.length === 0 && !rules.excluded.has(id));
   const open = new Set(reading.map(({ id }) => id));
   const materials = (await listMaterialOutline(db, courseId)).filter(({ materialId }) =>

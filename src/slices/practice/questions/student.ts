@@ -1,6 +1,6 @@
 /** Brings together what a student can practice and what they know, for the policy. */
 
-import { isPersonalized, masteryOfStudent } from "#slices/skills/api.ts";
+import { isPersonalized, type MasteryFacts, masteryOfStudent } from "#slices/skills/api.ts";
 import { mistakesIn } from "../mistakes/mistakes.ts";
 import type { Learner } from "../rounds/plan-round.ts";
 import { standingsOf } from "../rounds/standing.ts";
@@ -9,10 +9,10 @@ import { loadCatalog, type Practicing, questionsOfSkills } from "./catalog.ts";
 export type Student = Awaited<ReturnType<typeof loadStudent>>;
 
 /** Answers in quizzes and games count too, so no one has to practice what they have already shown. */
-export async function loadStudent(practicing: Practicing) {
+export async function loadStudent(practicing: Practicing, loaded?: MasteryFacts) {
   const { db, studentId, now } = practicing;
-  const catalog = await loadCatalog(practicing);
-  const mastery = await masteryOfStudent(db, practicing);
+  const catalog = await loadCatalog(practicing, loaded?.reading);
+  const mastery = await masteryOfStudent(db, practicing, loaded);
   const questions = await questionsOfSkills(practicing, catalog, mastery.skills);
   const mistakes = mistakesIn(mastery, now);
   const learner: Learner = {

@@ -1,6 +1,6 @@
 /** Fills a round: the policy names the skills, and each gets the questions that the student saw longest ago. */
 import { chanceOf } from "#slices/items/api.ts";
-import type { Practicing, Question } from "../questions/catalog.ts";
+import type { Attending, Practicing, Question } from "../questions/catalog.ts";
 import type { Student } from "../questions/student.ts";
 import type { RoundKind } from "../schema.ts";
 import {
@@ -24,17 +24,28 @@ export interface RoundWish {
 export type Recent = Awaited<ReturnType<typeof recentAnswers>>;
 
 /** What the student has answered in practice, newest first. */
-export function recentAnswers({ db, courseId, studentId }: Practicing) {
+export function recentAnswers({ courseId, ...student }: Practicing) {
+  return ownAnswers({ ...student, courseIds: [courseId] })
+    .limit(rememberedMax)
+    .execute();
+}
+
+/** The same for each course, in one query. It has no limit, since mastery reads these rows anyway. */
+export async function recentAnswersByCourse(attending: Attending): Promise<ReadonlyMap<string, Recent>> {
+  const rows = await ownAnswers(attending).select("course_id").execute();
+  const courses = Map.groupBy(rows, (row) => row.course_id);
+  return new Map([...courses].map(([courseId, own]) => [courseId, own.slice(0, rememberedMax)]));
+}
+
+function ownAnswers({ db, courseIds, studentId }: Attending) {
   return db
     .selectFrom("practice_answers")
     .select(["question_id", "skill_id", "reason", "answered_at"])
-    .where("course_id", "=", courseId)
+    .where("course_id", "in", courseIds)
     .where("person_id", "=", studentId)
     .where("answered_at", "is not", null)
     .orderBy("answered_at", "desc")
-    .orderBy("position", "desc")
-    .limit(rememberedMax)
-    .execute();
+    .orderBy("position", "desc");
 }
 
 /** The skills of the student's next round of this kind. Empty if there is nothing to ask. */

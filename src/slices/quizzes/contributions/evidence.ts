@@ -1,7 +1,7 @@
 /** Answers in submitted attempts count toward skills, from the moment a student can review them. */
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
-import { type Evidence, learningEvidence, outlineChanged } from "#slices/courses/api.ts";
+import { type CourseEvidence, learningEvidence, outlineChanged } from "#slices/courses/api.ts";
 import { loadVisibility } from "#slices/materials/api.ts";
 import { loadClassRules } from "../accommodations/rules.ts";
 import {
@@ -32,20 +32,20 @@ export const quizEvidence = learningEvidence({
       }),
     ),
   ],
-  async ofStudents(database, { courseId, studentIds }) {
+  async ofStudents(database, { courseIds, studentIds }) {
     const db = tablesOf<QuizzesTables>(database);
     const rows = await db
       .selectFrom("quiz_attempts as attempt")
       // With a condition on the answer's course, SQLite would go through all answers of the class.
       .innerJoin("quiz_answers as answer", "answer.attempt_id", "attempt.id")
       .select(["answer.id", "answer.student_id", "answer.quiz_id", "item_id", "saved_at", "submitted_at"])
-      .select(["fraction", "manual_hundredths", "answer.points_max_hundredths"])
-      .where("attempt.course_id", "=", courseId)
+      .select(["attempt.course_id", "fraction", "manual_hundredths", "answer.points_max_hundredths"])
+      .where("attempt.course_id", "in", courseIds)
       .where("attempt.student_id", "in", studentIds)
       .execute();
     if (rows.length === 0) return [];
     const quizzes = await quizzesByIds(db, [...new Set(rows.map((row) => row.quiz_id))]);
-    const rules = await loadClassRules(db, [courseId]);
+    const rules = await loadClassRules(db, courseIds);
     const isVisible = await loadVisibility(db, quizzes);
     const facts = new Map(
       quizzes.map((quiz) => [
@@ -58,21 +58,24 @@ export const quizEvidence = learningEvidence({
     );
     // As in the review, earlier results would give away the answer to what is being asked right now.
     const open = rows.filter((row) => row.submitted_at === null);
-    const beingAsked = new Set(open.map((row) => row.student_id + row.item_id));
-    return rows.flatMap((row): Evidence | [] => {
+    const beingAsked = new Set(open.map((row) => row.course_id + row.student_id + row.item_id));
+    return rows.flatMap((row): CourseEvidence | [] => {
       const quiz = facts.get(row.quiz_id);
       const credit = creditOf(row);
       // A blank or ungraded answer says nothing, and a question with a correction was flawed.
       if (row.submitted_at === null || row.saved_at === null || credit === null) return [];
       if (quiz === undefined || quiz.corrections.has(row.item_id)) return [];
       return {
+        courseId: row.course_id,
         studentId: row.student_id,
         id: row.id,
         taskId: row.item_id,
         at: row.saved_at,
         credit,
         shownFrom:
-          open.length > 0 && beingAsked.has(row.student_id + row.item_id) ? Infinity : quiz.shownFrom,
+          open.length > 0 && beingAsked.has(row.course_id + row.student_id + row.item_id)
+            ? Infinity
+            : quiz.shownFrom,
         subjectId: row.quiz_id,
       };
     });

@@ -4,7 +4,7 @@ import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { beingUpdated, hasMigration } from "#kernel/declare/has-migration.ts";
 import { editionOf } from "#kernel/declare/indexed-source.ts";
-import { outlineOf } from "#slices/courses/api.ts";
+import { type OwnReading, outlineOf } from "#slices/courses/api.ts";
 import { listMaterialOutline, type OutlinedMaterial, readingOfStudent } from "#slices/materials/api.ts";
 import { skills as migration } from "../migrations/0001-skills.ts";
 import { topics } from "../migrations/0002-topics.ts";
@@ -99,10 +99,14 @@ export async function courseSkills(database: Database, courseId: string): Promis
  * The skills that this student may see, in the order of the outline: those of shown modules, with at least one material
  * that the student can open, or with no materials at all. Everything that shows a skill to a student starts here.
  */
-export async function skillsOfStudent(database: Database, question: StudentQuestion): Promise<Skill[]> {
+export async function skillsOfStudent(
+  database: Database,
+  question: StudentQuestion,
+  loadedReading?: readonly OwnReading[],
+): Promise<Skill[]> {
   const rows = await skillRows(database, question.courseId);
   if (rows.length === 0) return [];
-  const reading = await readingOfStudent(database, question);
+  const reading = loadedReading ?? (await readingOfStudent(database, question));
   const open = new Set(reading.filter(({ locks }) => locks.length === 0).map(({ id }) => id));
   const hasDrafts = rows.some((row) => sourcesOf(row).some((source) => source.draftEdition !== undefined));
   const materials = hasDrafts ? await listMaterialOutline(database, question.courseId) : [];

@@ -1,4 +1,5 @@
 /** Gathers evidence from all slices. Every path to mastery starts here, so this alone decides what may count. */
+import { present } from "#base/assert.ts";
 import type { Database } from "#engines/store/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { type Evidence, learningEvidence } from "#slices/courses/api.ts";
@@ -32,19 +33,33 @@ export interface ShownEvidence {
  */
 export async function shownEvidence(
   database: Database,
-  { slices, courseId, studentIds, now }: StudentsQuestion,
+  { courseId, ...question }: StudentsQuestion,
   onlyKinds?: readonly string[],
 ): Promise<Map<string, ShownEvidence>> {
-  const students = new Map(
-    studentIds.map((id): [string, ShownEvidence] => [id, { evidence: [], nextAt: Infinity }]),
-  );
-  if (students.size === 0) return students;
+  const courses = await shownEvidenceByCourse(database, { ...question, courseIds: [courseId] }, onlyKinds);
+  return present(courses.get(courseId), "each course has a result");
+}
+
+/** The same by course and student. Each source is asked once. */
+export async function shownEvidenceByCourse(
+  database: Database,
+  {
+    slices,
+    courseIds,
+    studentIds,
+    now,
+  }: Omit<StudentsQuestion, "courseId"> & { readonly courseIds: readonly string[] },
+  onlyKinds?: readonly string[],
+): Promise<Map<string, Map<string, ShownEvidence>>> {
+  const empty = (id: string): [string, ShownEvidence] => [id, { evidence: [], nextAt: Infinity }];
+  const courses = new Map(courseIds.map((id) => [id, new Map(studentIds.map(empty))] as const));
+  if (courseIds.length === 0 || studentIds.length === 0) return courses;
   for (const source of await learningEvidence.ready(database, slices)) {
     if (onlyKinds?.includes(source.kind) === false) continue;
     const seen = new Set<string>();
-    for (const piece of await source.ofStudents(database, { courseId, studentIds })) {
-      const student = students.get(piece.studentId);
-      const key = piece.studentId + piece.id;
+    for (const { courseId, ...piece } of await source.ofStudents(database, { courseIds, studentIds })) {
+      const student = courses.get(courseId)?.get(piece.studentId);
+      const key = courseId + piece.studentId + piece.id;
       if (student === undefined || seen.has(key)) continue;
       seen.add(key);
       const countsFrom = Math.max(piece.at, piece.shownFrom);
@@ -52,9 +67,10 @@ export async function shownEvidence(
       else student.nextAt = Math.min(student.nextAt, countsFrom);
     }
   }
-  for (const { evidence } of students.values())
-    evidence.sort((one, other) => one.at - other.at || (one.id < other.id ? -1 : 1));
-  return students;
+  for (const students of courses.values())
+    for (const { evidence } of students.values())
+      evidence.sort((one, other) => one.at - other.at || (one.id < other.id ? -1 : 1));
+  return courses;
 }
 
 /** Returns a function that assigns evidence to the course's skills, and drops what belongs to none. */

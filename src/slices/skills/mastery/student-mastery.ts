@@ -1,10 +1,12 @@
 /** Mastery calculated from the evidence itself, so it includes an answer as soon as that is committed. */
 import { present } from "#base/assert.ts";
 import type { Database } from "#engines/store/port.ts";
+import type { OwnReading } from "#slices/courses/api.ts";
 import { type Skill, type StudentQuestion, skillsOfStudent } from "../map/skills.ts";
 import { loadCourseModel } from "./course-model.ts";
 import {
   loadSkillAssigner,
+  type ShownEvidence,
   type SkillEvidence,
   type SourcedEvidence,
   type StudentsQuestion,
@@ -19,15 +21,23 @@ export interface TracedMastery extends FoldedMastery {
   readonly shown: readonly SourcedEvidence[];
 }
 
+/** What a caller has already loaded for a course, together with other courses. */
+export interface MasteryFacts {
+  readonly reading: readonly OwnReading[];
+  /** By student. */
+  readonly evidence: ReadonlyMap<string, ShownEvidence>;
+}
+
 /** The mastery of a few students in all skills, also hidden ones. With an earlier `now`, as it was then. */
 export async function masteryOfStudents(
   database: Database,
   question: StudentsQuestion,
+  loaded?: Pick<MasteryFacts, "evidence">,
 ): Promise<Map<string, TracedMastery>> {
   const model = await loadCourseModel(database, question.courseId);
   const assign = await loadSkillAssigner(database, question.courseId);
   const students = new Map<string, TracedMastery>();
-  for (const [studentId, shown] of await shownEvidence(database, question)) {
+  for (const [studentId, shown] of loaded?.evidence ?? (await shownEvidence(database, question))) {
     const evidence: TracedMastery["evidence"][number][] = [];
     const folded = foldMastery(model, assign(shown.evidence), (piece, after) =>
       evidence.push({ ...piece, after }),
@@ -46,10 +56,11 @@ export interface StudentMastery extends Omit<TracedMastery, "skills"> {
 export async function masteryOfStudent(
   database: Database,
   question: StudentQuestion & Pick<StudentsQuestion, "slices">,
+  loaded?: MasteryFacts,
 ): Promise<StudentMastery> {
   const { studentId } = question;
-  const skills = await skillsOfStudent(database, question);
-  const all = await masteryOfStudents(database, { ...question, studentIds: [studentId] });
+  const skills = await skillsOfStudent(database, question, loaded?.reading);
+  const all = await masteryOfStudents(database, { ...question, studentIds: [studentId] }, loaded);
   const own = present(all.get(studentId), "each student has a result");
   const ids = new Set(skills.map(({ skillId }) => skillId));
   return {

@@ -1,0 +1,58 @@
+/** Tells a reader why a material is locked. */
+import type { MaterialLock } from "#slices/courses/api.ts";
+import type { Lock } from "../contents/release.ts";
+
+/** What a reason may name, by id. */
+export interface LockNames {
+  /** The titles of prerequisites that the reader may know. */
+  readonly titles: ReadonlyMap<string, string>;
+  readonly groupNames: ReadonlyMap<string, string>;
+}
+
+const nothing = {
+  at: null,
+  materialId: null,
+  materialTitle: null,
+  assignmentId: null,
+  groupIds: [] as string[],
+};
+
+/** The lock with its reason as a sentence. It doesn't name what the reader may not know. */
+export function sayLock(lock: Lock, { titles, groupNames }: LockNames): MaterialLock {
+  switch (lock.kind) {
+    case "from":
+      return { ...nothing, kind: lock.kind, at: lock.at, reason: `Opens on ${instantText(lock.at)}.` };
+    case "until":
+      return {
+        ...nothing,
+        kind: lock.kind,
+        at: lock.at,
+        reason: `Closed on ${instantText(lock.at)}.`,
+      };
+    case "after_material": {
+      const title = titles.get(lock.id) ?? null;
+      const reason =
+        title === null
+          ? "Opens after a material that isn't published yet."
+          : `Opens when you've read “${title}”.`;
+      const materialId = title === null ? null : lock.id;
+      return { ...nothing, kind: lock.kind, materialId, materialTitle: title, reason };
+    }
+    case "after_assignment": {
+      const reason = "Opens when you've submitted an earlier assignment or quiz.";
+      return { ...nothing, kind: lock.kind, assignmentId: lock.id, reason };
+    }
+    case "group": {
+      const names = lock.groupIds.map((id) => groupNames.get(id)).filter((name) => name !== undefined);
+      const reason =
+        names.length === 1
+          ? `Only for the group ${names[0]}.`
+          : `Only for these groups: ${names.join(", ")}.`;
+      return { ...nothing, kind: lock.kind, groupIds: [...lock.groupIds], reason };
+    }
+  }
+}
+
+function instantText(at: number): string {
+  return `${new Date(at).toISOString().replace("T", " ").slice(0, 16)} UTC`;
+}
