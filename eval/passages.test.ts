@@ -75,3 +75,19 @@ test("the course's own homework is never off topic", async () => {
     (await ask("what goes in a ferry timetable?", { gradedWork: [{ ...work, mode }] })).verdict?.outcome;
   assert.deepEqual([await outcome("hints"), await outcome("full")], ["hint", "closest"]);
 });
+
+test("a student who didn't understand isn't shown the same passage again", async () => {
+  const first = await ask("what is surf");
+  const again = await ask("i dont get it", {
+    history: [{ ...first, question: "what is surf", answer: first.text }],
+  });
+  assert(wordCount(again) < wordCount(first) / 3);
+});
+
+test("a pronoun that follows a whole topic doesn't bring back the last one", async () => {
+  const first = await ask(question);
+  const next = await ask("does fog form over water when it is cold", {
+    history: [{ ...first, question, answer: first.text }],
+  });
+  assert.equal(next.verdict?.searchedFor, undefined);
+});

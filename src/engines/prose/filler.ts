@@ -19,9 +19,9 @@ const credit =
   /(?:^|\()(?:(?:photo|image) )?(?:credits?|sources?)(?: \S{1,12})?: |©|\bCC(?:[ -]BY|0)\b|\ball rights reserved\b/i;
 const teaser =
   /\b(?:view|visit|watch|read|see|explore|check out|listen to) this (?:\S{1,20} ){0,3}(?:website|site|video|clip|link|animation|article|page)\b|\bclick here\b/i;
-/** "Figure 3.2 A cell" names a figure. "Figure 3.2 shows a cell" is a sentence about it. */
+/** "Figure 3.2 A cell" names a figure. "Figure 3.2 shows a cell" is a sentence about it. Only captions have a credit. */
 const caption =
-  /^(?:Figure|Fig\.|Figura|Abbildung|Abb\.|Table|Tabla|Tabelle|Tableau) ?(?:\d[\d.-]{0,8}:?|:) \P{Ll}/u;
+  /^(?:Figure|Fig\.|Figura|Abbildung|Abb\.|Table|Tabla|Tabelle|Tableau) ?(?:\d[\d.-]{0,8}:?|:) \P{Ll}|\([Cc]redit\b/u;
 
 /** The captions of figures and tables. They belong with their figure, but answer nothing alone. */
 export function captionsIn(parts: readonly Part[]): Part[] {
@@ -46,7 +46,7 @@ export function fillerIn(parts: readonly Part[], heading: string): Set<Part> {
         // Code from a table cell has lost its line breaks.
         markdown.includes("```")),
   );
-  filler.push(...announcedGoals(parts), ...captionsIn(parts), ...claimsToJudge(parts));
+  filler.push(...announcedGoals(parts), ...captionsIn(parts), ...trueOrFalseClaims(parts));
   const task = parts.findIndex(({ kind, text }) => kind !== "code" && setsTask.test(text));
   if (task >= 0) {
     // A few sentences before a task set its scene, unless they introduce a term.
@@ -71,7 +71,7 @@ export function objectivesIn(parts: readonly Part[], heading: string): string[] 
 }
 
 /** The paragraph or list of a true-or-false exercise. If the question stands alone, its claims follow it. */
-function claimsToJudge(parts: readonly Part[]): Part[] {
+function trueOrFalseClaims(parts: readonly Part[]): Part[] {
   const blocks = [...Map.groupBy(parts, ({ block }) => block).values()];
   return blocks.flatMap((block, at) => {
     if (!block.some(({ kind, text }) => kind !== "code" && asksIfTrue.test(text))) return [];

@@ -1,4 +1,4 @@
-/** The school's chat model, for texts of our own. No one's words are sent, so it needs no consent and no record. */
+/** The school's chat model, for texts of our own. Nothing personal is sent, so it needs no consent and no record. */
 import type { ChatModel } from "#engines/chat/port.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Services } from "#kernel/declare/services.ts";
@@ -8,7 +8,7 @@ import { serverInUse } from "../servers/servers.ts";
 import type { ModelsTables } from "../tables.ts";
 import { modelKey, trialResults, whyUnable } from "../trials/results.ts";
 
-/** The model and what it has passed in its test. Only for those who manage models, because no budget limits it. */
+/** The model and what it has passed in its test. Only for admins, because no budget limits it. */
 export async function modelToTry(
   database: Database,
   services: Pick<Services, "tokens" | "languageModels">,

@@ -3,7 +3,7 @@ import { plainText } from "#base/plain-text.ts";
 import type { Part } from "#engines/prose/parts.ts";
 import { phrasesIn } from "#engines/prose/wording.ts";
 import { searchTerms } from "#slices/search/api.ts";
-import type { AnswerOptions, Tools } from "../pipeline/tools.ts";
+import { type AnswerOptions, canExplain, type Tools } from "../pipeline/tools.ts";
 import type { Evidence } from "./evidence.ts";
 import { type Excerpt, excerptsOf, shortened, termsIn, wordCount } from "./excerpts.ts";
 import { askedNames } from "./question.ts";
@@ -45,13 +45,22 @@ export async function rank(evidence: Evidence, tools: Tools, options: AnswerOpti
   const atHome = all.filter(({ passage }) => passage.sourceId === best.passage.sourceId);
   const close = all.filter(({ score }) => score >= shareOfBest.shown * best.score);
   const onTopic = [best, ...next, ...close, ...atHome];
-  return [followUps(onTopic, evidence, options).map((each) => ({ ...each, score: 1 }))];
+  const { selectedText = "", history = [] } = options;
+  const hasRead = phrasesIn(plainText([selectedText, ...history.map(({ answer }) => answer)].join("\n\n")));
+  // A model needs the passage to explain it. A student only needs a reminder.
+  const isRepeated = ({ key }: Excerpt) => hasRead(key.text) && !canExplain(tools, options);
+  const chosen = followUps(onTopic, evidence, hasRead);
+  return [
+    chosen.map((each) => ({ ...(isRepeated(each) ? shortened(each, answerWords.least) : each), score: 1 })),
+  ];
 }
 
 /** For "an example", "simpler" and "more": what the student hasn't read yet, or else the example that they overlooked. */
-function followUps(onTopic: readonly Excerpt[], { wish }: Evidence, options: AnswerOptions): Excerpt[] {
-  const { selectedText = "", history = [] } = options;
-  const hasRead = phrasesIn(plainText([selectedText, ...history.map(({ answer }) => answer)].join("\n\n")));
+function followUps(
+  onTopic: readonly Excerpt[],
+  { wish }: Evidence,
+  hasRead: (text: string) => boolean,
+): Excerpt[] {
   const pointingAt = (isWanted: (part: Part, heading: string) => boolean) =>
     onTopic.flatMap((each) => {
       const key = [each.key, ...each.parts].find((part) => isWanted(part, each.passage.heading));

@@ -83,6 +83,7 @@ export function refersBack(question: string): boolean {
 /** Whether it first says what its pronoun refers to, as in "My sample is 10 people, is that enough?". */
 export function statesOwnTopic(message: string): boolean {
   const [before = ""] = message.split(pronoun);
+  if (subjectTerms(before).length >= completeTermsMin) return true;
   return (
     /^(?:(?:my|our)(?: \S{1,30}){1,2} (?:is|are|was|has)|(?:i|we) have (?:an?|\d+)) /i.test(before) &&
     subjectTerms(before).length > 1
