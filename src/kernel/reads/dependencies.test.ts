@@ -7,7 +7,7 @@ import { keyNumber } from "#engines/store/changes.ts";
 import { type Migration, tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { type Parameter, prepared } from "../declare/prepared.ts";
-import { Tracer } from "./tracer.ts";
+import { Tracer } from "./dependency-tracer.ts";
 
 type Tables = { posts: { id: string; user_id: string }; users: { id: string; name: string } };
 type Db = Kysely<Tables>;

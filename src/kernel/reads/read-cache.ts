@@ -11,8 +11,8 @@ import { digestOf } from "../live/protocol.ts";
 import type { CallAnswer } from "../run/call.ts";
 import { type Admitted, answerRead, type PlannedRead, type ReadParts } from "../run/read.ts";
 import type { RegisteredOperation } from "../run/registry.ts";
+import { isInHistory, Tracer } from "./dependency-tracer.ts";
 import { KeptValues } from "./kept-values.ts";
-import { isInHistory, Tracer } from "./tracer.ts";
 
 const answerBytesMax = 16 << 20;
 /** A page begins to watch right after it has loaded. A later watch reads for itself. */

@@ -12,7 +12,7 @@ import type { Member, Room } from "../declare/room.ts";
 import type { Slice } from "../declare/slice.ts";
 import { Check, Checks } from "../live/checks.ts";
 import { recheckMsMax } from "../live/subscriptions.ts";
-import { Tracer } from "../reads/tracer.ts";
+import { Tracer } from "../reads/dependency-tracer.ts";
 
 /** In all rooms together, in one process. */
 const sessionConnectionsMax = 50;

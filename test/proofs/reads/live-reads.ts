@@ -14,7 +14,7 @@ import { parseInput } from "#kernel/declare/problems.ts";
 import { DependencyIndex, touchedBy } from "#kernel/live/dependency-index.ts";
 import { canBeWatched, digestOf } from "#kernel/live/protocol.ts";
 import { isWholeTable } from "#kernel/reads/dependencies.ts";
-import { Tracer } from "#kernel/reads/tracer.ts";
+import { Tracer } from "#kernel/reads/dependency-tracer.ts";
 import { answerRead } from "#kernel/run/read.ts";
 import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
 import { actorOfSession, createAuthenticator } from "#slices/identity/api.ts";
