@@ -19,7 +19,7 @@ const notSources = [
   "**/{testing,fixtures,*-fixtures}.ts",
   "api/http/**/test-*.ts",
   // Prompts.
-  "**/by-model.ts",
+  "**/{by-model,outline-by-model}.ts",
   "api/http/{reference/**,mcp.ts,metric*.ts}",
   // Their messages go to the log and the command line.
   "engines/{store,peer,bus,telemetry}/**",
