@@ -26,7 +26,13 @@ export function cpuMsOf(pids: readonly number[]): number {
 export function cpuMsOfTree(pid: number): number {
   const children = fs.readFileSync(`/proc/${pid}/task/${pid}/children`, "latin1").split(" ").filter(Boolean);
   const endedMs = cpuMs(pid, { from: 13 });
-  return children.reduce((sum, child) => sum + cpuMsOfTree(Number(child)), cpuMs(pid) + endedMs);
+  try {
+    return children.reduce((sum, child) => sum + cpuMsOfTree(Number(child)), cpuMs(pid) + endedMs);
+  } catch (error) {
+    if (children.every((child) => fs.existsSync(`/proc/${child}`))) throw error;
+    // A child has just ended, so its time now counts for its parent.
+    return cpuMsOfTree(pid);
+  }
 }
 
 /** `from` is the field with the user time, after the program's name. The system time is the next (proc(5)). */
