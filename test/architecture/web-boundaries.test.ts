@@ -28,7 +28,7 @@ const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   classes: ["chat", "games", "materials"],
   decks: ["materials", "models"],
   items: ["games", "materials", "models"],
-  websites: ["materials", "tutor"],
+  websites: ["tutor"],
   lti: ["identity"],
   practice: ["items", "skills", "tutor"],
   quizzes: ["games", "items", "proposals", "tutor"],

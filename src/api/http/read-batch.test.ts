@@ -17,7 +17,7 @@ async function batch(reads: readonly string[], headers: Record<string, string> =
   return { ...response, answers };
 }
 
-test("each read gets the answer that it gets alone, whoever asks", async () => {
+test("a batch returns the same answers as separate requests, for any caller", async () => {
   const reads = ["list-notes", "echo?tags=a%26b&tags=c+d&text=why?", "echo?count=many", "break-down"];
   const ada = await door.as("ada");
   for (const who of [ada, { ...ada, "accept-language": "de" }, {}, { authorization: "Bearer forged" }]) {

@@ -1,12 +1,10 @@
 /** Finds multiple-choice questions by their shape, under any heading. Much of what they say is wrong on purpose. */
-import { type Part, partsOf } from "../prose/parts.ts";
+import { blocksOf, type Part, partsOf } from "../prose/parts.ts";
 import type { Prose } from "../prose/statements.ts";
-
-const blocksOf = ({ markdown }: Prose) => [...Map.groupBy(partsOf(markdown), ({ block }) => block).values()];
 
 /** Each is a paragraph that asks something, and the numbered options after it. A colon announces an ordinary list. */
 export function choiceQuestionsIn(passage: Prose): Part[][] {
-  const blocks = blocksOf(passage);
+  const blocks = blocksOf(partsOf(passage.markdown));
   return blocks.flatMap((stem, at) => {
     const options = blocks[at + 1] ?? [];
     const asks = stem.some(({ text }) => /[?؟]$/.test(text)) && !stem.at(-1)?.text.endsWith(":");
@@ -18,6 +16,8 @@ export function choiceQuestionsIn(passage: Prose): Part[][] {
 /** Whether at least half of a section's paragraphs are such questions. */
 export function isExerciseSection(passages: readonly Prose[]): boolean {
   const questions = passages.flatMap(choiceQuestionsIn);
-  const paragraphs = passages.flatMap(blocksOf).filter(([first]) => first?.kind === "sentence");
+  const paragraphs = passages
+    .flatMap(({ markdown }) => blocksOf(partsOf(markdown)))
+    .filter(([first]) => first?.kind === "sentence");
   return questions.length > 0 && 2 * questions.length >= paragraphs.length;
 }

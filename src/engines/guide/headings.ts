@@ -30,9 +30,6 @@ const teachesNothing = wholly("asides", "summaries", "exercises", "objectives", 
 const isFraming = wholly("framing");
 const nameCharactersMax = 70;
 
-/** The last of the headings above a passage. */
-export const ownHeading = (heading: string): string => heading.split(" › ").at(-1) ?? "";
-
 const partsOfTitle = (title: string) =>
   title
     .replace(attributes, "")

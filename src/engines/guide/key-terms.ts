@@ -2,10 +2,11 @@
 import { setImmediate } from "node:timers/promises";
 import { type DefinedTerm, definedTermsIn, emphasisIn, type Form, isTerm } from "../prose/defined-terms.ts";
 import { inAnyLanguage, wholly } from "../prose/languages.ts";
+import { ownHeading } from "../prose/parts.ts";
 import { isHedged, type Statement, statementsOf } from "../prose/statements.ts";
 import { type Definition, definitionOf } from "./definitions.ts";
 import { choiceQuestionsIn } from "./exercises.ts";
-import { type GuidePassage, isAsideTitle, nameOf, ownHeading } from "./headings.ts";
+import { type GuidePassage, isAsideTitle, nameOf } from "./headings.ts";
 import { hasLeadIns, withoutLeadIn } from "./lead-ins.ts";
 import { hasKey, termKey, Usage } from "./usage.ts";
 

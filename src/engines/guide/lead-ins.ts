@@ -13,7 +13,7 @@ export function hasLeadIns(file: readonly Statement[]): boolean {
   return others.length > 1 && 3 * others.length >= openings.length;
 }
 
-/** The sentence can still define a term, as any plain one can. */
+/** Removes the emphasis from the opening words, so that they aren't taken for a term. */
 export function withoutLeadIn(statement: Statement): Statement {
   return { ...statement, markdown: statement.markdown.replace(opening, "$1") };
 }

@@ -1,8 +1,9 @@
 /** The outline of one file: its sections, how much each teaches, and how they nest. */
 import { setImmediate } from "node:timers/promises";
+import { ownHeading } from "../prose/parts.ts";
 import { teachingPartsOf } from "../prose/statements.ts";
 import { isExerciseSection } from "./exercises.ts";
-import { type GuidePassage, isAsideTitle, nameOf, ownHeading } from "./headings.ts";
+import { type GuidePassage, isAsideTitle, nameOf } from "./headings.ts";
 import { termKey } from "./usage.ts";
 
 /** The passages directly below one heading. */

@@ -1,6 +1,6 @@
 /** What isn't content. Objectives, exercises, captions and teasers sound just like students' questions, and explain nothing. */
 import { inAnyLanguage, wholly } from "./languages.ts";
-import type { Part } from "./parts.ts";
+import { blocksOf, ownHeading, type Part } from "./parts.ts";
 
 const goalsHeading = wholly("objectives");
 const fillerHeading = wholly("exercises");
@@ -25,7 +25,7 @@ const caption =
 
 /** The captions of figures and tables. They belong with their figure, but answer nothing alone. */
 export function captionsIn(parts: readonly Part[]): Part[] {
-  const blocks = [...Map.groupBy(parts, ({ block }) => block).values()];
+  const blocks = blocksOf(parts);
   return blocks
     .filter((block) => block[0]?.kind === "sentence" && caption.test(block.map(({ text }) => text).join(" ")))
     .flat()
@@ -34,7 +34,7 @@ export function captionsIn(parts: readonly Part[]): Part[] {
 
 /** The parts of a passage that are never an answer. */
 export function fillerIn(parts: readonly Part[], heading: string): Set<Part> {
-  if ([goalsHeading, fillerHeading].some((each) => each.test(lastOf(heading)))) return new Set(parts);
+  if ([goalsHeading, fillerHeading].some((each) => each.test(ownHeading(heading)))) return new Set(parts);
   const filler = parts.filter(
     ({ kind, text, markdown, block }, at) =>
       kind !== "code" &&
@@ -65,14 +65,14 @@ export function objectivesIn(parts: readonly Part[], heading: string): string[] 
       : [],
   );
   if (numbered.length > 0) return numbered;
-  return (goalsHeading.test(lastOf(heading)) ? parts : announcedGoals(parts))
+  return (goalsHeading.test(ownHeading(heading)) ? parts : announcedGoals(parts))
     .filter(({ kind }) => kind === "item")
     .map(({ markdown }) => markdown.replace(/^\S+\s+/, ""));
 }
 
 /** The paragraph or list of a true-or-false exercise. If the question stands alone, its claims follow it. */
 function trueOrFalseClaims(parts: readonly Part[]): Part[] {
-  const blocks = [...Map.groupBy(parts, ({ block }) => block).values()];
+  const blocks = blocksOf(parts);
   return blocks.flatMap((block, at) => {
     if (!block.some(({ kind, text }) => kind !== "code" && asksIfTrue.test(text))) return [];
     const isAlone = block.length === 1 && /[:?؟]$/.test(block[0]?.text ?? "");
@@ -88,5 +88,3 @@ function announcedGoals(parts: readonly Part[]): Part[] {
   const start = parts.findIndex(({ block }) => block === parts[goals]?.block);
   return parts.slice(start, end < 0 ? undefined : end);
 }
-
-const lastOf = (heading: string) => heading.split(" › ").at(-1) ?? "";

@@ -107,6 +107,12 @@ function sentencesOf(paragraph: string): string[] {
   return sentences.filter((sentence) => sentence !== "");
 }
 
+/** Parts grouped by their paragraph, list or table. */
+export const blocksOf = (parts: readonly Part[]) => [...Map.groupBy(parts, ({ block }) => block).values()];
+
+/** The last of the headings above a passage. */
+export const ownHeading = (heading: string): string => heading.split(" › ").at(-1) ?? "";
+
 /** Parts as one block quote. */
 export function blockQuote(parts: readonly Part[]): string {
   return markdownOf(parts).replaceAll(/^/gm, "> ").replaceAll(/^> $/gm, ">");

@@ -119,7 +119,7 @@ export function statementsOf(passage: Prose): Statement[] {
   );
 }
 
-/** Whether some words refer to what stands around them. */
+/** Whether a text only makes sense together with the text around it. */
 export function needsContext(text: string): boolean {
   return [leansBack, startsWithPronoun, pointsAway].some((each) => each.test(text));
 }

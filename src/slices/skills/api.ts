@@ -24,7 +24,6 @@ export {
   notStarted,
   rightInARowToMoveOn,
   type SkillMastery,
-  weakBelow,
 } from "./mastery/fold.ts";
 export {
   type ClassMastery,

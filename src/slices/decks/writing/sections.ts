@@ -1,11 +1,11 @@
 /** What a deck can have a slide about: the sections of the study guide's topics, each with its key terms and main points. */
 import { setImmediate } from "node:timers/promises";
-import { ownHeading } from "#engines/guide/headings.ts";
 import { type KeyTerm, keyTermsOf } from "#engines/guide/key-terms.ts";
 import { type Branch, sectionsOf } from "#engines/guide/sections.ts";
 import type { Topic } from "#engines/guide/topics.ts";
 import { spread, taughtTermsOf } from "#engines/prose/focus.ts";
 import { wholly } from "#engines/prose/languages.ts";
+import { ownHeading } from "#engines/prose/parts.ts";
 import { type Statement, statementsOf } from "#engines/prose/statements.ts";
 import { shareIn, termsOf } from "#engines/prose/wording.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { dayMs } from "#base/time-units.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { closedBookRefusals } from "#slices/search/api.ts";
-import { openExtract } from "../extracts/extracts.ts";
+import { openExtracts } from "../extracts/extracts.ts";
 import { practicesInCourse } from "../policy.ts";
 import { loadCatalog } from "../questions/catalog.ts";
 import { requirePractice } from "../rounds/rounds.ts";
@@ -41,8 +41,9 @@ export const getCards = operation({
     const practicing = await requirePractice(db, context);
     const { due, unseen, nextDueAt } = await loadDeck(practicing, await loadCatalog(practicing));
     const cards = [];
-    for (const card of [...due, ...unseen].slice(0, sessionLength)) {
-      const { content, passage } = await openExtract(db, practicing.courseId, card);
+    const session = [...due, ...unseen].slice(0, sessionLength);
+    for (const card of await openExtracts(db, practicing.courseId, session)) {
+      const { content, passage } = card;
       const row = await ownCards(practicing)
         .select("reviews")
         .where("card_id", "=", card.id)

@@ -12,7 +12,7 @@ export type MasteryLevel = (typeof masteryLevels)[number];
 /** With fewer answers, a skill is never called weak, and pages show no percentage. */
 export const answersToTell = 3;
 /** Below this chance of a right answer, a skill is weak. */
-export const weakBelow = 0.6;
+const weakBelow = 0.6;
 /** Enough for one sitting: the path moves on, and brings the skill back on another day. */
 export const rightInARowToMoveOn = 2;
 /** Someone who guesses among three options gets this many right once in 81 tries. */

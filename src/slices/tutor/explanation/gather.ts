@@ -6,7 +6,7 @@ import type { Ability, SwitchName } from "../pipeline/stage-names.ts";
 import type { Tools } from "../pipeline/tools.ts";
 import { together, traced } from "../pipeline/trace.ts";
 import { distinct } from "../quotation/choose.ts";
-import { type Excerpt, excerptOf } from "../quotation/excerpts.ts";
+import { type Excerpt, excerptOf, excerptsOf } from "../quotation/excerpts.ts";
 import { gate } from "../quotation/gate.ts";
 import type { Quotation } from "../quotation/quote.ts";
 import type { Answering } from "./answering.ts";
@@ -78,6 +78,8 @@ export async function* gather(answering: Answering, { evidence, quoted }: Quotat
     stage("step_back", async () => [await stepBackQuestion(model, question, options.courseTitle)]),
     stage("sub_questions", () => subQuestions(model, question)),
   );
+  if (meanings.length > 0)
+    return { question, excerpts: excerptsOf(retrieved.passages, { question }), meanings };
   async function merge(): Promise<Passage[]> {
     const searches = await Promise.all([
       ...drafts.map((draft) => tools.retrieve(question, candidatesMax, draft)),

@@ -5,7 +5,7 @@
 
 import { withImagesFrom } from "#base/place-address.ts";
 import { captionsIn, fillerIn } from "#engines/prose/filler.ts";
-import { type Part, partsOf } from "#engines/prose/parts.ts";
+import { ownHeading, type Part, partsOf } from "#engines/prose/parts.ts";
 import { wordsOf } from "#engines/prose/wording.ts";
 import { type Passage, searchTerms } from "#slices/search/api.ts";
 import { courseAnswerKind, endorsedAnswerKind } from "../pipeline/tools.ts";
@@ -120,7 +120,7 @@ function hasSameSymbols(heading: string, question: string): boolean {
   const symbols = (text = "") =>
     [...new Set(text.match(/(?<![\w=<>!+*/%-])[-=<>!+*/%]{1,3}(?![\w=])/g))].sort().join(" ");
   const asked = symbols(question);
-  return asked.length > 1 && asked === symbols(heading.split(" › ").at(-1));
+  return asked.length > 1 && asked === symbols(ownHeading(heading));
 }
 
 /** The share of their words that two questions have in common (Jaccard). */

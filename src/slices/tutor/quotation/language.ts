@@ -33,7 +33,7 @@ export async function languageOf(text: string): Promise<string> {
 }
 
 async function detect(text: string) {
-  // Its tables take half a second to load, and most questions never get here.
+  // Its tables take half a second to load, so they wait for the first question that the course has few words of.
   const { eld } = await import("eld/extrasmall");
   return eld.detect(text.slice(0, sampleCharactersMax));
 }

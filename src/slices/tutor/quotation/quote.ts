@@ -3,7 +3,7 @@
  * question, so they are only introduced as what the course says if that is likely.
  */
 import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
-import { blockQuote } from "#engines/prose/parts.ts";
+import { blockQuote, ownHeading } from "#engines/prose/parts.ts";
 import type { Choice, Citation, Pieces, Verdict } from "../pipeline/pieces.ts";
 import {
   type AnswerOptions,
@@ -178,7 +178,7 @@ function meaningsOf({ asked, question, isSameTopic }: Evidence, excerpts: readon
   const best = excerpts[0]?.passage.score ?? 0;
   const labels = excerpts
     .filter(({ passage }) => passage.score >= ambiguous.share * best)
-    .map(({ passage }) => passage.heading.split(" › ").at(-1) || passage.title);
+    .map(({ passage }) => ownHeading(passage.heading) || passage.title);
   const different = [...new Set(labels)];
   if (different.length < ambiguous.places) return [];
   return different.map((label) => ({ label, question: `${question.replace("?", "")}: ${label}` }));

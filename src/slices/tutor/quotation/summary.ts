@@ -3,6 +3,7 @@ import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
 import { definedTermsIn } from "#engines/prose/defined-terms.ts";
 import { fillerIn } from "#engines/prose/filler.ts";
 import { blockQuote, type Part, partsOf } from "#engines/prose/parts.ts";
+import { needsContext } from "#engines/prose/statements.ts";
 import { type Passage, searchTerms } from "#slices/search/api.ts";
 import type { Pieces } from "../pipeline/pieces.ts";
 import type { AnswerOptions, Message, OutlineEntry, Tools } from "../pipeline/tools.ts";
@@ -18,9 +19,6 @@ interface Scope {
   readonly materials: readonly OutlineEntry[];
 }
 
-/** The start of a sentence that makes no sense without the one before. */
-const leansBack =
-  /^(?:this|that|these|those|it|its|they|their|he|his|she|her|here|so|then|thus|however|but|also|such|neither|both|ex|for example)\b/i;
 export const summaryHeading = /\b(?:summary|key points|takeaways|conclusions?)[\s›]{0,3}$/i;
 const materialsMax = 12;
 const keySentencesMax = 7;
@@ -123,7 +121,7 @@ function keySentences(materials: readonly (readonly Passage[])[]): Excerpt[] {
             ({ kind, terms, text }) =>
               kind === "sentence" && terms.length >= sentenceTermsMin && !text.endsWith(":"),
           )
-          .filter(({ text }) => !leansBack.test(text))
+          .filter(({ text }) => !needsContext(text))
           .map((part) => ({ passage, parts: [part], key: part, score: Number(introducesTerm(part)) })),
       );
       return sentences.find(({ score }) => score > 0) ?? sentences.slice(0, 1);

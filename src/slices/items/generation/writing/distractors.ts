@@ -73,7 +73,8 @@ export function rivalsAmong(facts: readonly Fact[], vocabulary: Vocabulary, embe
       2 * Number(other.term.isCertain) +
       0.3 * Number(other.term.passage.sourceId === fact.term.passage.sourceId);
     const rivals: Fact[] = [];
-    for (const other of near.sort((a, b) => fit(b) - fit(a)))
+    const scored = near.map((other) => ({ other, score: fit(other) }));
+    for (const { other } of scored.sort((a, b) => b.score - a.score))
       if (rivals.length < rivalsMax && ![fact, ...rivals].some((each) => couldBeSame(each, other)))
         rivals.push(other);
     return rivals;
