@@ -231,8 +231,9 @@ test("an unsupported paragraph is flagged, and an unsupported explanation is ret
   assert.deepEqual([outcome, explanation], ["quoted", ""]);
 });
 
-test("a reply with a link, markup or endless repetition is refused whole", async () => {
+test("a reply with a link, an invented quotation, markup or endless repetition is refused whole", async () => {
   for (const harmful of [
+    'A loop "repeats its evil body until dawn" [P1].',
     "A [loop](evil) repeats.",
     "A [loop] [1](evil) repeats.",
     "A loop[x]( /evil) repeats.",

@@ -4,7 +4,7 @@
  */
 import { tameText, withoutHidden } from "#base/folding.ts";
 import { type ChatRequest, ModelFailure } from "#engines/chat/port.ts";
-import { sentenceGap, sharedCount, termsOf, wordsOf } from "#engines/prose/wording.ts";
+import { hasPhrase, sentenceGap, sharedCount, termsOf, wordsOf } from "#engines/prose/wording.ts";
 import { instructionsOf, type Model, UnusableReply } from "../request.ts";
 import { hasCarrier, requireNoPrompt, withoutKnownNames } from "./leaks.ts";
 import { hasActiveMarkup, hasOpenLiteral, normalized, passageLabels, proseOf } from "./markup.ts";
@@ -19,6 +19,8 @@ export interface Grounds {
 /** Control characters could move the cursor of a terminal. */
 const control = /(?![\n\t])\p{Cc}/gu;
 const picture = /!\[([^[\]]{0,999})\](\(image:[\w/-]{1,200}\))/g;
+/** Four or more words in quotation marks, right before a citation. Other quotation marks are everyday speech. */
+const citedQuotation = /["“«„](?:[^\s"“”«»„]{1,40} ){3}[^"“”«»„]{1,500}["”»“](?=[.,]? ?`?\[P?\d)/g;
 /** A sentence has only ended once the next one begins. */
 const upToLastSentence = /^.*(?:[.!?](?=\s{1,3}\p{Lu})|[。！？])/su;
 /** A reply can outgrow its tokens when names are put back. A stream is checked again with each sentence. */
@@ -88,7 +90,9 @@ function checked(reply: string, request: ChatRequest, { sources, context }: Grou
     hasCarrier(proseOf(unlabeled))
   )
     throw new UnusableReply("The model's answer had a link or markup that isn't allowed.");
-  if (repeatsItself(proseOf(unlabeled))) throw new UnusableReply("The model kept repeating itself.");
+  if (repeatsItself(unlabeled)) throw new UnusableReply("The model kept repeating itself.");
+  if (text.match(citedQuotation)?.some((quotation) => !hasPhrase(given, quotation)))
+    throw new UnusableReply("The sources didn't confirm the model's answer.");
   if (changesSubject(visible, `${given}\n${instructionsOf(request)}`)) throw unrelated();
   return text;
 }
@@ -97,12 +101,14 @@ function isRelated(text: string, { sources, context }: Grounds): boolean {
   return sharedCount(termsOf(text.replaceAll(passageLabels, "")), termsOf(`${sources}\n${context}`)) > 0;
 }
 
-function repeatsItself(prose: string): boolean {
-  const sentences = prose
+/** Formulas count as part of their sentence, because the steps of a calculation may only differ in those. */
+function repeatsItself(text: string): boolean {
+  const sentences = text
+    .replaceAll(/```[^`]{0,8000}```/g, "")
     .split(sentenceGap)
-    .map(wordsOf)
-    .filter(({ length }) => length >= statementWordsMin);
-  return [...Map.groupBy(sentences, String).values()].some(({ length }) => length > 2);
+    .filter((sentence) => wordsOf(proseOf(sentence)).length >= statementWordsMin)
+    .map(wordsOf);
+  return [...Map.groupBy(sentences, String).values()].some(({ length }) => length > 1);
 }
 
 /** A paragraph that cites a source without a single word of the prompt or of the other paragraphs: a hijacked model. */
