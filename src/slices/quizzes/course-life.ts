@@ -3,7 +3,7 @@ import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { dropRowsOfCourse, largeRowsAtOnce } from "#kernel/declare/drop-rows.ts";
 import { withHiddenModules } from "#slices/materials/api.ts";
 import { answerFiles } from "./attempts/answer-files.ts";
-import { sectionsOf } from "./quiz/quizzes.ts";
+import { partsOf } from "./quiz/quizzes.ts";
 import type { QuizzesTables } from "./tables.ts";
 
 const quizRows = coursePartFor<QuizzesTables>()({
@@ -22,10 +22,10 @@ const quizRows = coursePartFor<QuizzesTables>()({
     ),
   async write({ tx, now, courseId, by, newIdOf, newIdIfCopied, shift, relinked }, rows) {
     for (const { hiddenModuleId, ...row } of rows) {
-      const sections = sectionsOf(row).map((section) => ({
-        ...section,
-        instructions: relinked(section.instructions),
-        slots: section.slots.map((slot) => ({ ...slot, itemId: slot.itemId && newIdOf(slot.itemId) })),
+      const parts = partsOf(row).map((part) => ({
+        ...part,
+        instructions: relinked(part.instructions),
+        slots: part.slots.map((slot) => ({ ...slot, itemId: slot.itemId && newIdOf(slot.itemId) })),
       }));
       await tx
         .insertInto("quizzes")
@@ -38,7 +38,7 @@ const quizRows = coursePartFor<QuizzesTables>()({
           instructions: relinked(row.instructions),
           opens_at: shift(row.opens_at),
           closes_at: shift(row.closes_at),
-          sections: JSON.stringify(sections),
+          parts: JSON.stringify(parts),
           corrections: "{}",
           released_at: null,
           version: 1,

@@ -17,7 +17,7 @@ export function buildItem(
   });
 }
 
-/** A published quiz with one section. Returns its id. */
+/** A published quiz with one part. Returns its id. */
 export async function buildQuiz(
   { test, people, course }: BuiltCourse,
   slots: JsonObject[],

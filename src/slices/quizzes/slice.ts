@@ -30,6 +30,7 @@ import { quizzesLife } from "./course-life.ts";
 import { quizzes } from "./migrations/0001-quizzes.ts";
 import { keyVersions } from "./migrations/0002-key-versions.ts";
 import { roomForAnswers } from "./migrations/0003-room-for-answers.ts";
+import { parts } from "./migrations/0004-parts.ts";
 import { quizzesPerson } from "./person-life.ts";
 import { createQuiz } from "./quiz/create-quiz.ts";
 import { deleteQuiz } from "./quiz/delete-quiz.ts";
@@ -89,7 +90,7 @@ export const quizzesSlice = {
       when: ({ row, parent = row }: Record<string, QuizzesTable>) => parent?.graded === 1,
     },
   ],
-  migrations: [quizzes, keyVersions, roomForAnswers],
+  migrations: [quizzes, keyVersions, roomForAnswers, parts],
   tables: quizzesTables,
   course: quizzesLife,
   person: quizzesPerson,

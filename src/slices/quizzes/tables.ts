@@ -28,9 +28,9 @@ export interface QuizzesTable extends Versioned {
   review_grade: ReviewTime;
   review_answers: ReviewTime;
   review_solutions: ReviewTime;
-  /** JSON: a list of `QuizSection`. */
-  sections: string;
-  /** The totals of `sections`, so that lists needn't read those. */
+  /** JSON: a list of `QuizPart`. */
+  parts: string;
+  /** The totals of `parts`, so that lists needn't read those. */
   item_count: number;
   points_max_hundredths: number;
   /** JSON: a `Correction` for each item that has one, by the item's id. */
@@ -111,7 +111,7 @@ export interface QuizAnswersTable extends ManualGradeColumns {
   student_id: string;
   /** From 0. */
   position: number;
-  section_id: string;
+  part_id: string;
   slot_id: string;
   item_id: string;
   /** The version that the student saw. It never changes, because it gives the response its meaning. */

@@ -4,7 +4,7 @@ import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { itemsMax as bankItemsMax } from "#slices/items/schema.ts";
-import { itemsMax as quizItemsMax } from "#slices/quizzes/quiz/section-schema.ts";
+import { itemsMax as quizItemsMax } from "#slices/quizzes/quiz/part-schema.ts";
 import type { MeasuredSchool } from "./school.ts";
 
 /** Every operation whose input has one of these fields is also called with these values. */

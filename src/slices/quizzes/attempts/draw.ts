@@ -3,12 +3,12 @@ import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { fitTogether, itemsInPools, listedItems, type PoolItems } from "#slices/items/api.ts";
-import { quizzesByIds, sectionsOf } from "../quiz/quizzes.ts";
+import { quizzesByIds, partsOf } from "../quiz/quizzes.ts";
 import type { QuizAnswersTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 
 export type DrawnItem = Pick<
   QuizAnswersTable,
-  "position" | "section_id" | "slot_id" | "item_id" | "item_version" | "seed" | "points_max_hundredths"
+  "position" | "part_id" | "slot_id" | "item_id" | "item_version" | "seed" | "points_max_hundredths"
 >;
 type Bytes = (count: number) => Uint8Array;
 type Candidate = { readonly itemId: string; readonly version: number };
@@ -24,7 +24,7 @@ export async function drawItems(
   quiz: QuizzesTable,
   { random, seen = new Map() }: { readonly random: Bytes; readonly seen?: ReadonlyMap<string, number> },
 ): Promise<DrawnItem[]> {
-  const places = sectionsOf(quiz).flatMap(({ sectionId, slots, shuffle }) => {
+  const places = partsOf(quiz).flatMap(({ sectionId, slots, shuffle }) => {
     const own = slots.flatMap((slot) =>
       Array.from({ length: slot.draw?.count ?? 1 }, () => ({ ...slot, sectionId })),
     );
@@ -66,7 +66,7 @@ export async function drawItems(
       );
     return {
       position,
-      section_id: sectionId,
+      part_id: sectionId,
       slot_id: slotId,
       item_id: item.itemId,
       item_version: item.version,

@@ -6,7 +6,7 @@ import type { OpenWork, Viewing } from "#slices/courses/api.ts";
 import { leadingItems, variantOf } from "#slices/items/api.ts";
 import { accommodationsOf, deadlineOf, type QuizRules, rulesFor } from "../accommodations/rules.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
-import { itemsMax } from "../quiz/section-schema.ts";
+import { itemsMax } from "../quiz/part-schema.ts";
 import { loadContents } from "../results/answers.ts";
 import type { QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 import { isRunning } from "./holder.ts";

@@ -11,7 +11,7 @@ import {
   show,
   variantOf,
 } from "#slices/items/api.ts";
-import { sectionsOf } from "../quiz/quizzes.ts";
+import { partsOf } from "../quiz/quizzes.ts";
 import { gradeOfAttempt, pointsOf } from "../results/grade.ts";
 import type { QuizAnswersTable, QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 import { answerFiles } from "./answer-files.ts";
@@ -29,14 +29,14 @@ export async function questionsOf<Row extends DrawnItem>(
   { quiz, marking }: { readonly quiz: QuizzesTable; readonly marking: Marking },
 ): Promise<{ row: Row; content: ItemContent; question: Question }[]> {
   const contents = await contentsOf(db, rows);
-  const sections = new Map(
-    sectionsOf(quiz).map(({ sectionId, title, instructions }) => [sectionId, { title, instructions }]),
+  const parts = new Map(
+    partsOf(quiz).map(({ sectionId, title, instructions }) => [sectionId, { title, instructions }]),
   );
   return rows.map((row, at) => {
     const content = present(contents[at], "each answer has its item");
     const question = {
       position: row.position,
-      section: rows[at - 1]?.section_id === row.section_id ? null : (sections.get(row.section_id) ?? null),
+      section: rows[at - 1]?.part_id === row.part_id ? null : (parts.get(row.part_id) ?? null),
       item: show(variantOf(content, row.seed), { shuffle: marking.shuffleOptions }),
       isGradedByHand: isGradedByHand(content.type),
       pointsMax: row.points_max_hundredths / 100,

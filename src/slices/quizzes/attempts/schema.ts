@@ -66,7 +66,7 @@ export const Question = z
     section: z
       .object({ title: z.string(), instructions: z.string() })
       .nullable()
-      .describe("The section that starts with this question."),
+      .describe("The part that starts with this question."),
     item: ShownItem,
     isGradedByHand: z.boolean(),
     pointsMax: z.number(),

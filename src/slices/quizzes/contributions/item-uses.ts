@@ -4,9 +4,9 @@ import type { GradeSource, UseState } from "#slices/courses/api.ts";
 import { loadVisibility } from "#slices/materials/api.ts";
 import { type ClassRules, loadClassRules } from "../accommodations/rules.ts";
 import { isExam } from "../attempts/open-work.ts";
-import { quizzesIn, sectionsOf } from "../quiz/quizzes.ts";
+import { quizzesIn, partsOf } from "../quiz/quizzes.ts";
 import { partsShownFrom } from "../quiz/review.ts";
-import { fixedIdsOf } from "../quiz/sections.ts";
+import { fixedIdsOf } from "../quiz/parts.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 
 export const itemsInQuizzes: Required<GradeSource>["questions"] = async (database, { courseId, now }) => {
@@ -32,7 +32,7 @@ export const itemsInQuizzes: Required<GradeSource>["questions"] = async (databas
           .execute();
   const takenIds = new Set(taken.map(({ id }) => id));
   return quizzes.map((quiz) => {
-    const sections = sectionsOf(quiz);
+    const parts = partsOf(quiz);
     return {
       id: quiz.id,
       title: quiz.title,
@@ -41,8 +41,8 @@ export const itemsInQuizzes: Required<GradeSource>["questions"] = async (databas
         quiz.graded === 1 && (quiz.published === 0 || !isOver(quiz, rules, now))
           ? Math.max(quiz.updated_at, rules.reopenedAt(quiz))
           : null,
-      itemIds: fixedIdsOf(sections),
-      pools: sections.flatMap(({ slots }) => slots.flatMap(({ draw }) => draw?.pool ?? [])),
+      itemIds: fixedIdsOf(parts),
+      pools: parts.flatMap(({ slots }) => slots.flatMap(({ draw }) => draw?.pool ?? [])),
       ...(isVisible(quiz)
         ? stateOf(quiz, rules, { now, wasTaken: takenIds.has(quiz.id) })
         : { state: "reserved" }),

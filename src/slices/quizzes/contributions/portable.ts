@@ -9,14 +9,14 @@ import {
 import { changedSettings } from "../quiz/changes.ts";
 import { insertQuiz, newQuizRow } from "../quiz/create-quiz.ts";
 import { removeQuiz } from "../quiz/delete-quiz.ts";
-import { quizzesIn, sectionsOf, settingsOf } from "../quiz/quizzes.ts";
-import { sectionsField } from "../quiz/section-schema.ts";
-import { readinessOf } from "../quiz/sections.ts";
+import { quizzesIn, partsOf, settingsOf } from "../quiz/quizzes.ts";
+import { partsField } from "../quiz/part-schema.ts";
+import { readinessOf } from "../quiz/parts.ts";
 import { defaultSettings, instructionsLengthMax, QuizSettings } from "../quiz/settings-schema.ts";
 import { quizSubject } from "../subjects.ts";
 import type { QuizzesTables } from "../tables.ts";
 
-const NewQuiz = QuizSettings.partial().extend({ sections: sectionsField.default([]) });
+const NewQuiz = QuizSettings.partial().extend({ sections: partsField.default([]) });
 
 function quizIn({ title, settings }: PortableItem) {
   const { sections, ...given } = NewQuiz.parse(settings);
@@ -42,8 +42,8 @@ export const portableQuizzes = portableKindFor<QuizzesTables>()({
     const withImages = await courseImageExporter(db, courseId);
     return (await quizzesIn(db, [courseId])).map((row) => {
       const { title, instructions, ...settings } = settingsOf(row);
-      const sections = sectionsOf(row).map(({ sectionId: _, slots, ...section }) => ({
-        ...section,
+      const parts = partsOf(row).map(({ sectionId: _, slots, ...part }) => ({
+        ...part,
         slots: slots.map(({ slotId: _, ...slot }) => slot),
       }));
       return {
@@ -53,7 +53,7 @@ export const portableQuizzes = portableKindFor<QuizzesTables>()({
         ...withImages(instructions),
         isPublished: row.published === 1,
         // Pools have optional fields, which JSON leaves out.
-        settings: { ...settings, sections: JSON.parse(JSON.stringify(sections)) },
+        settings: { ...settings, sections: JSON.parse(JSON.stringify(parts)) },
       };
     });
   },

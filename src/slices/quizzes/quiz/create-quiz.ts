@@ -8,8 +8,8 @@ import { publishedField, quizzesMax, SavedQuiz } from "../schema.ts";
 import { operation, type QuizzesTable, type QuizzesTables } from "../tables.ts";
 import { type Changes, changedSettings } from "./changes.ts";
 import { columnsOfSettings } from "./quizzes.ts";
-import { type QuizSectionInput, sectionsField } from "./section-schema.ts";
-import { columnsOfSections, readinessOf, requireReady } from "./sections.ts";
+import { type QuizPartInput, partsField } from "./part-schema.ts";
+import { columnsOfParts, readinessOf, requireReady } from "./parts.ts";
 import { defaultSettings, QuizSettings } from "./settings-schema.ts";
 import { quizWarnings } from "./warnings.ts";
 
@@ -22,7 +22,7 @@ export const createQuiz = operation({
     courseId: courseIdField,
     ...QuizSettings.partial().shape,
     title: QuizSettings.shape.title,
-    sections: sectionsField.default([]),
+    sections: partsField.default([]),
     published: publishedField.default(false),
   }),
   output: SavedQuiz,
@@ -46,14 +46,14 @@ export const createQuiz = operation({
 interface NewQuiz extends Changes {
   readonly courseId: string;
   readonly title: string;
-  readonly sections: readonly QuizSectionInput[];
+  readonly sections: readonly QuizPartInput[];
 }
 
 /** The row of a new draft. Refuses if the course is full, or the questions aren't in its bank. */
 export async function newQuizRow(
   { actor, tx, now }: Step<QuizzesTables> & { readonly actor: Actor },
   id: string,
-  { courseId, sections, ...settings }: NewQuiz,
+  { courseId, sections: parts, ...settings }: NewQuiz,
 ): Promise<QuizzesTable> {
   const others = await tx.selectFrom("quizzes").select("id").where("course_id", "=", courseId).execute();
   if (others.length >= quizzesMax)
@@ -62,7 +62,7 @@ export async function newQuizRow(
     id,
     course_id: courseId,
     ...columnsOfSettings(changedSettings({ ...defaultSettings, title: settings.title }, settings)),
-    ...(await columnsOfSections(tx, courseId, sections)),
+    ...(await columnsOfParts(tx, courseId, parts)),
     corrections: "{}",
     published: 0,
     released_at: null,

@@ -4,9 +4,9 @@ import { ItemType, listedItems } from "#slices/items/api.ts";
 import { teachesQuiz } from "../policy.ts";
 import { quizIdField, warningsField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { sectionsOf } from "./quizzes.ts";
-import { QuizSection, QuizSlot } from "./section-schema.ts";
-import { fixedIdsOf, readinessOf } from "./sections.ts";
+import { partsOf } from "./quizzes.ts";
+import { QuizPart, QuizSlot } from "./part-schema.ts";
+import { fixedIdsOf, readinessOf } from "./parts.ts";
 import { quizWarnings } from "./warnings.ts";
 
 const ShownSlot = QuizSlot.extend({
@@ -17,19 +17,19 @@ const ShownSlot = QuizSlot.extend({
 /** What the builder shows. Only for people who teach. */
 export const getQuizSections = operation({
   name: "quizzes.getQuizSections",
-  summary: "Returns the sections of a quiz, and what keeps students from taking it.",
+  summary: "Returns the parts of a quiz, and what keeps students from taking it.",
   kind: "read",
   input: z.strictObject({ quizId: quizIdField }),
   output: z.object({
-    sections: z.array(QuizSection.extend({ slots: z.array(ShownSlot) }).meta({ id: "QuizSection" })),
+    sections: z.array(QuizPart.extend({ slots: z.array(ShownSlot) }).meta({ id: "QuizSection" })),
     problems: z.array(serverText).meta({ description: "Empty if the quiz can be published." }),
     version: z.int(),
     warnings: warningsField,
   }),
   policy: teachesQuiz,
   async handle({ db, now, slices, found: { row, courseId } }) {
-    const sections = sectionsOf(row);
-    const items = await listedItems(db, courseId, fixedIdsOf(sections));
+    const parts = partsOf(row);
+    const items = await listedItems(db, courseId, fixedIdsOf(parts));
     const readiness = await readinessOf(db, row);
     const shown = (slot: QuizSlot) => {
       const item = items.get(slot.itemId ?? "");
@@ -40,7 +40,7 @@ export const getQuizSections = operation({
       };
     };
     return {
-      sections: sections.map((section) => ({ ...section, slots: section.slots.map(shown) })),
+      sections: parts.map((part) => ({ ...part, slots: part.slots.map(shown) })),
       problems: readiness.problems,
       version: row.version,
       warnings: await quizWarnings({ database: db, slices, now }, row, readiness),

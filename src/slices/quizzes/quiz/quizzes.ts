@@ -1,8 +1,8 @@
-/** Loads the rows of quizzes, and converts their settings, sections and corrections. */
+/** Loads the rows of quizzes, and converts their settings, parts and corrections. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Correction } from "../schema.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
-import type { QuizSection } from "./section-schema.ts";
+import type { QuizPart } from "./part-schema.ts";
 import type { QuizSettings } from "./settings-schema.ts";
 
 /** All settings, including the password. Only for people who teach. */
@@ -51,9 +51,9 @@ export function columnsOfSettings(settings: QuizSettings) {
   } satisfies Partial<QuizzesTable>;
 }
 
-/** The sections, in order. */
-export function sectionsOf(row: Pick<QuizzesTable, "sections">): QuizSection[] {
-  return JSON.parse(row.sections) as QuizSection[];
+/** The parts, in order. */
+export function partsOf(row: Pick<QuizzesTable, "parts">): QuizPart[] {
+  return JSON.parse(row.parts) as QuizPart[];
 }
 
 /** What instructors decided about flawed items, by the item's id. */

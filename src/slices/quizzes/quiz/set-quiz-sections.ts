@@ -6,17 +6,17 @@ import { quizRows, teachesQuiz } from "../policy.ts";
 import { quizIdField, SavedQuiz } from "../schema.ts";
 import { operation, type QuizzesTable } from "../tables.ts";
 import { requireUnattempted } from "./changes.ts";
-import { sectionsOf } from "./quizzes.ts";
-import { sectionsField } from "./section-schema.ts";
-import { columnsOfSections, readinessOf, requireReady } from "./sections.ts";
+import { partsOf } from "./quizzes.ts";
+import { partsField } from "./part-schema.ts";
+import { columnsOfParts, readinessOf, requireReady } from "./parts.ts";
 import { quizWarnings } from "./warnings.ts";
 
-/** Replaces all sections. Once students have started, only their titles, instructions and shuffling can change. */
+/** Replaces all parts. Once students have started, only their titles, instructions and shuffling can change. */
 export const setQuizSections = operation({
   name: "quizzes.setQuizSections",
-  summary: "Sets the sections of a quiz, with their questions, random draws and points.",
+  summary: "Sets the parts of a quiz, with their questions, random draws and points.",
   kind: "command",
-  input: z.strictObject({ quizId: quizIdField, version: versionField("the quiz"), sections: sectionsField }),
+  input: z.strictObject({ quizId: quizIdField, version: versionField("the quiz"), sections: partsField }),
   output: SavedQuiz,
   policy: teachesQuiz,
   refusals: {
@@ -29,7 +29,7 @@ export const setQuizSections = operation({
     const saved = await quizRows.update(
       { tx, actor, now },
       row,
-      await columnsOfSections(tx, courseId, sections),
+      await columnsOfParts(tx, courseId, sections),
     );
     const readiness = await readinessOf(tx, saved);
     if (!isDeepStrictEqual(slotsOf(row), slotsOf(saved))) {
@@ -51,5 +51,5 @@ export const setQuizSections = operation({
 });
 
 function slotsOf(quiz: QuizzesTable) {
-  return sectionsOf(quiz).flatMap(({ slots }) => slots);
+  return partsOf(quiz).flatMap(({ slots }) => slots);
 }

@@ -8,7 +8,7 @@ import { operation } from "../tables.ts";
 import { withinAssistantLimits } from "./assistant-limits.ts";
 import { changedSettings, requireFair, requireUnattempted } from "./changes.ts";
 import { columnsOfSettings, settingsOf } from "./quizzes.ts";
-import { readinessOf, requireReady } from "./sections.ts";
+import { readinessOf, requireReady } from "./parts.ts";
 import { QuizSettings } from "./settings-schema.ts";
 import { quizWarnings } from "./warnings.ts";
 

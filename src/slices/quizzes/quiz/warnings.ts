@@ -4,9 +4,9 @@ import type { Database } from "#engines/store/port.ts";
 import type { Asking } from "#slices/courses/api.ts";
 import { currentItems, itemsInPools, leadingItems, listedItems, usesOfItems } from "#slices/items/api.ts";
 import type { QuizzesTable } from "../tables.ts";
-import { sectionsOf } from "./quizzes.ts";
-import { itemsMax } from "./section-schema.ts";
-import { fixedIdsOf, type Readiness } from "./sections.ts";
+import { partsOf } from "./quizzes.ts";
+import { itemsMax } from "./part-schema.ts";
+import { fixedIdsOf, type Readiness } from "./parts.ts";
 
 /** A whole term of quizzes can share one pool. */
 const othersMax = 5;
@@ -17,9 +17,9 @@ export async function quizWarnings(
   quiz: QuizzesTable,
   { pools }: Readiness,
 ): Promise<string[]> {
-  const sections = sectionsOf(quiz);
+  const parts = partsOf(quiz);
   const drawn = [...pools.values()].flatMap((pool) => pool.slice(0, itemsMax));
-  const ids = [...new Set([...fixedIdsOf(sections), ...drawn.map(({ itemId }) => itemId)])].slice(
+  const ids = [...new Set([...fixedIdsOf(parts), ...drawn.map(({ itemId }) => itemId)])].slice(
     0,
     itemsMax,
   );
@@ -43,18 +43,18 @@ export async function quizWarnings(
 
 /** A sentence for each question that has a warning, with its title. Draws can reach the whole bank, so it looks at no more than a quiz can have. */
 async function itemWarnings(database: Database, quiz: QuizzesTable): Promise<string[]> {
-  const sections = sectionsOf(quiz);
-  const pools = sections
+  const parts = partsOf(quiz);
+  const pools = parts
     .flatMap(({ slots }) => slots.flatMap(({ draw }) => draw?.pool ?? []))
     .filter(({ type = "multiple_choice" }) => type === "multiple_choice");
-  const fixed = await listedItems(database, quiz.course_id, fixedIdsOf(sections));
+  const fixed = await listedItems(database, quiz.course_id, fixedIdsOf(parts));
   const drawn = await itemsInPools(
     database,
     quiz.course_id,
     pools.map((pool) => ({ ...pool, type: "multiple_choice" })),
   );
   const candidates = [
-    ...fixedIdsOf(sections).flatMap((id) => fixed.get(id) ?? []),
+    ...fixedIdsOf(parts).flatMap((id) => fixed.get(id) ?? []),
     ...drawn.flatMap((pool) => pool.slice(0, itemsMax)),
   ];
   const distinct = [...new Map(candidates.map((item) => [item.itemId, item])).values()];

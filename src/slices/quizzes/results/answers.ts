@@ -4,7 +4,7 @@ import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { currentItems, type ItemContent, itemVersions, type StoredItem } from "#slices/items/api.ts";
 import { contentsOf, type Pinned } from "../attempts/attempts.ts";
-import { sectionsOf } from "../quiz/quizzes.ts";
+import { partsOf } from "../quiz/quizzes.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 
 type Db = Kysely<QuizzesTables>;
@@ -36,7 +36,7 @@ export async function askedItemIds(db: Db, quiz: QuizzesTable): Promise<string[]
     .orderBy("item_id")
     .execute();
   const bySlot = Map.groupBy(rows, (row) => row.slot_id);
-  const inOrder = sectionsOf(quiz).flatMap(({ slots }) =>
+  const inOrder = partsOf(quiz).flatMap(({ slots }) =>
     slots.flatMap(({ slotId }) => bySlot.get(slotId) ?? []),
   );
   return [...new Set(inOrder.map((row) => row.item_id))];

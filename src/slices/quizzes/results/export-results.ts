@@ -6,7 +6,7 @@ import { peopleByIds } from "#slices/identity/api.ts";
 import { variantOf } from "#slices/items/api.ts";
 import { responseOf } from "../attempts/attempts.ts";
 import { teachesQuiz } from "../policy.ts";
-import { sectionsOf } from "../quiz/quizzes.ts";
+import { partsOf } from "../quiz/quizzes.ts";
 import { quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { askedItems, loadContents } from "./answers.ts";
@@ -30,7 +30,7 @@ export const exportResults = operation({
   async handle({ found: { row: quiz }, db, now }) {
     const titleOf = new Map((await askedItems(db, quiz)).map(({ itemId, title }) => [itemId, title]));
     // A column for each item of a pool would make thousands, nearly all empty.
-    const places = sectionsOf(quiz)
+    const places = partsOf(quiz)
       .flatMap(({ slots }) => slots)
       .flatMap((slot) => Array.from({ length: slot.draw?.count ?? 1 }, (_, index) => ({ ...slot, index })));
     const itemTitles = places.flatMap(({ itemId }, at) => {

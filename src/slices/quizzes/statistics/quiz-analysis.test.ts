@@ -37,7 +37,7 @@ function analyze(chosen: readonly string[], corrections = {}, { content, respons
   });
   return analyzeQuiz(
     {
-      sections: "[]",
+      parts: "[]",
       corrections: JSON.stringify(corrections),
       grade_method: "first",
       points_max_hundredths: 800,

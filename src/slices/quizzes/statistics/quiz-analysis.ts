@@ -3,7 +3,7 @@ import { sum } from "simple-statistics";
 import { fromHundredths } from "#slices/assignments/api.ts";
 import type { StoredItem } from "#slices/items/api.ts";
 import { responseOf } from "../attempts/attempts.ts";
-import { correctionsOf, sectionsOf } from "../quiz/quizzes.ts";
+import { correctionsOf, partsOf } from "../quiz/quizzes.ts";
 import { gradeOfAttempt, type ScoredAttempt } from "../results/grade.ts";
 import type { QuizAnswersTable, QuizzesTable } from "../tables.ts";
 import { analyzeItem, type Observation } from "./item-analysis.ts";
@@ -21,7 +21,7 @@ const isMostlyGraded = (ungraded: number, all: number) => ungraded <= all / 10;
 
 /** Items are measured by the key or the grader alone, without what certainty and further tries add or cost. */
 export function analyzeQuiz(
-  quiz: Pick<QuizzesTable, "sections" | "corrections" | "grade_method" | "points_max_hundredths">,
+  quiz: Pick<QuizzesTable, "parts" | "corrections" | "grade_method" | "points_max_hundredths">,
   items: readonly Pick<StoredItem, "itemId" | "title" | "content">[],
   attempts: readonly (ScoredAttempt & { readonly answers: readonly Answer[] })[],
 ): QuizStatistics {
@@ -56,7 +56,7 @@ export function analyzeQuiz(
     students,
     ungraded: students - known.length,
     sample: students >= studentsEnough ? "enough" : students >= studentsMin ? "small" : "too_small",
-    hasDraws: sectionsOf(quiz).some(({ slots }) => slots.some(({ draw }) => draw !== null)),
+    hasDraws: partsOf(quiz).some(({ slots }) => slots.some(({ draw }) => draw !== null)),
     ...spreadOf(grades.map(fromHundredths)),
     reliability: hasTotals ? reliabilityOf(pointsByPlace) : null,
     distribution: Array.from({ length: 10 }, (_, at) => tenths.filter((tenth) => tenth === at).length),

@@ -78,7 +78,7 @@ function isInPool({ category, tags, difficulty, content }: NewItem, pool: z.outp
 export function writeQuiz({ title, text, settings }: PortableItem, ident: string, writing: Writing): string {
   const { attemptsMax, timeLimitMinutes, sections } = Quiz.parse(settings);
   const slots = sections
-    .flatMap((section) => section.slots)
+    .flatMap((part) => part.slots)
     .map(({ itemId, draw, points }, at) => {
       if (draw === null) return writeQuestion(writing.questions.get(itemId ?? ""), writing, points);
       const pool = [...writing.questions.values()].filter((item) => isInPool(questionIn(item), draw.pool));

@@ -14,7 +14,7 @@ export type FoundSlot =
 
 const questionsMax = 200;
 
-/** Sets the one section of `quiz`, and notes what is missing from it. */
+/** Sets the one part of `quiz`, and notes what is missing from it. */
 export function setSlots(quiz: FoundItem, found: readonly FoundSlot[], { shuffle = false } = {}): void {
   const slots: JsonObject[] = [];
   const used = new Set<string>();

@@ -41,9 +41,9 @@ interface QuestionCardProps {
   readonly children: ReactNode;
 }
 
-/** A question's frame, after the heading of the section that starts with it. */
+/** A question's frame, after the heading of the part that starts with it. */
 export function QuestionCard({
-  question: { position, section, pointsMax: count },
+  question: { position, section: part, pointsMax: count },
   points,
   isDropped,
   corner,
@@ -53,8 +53,8 @@ export function QuestionCard({
   const title = text("take.question", { number: position + 1 });
   return (
     <>
-      {section?.title ? <h2 dir="auto">{section.title}</h2> : null}
-      {section?.instructions ? <Markdown source={section.instructions} /> : null}
+      {part?.title ? <h2 dir="auto">{part.title}</h2> : null}
+      {part?.instructions ? <Markdown source={part.instructions} /> : null}
       <section id={anchorOf(position)} className="card stack take-card" aria-label={title} tabIndex={-1}>
         <header>
           <h2>{title}</h2>

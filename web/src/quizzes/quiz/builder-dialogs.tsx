@@ -1,4 +1,4 @@
-/** The builder's dialogs: for a section, for points or a draw, for a position, and for a new question. */
+/** The builder's dialogs: for a part, for points or a draw, for a position, and for a new question. */
 
 import { useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
@@ -17,40 +17,40 @@ import { TextField } from "../../ui/forms/fields.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { useText } from "../../ui/text.ts";
 import { useQuiz } from "./quiz-context.ts";
-import type { Section, ShownSection, ShownSlot, Slot } from "./sections.ts";
+import type { Part, ShownPart, ShownSlot, Slot } from "./parts.ts";
 
 interface Saving<Value> {
   readonly onSave: (value: Value) => Promise<unknown>;
   readonly onClose: () => void;
 }
 
-/** `section` is null for a new one. */
-export function SectionDialog({
-  section,
+/** `part` is null for a new one. */
+export function PartDialog({
+  part,
   onSave,
   onClose,
-}: Saving<Omit<Section, "slots">> & { readonly section: ShownSection | null }) {
+}: Saving<Omit<Part, "slots">> & { readonly part: ShownPart | null }) {
   const text = useText();
   const { courseId } = useQuiz();
   const { quizId } = useQuiz();
   return (
     <FormDialog
-      title={text(section === null ? "builder.addSection" : "builder.editSection")}
-      draft={`quiz-section:${quizId}:${section?.sectionId ?? "new"}`}
+      title={text(part === null ? "builder.addPart" : "builder.editPart")}
+      draft={`quiz-part:${quizId}:${part?.sectionId ?? "new"}`}
       onSubmit={({ title = "", instructions = "", shuffle }) =>
         onSave({ title, instructions, shuffle: shuffle !== undefined })
       }
       onClose={onClose}
     >
-      <TextField label={text("title")} name="title" defaultValue={section?.title ?? ""} autoFocus />
+      <TextField label={text("title")} name="title" defaultValue={part?.title ?? ""} autoFocus />
       <RichTextField
         label={text("quiz.field.instructions")}
         name="instructions"
         rows={3}
-        defaultValue={section?.instructions ?? ""}
+        defaultValue={part?.instructions ?? ""}
         images={courseImages(courseId)}
       />
-      <Checkbox name="shuffle" defaultSelected={section?.shuffle === true}>
+      <Checkbox name="shuffle" defaultSelected={part?.shuffle === true}>
         {text("builder.shuffle")}
       </Checkbox>
     </FormDialog>

@@ -14,7 +14,7 @@ import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { PublishDialog } from "./publish-quiz.tsx";
 import { hasAttempts, useQuiz } from "./quiz-context.ts";
-import { inputOf } from "./sections.ts";
+import { inputOf } from "./parts.ts";
 import "../../items/bank/messages.ts";
 
 type Action = "unpublish" | "duplicate" | "delete";
@@ -32,12 +32,12 @@ export function QuizActions() {
   const actions: Record<Action, (key: string) => Promise<unknown>> = {
     unpublish: (key) => update.run({ quizId, version, published: false }, key),
     async duplicate(key) {
-      const { sections } = await read("quizzes.getQuizSections", { quizId });
+      const { sections: parts } = await read("quizzes.getQuizSections", { quizId });
       const copy = {
         ...quiz.settings,
         courseId,
         title: text("quiz.copyOf", { title: title.slice(0, 180) }),
-        sections: inputOf(sections),
+        sections: inputOf(parts),
       };
       router.history.push(quizPath({ courseId, ...(await create.run(copy, key)) }));
     },

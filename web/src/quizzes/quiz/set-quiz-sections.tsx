@@ -11,27 +11,27 @@ import { InView } from "../../ui/forms/conflict-notice.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { SectionDialog } from "./builder-dialogs.tsx";
-import { type Builder, BuilderSection } from "./builder-section.tsx";
+import { PartDialog } from "./builder-dialogs.tsx";
+import { type Builder, BuilderPart } from "./builder-part.tsx";
 import { hasAttempts, useQuiz } from "./quiz-context.ts";
-import { blankSection, inputOf, type Section } from "./sections.ts";
+import { blankPart, inputOf, type Part } from "./parts.ts";
 import "./messages.ts";
 
 export function BuilderPage() {
   const found = useRead("quizzes.getQuizSections", { quizId: useQuiz().quizId });
-  return <Loaded of={found}>{(stored) => <Sections stored={stored} />}</Loaded>;
+  return <Loaded of={found}>{(stored) => <Parts stored={stored} />}</Loaded>;
 }
 
-function Sections({ stored }: { readonly stored: ReadOutput<"quizzes.getQuizSections"> }) {
+function Parts({ stored }: { readonly stored: ReadOutput<"quizzes.getQuizSections"> }) {
   const text = useText();
   const quiz = useQuiz();
   const isLocked = !useIsOpen() || hasAttempts(quiz);
   const set = useCommand("quizzes.setQuizSections");
   const [error, setError] = useState<unknown>(null);
   const [isAdding, setAdding] = useState(false);
-  const sections = stored.sections.length === 0 ? [blankSection] : stored.sections;
+  const parts = stored.sections.length === 0 ? [blankPart] : stored.sections;
 
-  async function save(next: readonly Section[], version = stored.version) {
+  async function save(next: readonly Part[], version = stored.version) {
     setError(null);
     try {
       return await set.run({ quizId: quiz.quizId, version, sections: inputOf(next) });
@@ -43,14 +43,14 @@ function Sections({ stored }: { readonly stored: ReadOutput<"quizzes.getQuizSect
   }
 
   const builder: Builder = {
-    sections,
+    parts,
     isLocked,
     save,
     change(next, message) {
       if (set.isPending) return;
       save(next).then(({ version }) => {
         if (message !== undefined)
-          toast(<ItemTitle title={message} />, () => void save(sections, version).catch(setError));
+          toast(<ItemTitle title={message} />, () => void save(parts, version).catch(setError));
       }, setError);
     },
   };
@@ -68,20 +68,20 @@ function Sections({ stored }: { readonly stored: ReadOutput<"quizzes.getQuizSect
             {problem}
           </Notice>
         ))}
-      {sections.map((section) => (
-        <BuilderSection key={section.sectionId} section={section} builder={builder} />
+      {parts.map((part) => (
+        <BuilderPart key={part.sectionId} part={part} builder={builder} />
       ))}
       {!isLocked && quiz.itemCount > 0 && (
         <div>
           <Button look="quiet" icon="plus" onPress={() => setAdding(true)}>
-            {text("builder.addSection")}
+            {text("builder.addPart")}
           </Button>
         </div>
       )}
       {isAdding && (
-        <SectionDialog
-          section={null}
-          onSave={(added) => save([...sections, { ...added, slots: [] }])}
+        <PartDialog
+          part={null}
+          onSave={(added) => save([...parts, { ...added, slots: [] }])}
           onClose={() => setAdding(false)}
         />
       )}

@@ -1,29 +1,29 @@
-/** Checks the sections of a quiz against the question bank. */
+/** Checks the parts of a quiz against the question bank. */
 import type { Database } from "#engines/store/port.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { toHundredths } from "#slices/assignments/api.ts";
 import { fitTogether, itemsInPools, listedItems, type PoolItems } from "#slices/items/api.ts";
 import { distinctChoices } from "../attempts/draw.ts";
 import type { QuizzesTable } from "../tables.ts";
-import { sectionsOf } from "./quizzes.ts";
-import { itemsMax, type QuizSection, type QuizSectionInput } from "./section-schema.ts";
+import { partsOf } from "./quizzes.ts";
+import { itemsMax, type QuizPart, type QuizPartInput } from "./part-schema.ts";
 
-/** The columns for these sections. Ids are positions, which can't change once answers refer to them. */
-export async function columnsOfSections(
+/** The columns for these parts. Ids are positions, which can't change once answers refer to them. */
+export async function columnsOfParts(
   database: Database,
   courseId: string,
-  given: readonly QuizSectionInput[],
-): Promise<Pick<QuizzesTable, "sections" | "item_count" | "points_max_hundredths">> {
-  const slots = given.flatMap((section) => section.slots);
+  given: readonly QuizPartInput[],
+): Promise<Pick<QuizzesTable, "parts" | "item_count" | "points_max_hundredths">> {
+  const slots = given.flatMap((part) => part.slots);
   const count = slots.reduce((sum, { draw }) => sum + (draw?.count ?? 1), 0);
   if (count > itemsMax) throw invalidField("sections", `A quiz can have at most ${itemsMax} questions.`);
   const items = await listedItems(database, courseId, fixedIdsOf(given));
   const used = new Set<string | null>();
-  const sections = given.map(
-    (section, at): QuizSection => ({
-      ...section,
+  const parts = given.map(
+    (part, at): QuizPart => ({
+      ...part,
       sectionId: `${at + 1}`,
-      slots: section.slots.map((slot, place) => {
+      slots: part.slots.map((slot, place) => {
         const refusal = (message: string) => invalidField(`sections.${at}.slots.${place}`, message);
         if ((slot.itemId === null) === (slot.draw === null))
           throw refusal("Choose either a question or a draw.");
@@ -38,7 +38,7 @@ export async function columnsOfSections(
     }),
   );
   return {
-    sections: JSON.stringify(sections),
+    parts: JSON.stringify(parts),
     item_count: count,
     points_max_hundredths: slots.reduce(
       (sum, { draw, points }) => sum + (draw?.count ?? 1) * toHundredths(points),
@@ -48,8 +48,8 @@ export async function columnsOfSections(
 }
 
 /** The items that every attempt gets. */
-export function fixedIdsOf(sections: readonly QuizSectionInput[]): string[] {
-  return sections.flatMap(({ slots }) => slots.flatMap(({ itemId }) => itemId ?? []));
+export function fixedIdsOf(parts: readonly QuizPartInput[]): string[] {
+  return parts.flatMap(({ slots }) => slots.flatMap(({ itemId }) => itemId ?? []));
 }
 
 export interface Readiness {
@@ -66,9 +66,9 @@ export function requireReady(quiz: QuizzesTable, { problems }: Readiness): void 
 
 /** It can read the whole bank, so call it only once in an operation. */
 export async function readinessOf(database: Database, quiz: QuizzesTable): Promise<Readiness> {
-  const sections = sectionsOf(quiz);
-  const fixed = await listedItems(database, quiz.course_id, fixedIdsOf(sections));
-  const draws = sections.flatMap(({ slots }) =>
+  const parts = partsOf(quiz);
+  const fixed = await listedItems(database, quiz.course_id, fixedIdsOf(parts));
+  const draws = parts.flatMap(({ slots }) =>
     slots.flatMap(({ slotId, draw }) => (draw === null ? [] : { slotId, ...draw })),
   );
   const pools = await itemsInPools(

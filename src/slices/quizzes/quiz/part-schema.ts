@@ -1,10 +1,10 @@
-/** What a quiz asks: sections of slots. A slot is one item, or a random draw from the question bank. */
+/** What a quiz asks: parts of slots. A slot is one item, or a random draw from the question bank. */
 import { z } from "zod";
 import { hasTwoDecimals } from "#slices/assignments/api.ts";
 import { idField } from "#slices/courses/api.ts";
 import { ItemPool } from "#slices/items/api.ts";
 
-const sectionsMax = 30;
+const partsMax = 30;
 /** Items per attempt. Starting one writes a row for each, in one command. */
 export const itemsMax = 200;
 
@@ -28,24 +28,24 @@ const slotFields = {
     .meta({ description: "The points for each question." }),
 };
 
-const sectionFields = {
+const partFields = {
   title: z.string().trim().max(200).default(""),
   instructions: z.string().max(5_000).default("").meta({ description: "In Markdown." }),
   shuffle: z.boolean().default(false).meta({ description: "Whether its questions come in random order." }),
 };
 
-export const QuizSectionInput = z
+export const QuizPartInput = z
   .strictObject({
-    ...sectionFields,
+    ...partFields,
     slots: z.array(z.strictObject(slotFields).meta({ id: "QuizSlotInput" })).max(itemsMax),
   })
   .meta({ id: "QuizSectionInput" });
-export type QuizSectionInput = z.output<typeof QuizSectionInput>;
+export type QuizPartInput = z.output<typeof QuizPartInput>;
 
-export const sectionsField = z.array(QuizSectionInput).max(sectionsMax);
+export const partsField = z.array(QuizPartInput).max(partsMax);
 
 export const QuizSlot = z.object({ slotId: z.string(), ...slotFields });
 export type QuizSlot = z.output<typeof QuizSlot>;
 
-export const QuizSection = z.object({ sectionId: z.string(), ...sectionFields, slots: z.array(QuizSlot) });
-export type QuizSection = z.output<typeof QuizSection>;
+export const QuizPart = z.object({ sectionId: z.string(), ...partFields, slots: z.array(QuizSlot) });
+export type QuizPart = z.output<typeof QuizPart>;

@@ -1,4 +1,4 @@
-/** One section in the builder, with its questions and draws. */
+/** One part in the builder, with its questions and draws. */
 
 import { useId, useState } from "react";
 import { ItemPicker } from "../../items/bank/item-picker.tsx";
@@ -10,36 +10,36 @@ import { Button } from "../../ui/button.tsx";
 import { Menu, type MenuAction } from "../../ui/menu.tsx";
 import { Badge, EmptyState } from "../../ui/pieces.tsx";
 import { text, useText } from "../../ui/text.ts";
-import { MoveDialog, NewItemDialog, SectionDialog, SlotDialog } from "./builder-dialogs.tsx";
+import { MoveDialog, NewItemDialog, PartDialog, SlotDialog } from "./builder-dialogs.tsx";
 import { useQuiz } from "./quiz-context.ts";
 import {
   moved,
-  type Section,
-  type ShownSection,
+  type Part,
+  type ShownPart,
   type ShownSlot,
   type Slot,
   withSlotAt,
   withSlotMoved,
-} from "./sections.ts";
+} from "./parts.ts";
 import "../../items/bank/messages.ts";
 
 export interface Builder {
-  readonly sections: readonly ShownSection[];
+  readonly parts: readonly ShownPart[];
   /** Whether questions and points are fixed. */
   readonly isLocked: boolean;
   /** For dialogs, which show their own errors. */
-  save(sections: readonly Section[]): Promise<unknown>;
+  save(parts: readonly Part[]): Promise<unknown>;
   /** With a message, people can undo it. */
-  change(sections: readonly Section[], message?: string): void;
+  change(parts: readonly Part[], message?: string): void;
 }
 
-interface SectionProps {
-  readonly section: ShownSection;
+interface PartProps {
+  readonly part: ShownPart;
   readonly builder: Builder;
 }
 
-function changed({ section, builder }: SectionProps, changes: Partial<Section>): Section[] {
-  return builder.sections.map((each) => (each === section ? { ...each, ...changes } : each));
+function changed({ part, builder }: PartProps, changes: Partial<Part>): Part[] {
+  return builder.parts.map((each) => (each === part ? { ...each, ...changes } : each));
 }
 
 function arranging(
@@ -54,20 +54,20 @@ function arranging(
   ];
 }
 
-export function BuilderSection(props: SectionProps) {
-  const { section, builder } = props;
-  const { sections, isLocked, save, change } = builder;
+export function BuilderPart(props: PartProps) {
+  const { part, builder } = props;
+  const { parts, isLocked, save, change } = builder;
   const text = useText();
   const headingId = useId();
   const { courseId } = useQuiz();
-  const [dialog, open] = useState<"section" | "bank" | "draw" | "item" | null>(null);
+  const [dialog, open] = useState<"part" | "bank" | "draw" | "item" | null>(null);
   const close = () => open(null);
-  const adding = (slots: Slot[]) => changed(props, { slots: [...section.slots, ...slots] });
+  const adding = (slots: Slot[]) => changed(props, { slots: [...part.slots, ...slots] });
   const name =
-    section.title ||
-    (sections.length === 1
+    part.title ||
+    (parts.length === 1
       ? text("quiz.tab.questions")
-      : text("builder.section", { number: section.sectionId }));
+      : text("builder.part", { number: part.sectionId }));
   const buttons = !isLocked && (
     <div className="row">
       <Button icon="plus" onPress={() => open("item")}>
@@ -82,11 +82,11 @@ export function BuilderSection(props: SectionProps) {
     </div>
   );
   const arrange = arranging(
-    { isFirst: section === sections[0], isLast: section === sections.at(-1) },
-    (by) => change(moved(sections, section, by)),
+    { isFirst: part === parts[0], isLast: part === parts.at(-1) },
+    (by) => change(moved(parts, part, by)),
     () =>
       change(
-        sections.filter((each) => each !== section),
+        parts.filter((each) => each !== part),
         text("builder.removed", { name }),
       ),
   );
@@ -96,31 +96,31 @@ export function BuilderSection(props: SectionProps) {
         <h2 id={headingId} className="grow">
           {name}
         </h2>
-        {section.shuffle && <Badge>{text("builder.shuffled")}</Badge>}
+        {part.shuffle && <Badge>{text("builder.shuffled")}</Badge>}
         <IfOpen>
-          <Button look="quiet" aria-describedby={headingId} onPress={() => open("section")}>
-            {text("builder.editSection")}
+          <Button look="quiet" aria-describedby={headingId} onPress={() => open("part")}>
+            {text("builder.editPart")}
           </Button>
         </IfOpen>
-        {!isLocked && sections.length > 1 && <Menu label={text("actionsFor", { name })} actions={arrange} />}
+        {!isLocked && parts.length > 1 && <Menu label={text("actionsFor", { name })} actions={arrange} />}
       </div>
-      {section.instructions !== "" && <Markdown source={section.instructions} />}
-      {section.slots.length === 0 ? (
+      {part.instructions !== "" && <Markdown source={part.instructions} />}
+      {part.slots.length === 0 ? (
         <EmptyState icon="task" title={text("builder.none")} hint={text("builder.noneHint")}>
           {buttons}
         </EmptyState>
       ) : (
         <>
           <ol className="list">
-            {section.slots.map((slot) => (
+            {part.slots.map((slot) => (
               <SlotRow key={slot.itemId ?? slot.slotId} {...props} slot={slot} />
             ))}
           </ol>
           {buttons}
         </>
       )}
-      {dialog === "section" && (
-        <SectionDialog section={section} onSave={(fields) => save(changed(props, fields))} onClose={close} />
+      {dialog === "part" && (
+        <PartDialog part={part} onSave={(fields) => save(changed(props, fields))} onClose={close} />
       )}
       {dialog === "draw" && (
         <SlotDialog slot={null} onSave={(slot) => save(adding([slot]))} onClose={close} />
@@ -129,7 +129,7 @@ export function BuilderSection(props: SectionProps) {
       {dialog === "bank" && (
         <ItemPicker
           courseId={courseId}
-          excludedIds={sections.flatMap(({ slots }) => slots.flatMap(({ itemId }) => itemId ?? []))}
+          excludedIds={parts.flatMap(({ slots }) => slots.flatMap(({ itemId }) => itemId ?? []))}
           onPick={(items) =>
             save(adding(items.map(({ itemId, points }) => ({ itemId, points, draw: null }))))
           }
@@ -140,17 +140,17 @@ export function BuilderSection(props: SectionProps) {
   );
 }
 
-function SlotRow({ slot, ...props }: SectionProps & { readonly slot: ShownSlot }) {
-  const { section, builder } = props;
-  const { sections, isLocked, save, change } = builder;
+function SlotRow({ slot, ...props }: PartProps & { readonly slot: ShownSlot }) {
+  const { part, builder } = props;
+  const { parts, isLocked, save, change } = builder;
   const { item, draw } = slot;
   const text = useText();
   const { courseId } = useQuiz();
   const [isEditing, setEditing] = useState(false);
   const [isMoving, setMoving] = useState(false);
   const replacing = (slots: Slot[]) =>
-    changed(props, { slots: section.slots.flatMap((each) => (each === slot ? slots : each)) });
-  const places = sections.flatMap(({ slots }) =>
+    changed(props, { slots: part.slots.flatMap((each) => (each === slot ? slots : each)) });
+  const places = parts.flatMap(({ slots }) =>
     slots.flatMap((each) => Array.from({ length: each.draw?.count ?? 1 }, () => each)),
   );
   const count = draw?.count ?? 1;
@@ -165,8 +165,8 @@ function SlotRow({ slot, ...props }: SectionProps & { readonly slot: ShownSlot }
   const moveTo =
     places.length > count ? [{ id: "move", label: text("builder.moveTo"), run: () => setMoving(true) }] : [];
   const arrange = arranging(
-    { isFirst: slot === sections[0]?.slots[0], isLast: slot === sections.at(-1)?.slots.at(-1) },
-    (by) => change(withSlotMoved(sections, slot, by)),
+    { isFirst: slot === parts[0]?.slots[0], isLast: slot === parts.at(-1)?.slots.at(-1) },
+    (by) => change(withSlotMoved(parts, slot, by)),
     () => change(replacing([]), text("builder.removed", { name })),
   );
   return (
@@ -197,7 +197,7 @@ function SlotRow({ slot, ...props }: SectionProps & { readonly slot: ShownSlot }
         <MoveDialog
           name={name}
           count={places.length}
-          onSave={(position) => save(withSlotAt(sections, slot, places[position - 1] ?? slot))}
+          onSave={(position) => save(withSlotAt(parts, slot, places[position - 1] ?? slot))}
           onClose={() => setMoving(false)}
         />
       )}
