@@ -3,7 +3,7 @@ import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { fitTogether, itemsInPools, listedItems, type PoolItems } from "#slices/items/api.ts";
-import { quizzesByIds, partsOf } from "../quiz/quizzes.ts";
+import { partsOf, quizzesByIds } from "../quiz/quizzes.ts";
 import type { QuizAnswersTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 
 export type DrawnItem = Pick<

@@ -4,9 +4,9 @@ import type { GradeSource, UseState } from "#slices/courses/api.ts";
 import { loadVisibility } from "#slices/materials/api.ts";
 import { type ClassRules, loadClassRules } from "../accommodations/rules.ts";
 import { isExam } from "../attempts/open-work.ts";
-import { quizzesIn, partsOf } from "../quiz/quizzes.ts";
-import { partsShownFrom } from "../quiz/review.ts";
 import { fixedIdsOf } from "../quiz/parts.ts";
+import { partsOf, quizzesIn } from "../quiz/quizzes.ts";
+import { partsShownFrom } from "../quiz/review.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 
 export const itemsInQuizzes: Required<GradeSource>["questions"] = async (database, { courseId, now }) => {

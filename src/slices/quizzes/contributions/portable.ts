@@ -9,9 +9,9 @@ import {
 import { changedSettings } from "../quiz/changes.ts";
 import { insertQuiz, newQuizRow } from "../quiz/create-quiz.ts";
 import { removeQuiz } from "../quiz/delete-quiz.ts";
-import { quizzesIn, partsOf, settingsOf } from "../quiz/quizzes.ts";
 import { partsField } from "../quiz/part-schema.ts";
 import { readinessOf } from "../quiz/parts.ts";
+import { partsOf, quizzesIn, settingsOf } from "../quiz/quizzes.ts";
 import { defaultSettings, instructionsLengthMax, QuizSettings } from "../quiz/settings-schema.ts";
 import { quizSubject } from "../subjects.ts";
 import type { QuizzesTables } from "../tables.ts";

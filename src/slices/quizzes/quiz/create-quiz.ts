@@ -7,9 +7,9 @@ import { quizCreated, quizPublished } from "../events.ts";
 import { publishedField, quizzesMax, SavedQuiz } from "../schema.ts";
 import { operation, type QuizzesTable, type QuizzesTables } from "../tables.ts";
 import { type Changes, changedSettings } from "./changes.ts";
-import { columnsOfSettings } from "./quizzes.ts";
-import { type QuizPartInput, partsField } from "./part-schema.ts";
+import { partsField, type QuizPartInput } from "./part-schema.ts";
 import { columnsOfParts, readinessOf, requireReady } from "./parts.ts";
+import { columnsOfSettings } from "./quizzes.ts";
 import { defaultSettings, QuizSettings } from "./settings-schema.ts";
 import { quizWarnings } from "./warnings.ts";
 

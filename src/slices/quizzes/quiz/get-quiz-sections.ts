@@ -4,9 +4,9 @@ import { ItemType, listedItems } from "#slices/items/api.ts";
 import { teachesQuiz } from "../policy.ts";
 import { quizIdField, warningsField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { partsOf } from "./quizzes.ts";
 import { QuizPart, QuizSlot } from "./part-schema.ts";
 import { fixedIdsOf, readinessOf } from "./parts.ts";
+import { partsOf } from "./quizzes.ts";
 import { quizWarnings } from "./warnings.ts";
 
 const ShownSlot = QuizSlot.extend({

@@ -5,8 +5,8 @@ import { toHundredths } from "#slices/assignments/api.ts";
 import { fitTogether, itemsInPools, listedItems, type PoolItems } from "#slices/items/api.ts";
 import { distinctChoices } from "../attempts/draw.ts";
 import type { QuizzesTable } from "../tables.ts";
-import { partsOf } from "./quizzes.ts";
 import { itemsMax, type QuizPart, type QuizPartInput } from "./part-schema.ts";
+import { partsOf } from "./quizzes.ts";
 
 /** The columns for these parts. Ids are positions, which can't change once answers refer to them. */
 export async function columnsOfParts(

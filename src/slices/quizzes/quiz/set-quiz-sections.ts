@@ -6,9 +6,9 @@ import { quizRows, teachesQuiz } from "../policy.ts";
 import { quizIdField, SavedQuiz } from "../schema.ts";
 import { operation, type QuizzesTable } from "../tables.ts";
 import { requireUnattempted } from "./changes.ts";
-import { partsOf } from "./quizzes.ts";
 import { partsField } from "./part-schema.ts";
 import { columnsOfParts, readinessOf, requireReady } from "./parts.ts";
+import { partsOf } from "./quizzes.ts";
 import { quizWarnings } from "./warnings.ts";
 
 /** Replaces all parts. Once students have started, only their titles, instructions and shuffling can change. */

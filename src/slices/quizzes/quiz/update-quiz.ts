@@ -7,8 +7,8 @@ import { publishedField, quizIdField, SavedQuiz } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { withinAssistantLimits } from "./assistant-limits.ts";
 import { changedSettings, requireFair, requireUnattempted } from "./changes.ts";
-import { columnsOfSettings, settingsOf } from "./quizzes.ts";
 import { readinessOf, requireReady } from "./parts.ts";
+import { columnsOfSettings, settingsOf } from "./quizzes.ts";
 import { QuizSettings } from "./settings-schema.ts";
 import { quizWarnings } from "./warnings.ts";
 

@@ -4,9 +4,9 @@ import type { Database } from "#engines/store/port.ts";
 import type { Asking } from "#slices/courses/api.ts";
 import { currentItems, itemsInPools, leadingItems, listedItems, usesOfItems } from "#slices/items/api.ts";
 import type { QuizzesTable } from "../tables.ts";
-import { partsOf } from "./quizzes.ts";
 import { itemsMax } from "./part-schema.ts";
 import { fixedIdsOf, type Readiness } from "./parts.ts";
+import { partsOf } from "./quizzes.ts";
 
 /** A whole term of quizzes can share one pool. */
 const othersMax = 5;
@@ -19,10 +19,7 @@ export async function quizWarnings(
 ): Promise<string[]> {
   const parts = partsOf(quiz);
   const drawn = [...pools.values()].flatMap((pool) => pool.slice(0, itemsMax));
-  const ids = [...new Set([...fixedIdsOf(parts), ...drawn.map(({ itemId }) => itemId)])].slice(
-    0,
-    itemsMax,
-  );
+  const ids = [...new Set([...fixedIdsOf(parts), ...drawn.map(({ itemId }) => itemId)])].slice(0, itemsMax);
   const uses = await usesOfItems(looking, quiz.course_id, ids);
   const pending = uses.filter(({ pendingSince }) => pendingSince !== null);
   const isPending = pending.some(({ id }) => id === quiz.id);

@@ -16,8 +16,8 @@ import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { useText } from "../../ui/text.ts";
-import { useQuiz } from "./quiz-context.ts";
 import type { Part, ShownPart, ShownSlot, Slot } from "./parts.ts";
+import { useQuiz } from "./quiz-context.ts";
 
 interface Saving<Value> {
   readonly onSave: (value: Value) => Promise<unknown>;

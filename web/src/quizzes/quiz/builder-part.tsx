@@ -11,7 +11,6 @@ import { Menu, type MenuAction } from "../../ui/menu.tsx";
 import { Badge, EmptyState } from "../../ui/pieces.tsx";
 import { text, useText } from "../../ui/text.ts";
 import { MoveDialog, NewItemDialog, PartDialog, SlotDialog } from "./builder-dialogs.tsx";
-import { useQuiz } from "./quiz-context.ts";
 import {
   moved,
   type Part,
@@ -21,6 +20,7 @@ import {
   withSlotAt,
   withSlotMoved,
 } from "./parts.ts";
+import { useQuiz } from "./quiz-context.ts";
 import "../../items/bank/messages.ts";
 
 export interface Builder {
@@ -65,9 +65,7 @@ export function BuilderPart(props: PartProps) {
   const adding = (slots: Slot[]) => changed(props, { slots: [...part.slots, ...slots] });
   const name =
     part.title ||
-    (parts.length === 1
-      ? text("quiz.tab.questions")
-      : text("builder.part", { number: part.sectionId }));
+    (parts.length === 1 ? text("quiz.tab.questions") : text("builder.part", { number: part.sectionId }));
   const buttons = !isLocked && (
     <div className="row">
       <Button icon="plus" onPress={() => open("item")}>

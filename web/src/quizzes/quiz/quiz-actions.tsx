@@ -12,9 +12,9 @@ import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
+import { inputOf } from "./parts.ts";
 import { PublishDialog } from "./publish-quiz.tsx";
 import { hasAttempts, useQuiz } from "./quiz-context.ts";
-import { inputOf } from "./parts.ts";
 import "../../items/bank/messages.ts";
 
 type Action = "unpublish" | "duplicate" | "delete";

@@ -13,8 +13,8 @@ import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { PartDialog } from "./builder-dialogs.tsx";
 import { type Builder, BuilderPart } from "./builder-part.tsx";
-import { hasAttempts, useQuiz } from "./quiz-context.ts";
 import { blankPart, inputOf, type Part } from "./parts.ts";
+import { hasAttempts, useQuiz } from "./quiz-context.ts";
 import "./messages.ts";
 
 export function BuilderPage() {
