@@ -189,6 +189,37 @@ eachCourse("graded work", [...others, postersSlice], (built) => {
     assert.doesNotMatch(submitted, /Thanks|"late":true/);
   });
 
+  test("the tutor recognizes a task in the file of an assignment or a graded discussion", async () => {
+    const { test: school, people } = built();
+    const upload = (task: string) =>
+      school.upload(`person:${people.instructor.id}`, "sheet.txt", Buffer.from(task));
+    const ask = async (question: string) =>
+      JSON.stringify(await call("tutor.askLlm", inCourse({ question }), "student"));
+    const [first, second] = [
+      "Which tissue carries water up from the roots?",
+      "Why do glaciers carve deep valleys?",
+    ];
+    const { assignmentId } = await call(
+      "assignments.createAssignment",
+      inCourse({ title: "Sheet", pointsMax: 5, published: true }),
+    );
+    assert(!(await ask(first)).includes(assignmentId));
+    await call("assignments.addAssignmentAttachment", { assignmentId, uploadId: await upload(first) });
+    assert((await ask(first)).includes(assignmentId));
+    const { attachmentId } = await call(
+      "queries.addAttachment",
+      inCourse({ uploadId: await upload(second) }),
+    );
+    const topic = {
+      title: "Week 4",
+      body: "See the file.",
+      attachmentIds: [attachmentId],
+      grading: { pointsMax: 5 },
+    };
+    const discussion = await call("queries.startDiscussion", inCourse(topic));
+    assert((await ask(second)).includes(String(discussion.assignmentId)));
+  });
+
   test("an assistant can't hide started work, or change its weight in the gradebook", async () => {
     const quizId = await buildQuiz(built(), [await newItem()]);
     const { moduleId } = await call("courses.createModule", inCourse({ title: "Draft", published: false }));
@@ -200,7 +231,7 @@ eachCourse("graded work", [...others, postersSlice], (built) => {
     assert.equal(await change("materials.placeAssignment", { assignmentId: quizId, moduleId }), "forbidden");
     assert.deepEqual(
       [await setColumn({ counts: false }), await setColumn({ posted: false })],
-      ["forbidden", "ok"],
+      ["forbidden", "forbidden"],
     );
     const scheme = {
       version: 1,
@@ -213,6 +244,70 @@ eachCourse("graded work", [...others, postersSlice], (built) => {
     assert.equal(await change("grades.updateGradingScheme", { ...scheme, method: "points" }), "ok");
   });
 
+  test("an assistant can't change a manual column with grades, or release a grade by overriding it", async () => {
+    const change = (name: string, input: JsonObject) => outcome(name, inCourse(input), "assistant");
+    const cell = { studentId: built().people.student.id, version: 1, points: 1, excused: false };
+    const enter = (columnId: string) => change("grades.setGradeCells", { cells: [{ ...cell, columnId }] });
+    const { columnId } = await call(
+      "grades.addGradeColumn",
+      inCourse({ title: "Oral", pointsMax: 5, posted: false }),
+    );
+    assert.equal(await change("grades.updateGradeColumn", { columnId, pointsMax: 10 }), "ok");
+    assert.equal(await enter(columnId), "ok");
+    for (const input of [{ pointsMax: 5 }, { counts: false }, { posted: true }])
+      assert.equal(await change("grades.updateGradeColumn", { columnId, ...input }), "forbidden");
+    const quizId = await buildQuiz(built(), [await newItem()], {
+      title: "Finals",
+      reviewGrade: "on_release",
+    });
+    await buildAttempt(built(), quizId);
+    assert.equal(await enter(quizId), "forbidden");
+    const { test: school, people } = built();
+    const file = Buffer.from(`Email,Finals\n${people.classmate.email},1`);
+    const uploadId = await school.upload(`person:${people.assistant.id}`, "grades.csv", file);
+    const { importId } = await call("grades.uploadGradeImport", inCourse({ uploadId }), "assistant");
+    await school.kernel.settle();
+    await call("grades.applyGradeImport", { importId }, "assistant");
+    await school.kernel.settle();
+    assert.match(
+      JSON.stringify(await call("grades.listGradeImportCells", { importId })),
+      /only an instructor/,
+    );
+    await call("quizzes.releaseResults", { quizId, released: true });
+    assert.equal(await enter(quizId), "ok");
+  });
+
+  test("an assistant can't shorten started work, or end closed book before anyone has submitted", async () => {
+    const dueAt = inAnHour();
+    const topic = inCourse({ title: "Week 3", body: "Discuss.", grading: { pointsMax: 5, dueAt } });
+    const { queryId, assignmentId } = await call("queries.startDiscussion", topic);
+    const change = (input: JsonObject) =>
+      outcome("assignments.updateAssignment", { assignmentId, version: 1, ...input }, "assistant");
+    const shorter = [{ dueAt: dueAt - 2 * hourMs }, { availableFrom: dueAt - 1 }, { untilAt: dueAt + 1 }];
+    await call("tutor.setWorkMode", inCourse({ workId: assignmentId, mode: "closed_book" }));
+    for (const input of [...shorter, { published: false }]) assert.equal(await change(input), "forbidden");
+    await call("tutor.setWorkMode", inCourse({ workId: assignmentId, mode: "hints" }));
+    await call("queries.answerQuery", { queryId, body: "First." }, "student");
+    for (const input of shorter) assert.equal(await change(input), "forbidden");
+    assert.equal(await change({ dueAt: dueAt + hourMs }), "ok");
+  });
+
+  test("a draft only hides the answers of practice that was created after it, until it's published", async () => {
+    const slots = [await newItem()];
+    const practice = async () =>
+      buildAttempt(
+        built(),
+        await buildQuiz(built(), slots, { isGraded: false, reviewSolutions: "after_submit" }),
+      );
+    const showsKey = async (attemptId: string) =>
+      (await call("quizzes.reviewAttempt", { attemptId }, "student")).showsSolutions;
+    const older = await practice();
+    const quizId = await buildQuiz(built(), slots, { published: false });
+    assert.deepEqual([await showsKey(older), await showsKey(await practice())], [true, false]);
+    await call("quizzes.updateQuiz", { quizId, version: 1, published: true });
+    assert.equal(await showsKey(older), false);
+  });
+
   test("a practice quiz doesn't start while graded work with its question is open", async () => {
     const slots = [await newItem()];
     const quizId = await buildQuiz(built(), slots, { isGraded: false });
@@ -223,7 +318,7 @@ eachCourse("graded work", [...others, postersSlice], (built) => {
     assert.equal(await outcome("quizzes.startAttempt", { quizId }), "ok");
   });
 
-  test("a game pauses for a retake or a make-up that no one confirmed it for", async () => {
+  test("a game pauses for a retake, a make-up or a pool that no one confirmed it for", async () => {
     const { clock } = built().test;
     async function pausesAfter(itemId: string, change: () => Promise<unknown>) {
       const { gameId } = await call("games.createGame", inCourse({ itemIds: [itemId], settings }));
@@ -241,25 +336,38 @@ eachCourse("graded work", [...others, postersSlice], (built) => {
     clock.advance(hourMs);
     const makeUp = inCourse({ quizId, studentId: built().people.student.id, closesAt: inAnHour() });
     await pausesAfter(missed.itemId, () => call("quizzes.setAccommodation", makeUp));
+
+    const [drawn, tagged] = [await newItem(), await newItem()];
+    const tag = (itemId: string) =>
+      call("items.organizeItems", inCourse({ itemIds: [itemId], addTags: ["final"] }));
+    await tag(drawn.itemId);
+    await buildQuiz(built(), [{ draw: { count: 1, pool: { tags: ["final"] } } }]);
+    await pausesAfter(tagged.itemId, () => tag(tagged.itemId));
   });
 
-  test("guests leave a running game while a newer quiz asks its questions", async (t) => {
+  test("guests and the student leave a running game during an attempt with its questions", async (t) => {
     const { kernel, clock } = built().test;
     const { gameId, code, itemIds } = await buildGame(built(), {}, [numberQuestion(7)]);
     const host = await join(t, "games.game", gameId, "instructor");
     const guest = await connectMember(kernel, { room: "games.game", code: code ?? "" });
     t.after(() => guest.close());
+    const student = await join(t, "games.game", gameId);
     await guest.send("join", { name: "Gus" });
     assert.equal(await host.send("next", { phase: "lobby", number: 0 }), null);
     clock.advance(1);
     const quizId = await buildQuiz(
       built(),
       itemIds.map((itemId) => ({ itemId })),
+      { attemptsMax: 2 },
     );
-    await buildAttempt(built(), quizId, { isOpen: true });
+    const attemptId = await buildAttempt(built(), quizId, { isOpen: true });
     clock.advance(restMsMin);
-    await guest.until(() => false);
-    assert.equal(guest.ended?.code, "forbidden");
+    for (const member of [guest, student]) {
+      await member.until(() => false);
+      assert.equal(member.ended?.code, "forbidden");
+    }
+    await call("quizzes.submitAttempt", { attemptId }, "student");
+    assert.equal(await (await join(t, "games.game", gameId)).send("join", { name: "Sam" }), null);
   });
 
   test("a graded game gets hints, and no practice or review shows its keys until it's over", async () => {
@@ -334,6 +442,16 @@ eachCourse("graded work", [...others, postersSlice], (built) => {
     );
     const change = { packageId, version: 1, pointsMax: 0 };
     assert.equal(await outcome("scorm.updateScormPackage", change, "assistant"), "forbidden");
-    assert.equal(await outcome("scorm.updateScormPackage", change, "instructor"), "ok");
+    const uncounted = { packageId, version: 1, isGraded: false };
+    assert.equal(await outcome("scorm.updateScormPackage", uncounted, "assistant"), "forbidden");
+    await call("scorm.updateScormPackage", uncounted);
+    const fate = async () =>
+      (await call("grades.getStudentGrades", inCourse(), "student")).cells.find(
+        ({ columnId }) => columnId === packageId,
+      )?.fate;
+    await call("grades.updateGradeColumn", inCourse({ columnId: packageId, posted: true }));
+    assert.equal(await fate(), "left_out");
+    await call("scorm.updateScormPackage", { packageId, version: 2, isGraded: true });
+    assert.notEqual(await fate(), "left_out");
   });
 });

@@ -117,6 +117,12 @@ eachCourse("practice with the question bank", used, (built) => {
     await call("practice.findPassage", { roundId, position: 0 });
     await call("practice.answerQuestion", { roundId, position: 1, response: { text: "7" } });
     await refused("nothing_to_practice", "practice.startRound", {});
+
+    // Only while the student takes it is the round paused.
+    await buildAttempt(built(), await buildQuiz(built(), exam), { isOpen: true });
+    await refused("exam_in_progress", "practice.getRound", { roundId });
+    for (const name of ["practice.answerQuestion", "practice.findPassage"] as const)
+      await refused("exam_in_progress", name, { roundId, position: 0 });
   });
 
   test("a closed-book exam pauses practice for the student who is taking it", async () => {

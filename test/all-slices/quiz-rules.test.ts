@@ -166,7 +166,7 @@ eachCourse("rules of quizzes", others, (built) => {
     assert.equal(await outcome("assignments.getAssignment", { assignmentId }), "ok");
   });
 
-  test("an exam is closed book from the first attempt until none is left", async () => {
+  test("an exam pauses the tutor and search until no attempt is left, and chat only during one", async () => {
     const isClosed = async () => {
       const { closed } = await call("tutor.getTutorStatus", inCourse(), "student");
       assert.equal(await outcome("search.search", { ...inCourse(), text: "red" }), closed?.code ?? "ok");
@@ -175,9 +175,9 @@ eachCourse("rules of quizzes", others, (built) => {
     const quizId = await newQuiz({ timeLimitMinutes: 60, attemptsMax: 2 });
     assert.equal(await isClosed(), false);
     await buildAttempt(built(), quizId);
-    assert.equal(await isClosed(), true);
+    assert.deepEqual([await isClosed(), await outcome("chat.listRooms", inCourse())], [true, "ok"]);
     const attemptId = await buildAttempt(built(), quizId, { isOpen: true });
-    assert.equal(await isClosed(), true);
+    assert.deepEqual([await isClosed(), await outcome("chat.listRooms", inCourse())], [true, "closed_book"]);
     await call("quizzes.submitAttempt", { attemptId }, "student");
     assert.equal(await isClosed(), false);
     // Nothing would ever end it.

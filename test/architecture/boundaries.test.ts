@@ -321,19 +321,15 @@ test("no test is skipped or left alone, and no lint is silenced", () => {
   assert.deepEqual(wrong, [], "Assert what is true today and say so, or mend the cause.");
 });
 
-test("keys come from loadKeys, except where no student's work can be given away", () => {
+test("keys are only handed out without a caller where a policy guards the result", () => {
   const users = codeUnder("src/slices").filter(
-    ({ file, code }) => !file.startsWith("src/slices/items/") && /\bsolutionOf\b/.test(code),
+    ({ file, code }) =>
+      !file.startsWith("src/slices/items/") && /\bsolutionOf\b|staffKeys\("system/.test(code),
   );
   assert.deepEqual(users.map(({ file }) => file.replace("src/slices/", "")).sort(), [
-    // A live game has one screen for all, and its host confirms what it reveals.
-    "games/rules/questions.ts",
-    // Practice never asks a reserved question.
-    "practice/rounds/find-passage.ts",
-    "practice/rounds/rounds.ts",
-    // Only for people who teach.
-    "quizzes/attempts/check-preview.ts",
+    // A room has one state for all. Its policy asks `loadKeys` for each student.
+    "games/live/load.ts",
+    // The reference answer for grading with AI.
     "quizzes/contributions/gradable.ts",
-    "quizzes/results/get-answer-to-grade.ts",
   ]);
 });

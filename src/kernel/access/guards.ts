@@ -1,5 +1,7 @@
 /** Rules that hold for every operation and room. The kernel applies them after the policy, so no slice can forget one. */
+
 import { contributionPoint } from "../contributions/point.ts";
+import type { Operation } from "../declare/operation.ts";
 import type { Decision, Permission, Question } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
 
@@ -15,7 +17,11 @@ export const accessGuards =
 /** Runs before a command's handler, and returns checks for after it. One that throws a refusal undoes the command. */
 export const changeGuards =
   contributionPoint<
-    (permission: Permission, question: GuardedQuestion) => Promise<(() => Promise<void>)[]>
+    (
+      permission: Permission,
+      question: GuardedQuestion,
+      command: Operation,
+    ) => Promise<(() => Promise<void>)[]>
   >();
 
 type Named = readonly { readonly name: string }[];

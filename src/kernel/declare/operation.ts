@@ -202,6 +202,8 @@ export interface CommandSpec<
    * the same name here take turns on a node, instead of conflicting.
    */
   readonly queue?: string;
+  /** For a frequent command that changes no setting of graded work. It saves comparing all work before and after. */
+  readonly leavesWorkAlone?: true;
   /** Who reads what a student sends with it in a course. Default: that of its slice, or else `class`. */
   readonly audience?: Audience | AudienceOf<z.output<Input>, NoInfer<Found>>;
   /** `blob`: the input has an `uploadId`, and the doors accept the file before the call. */
@@ -256,6 +258,7 @@ export interface Operation {
   readonly toolResult: ((output: never) => object) | null;
   readonly strong: (input: never) => boolean;
   readonly queue: string | null;
+  readonly leavesWorkAlone: boolean;
   readonly audience: Audience | AudienceOf<never, never> | null;
   readonly clockFields: readonly string[];
   readonly recheckMs: (output: never, now: number) => number | null;
@@ -354,6 +357,7 @@ export function operationFor<Tables>() {
         (spec.kind === "read" && spec.tool ? (output: object) => output : null),
       heavy: spec.kind === "read" && spec.cost === "heavy",
       priority: spec.priority ?? (canWait ? "low" : "normal"),
+      leavesWorkAlone: spec.kind === "command" && spec.leavesWorkAlone === true,
       queue: spec.kind === "command" ? (spec.queue ?? null) : null,
       audience: spec.kind === "command" ? (spec.audience ?? null) : null,
       isPrivate: spec.kind === "command" && spec.isPrivate === true,

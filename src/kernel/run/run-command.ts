@@ -223,7 +223,9 @@ async function runHandler(
       const question = { actor, input, database, now, slices: parts.slices };
       const permission = await authorize(operation, question);
       await admitPost(operation.audience, question, permission, prepared.countPost);
-      const checks = await gather(changeGuards.of(parts.slices), (guard) => guard(permission, question));
+      const checks = await gather(changeGuards.of(parts.slices), (guard) =>
+        guard(permission, question, operation),
+      );
       const handled = await operation.handle({ ...context, found: permission.found } as never);
       for (const check of checks) await check();
       return storedOutput(operation, handled);

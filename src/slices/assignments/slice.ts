@@ -16,6 +16,7 @@ import { listAssignments } from "./assignment/list-assignments.ts";
 import { portableAssignments } from "./assignment/portable.ts";
 import { updateAssignment } from "./assignment/update-assignment.ts";
 import { addAssignmentAttachment } from "./attachments/add-assignment-attachment.ts";
+import { assignmentFiles } from "./attachments/attachments.ts";
 import { downloadAssignmentAttachment } from "./attachments/download-assignment-attachment.ts";
 import { removeAssignmentAttachment } from "./attachments/remove-assignment-attachment.ts";
 import { replaceAssignmentAttachment } from "./attachments/replace-assignment-attachment.ts";
@@ -187,6 +188,7 @@ export const assignmentsSlice = {
   course: assignmentsLife,
   person: assignmentsPerson,
   contributes: [
+    assignmentFiles,
     ...assignmentsWebhooks,
     assignmentParts,
     ...assignmentsActs,

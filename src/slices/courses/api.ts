@@ -68,6 +68,7 @@ export {
   type NewGradesQuestion,
   type OpenWork,
   type StudentMark,
+  taskFiles,
   type UseState,
   unmarked,
   type WaitingWork,
@@ -230,7 +231,7 @@ export {
 } from "./schema.ts";
 export { requireStorage } from "./storage/storage.ts";
 export { changedBy, nextVersion, requireVersion, type Versioned } from "./versions.ts";
-export { workWeights } from "./work/assistant-limits.ts";
+export { instructorSettings } from "./work/assistant-limits.ts";
 export { type ClosedBook, closedAmong, closedBooks } from "./work/closed-book.ts";
 export {
   type Asking,

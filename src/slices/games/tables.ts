@@ -26,6 +26,8 @@ export interface GamesTable extends Versioned {
   graded: 0 | 1;
   /** The game whose missed questions this one repeats, or null. */
   practice_of: string | null;
+  /** The ids of the graded work that its creator agreed to reveal, as JSON. */
+  confirmed_work?: string | null | undefined;
   /** When homework is due, or null. */
   closes_at: number | null;
   /** Of a live game. It's over at the podium. */

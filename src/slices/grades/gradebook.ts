@@ -22,6 +22,8 @@ export interface Book {
   readonly columns: readonly GradeColumn[];
   /** The slices that have columns in it. */
   readonly sources: readonly GradeSource[];
+  /** The columns whose work says that it doesn't count. */
+  readonly uncountedIds: readonly string[];
   /** When missing work counts as missing, by column. Milliseconds UTC. */
   readonly missingAfter: ReadonlyMap<string, number | null>;
 }
@@ -63,10 +65,12 @@ export async function loadBook(db: Db, courseId: string, slices: Contributors): 
       version: row?.version ?? 1,
     },
     sources: [...new Set(work.map(({ source }) => source))],
+    uncountedIds: work.filter(({ counts }) => !counts).map(({ id }) => id),
     missingAfter: new Map(work.map((each) => [each.id, each.missingAfter])),
     columns: [
-      ...work.map(({ id, title, hundredthsMax, dueAt, hidesNames, source }) => ({
+      ...work.map(({ id, title, hundredthsMax, dueAt, hidesNames, counts, source }) => ({
         ...settingsOf(savedById.get(id)),
+        ...(!counts && { counts }),
         columnId: id,
         assignmentId: id,
         title,

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { translatable } from "#base/languages.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import { changedBy, courseIdField } from "#slices/courses/api.ts";
+import { changedBy, courseIdField, loadCourseAccess, manages } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { type Book, loadBook, loadLines } from "./gradebook.ts";
 import { keepsGradebook } from "./policy.ts";
@@ -17,7 +17,7 @@ import {
 } from "./schema.ts";
 import { requireStudent } from "./students.ts";
 import { type GradeCellsTable, type GradesTables, operation } from "./tables.ts";
-import { writeCell } from "./write-cell.ts";
+import { whyInstructorOnly, writeCell } from "./write-cell.ts";
 
 const CellChange = z
   .strictObject({
@@ -38,6 +38,7 @@ export const setGradeCells = operation({
   name: "grades.setGradeCells",
   summary: "Sets grades in the gradebook, or excuses students from a column.",
   kind: "command",
+  leavesWorkAlone: true,
   input: z.strictObject({
     courseId: courseIdField,
     cells: z.array(CellChange).min(1).max(cellsPerCallMax),
@@ -52,10 +53,14 @@ export const setGradeCells = operation({
     const { courseId, cells, reason } = input;
     const book = await loadBook(tx, courseId, slices);
     requireDistinct(cells);
-    for (const studentId of new Set(cells.map((cell) => cell.studentId)))
-      await requireStudent(tx, courseId, studentId);
+    const studentIds = [...new Set(cells.map((cell) => cell.studentId))];
+    for (const studentId of studentIds) await requireStudent(tx, courseId, studentId);
+    const isInstructor = manages(await loadCourseAccess(tx, actor, courseId));
+    const lines = isInstructor ? null : await loadLines(tx, book, { studentIds, reader: "staff", now });
     for (const [at, request] of cells.entries()) {
       requirePoints(book, request, at);
+      const reserved = lines && whyInstructorOnly(book, lines.get(request.studentId), request.columnId);
+      if (reserved && request.points !== null) throw new Refusal("forbidden", reserved);
       const before = await cellAt(tx, request);
       if ((before?.version ?? 1) !== request.version) throw await changedMeanwhile(tx, book, request);
       const after = {

@@ -35,19 +35,23 @@ export const updateGradeColumn = operation({
   refusals: { points_below_mark: "failed_precondition" },
   async handle({ input, tx, now, emit, slices }) {
     const { courseId, columnId } = input;
-    const column = (await loadBook(tx, courseId, slices)).columns.find((each) => each.columnId === columnId);
+    const book = await loadBook(tx, courseId, slices);
+    const column = book.columns.find((each) => each.columnId === columnId);
     if (column === undefined) throw new Refusal("not_found", "This gradebook doesn't have this column.");
     if (column.assignmentId !== null)
       for (const field of ["title", "pointsMax"] as const)
         if (input[field] !== undefined)
           throw invalidField(field, "This comes from the assignment or quiz. Change it there.");
+    const isUncounted = book.uncountedIds.includes(columnId);
+    if (isUncounted && input.counts)
+      throw new Refusal("invalid_input", `To count “${column.title}”, open it and choose Edit.`);
     if (input.categoryId !== undefined) await requireCategory(tx, courseId, input.categoryId);
     const { categoryId, posted, counts, title, pointsMax } = { ...column, ...definedOf(input) };
     if (pointsMax !== column.pointsMax) await requireNoGradeAbove(tx, columnId, pointsMax);
     const settings = {
       category_id: categoryId,
       posted: posted ? (1 as const) : (0 as const),
-      counts: counts ? (1 as const) : (0 as const),
+      counts: counts || isUncounted ? (1 as const) : (0 as const),
       title: column.assignmentId === null ? title.trim() : "",
       hundredths_max: column.assignmentId === null ? Math.round(pointsMax * 100) : 0,
     };

@@ -1,9 +1,9 @@
-/** The gradebook's settings that decide what work is worth. Teaching assistants can't change them for started work. */
+/** The gradebook's settings that decide what a column is worth and who sees it. Assistants can't change them once it's in use. */
 import { tablesOf } from "#engines/store/port.ts";
-import { workWeights } from "#slices/courses/api.ts";
+import { instructorSettings } from "#slices/courses/api.ts";
 import type { GradesTables } from "./tables.ts";
 
-export const gradebookWeights = workWeights(async (database, courseId) => {
+export const gradebookWeights = instructorSettings(async ({ database }, courseId, work) => {
   const db = tablesOf<GradesTables>(database);
   const scheme = await db
     .selectFrom("grading_schemes")
@@ -20,10 +20,24 @@ export const gradebookWeights = workWeights(async (database, courseId) => {
     .selectAll()
     .where("course_id", "=", courseId)
     .execute();
-  return (workId: string) => {
-    const column = columns.find(({ id }) => id === workId);
+  const graded = db
+    .selectFrom("grade_cells")
+    .select("student_id")
+    .where("hundredths", "is not", null)
+    .limit(1);
+  const manual = columns.filter(({ assignment_id }) => assignment_id === null);
+  return [...work.filter(({ hasColumn }) => hasColumn), ...manual].map((each) => {
+    const column = columns.find(({ id }) => id === each.id);
+    const { counts = 1, posted = 1, hundredths_max = 0 } = column ?? {};
     const category = categories.find(({ id }) => id === column?.category_id);
     const share = scheme?.method === "weighted" ? [category?.id, category?.weight] : null;
-    return JSON.stringify([column?.counts ?? 1, category?.drop_lowest ?? 0, share]);
-  };
+    return {
+      id: each.id,
+      title: each.title,
+      values: [counts, posted, hundredths_max, category?.drop_lowest ?? 0, share],
+      isStarted: async () =>
+        ("isStarted" in each && (await each.isStarted())) ||
+        (await graded.where("column_id", "=", each.id).execute()).length > 0,
+    };
+  });
 });

@@ -1,6 +1,9 @@
 /** Sets a cell, with its history and event. The caller has checked that this is allowed. */
+
+import { translatable } from "#base/languages.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { cellChanged } from "./events.ts";
+import type { Book, Line } from "./gradebook.ts";
 import type { GradeCellsTable, GradesTables } from "./tables.ts";
 
 export interface CellChange {
@@ -13,6 +16,18 @@ export interface CellChange {
   readonly reason: string;
   readonly by: string;
   readonly importId: string | null;
+}
+
+/** Why an assistant can't enter points in this cell, or null. Students see an override immediately, so it would release a grade. */
+export function whyInstructorOnly(
+  { columns }: Book,
+  line: Line | undefined,
+  columnId: string,
+): string | null {
+  const isShown = columns.some((each) => each.columnId === columnId && each.work !== null && each.posted);
+  return isShown && !line?.cells.some((cell) => cell.columnId === columnId && cell.isReleased)
+    ? translatable("This grade isn't released yet, so only an instructor can enter it in the gradebook.")
+    : null;
 }
 
 /** Does nothing if the cell already has this value. */

@@ -45,7 +45,7 @@ export { erasedLineReason } from "./imports/erase-line.ts";
 export { nameInCells } from "./imports/import-file.ts";
 export { ImportInvitations, invitationLinksCsv, invitationsPerCallMax } from "./imports/invitation-list.ts";
 export { importBytesMax, importRetentionMs, importRowsMax, needsConfirmation } from "./imports/limits.ts";
-export { unlessAllowed } from "./imports/still-allowed.ts";
+export { activeActor, unlessAllowed } from "./imports/still-allowed.ts";
 export { syncedPeople } from "./imports/synced-people.ts";
 export { mailsInvitation } from "./invitations/invitations-by-mail.ts";
 export { inviteAgain, inviteNewcomer } from "./invitations/newcomers.ts";

@@ -2,7 +2,18 @@
 
 export { imagesByIds, imagesFor } from "./bank/images.ts";
 export { type ItemText, itemTexts } from "./bank/item-texts.ts";
-export { type Keys, keyRefusals, loadItemUses, loadKeys, requireKeys, usesOfItems } from "./bank/keys.ts";
+export {
+  type Confirmation,
+  isConfirmed,
+  type Keys,
+  keyRefusals,
+  keysReserved,
+  loadItemUses,
+  loadKeys,
+  requireKeys,
+  staffKeys,
+  usesOfItems,
+} from "./bank/keys.ts";
 export { currentItems, excerptsInBank, itemsInPool, itemVersions, listedItems } from "./bank/look-ups.ts";
 export { itemsInPools, type PoolItems, poolHasAny } from "./bank/pools.ts";
 export { excerptOf } from "./bank/rows.ts";
@@ -28,6 +39,5 @@ export { criteriaOf } from "./item/part-ids.ts";
 export { isBlank, responseProblem } from "./item/response.ts";
 export { score } from "./item/score.ts";
 export { show } from "./item/show.ts";
-export { solutionOf } from "./item/solution.ts";
 export { chanceOf, type Variant, variantOf } from "./item/variant.ts";
 export { ItemImage, ItemPool, itemIdField, type ListedItem, StoredItem } from "./schema.ts";

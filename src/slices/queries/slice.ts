@@ -1,4 +1,5 @@
 /** Everything that belongs to the queries slice. */
+
 import { isPerson, type Question } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { approvedAnswers, lastActive, news, unansweredQuestions } from "#slices/courses/api.ts";
@@ -23,6 +24,7 @@ import { discussionsChoice } from "./forum/course-parts.ts";
 import { followQuery } from "./forum/follow-query.ts";
 import { getForumHealth } from "./forum/get-forum-health.ts";
 import { getForumSettings } from "./forum/get-forum-settings.ts";
+import { discussionFiles } from "./forum/graded-replies.ts";
 import { moderatedPosts } from "./forum/moderated.ts";
 import { organizeQuery } from "./forum/organize-query.ts";
 import { portableDiscussions } from "./forum/portable.ts";
@@ -109,6 +111,7 @@ export const queriesSlice = {
   course: queriesLife,
   person: queriesPerson,
   contributes: [
+    discussionFiles,
     ...queriesActs,
     ...queriesNotifications,
     indexedQueries,

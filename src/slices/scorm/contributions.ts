@@ -54,7 +54,8 @@ export const packageColumns = gradedWork({
     (await packagesIn(database, courseId)).map((row) => ({
       id: row.id,
       title: row.title,
-      hundredthsMax: isGraded(row) ? row.points_max_hundredths : 0,
+      hundredthsMax: row.points_max_hundredths,
+      counts: isGraded(row),
       dueAt: null,
       isDraft: row.published === 0,
       isStarted: () => hasAttempts(database, row),
@@ -63,7 +64,7 @@ export const packageColumns = gradedWork({
   async marks(database, { courseId, studentIds }) {
     const marks = new Map<string, StudentMark>();
     for (const row of await packagesIn(database, courseId)) {
-      if (!isGraded(row)) continue;
+      if (row.points_max_hundredths === 0) continue;
       const resultOf = await loadResults(database, row, studentIds);
       for (const studentId of studentIds) {
         const { hundredths, finishedAt } = resultOf(studentId);

@@ -45,7 +45,7 @@ export async function readableOf(
     readable.set(kind, new Map(found));
   }
   const all = [...readable.values()].flatMap((ofKind) => [...ofKind.values()]);
-  for (const closed of await closedAmong({ database, actor, now, slices }, all))
+  for (const closed of await closedAmong({ database, actor, now, slices }, all, { isSearch: true }))
     for (const ofKind of readable.values())
       for (const [id, { courseId }] of ofKind) if (courseId === closed.courseId) ofKind.delete(id);
   return readable;

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { Refusal } from "#kernel/declare/errors.ts";
 import { encodeCursor, offsetOf, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { closedAmong, coursesOf } from "#slices/courses/api.ts";
@@ -38,6 +39,7 @@ export const search = operation({
   }),
   recheckMs: ({ index }) => (index.isReading || !index.isCurrent ? 4_000 : null),
   policy: searches,
+  refusals: { closed_book: "forbidden" },
   examples: [
     { summary: "Everything about shadows", input: { text: "shadow" } },
     { summary: "A phrase, only in materials", input: { text: '"size of the Earth"', kinds: ["material"] } },
@@ -63,8 +65,11 @@ export const search = operation({
   async handle({ input, actor, db, now, facts, slices }) {
     const { placed: shown, ...rest } = facts;
     const asking = { database: db, actor, now, slices };
-    const closed = input.courseId === undefined ? await closedAmong(asking, await coursesOf(db, actor)) : [];
-    const paused = closed.map(({ message }) => message);
+    const { courseId } = input;
+    const courses = courseId === undefined ? await coursesOf(db, actor) : [{ courseId }];
+    const paused = (await closedAmong(asking, courses, { isSearch: true })).map(({ message }) => message);
+    if (courseId !== undefined && paused[0])
+      throw new Refusal("closed_book", paused[0], { kind: "forbidden" });
     return { items: await resultsOf(asking, shown, input.courseId), paused, ...rest };
   },
 });

@@ -2,6 +2,7 @@
  * Answers a question that many people will read. The tutor then reads the course as a student who has just joined it.
  * Such a student is in no group and has completed nothing, so everyone in the course may read what they may.
  */
+
 import { systemClock } from "#base/clock.ts";
 import { checkDistress } from "#engines/distress/distress.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
@@ -15,6 +16,7 @@ import { bindTools, readAs, type ToolContext } from "./conversations/bind-tools.
 import type { Citation, Piece } from "./pipeline/pieces.ts";
 import type { AnswerOptions, SchoolTopic, Tools } from "./pipeline/tools.ts";
 import { wholeAnswer } from "./pipeline/whole-answer.ts";
+import { withTaskFiles } from "./rules/task-files.ts";
 import { requireTutor, rulesForMessage } from "./rules/tutor-rules.ts";
 import type { TutorTables } from "./tables.ts";
 
@@ -87,7 +89,7 @@ async function optionsFor(
   { courseId, asker, question }: GroupQuestion,
 ): Promise<AnswerOptions> {
   const check = await checkDistress(question, context.services.embedder);
-  return readAs(context, async (reading) => {
+  const options = await readAs(context, async (reading) => {
     const own = await rulesForMessage({ ...reading, actor: asker }, courseId, check);
     // The reason can name the asker's exam, which the others may not know about.
     if (own.closed !== null)
@@ -108,6 +110,7 @@ async function optionsFor(
       })),
     };
   });
+  return withTaskFiles(context, options);
 }
 
 function withoutPersonalFacts(tools: Tools): Tools {

@@ -33,6 +33,7 @@ import { getSchoolRules } from "./rules/get-school-rules.ts";
 import { getTutorStatus } from "./rules/get-tutor-status.ts";
 import { listWorkModes } from "./rules/list-work-modes.ts";
 import { setWorkMode } from "./rules/set-work-mode.ts";
+import { closedBookDates } from "./rules/stored-rules.ts";
 import { closedBooksAmong } from "./rules/tutor-rules.ts";
 import { updateCourseRules } from "./rules/update-course-rules.ts";
 import { updateSchoolRules } from "./rules/update-school-rules.ts";
@@ -88,6 +89,7 @@ export const tutorSlice = {
   course: tutorLife,
   person: tutorPerson,
   contributes: [
+    closedBookDates,
     indexedCourseAnswers,
     approvedCourseAnswers,
     courseAnswerParts,

@@ -27,6 +27,7 @@ export const saveAnnotation = operation({
   name: "assignments.saveAnnotation",
   summary: "Adds or changes a highlight, comment or drawing on a submission.",
   kind: "command",
+  leavesWorkAlone: true,
   input: z.strictObject({
     submissionId: submissionIdField,
     annotationId: annotationIdField,

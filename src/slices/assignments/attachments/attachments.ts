@@ -2,12 +2,15 @@
  * The files of an assignment's description. They are replaced by new versions, so nothing that students relied on is
  * lost.
  */
+
 import type { Kysely } from "kysely";
+import { tablesOf } from "#engines/store/port.ts";
 import type { FileRule } from "#kernel/attachments/attachments.ts";
 import { attachments } from "#kernel/attachments/attachments.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { fileRefusals } from "#kernel/files/file-kinds.ts";
+import { taskFiles } from "#slices/courses/api.ts";
 import { type Attachment, attachmentBytesMax } from "../schema.ts";
 import type {
   AssignmentAttachmentsTable,
@@ -47,6 +50,10 @@ export async function attachmentsOf(db: Db, assignmentId: string): Promise<Attac
     .execute();
   return rows.map(attachmentOf);
 }
+
+export const assignmentFiles = taskFiles(async (database, { id }) =>
+  (await attachmentsOf(tablesOf(database), id)).map(({ file }) => file),
+);
 
 /** This version of the attachment for the API. */
 export function attachmentOf(row: AssignmentAttachmentVersionsTable): Attachment {

@@ -20,6 +20,7 @@ export const gradeSubmission = operation({
   summary:
     "Grades a submission with points or rubric levels, and feedback. Students see the grade once it's released.",
   kind: "command",
+  leavesWorkAlone: true,
   input: MarkInput,
   output: SubmittedWork,
   policy: gradesSubmission,

@@ -32,6 +32,7 @@ export const gradedAssignments = gradedWork({
       hasColumn: row.published === 1,
       isDraft: row.published === 0,
       hidesNames: anonymous.has(row.id),
+      opensAt: row.available_from,
       dueAt: row.due_at,
       closesAt: row.until_at,
       missingAfter: missingAfter(datesOf(row, undefined)),

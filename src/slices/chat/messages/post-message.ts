@@ -24,6 +24,7 @@ export const postMessage = operation({
   name: "chat.postMessage",
   summary: "Sends a message to a chat room. If it mentions @tutor, the tutor answers in the room.",
   kind: "command",
+  leavesWorkAlone: true,
   isPrivate: true,
   input: z.strictObject({
     roomId: roomIdField,

@@ -11,6 +11,7 @@ export const markRoomRead = operation({
   name: "chat.markRoomRead",
   summary: "Records how far you've read a chat room.",
   kind: "command",
+  leavesWorkAlone: true,
   audience: "none",
   isPrivate: true,
   priority: "low",

@@ -5,6 +5,7 @@
 
 import type { Database } from "#engines/store/port.ts";
 import { contributionPoint } from "#kernel/contributions/point.ts";
+import type { FileReference } from "#kernel/files/held-blobs.ts";
 import type { NewThing } from "./news.ts";
 import type { Subject, SubjectAddress, Viewing } from "./subject.ts";
 
@@ -15,6 +16,8 @@ export interface GradedWork {
   readonly hundredthsMax: number;
   /** Milliseconds UTC, like all dates here for everyone without an extension. */
   readonly dueAt: number | null;
+  /** When students can begin. */
+  readonly opensAt?: number | null;
   /** When no more work is accepted. */
   readonly closesAt?: number | null;
   /** When missing work counts as missing. */
@@ -27,6 +30,8 @@ export interface GradedWork {
   readonly activityId?: string;
   /** By default, if it's graded. */
   readonly hasColumn?: boolean;
+  /** False if its column only shows results, and is left out of the total. */
+  readonly counts?: boolean;
   readonly isDraft?: boolean;
   /** An exam is closed book, unless an instructor chooses otherwise. Its source needs `coursesWithExams`. */
   readonly isExam?: boolean;
@@ -40,6 +45,8 @@ export interface GradedWork {
 export interface OpenWork extends Pick<GradedWork, "id" | "loadText"> {
   /** When their time is up, or null. Late work can stay open after that. */
   readonly endsAt: number | null;
+  /** For work that is taken in attempts: whether one is running, or the student only has one left. */
+  readonly attempt?: "running" | "unused";
 }
 
 /**
@@ -161,3 +168,7 @@ export interface GradeSource {
 
 /** Declares a kind of graded work. */
 export const gradedWork = contributionPoint<GradeSource>();
+
+/** The files that belong to the task of some work, so that the tutor recognizes what they ask. */
+export const taskFiles =
+  contributionPoint<(database: Database, work: SubjectAddress) => Promise<readonly FileReference[]>>();

@@ -1,6 +1,6 @@
-/** What teaching assistants can't do to work that students have started. We compare it before and after each of their commands. */
+/** What teaching assistants can't do to work that students have started. We compare it before and after their commands. */
 
-import type { Database } from "#engines/store/port.ts";
+import { isDeepStrictEqual } from "node:util";
 import { changeGuards } from "#kernel/access/guards.ts";
 import { contributionPoint, gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
@@ -8,27 +8,29 @@ import { manages, teaches } from "../access/course-access.ts";
 import { permittedCourses } from "../access/decide-in-course.ts";
 import { type Asking, type DeclaredWork, loadVisibility, workInCourse } from "./course-work.ts";
 
-/** How the gradebook counts each column, as a text that changes whenever that does. */
-export const workWeights =
-  contributionPoint<(database: Database, courseId: string) => Promise<(workId: string) => string>>();
+type ComparedWork = DeclaredWork & { readonly isVisible: boolean };
 
-type ComparedWork = DeclaredWork & { readonly isVisible: boolean; readonly weight: string };
+/** What is fixed about some work or a column once it's started, as values to compare. */
+type Settings = Pick<DeclaredWork, "id" | "title" | "isStarted"> & { readonly values: readonly unknown[] };
 
-async function loadCompared(asking: Asking, courseId: string): Promise<Map<string, ComparedWork>> {
+/** More that only instructors can change, such as how the gradebook counts a column. */
+export const instructorSettings =
+  contributionPoint<
+    (asking: Asking, courseId: string, work: readonly ComparedWork[]) => Promise<Settings[]>
+  >();
+
+async function loadCompared(asking: Asking, courseId: string) {
   const { database, slices } = asking;
   const isVisible = await loadVisibility(asking, courseId);
-  const weights = await gather(await workWeights.ready(database, slices), async (load) => [
-    await load(database, courseId),
-  ]);
-  return new Map(
-    (await workInCourse(asking, courseId)).map((work) => [
-      work.id,
-      { ...work, isVisible: isVisible(work), weight: weights.map((weightOf) => weightOf(work.id)).join() },
-    ]),
-  );
+  const all = (await workInCourse(asking, courseId)).map((work) => ({ ...work, isVisible: isVisible(work) }));
+  const settings = new Map<string, Settings>();
+  for (const [at, load] of (await instructorSettings.ready(database, slices)).entries())
+    for (const each of await load(asking, courseId, all)) settings.set(`${at} ${each.id}`, each);
+  return { work: new Map(all.map((work) => [work.id, work])), settings };
 }
 
-export const assistantGuard = changeGuards(async (permission, question) => {
+export const assistantGuard = changeGuards(async (permission, question, { leavesWorkAlone }) => {
+  if (leavesWorkAlone) return [];
   const assisted = await permittedCourses(
     permission,
     question,
@@ -38,15 +40,20 @@ export const assistantGuard = changeGuards(async (permission, question) => {
     const before = await loadCompared(question, courseId);
     // The command may delete the work that it names, with every sign that it was started.
     const startedIds = await gather(Object.values(question.input ?? {}), async (id) =>
-      (await before.get(String(id))?.isStarted()) ? [id] : [],
+      (await before.work.get(String(id))?.isStarted()) ? [id] : [],
     );
     async function check() {
       const after = await loadCompared(question, courseId);
-      for (const [id, { title, isStarted }] of new Map([...after, ...before]))
-        if (
-          needsInstructor(before.get(id), after.get(id), question.now) &&
-          (startedIds.includes(id) || (await isStarted()))
-        )
+      const changed = [
+        ...new Map([...after.work, ...before.work])
+          .values()
+          .filter(({ id }) => needsInstructor(before.work.get(id), after.work.get(id), question.now)),
+        ...[...before.settings].flatMap(([key, old]) =>
+          isDeepStrictEqual(old.values, (after.settings.get(key) ?? old).values) ? [] : old,
+        ),
+      ];
+      for (const { id, title, isStarted } of changed)
+        if (startedIds.includes(id) || (await isStarted()))
           throw new Refusal(
             "forbidden",
             `Students have started “${title}”, so only an instructor can make this change.`,
@@ -56,7 +63,7 @@ export const assistantGuard = changeGuards(async (permission, question) => {
   });
 });
 
-/** Whether it counts differently, is hidden, is no longer an exam, or opens again after it has shown its keys. */
+/** Whether it counts differently, is hidden or shortened, is no longer an exam, or opens again after it has shown its keys. */
 function needsInstructor(
   before: ComparedWork | undefined,
   after: ComparedWork | undefined,
@@ -67,9 +74,18 @@ function needsInstructor(
   return (
     before.hundredthsMax !== after.hundredthsMax ||
     before.hasColumn !== after.hasColumn ||
-    (before.hasColumn && before.weight !== after.weight) ||
-    (before.hundredthsMax > 0 && before.isVisible && !after.isVisible) ||
+    before.counts !== after.counts ||
+    (before.hundredthsMax > 0 && before.isVisible && (!after.isVisible || isShortened(before, after, now))) ||
     (before.isExam && !after.isExam) ||
     (before.showsKeys && isOver(before) && !isOver(after))
+  );
+}
+
+/** Assistants can give students more time, but not less. */
+function isShortened(before: DeclaredWork, after: DeclaredWork, now: number): boolean {
+  return (
+    (after.opensAt ?? 0) > Math.max(now, before.opensAt ?? 0) ||
+    (after.dueAt ?? Infinity) < (before.dueAt ?? Infinity) ||
+    (after.closesAt ?? Infinity) < (before.closesAt ?? Infinity)
   );
 }

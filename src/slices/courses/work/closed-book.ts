@@ -13,6 +13,8 @@ export interface ClosedBook {
   readonly courseId: string;
   /** The work that closes it. */
   readonly activityIds: readonly string[];
+  /** Then only the tutor and search are paused, because the student may never use the attempt that is left. */
+  readonly isBetweenAttempts: boolean;
   /** Tells them why, and until when. */
   readonly message: string;
 }
@@ -25,12 +27,13 @@ export const closedBooks =
 export async function closedAmong(
   asking: Asking,
   things: Iterable<{ readonly courseId: string }>,
+  { isSearch = false } = {},
 ): Promise<ClosedBook[]> {
   const courseIds = [...new Set(Array.from(things, ({ courseId }) => courseId))];
   // Jobs that write questions or slides read as Lyceum itself, which takes no exams.
-  return courseIds.length === 0 || asking.actor.kind !== "person"
-    ? []
-    : gather(closedBooks.of(asking.slices), (among) => among(asking, courseIds));
+  if (courseIds.length === 0 || asking.actor.kind !== "person") return [];
+  const closed = await gather(closedBooks.of(asking.slices), (among) => among(asking, courseIds));
+  return closed.filter(({ isBetweenAttempts }) => isSearch || !isBetweenAttempts);
 }
 
 export const closedBookGuard = accessGuards(async (decision, question, name) => {

@@ -52,10 +52,12 @@ export async function workInCourse({ database, slices }: School, courseId: strin
     (await source.inCourse(database, courseId)).map((work) => ({
       activityId: work.id,
       hasColumn: work.hundredthsMax > 0,
+      counts: true,
       isDraft: false,
       isExam: false,
       hidesNames: false,
       showsKeys: false,
+      opensAt: null,
       closesAt: null,
       missingAfter: null,
       loadText: async () => "",

@@ -52,10 +52,8 @@ export const createGame = operation({
       );
     if (questions.length > questionsMax)
       throw invalidField("polls", `A game can have at most ${questionsMax} questions.`);
-    requireNoExam(await examsAtRisk(tx, { courseId, questions, now, slices }), {
-      revealsExam: input.revealsExam,
-      isInstructor: manages(found.access),
-    });
+    const exams = await examsAtRisk(tx, { courseId, questions, now, slices });
+    requireNoExam(exams, { revealsExam: input.revealsExam, isInstructor: manages(found.access) });
     const row = await insertGame(context, {
       course_id: courseId,
       title: input.title ?? chosen.title ?? "Quiz game",
@@ -63,6 +61,7 @@ export const createGame = operation({
       questions,
       graded: input.isGraded ? 1 : 0,
       closes_at: input.closesAt,
+      confirmedIds: exams.upcomingIds,
       practice_of: null,
       updated_by: changedBy(actor),
     });

@@ -1,8 +1,12 @@
 /** Loads and stores the rows of games. */
+
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { hasMigration } from "#kernel/declare/has-migration.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import type { Confirmation } from "#slices/items/api.ts";
 import { gameCreated } from "../events.ts";
+import { confirmedWork } from "../migrations/0002-confirmed-work.ts";
 import { type FrozenQuestion, isItem } from "../rules/questions.ts";
 import { codeDigits, type GameSettings, gamesMax } from "../schema.ts";
 import type { GamesTable, GamesTables } from "../tables.ts";
@@ -12,6 +16,12 @@ export type GameHead = Omit<GamesTable, "questions">;
 
 export const settingsOf = (row: GameHead): GameSettings => JSON.parse(row.settings);
 export const frozenQuestions = (row: GamesTable): FrozenQuestion[] => JSON.parse(row.questions);
+
+/** Creating a game confirmed what it would reveal then. */
+export const confirmationOf = ({ created_at, confirmed_work }: GamesTable): Confirmation => ({
+  at: created_at,
+  ids: confirmed_work ? JSON.parse(confirmed_work) : undefined,
+});
 
 /** The ids of the bank's items among these questions. */
 export const itemIdsIn = (questions: readonly FrozenQuestion[]): string[] =>
@@ -62,10 +72,14 @@ interface NewGame
   extends Pick<GamesTable, "course_id" | "title" | "graded" | "closes_at" | "practice_of" | "updated_by"> {
   readonly settings: GameSettings;
   readonly questions: readonly FrozenQuestion[];
+  readonly confirmedIds: readonly string[];
 }
 
 /** Stores a new game. A live one gets a code. */
-export async function insertGame(step: Step<GamesTables>, game: NewGame): Promise<GamesTable> {
+export async function insertGame(
+  step: Step<GamesTables>,
+  { confirmedIds, ...game }: NewGame,
+): Promise<GamesTable> {
   const { tx, now, newId, emit } = step;
   const { count } = await tx
     .selectFrom("games")
@@ -80,6 +94,7 @@ export async function insertGame(step: Step<GamesTables>, game: NewGame): Promis
   const { settings, questions } = game;
   const row: GamesTable = {
     ...game,
+    ...((await hasMigration(tx, confirmedWork.name)) && { confirmed_work: JSON.stringify(confirmedIds) }),
     id: newId(),
     pace: settings.pace,
     settings: JSON.stringify(settings),

@@ -1,6 +1,9 @@
 /** Loads, stores and deletes the rows of players and their answers. */
+
 import type { Kysely } from "kysely";
 import type { Step } from "#kernel/declare/step.ts";
+import type { InCourse } from "#slices/courses/api.ts";
+import { staffKeys } from "#slices/items/api.ts";
 import { type ScoredAnswer, scoreAnswer } from "../rules/points.ts";
 import { checkAnswer, loadQuestions, type Question, timeLimitMs } from "../rules/questions.ts";
 import { simulateAnswer, simulatedName } from "../rules/simulated.ts";
@@ -98,7 +101,7 @@ export async function loadTotals(db: Db, gameId: string, before?: number): Promi
 
 /** Adds the simulated players of a new game. In homework they play right away, so that there is someone to beat. */
 export async function addSimulatedPlayers(
-  { tx, now, newId }: Step<GamesTables>,
+  { tx, now, newId, found }: Step<GamesTables> & { readonly found: InCourse },
   game: GamesTable,
 ): Promise<void> {
   const settings = settingsOf(game);
@@ -116,7 +119,7 @@ export async function addSimulatedPlayers(
   if (players.length === 0) return;
   await tx.insertInto("game_players").values(players).execute();
   if (!isHomework) return;
-  const questions = await loadQuestions(tx, frozenQuestions(game));
+  const questions = await loadQuestions(tx, frozenQuestions(game), staffKeys(found));
   for (const [index, player] of players.entries()) {
     let streak = 0;
     const answers = questions.map((question, at) => {

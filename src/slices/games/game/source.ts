@@ -4,9 +4,11 @@ import type { Database } from "#engines/store/port.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { type Asking, courseIdField, idField } from "#slices/courses/api.ts";
 import {
+  type Confirmation,
   currentItems,
   fitTogether,
   imageIdsIn,
+  isConfirmed,
   itemIdField,
   listedItems,
   usesOfItems,
@@ -97,22 +99,22 @@ interface PlannedGame extends Pick<Asking, "slices" | "now"> {
   readonly id?: string;
   readonly courseId: string;
   readonly questions: readonly FrozenQuestion[];
-  /** Leaves out the upcoming quizzes that haven't changed since this time, because the host knows of those. */
-  readonly changedAfter?: number;
+  /** Leaves out the upcoming work that the host knows of. */
+  readonly confirmed?: Confirmation;
 }
 
 /** The graded work whose answers these questions would reveal, drafts included. */
 export async function examsAtRisk(
   database: Database,
-  { id, courseId, questions, now, slices, changedAfter = 0 }: PlannedGame,
-): Promise<ExamsAtRisk> {
+  { id, courseId, questions, now, slices, confirmed = { at: 0 } }: PlannedGame,
+): Promise<ExamsAtRisk & { readonly upcomingIds: string[] }> {
   const itemIds = itemIdsIn(questions);
   const uses = await usesOfItems({ database, slices, now }, courseId, itemIds);
+  const upcoming = uses.filter((use) => use.id !== id && !isConfirmed(use, confirmed));
   return {
     inProgress: await examsInProgress(database, { courseId, itemIds, now }),
-    upcoming: uses
-      .filter((use) => use.id !== id && (use.pendingSince ?? 0) > changedAfter)
-      .map(({ title }) => title),
+    upcoming: upcoming.map(({ title }) => title),
+    upcomingIds: upcoming.map((use) => use.id),
   };
 }
 

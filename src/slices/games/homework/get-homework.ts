@@ -52,7 +52,10 @@ export const getHomework = operation({
         startedAt: progress?.player.active_at ?? row.created_at,
         endsAt: asked?.phase === "question" ? asked.endsAt : null,
         question: asked?.question.shown ?? null,
-        reveal: asked?.phase === "reveal" ? { ...revealKey(asked.question, keys), distribution: null } : null,
+        reveal:
+          asked?.phase === "reveal"
+            ? { ...revealKey({ ...asked.question, keys }), distribution: null }
+            : null,
         top: ranked.slice(0, topCount).map(({ entry: { name, points }, place }) => ({
           place,
           name,

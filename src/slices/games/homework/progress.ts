@@ -6,7 +6,7 @@ import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Asking, FoundRow } from "#slices/courses/api.ts";
 import { type Keys, keyRefusals, requireKeys } from "#slices/items/api.ts";
-import { frozenQuestions, isOver, itemIdsIn, settingsOf } from "../game/games.ts";
+import { confirmationOf, frozenQuestions, isOver, itemIdsIn, settingsOf } from "../game/games.ts";
 import { answerRows, playerRow } from "../game/players.ts";
 import { streakAfter } from "../rules/points.ts";
 import { loadQuestions, type Question, timeLimitMs } from "../rules/questions.ts";
@@ -75,8 +75,8 @@ export function requireNotOver(game: GamesTable, now: number): void {
   if (isOver(game, now)) throw new Refusal("game_over", "This game is over.");
 }
 
-/** Refuses while other work pauses the game. Creating it confirmed what it would reveal then. */
+/** Refuses while other work pauses the game. */
 export function requireGameKeys(asking: Asking, { row, ...inCourse }: FoundRow<GamesTable>): Promise<Keys> {
-  const game = { id: row.id, isGraded: row.graded === 1, confirmedAt: row.created_at };
+  const game = { id: row.id, isGraded: row.graded === 1, confirmed: confirmationOf(row) };
   return requireKeys(asking, { ...inCourse, ...game, itemIds: itemIdsIn(frozenQuestions(row)) });
 }

@@ -1,5 +1,7 @@
 /** Builds a live game from its rows, at the first connection and after a takeover. */
+
 import type { Kysely } from "kysely";
+import { staffKeys } from "#slices/items/api.ts";
 import { frozenQuestions, type GameHead, gameById, settingsOf } from "../game/games.ts";
 import { loadTotals, storedAnswer } from "../game/players.ts";
 import { loadQuestions, type Question } from "../rules/questions.ts";
@@ -13,7 +15,7 @@ type Db = Kysely<GamesTables>;
 export async function loadGame(db: Db, id: string): Promise<LiveGame | null> {
   const row = await gameById(db, id);
   if (row === undefined || row.pace === "homework") return null;
-  const game = emptyGame(row, await loadQuestions(db, frozenQuestions(row)));
+  const game = emptyGame(row, await loadQuestions(db, frozenQuestions(row), staffKeys("system")));
   const players = await db
     .selectFrom("game_players")
     .selectAll()

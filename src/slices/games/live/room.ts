@@ -1,15 +1,17 @@
 /** The room of a live game: who may connect, and how its changes are saved. */
+
 import { present } from "#base/assert.ts";
-import { denyForbidden, type Policy, type Question } from "#kernel/declare/policy.ts";
+import { denyForbidden, type Policy } from "#kernel/declare/policy.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { changedBy, manages, teaches } from "#slices/courses/api.ts";
 import { personById } from "#slices/identity/api.ts";
+import { keysReserved, loadKeys } from "#slices/items/api.ts";
 import { courseTimeFactor } from "#slices/quizzes/api.ts";
 import { gameFinished } from "../events.ts";
-import { frozenQuestions, selectGames, settingsOf } from "../game/games.ts";
-import { type ExamsAtRisk, examsAtRisk } from "../game/source.ts";
+import { confirmationOf, frozenQuestions, itemIdsIn, selectGames, settingsOf } from "../game/games.ts";
+import { examsAtRisk } from "../game/source.ts";
 import { seesGame } from "../policy.ts";
-import { type GamesTable, type GamesTables, room } from "../tables.ts";
+import { type GamesTables, room } from "../tables.ts";
 import { loadGame } from "./load.ts";
 import { gameMessages } from "./messages.ts";
 import type { Change, Profile } from "./state.ts";
@@ -21,15 +23,25 @@ const entersGame: Policy<{ readonly id: string }, Profile> = {
   async decide(question) {
     const decision = await seesGame.decide({ ...question, input: { gameId: question.input.id } });
     if (!decision.allowed) return decision;
-    const { database, actor } = question;
+    const { database, actor, now } = question;
+    const slices = present(question.slices, "the kernel asks with its slices");
     const { courseId, access, row } = decision.found;
     const isInLobby = row.phase === "lobby";
-    // Closed book can't tell who a guest is, so guests stay out while a newer quiz asks these questions.
+    const game = { id: row.id, courseId, questions: frozenQuestions(row), confirmed: confirmationOf(row) };
+    // A game can wait in its lobby for days, so the check at its creation isn't enough.
+    const loadExams = () => examsAtRisk(database, { ...game, now, slices });
+    // Everyone in the room sees the keys. We can't tell who a guest is, so anyone's attempt keeps guests out.
     if (actor.kind !== "person") {
       // Also read in the lobby, so that the check runs again when a quiz changes.
-      const { inProgress, upcoming } = await examsSinceCreation(question, row);
+      const { inProgress, upcoming } = await loadExams();
       if (!isInLobby && inProgress.some((title) => upcoming.includes(title)))
-        return denyForbidden("This is paused until some graded work in the course is over.");
+        return denyForbidden(keysReserved().message);
+    } else {
+      // The host confirms the work that is still to come when starting the game.
+      const live = { access, isLive: true, isGraded: row.graded === 1, confirmed: { at: Infinity } };
+      const showing = { ...game, ...live, itemIds: itemIdsIn(game.questions) };
+      if ((await loadKeys({ ...question, slices }, showing)) === null)
+        return denyForbidden(keysReserved().message);
     }
     const personId = changedBy(actor);
     const found = {
@@ -37,25 +49,11 @@ const entersGame: Policy<{ readonly id: string }, Profile> = {
       isInstructor: manages(access),
       name: (await personById(database, personId))?.name ?? "",
       timeFactor: await courseTimeFactor(database, courseId, personId),
-      exams: teaches(access) && isInLobby ? await examsSinceCreation(question, row) : null,
+      exams: teaches(access) && isInLobby ? await loadExams() : null,
     };
     return { ...decision, found };
   },
 };
-
-/** A game can wait in its lobby for days, so the check at its creation isn't enough. */
-function examsSinceCreation(question: Question<unknown>, game: GamesTable): Promise<ExamsAtRisk> {
-  const { id, course_id: courseId, created_at: changedAfter } = game;
-  const slices = present(question.slices, "the kernel asks with its slices");
-  return examsAtRisk(question.database, {
-    id,
-    courseId,
-    questions: frozenQuestions(game),
-    now: question.now,
-    slices,
-    changedAfter,
-  });
-}
 
 /** People in the course connect with the game's id or code. Everyone else needs the code, and becomes a guest. */
 export const gameRoom = room({

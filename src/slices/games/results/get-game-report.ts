@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { namesOf } from "#slices/identity/api.ts";
+import { staffKeys } from "#slices/items/api.ts";
 import { frozenQuestions } from "../game/games.ts";
 import { responseOf } from "../game/players.ts";
 import { hostsGame } from "../policy.ts";
@@ -50,8 +51,12 @@ export const getGameReport = operation({
     teams: z.array(TeamStanding),
   }),
   policy: hostsGame,
-  async handle({ found: { row }, db }) {
-    const questions = await loadQuestions(db, frozenQuestions(row).slice(0, row.question_count));
+  async handle({ found: { row, ...inCourse }, db }) {
+    const questions = await loadQuestions(
+      db,
+      frozenQuestions(row).slice(0, row.question_count),
+      staffKeys(inCourse),
+    );
     const rows = await db
       .selectFrom("game_players")
       .selectAll()

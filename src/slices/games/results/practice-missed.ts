@@ -67,6 +67,7 @@ export const practiceMissed = operation({
       questions,
       graded: 0,
       closes_at: null,
+      confirmedIds: exams.upcomingIds,
       practice_of: id,
       updated_by: changedBy(actor),
     });

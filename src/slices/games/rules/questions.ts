@@ -12,7 +12,6 @@ import {
   responseProblem,
   score,
   show,
-  solutionOf,
   type Variant,
   variantOf,
 } from "#slices/items/api.ts";
@@ -33,6 +32,8 @@ export interface Question {
   readonly shown: GameQuestion;
   /** Has the key. Null for polls and word clouds. */
   readonly variant: Variant | null;
+  /** Without them, nothing is revealed. */
+  readonly keys?: Keys;
 }
 
 export const isItem = (question: FrozenQuestion): question is FrozenItem => "itemId" in question;
@@ -56,25 +57,26 @@ export function isPlayable(content: ItemContent): boolean {
   return playableType(asked) !== undefined && asked.options.length <= optionsMax;
 }
 
-/** Loads the questions with their keys. */
+/** Loads the questions. They only reveal their answers with `keys`. */
 export async function loadQuestions(
   database: Database,
   frozen: readonly FrozenQuestion[],
+  keys: Keys = null,
 ): Promise<Question[]> {
   const items = await itemVersions(database, frozen.filter(isItem));
   return frozen.map((question) =>
     isItem(question)
-      ? itemQuestion(present(items.shift(), "each item was loaded").content, question.seed)
+      ? itemQuestion(present(items.shift(), "each item was loaded").content, question.seed, keys)
       : pollQuestion(question),
   );
 }
 
 /** The question for a playable item. */
-export function itemQuestion(content: ItemContent, seed: number): Question {
+export function itemQuestion(content: ItemContent, seed: number, keys: Keys = null): Question {
   const variant = variantOf(withoutSingleGap(content), seed);
   const { text, options, unit, needsUnit } = show(variant, { shuffle: true });
   const type = present(playableType(variant), "games only have playable items");
-  return { shown: { type, text, options, unit, needsUnit }, variant };
+  return { shown: { type, text, options, unit, needsUnit }, variant, keys };
 }
 
 /** The question for a poll or a word cloud. */
@@ -118,8 +120,8 @@ export function checkAnswer(variant: Variant, answer: GameAnswer): { fraction: n
   return { fraction: Math.max(0, fraction ?? 1), feedback: texts.join("\n\n") };
 }
 
-/** The correct answer and its explanation. For a live game, the host answers for the keys when starting it. */
-export function revealKey({ variant }: Question, keys: Keys = solutionOf): Omit<GameReveal, "distribution"> {
+/** The correct answer and its explanation. */
+export function revealKey({ variant, keys = null }: Question): Omit<GameReveal, "distribution"> {
   if (variant === null || keys === null) return { solution: null, explanation: "" };
   const { response, feedback } = keys(variant);
   return { solution: { optionIds: response.optionIds, text: response.text }, explanation: feedback };

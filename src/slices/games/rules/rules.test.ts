@@ -2,14 +2,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { plainText } from "#base/plain-text.ts";
-import { ItemContent } from "#slices/items/api.ts";
+import { ItemContent, staffKeys } from "#slices/items/api.ts";
 import { distributionOf } from "./distribution.ts";
 import { requireAllowedName } from "./names.ts";
 import { scoreAnswer } from "./points.ts";
 import { isPlayable, itemQuestion, pollQuestion, timeLimitMs } from "./questions.ts";
 import { rank, rankTeams } from "./standings.ts";
 
-const question = (content: object) => itemQuestion(ItemContent.parse({ text: "Which?", ...content }), 1);
+const question = (content: object) =>
+  itemQuestion(ItemContent.parse({ text: "Which?", ...content }), 1, staffKeys("system"));
 const choice = question({
   type: "single_choice",
   options: [

@@ -1,7 +1,7 @@
 /** A live game without a store, for tests of its state machine. */
 import type { Member } from "#kernel/declare/room.ts";
 import { RoomDriver } from "#kernel/rooms/testing/room-driver.ts";
-import { ItemContent } from "#slices/items/api.ts";
+import { ItemContent, staffKeys } from "#slices/items/api.ts";
 import { numberQuestion } from "../fixtures.ts";
 import type { GameHead } from "../game/games.ts";
 import { emptyGame } from "../live/load.ts";
@@ -12,7 +12,7 @@ import { itemQuestion, type Question } from "../rules/questions.ts";
 import { GameSettings } from "../schema.ts";
 
 /** Its answer is 7, and it's open for 40 seconds by default. */
-export const seven = itemQuestion(ItemContent.parse(numberQuestion(7)), 1);
+export const seven = itemQuestion(ItemContent.parse(numberQuestion(7)), 1, staffKeys("system"));
 
 function lobbyRow(settings: GameSettings, questions: readonly Question[]): GameHead {
   return {

@@ -6,12 +6,12 @@
 import type { Contributors } from "#kernel/contributions/point.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { Applier, LineQuery } from "#kernel/imports/spec.ts";
-import { studentIdsOf } from "#slices/courses/api.ts";
-import { unlessAllowed } from "#slices/identity/api.ts";
+import { loadCourseAccess, manages, studentIdsOf } from "#slices/courses/api.ts";
+import { activeActor, unlessAllowed } from "#slices/identity/api.ts";
 import { type Line, loadBook, loadLines } from "../gradebook.ts";
 import { keepsGradebookOfImport } from "../policy.ts";
 import type { GradeImportCellsTable, GradeImportsTable, GradesTables } from "../tables.ts";
-import { writeCell } from "../write-cell.ts";
+import { whyInstructorOnly, writeCell } from "../write-cell.ts";
 
 /** Each cell takes three rows and an event. */
 const cellsPerStepMax = 60;
@@ -45,10 +45,14 @@ async function setCells(
     .where("student_id", "in", studentIds)
     .execute();
   const present = await studentIdsOf(tx, row.course_id);
+  const by = row.applied_by ?? row.made_by;
+  const isInstructor = manages(await loadCourseAccess(tx, await activeActor(tx, by), row.course_id));
   const results: Partial<Cell>[] = [];
   for (const cell of cells) {
+    const line = lines.get(cell.student_id);
+    const isAllowed = isInstructor || cell.hundredths === null;
     const problem = present.has(cell.student_id)
-      ? changedSince(cell, lines.get(cell.student_id))
+      ? (changedSince(cell, line) ?? (isAllowed ? null : whyInstructorOnly(book, line, cell.column_id)))
       : "This student is no longer in the course.";
     results.push(problem === null ? {} : { skipped: problem });
     if (problem !== null) continue;
@@ -59,7 +63,7 @@ async function setCells(
       before: set.find((each) => each.column_id === cell.column_id && each.student_id === cell.student_id),
       after: { hundredths: cell.hundredths, excused: cell.excused },
       reason: `CSV: ${row.file_name}`.slice(0, 500),
-      by: row.applied_by ?? row.made_by,
+      by,
       importId: row.id,
     });
   }

@@ -16,8 +16,8 @@ export function unlessAllowed(policy: Policy<{ readonly importId: string }>) {
   };
 }
 
-/** `by` comes from `changedBy`. */
-async function activeActor(database: Database, by: string): Promise<Actor> {
+/** Who an import acts for. `by` comes from `changedBy`. */
+export async function activeActor(database: Database, by: string): Promise<Actor> {
   if (by === "system") return { kind: "system", name: "import" };
   const person = await tablesOf<IdentityTables>(database)
     .selectFrom("people")

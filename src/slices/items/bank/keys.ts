@@ -1,5 +1,6 @@
 /** Which work asks the questions of the bank, and whether a student may have their keys. */
 
+import { assert } from "#base/assert.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
@@ -40,44 +41,64 @@ export async function usesOfItems(
   );
 }
 
+/** What an instructor agreed to reveal: the graded work with these ids, or all of it, as it was at that time. */
+export interface Confirmation {
+  readonly at: number;
+  readonly ids?: readonly string[] | undefined;
+}
+
+/** The time alone isn't enough, because a question can join a pool without any change to the work that draws from it. */
+export const isConfirmed = ({ id, pendingSince }: ItemUse, { at, ids }: Confirmation): boolean =>
+  pendingSince === null || (pendingSince <= at && (ids?.includes(id) ?? true));
+
 /** Work that is about to show keys, by its own rules. */
 interface Showing extends InCourse {
   readonly id: string;
   readonly itemIds: readonly string[];
   readonly isGraded: boolean;
-  /** When an instructor last agreed that it reveals graded work that is still to come. 0 for never. */
-  readonly confirmedAt: number;
+  readonly confirmed: Confirmation;
+  /** A live game can't be played later, so of the confirmed work, only a running attempt keeps a student out. */
+  readonly isLive?: boolean;
 }
 
-/** Gives the key of a question. Null while other work reserves the keys. */
+/** Gives the key of a question. Null while other work reserves the keys. Other slices only get it from this file. */
 export type Keys = typeof solutionOf | null;
+
+/** The keys for someone who teaches. `system` is for code without a caller, and an architecture test lists its uses. */
+export function staffKeys(reader: InCourse | "system"): NonNullable<Keys> {
+  assert(reader === "system" || teaches(reader.access), "students get their keys from loadKeys");
+  return solutionOf;
+}
 
 /**
  * Hands out keys. Other graded work reserves them while the student has it open, and while it's still to come, unless
  * that was confirmed. It's all or none, because a gap would tell which question that work has.
  */
 export async function loadKeys(asking: Asking, showing: Showing): Promise<Keys> {
-  const { courseId, itemIds, confirmedAt } = showing;
-  if (teaches(showing.access)) return solutionOf;
+  const { courseId, itemIds, confirmed, isLive } = showing;
+  if (teaches(showing.access) || itemIds.length === 0) return solutionOf;
   const pending = (await usesOfItems(asking, courseId, itemIds)).filter(
     ({ id, pendingSince }) => id !== showing.id && pendingSince !== null,
   );
   if (pending.length === 0) return solutionOf;
-  const unconfirmed = pending.filter(({ pendingSince }) => (pendingSince ?? 0) > confirmedAt);
-  if (unconfirmed.length > 0 && (await isAnyToCome(asking, courseId, unconfirmed))) return null;
+  const unconfirmed = pending.filter((use) => !isConfirmed(use, confirmed)).map(({ id }) => id);
+  if (unconfirmed.length > 0 && (await isAnyToCome(asking, showing, unconfirmed))) return null;
   const open = await workOpenTo(asking, courseId, (work) => pending.some(({ id }) => id === work.id));
   const isReserved = open.some(
-    ({ id, endsAt }) => asking.now <= (endsAt ?? Infinity) || unconfirmed.some((use) => use.id === id),
+    ({ id, endsAt, attempt }) =>
+      unconfirmed.includes(id) || attempt === "running" || (!isLive && asking.now <= (endsAt ?? Infinity)),
   );
   return isReserved ? null : solutionOf;
 }
 
 /** Work that never closes is no longer to come once the student has submitted it. It may still be open to them. */
-async function isAnyToCome(asking: Asking, courseId: string, pending: readonly ItemUse[]): Promise<boolean> {
+async function isAnyToCome(asking: Asking, showing: Showing, ids: readonly string[]): Promise<boolean> {
   const { database, actor, now } = asking;
   const { personId } = personOf(actor);
-  const work = (await workInCourse(asking, courseId)).filter(({ id }) =>
-    pending.some((use) => use.id === id),
+  const { courseId } = showing;
+  // A draft may never be published, so it doesn't stop what was there before it. Ids sort by age.
+  const work = (await workInCourse(asking, courseId)).filter(
+    ({ id, isDraft }) => ids.includes(id) && !(isDraft && id > showing.id),
   );
   const sources = [...new Set(work.map(({ source }) => source))];
   const own = new Map(
@@ -88,10 +109,13 @@ async function isAnyToCome(asking: Asking, courseId: string, pending: readonly I
 
 export const keyRefusals = { exam_in_progress: "failed_precondition" } as const;
 
+/** It doesn't name the work, which would tell what that asks. */
+export const keysReserved = (): Refusal =>
+  new Refusal("exam_in_progress", "This is paused until some graded work in the course is over.");
+
 /** The same before an answer is scored. Without keys, ungraded work pauses, because guesses there cost nothing. */
 export async function requireKeys(asking: Asking, showing: Showing): Promise<Keys> {
   const keys = await loadKeys(asking, showing);
-  if (keys === null && !showing.isGraded)
-    throw new Refusal("exam_in_progress", "This is paused until some graded work in the course is over.");
+  if (keys === null && !showing.isGraded) throw keysReserved();
   return keys;
 }

@@ -2,12 +2,12 @@ import { z } from "zod";
 import { minuteMs } from "#base/time-units.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { courseIdField } from "#slices/courses/api.ts";
-import { ItemResponse, isBlank, responseProblem, score } from "#slices/items/api.ts";
+import { ItemResponse, isBlank, keyRefusals, responseProblem, score } from "#slices/items/api.ts";
 import { practiceAnswered } from "../events.ts";
 import { practicesInCourse } from "../policy.ts";
 import { AnswerResult, positionField, roundIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { loadRound, loadVariant, practicingOf, resultOf, rowsOfRound } from "./rounds.ts";
+import { loadRound, loadVariant, practicingOf, requireRoundKeys, resultOf, rowsOfRound } from "./rounds.ts";
 
 /** A longer pause was probably a break, so it doesn't count toward the time per week. */
 const durationMsMax = 3 * minuteMs;
@@ -27,7 +27,7 @@ export const answerQuestion = operation({
   }),
   output: AnswerResult,
   policy: practicesInCourse,
-  refusals: { question_withdrawn: "failed_precondition" },
+  refusals: { ...keyRefusals, question_withdrawn: "failed_precondition" },
   /** Deciding what the student may see takes many queries, so it stays out of the transaction. */
   prepare: ({ read, services: { slices }, ...call }) =>
     read(async (db) => {
@@ -39,15 +39,21 @@ export const answerQuestion = operation({
       const variant = await loadVariant(practicing, row);
       const problem = response && responseProblem(variant, response);
       if (problem) throw invalidField("response", problem);
-      return { round, variant, credit: Math.max(0, score(variant, response).fraction ?? 0) };
+      const keys = await requireRoundKeys(practicing, call, rows);
+      return {
+        round,
+        variant,
+        solution: keys(variant),
+        credit: Math.max(0, score(variant, response).fraction ?? 0),
+      };
     }),
-  async handle({ input, facts: { round, variant, credit }, tx, now, emit, skipAudit }) {
+  async handle({ input, facts: { round, credit, ...asked }, tx, now, emit, skipAudit }) {
     const { courseId, roundId, position } = input;
     const all = await rowsOfRound(tx, round);
     const row = all.find((each) => each.position === position);
     if (row === undefined) throw withdrawn();
     skipAudit();
-    if (row.answered_at !== null) return resultOf(tx, variant, row);
+    if (row.answered_at !== null) return resultOf(tx, asked, row);
 
     const shownAt = Math.max(round.started_at, ...all.map(({ answered_at }) => answered_at ?? 0));
     const answer = {
@@ -80,6 +86,6 @@ export const answerQuestion = operation({
         .where("answered_at", "is", null)
         .execute();
     emit(practiceAnswered, { courseId, studentId: round.person_id, roundId });
-    return resultOf(tx, variant, { ...row, ...answer });
+    return resultOf(tx, asked, { ...row, ...answer });
   },
 });

@@ -5,7 +5,7 @@ import { statementsOf } from "#engines/prose/statements.ts";
 import { sharedCount, termsOf } from "#engines/prose/wording.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { courseIdField } from "#slices/courses/api.ts";
-import { solutionOf, type Variant } from "#slices/items/api.ts";
+import { type ItemSolution, keyRefusals, type Variant } from "#slices/items/api.ts";
 import { materialSubject } from "#slices/materials/api.ts";
 import { retrieve, type Search, stillReadable } from "#slices/search/api.ts";
 import { courseSkills, type Skill } from "#slices/skills/api.ts";
@@ -14,7 +14,7 @@ import { practicesInCourse } from "../policy.ts";
 import type { Catalog } from "../questions/catalog.ts";
 import { Passage, positionField, roundIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { loadRound, loadVariant, practicingOf } from "./rounds.ts";
+import { loadRound, loadVariant, practicingOf, requireRoundKeys } from "./rounds.ts";
 
 const passagesMax = 3;
 const searchedLengthMax = 500;
@@ -30,6 +30,7 @@ export const findPassage = operation({
   input: z.strictObject({ courseId: courseIdField, roundId: roundIdField, position: positionField }),
   output: z.object({ passage: Passage.nullable().describe("Null if the materials have nothing close.") }),
   policy: practicesInCourse,
+  refusals: keyRefusals,
   async prepare(context) {
     const { courseId, roundId, position } = context.input;
     const asked = await context.read(async (db) => {
@@ -40,14 +41,13 @@ export const findPassage = operation({
       const extract = questions.get(row.question_id)?.extract;
       if (extract) return openExtract(db, courseId, extract);
       const skill = (await courseSkills(db, courseId)).find(({ skillId }) => skillId === row.skill_id);
-      return {
-        variant: await loadVariant(practicing, row),
-        section: sectionOfSkill(courseId, catalog, skill),
-      };
+      const keys = await requireRoundKeys(practicing, context, rows);
+      const variant = await loadVariant(practicing, row);
+      return { variant, solution: keys(variant), section: sectionOfSkill(courseId, catalog, skill) };
     });
     return "passage" in asked
       ? asked.passage
-      : ((await search(context, courseId, asked.variant)) ?? asked.section);
+      : ((await search(context, courseId, asked.variant, asked.solution)) ?? asked.section);
   },
   handle: async ({ facts }) => ({ passage: facts }),
 });
@@ -67,8 +67,12 @@ export function sectionOfSkill(
   return null;
 }
 
-async function search(engines: Search, courseId: string, variant: Variant): Promise<Passage | null> {
-  const { response, feedback } = solutionOf(variant);
+async function search(
+  engines: Search,
+  courseId: string,
+  variant: Variant,
+  { response, feedback }: ItemSolution,
+): Promise<Passage | null> {
   const correct = variant.options.filter(({ id }) => response.optionIds.includes(id)).map(({ text }) => text);
   const question = [variant.text, ...correct, response.text, feedback]
     .map((text) => plainText(text.slice(0, searchedLengthMax)))

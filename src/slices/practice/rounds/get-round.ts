@@ -1,12 +1,12 @@
 import { z } from "zod";
 import { courseIdField } from "#slices/courses/api.ts";
-import { imagesFor, show } from "#slices/items/api.ts";
+import { imagesFor, keyRefusals, show } from "#slices/items/api.ts";
 import { isOnTrack, masteryOfStudent, skillsOfStudent } from "#slices/skills/api.ts";
 import { practicesInCourse } from "../policy.ts";
 import type { Practicing } from "../questions/catalog.ts";
 import { RoundKind, RoundQuestion, roundIdField } from "../schema.ts";
 import { operation, type PracticeAnswersTable } from "../tables.ts";
-import { loadRound, loadVariant, practicingOf, resultOf } from "./rounds.ts";
+import { loadRound, loadVariant, practicingOf, requireRoundKeys, resultOf } from "./rounds.ts";
 
 const RoundSkill = z
   .object({
@@ -36,10 +36,12 @@ export const getRound = operation({
     })
     .meta({ id: "PracticeRound" }),
   policy: practicesInCourse,
+  refusals: keyRefusals,
   async handle(context) {
     const practicing = practicingOf(context.db, context);
     const { db, courseId } = practicing;
     const { round, questions: sources, rows } = await loadRound(practicing, context.input.roundId);
+    const keys = await requireRoundKeys(practicing, context, rows);
     const titles = new Map(
       (await skillsOfStudent(db, practicing)).map(({ skillId, title }) => [skillId, title]),
     );
@@ -54,7 +56,8 @@ export const getRound = operation({
         isAutomatic: sources.get(row.question_id)?.extract?.status === "automatic",
         item,
         images: await imagesFor(db, courseId, item),
-        result: row.answered_at === null ? null : await resultOf(db, variant, row),
+        result:
+          row.answered_at === null ? null : await resultOf(db, { variant, solution: keys(variant) }, row),
       });
     }
     const isOver = rows.every((row) => row.answered_at !== null);

@@ -1,17 +1,21 @@
 /** Loads a person's rounds, and turns their rows into questions and results. */
+
 import { present } from "#base/assert.ts";
 import { isToldToOthers } from "#kernel/access/view.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import type { InCourse } from "#slices/courses/api.ts";
 import {
   type ItemContent,
   type ItemResponse,
+  type ItemSolution,
   imagesFor,
   itemVersions,
+  keysReserved,
+  loadKeys,
   score,
-  solutionOf,
   type Variant,
   variantOf,
 } from "#slices/items/api.ts";
@@ -69,6 +73,19 @@ export async function loadRound(practicing: Practicing, roundId: string) {
   return { round, catalog, questions, rows: all.filter(({ question_id }) => questions.has(question_id)) };
 }
 
+/** Refuses while the student has graded work open with one of these questions. Work to come only withdraws unanswered ones. */
+export async function requireRoundKeys(
+  { db, now, slices }: Practicing,
+  { actor, found }: { readonly actor: Actor; readonly found: InCourse },
+  rows: readonly PracticeAnswersTable[],
+) {
+  const itemIds = rows.filter((row) => row.item_version !== null).map((row) => row.question_id);
+  const round = { ...found, id: "", itemIds, isGraded: false, confirmed: { at: Infinity } };
+  const keys = await loadKeys({ database: db, actor, now, slices }, round);
+  if (keys === null) throw keysReserved();
+  return keys;
+}
+
 /** All questions of a round, in order. */
 export function rowsOfRound(
   db: Practicing["db"],
@@ -94,10 +111,10 @@ export async function loadVariant({ db }: Practicing, row: PracticeAnswersTable)
 /** The feedback for a question that has been answered. */
 export async function resultOf(
   db: Practicing["db"],
-  variant: Variant,
+  { variant, solution }: { readonly variant: Variant; readonly solution: ItemSolution },
   row: PracticeAnswersTable,
 ): Promise<AnswerResult> {
   const response = row.response === null ? null : (JSON.parse(row.response) as ItemResponse);
-  const feedback = { score: score(variant, response), solution: solutionOf(variant) };
+  const feedback = { score: score(variant, response), solution };
   return { response, ...feedback, images: await imagesFor(db, row.course_id, feedback) };
 }

@@ -28,6 +28,7 @@ export const answerQuery = operation({
   name: "queries.answerQuery",
   summary: "Answers a question, or replies in a discussion.",
   kind: "command",
+  leavesWorkAlone: true,
   input: z.strictObject({
     queryId: queryIdField,
     body: bodyField,

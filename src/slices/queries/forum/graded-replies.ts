@@ -1,11 +1,14 @@
 /** In a graded discussion, a student's replies are their submission. Rubrics, due dates and the gradebook then just work. */
 
+import { tablesOf } from "#engines/store/port.ts";
+import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { submitText, type TextSubmitting } from "#slices/assignments/api.ts";
-import { changedBy, type InCourse, studies } from "#slices/courses/api.ts";
+import { changedBy, type InCourse, studies, taskFiles } from "#slices/courses/api.ts";
+import { hasForum } from "../migrations/0003-forum.ts";
 import { gradedAs } from "../policy.ts";
 import type { Db } from "../queries.ts";
 import { querySubject } from "../subjects.ts";
-import type { QueriesTable } from "../tables.ts";
+import type { QueriesTable, QueriesTables } from "../tables.ts";
 
 /** Submits a student's replies again, with their files, after they have added or edited one. Does nothing in other threads. */
 export async function submitReplies(
@@ -37,3 +40,19 @@ export async function submitReplies(
     files: files.filter((file) => replies.some(({ id }) => id === file.answer_id)),
   });
 }
+
+/** The files of a graded discussion's first post. */
+export const discussionFiles = taskFiles(async (database, { courseId, id }) => {
+  if (!(await hasForum(database))) return [];
+  const rows = await tablesOf<QueriesTables>(database)
+    .selectFrom("queries")
+    .innerJoin("query_attachments", "query_id", "queries.id")
+    .selectAll("query_attachments")
+    .where("queries.course_id", "=", courseId)
+    .where("assignment_id", "=", id)
+    .where("queries.kind", "=", "discussion")
+    .where("query_attachments.answer_id", "is", null)
+    .orderBy("query_attachments.id")
+    .execute();
+  return rows.map(fileOf);
+});

@@ -7,7 +7,7 @@ import {
   imagesFor,
   responseProblem,
   score,
-  solutionOf,
+  staffKeys,
   variantOf,
 } from "#slices/items/api.ts";
 import { teachesQuiz } from "../policy.ts";
@@ -27,13 +27,16 @@ export const checkPreview = operation({
   output: AnswerResult.pick({ score: true, solution: true }).extend({ images: z.array(ItemImage) }),
   policy: teachesQuiz,
   refusals: drawRefusals,
-  async handle({ input: { seed, position, response }, found: { row: quiz }, db }) {
+  async handle({ input: { seed, position, response }, found: { row: quiz, ...inCourse }, db }) {
     const drawn = (await drawItems(db, quiz, { random: seededRandom(seed).bytes }))[position];
     if (drawn === undefined) throw new Refusal("not_found", "This quiz has no such question.");
     const variant = variantOf(await contentOf(db, drawn), drawn.seed);
     const problem = response && responseProblem(variant, response);
     if (problem) throw invalidField("response", problem);
-    const result = { score: response ? score(variant, response) : null, solution: solutionOf(variant) };
+    const result = {
+      score: response ? score(variant, response) : null,
+      solution: staffKeys(inCourse)(variant),
+    };
     return { ...result, images: await imagesFor(db, quiz.course_id, result) };
   },
 });

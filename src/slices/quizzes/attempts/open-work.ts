@@ -77,14 +77,15 @@ interface Taking {
 }
 
 /** Until when a quiz is open for a student, or null if it's over. */
-function openPeriod(quiz: QuizzesTable, { rules, attempts, now }: Taking): Pick<OpenWork, "endsAt"> | null {
+function openPeriod(quiz: QuizzesTable, { rules, attempts, now }: Taking): Omit<OpenWork, "id"> | null {
   const running = attempts.find((attempt) => isRunning(attempt, rules, now));
   const hasAnother = ["quiz_not_open", null].includes(obstacleOf(rules, attempts.length, now));
   const isEndless = rules.closesAt === null && (rules.attemptsMax === null || quiz.graded === 0);
-  if (hasAnother && !isEndless) return { endsAt: rules.closesAt };
-  if (running !== undefined) return { endsAt: deadlineOf(rules, running.started_at) };
+  const attempt = running === undefined ? "unused" : "running";
+  if (hasAnother && !isEndless) return { attempt, endsAt: rules.closesAt };
+  if (running !== undefined) return { attempt, endsAt: deadlineOf(rules, running.started_at) };
   // Like late work, it still gets no more help than before, but must not pause the tutor forever.
-  return hasAnother && quiz.graded === 1 ? { endsAt: 0 } : null;
+  return hasAnother && quiz.graded === 1 ? { attempt, endsAt: 0 } : null;
 }
 
 /** The questions that a student has seen, the latest attempts first. */

@@ -116,7 +116,7 @@ export async function keysWanted(db: Kysely<QuizzesTables>, { row, parent, ...in
     id: parent.id,
     isGraded: parent.graded === 1,
     // Otherwise a final that draws from the whole bank would hide all results for the term.
-    confirmedAt: parent.graded === 1 ? Infinity : 0,
+    confirmed: { at: parent.graded === 1 ? Infinity : 0 },
     itemIds: asked.map(({ item_id }) => item_id),
   };
 }

@@ -71,7 +71,7 @@ export const startAttempt = operation({
     // Its points would score guesses for graded work that the student has open.
     if (quiz.graded === 0) {
       const itemIds = drawn.map(({ item_id }) => item_id);
-      const practice = { ...inCourse, id: quiz.id, itemIds, isGraded: false, confirmedAt: Infinity };
+      const practice = { ...inCourse, id: quiz.id, itemIds, isGraded: false, confirmed: { at: Infinity } };
       await requireKeys({ ...context, database: tx }, practice);
     }
     const attemptId = newId();

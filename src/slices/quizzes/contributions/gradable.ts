@@ -10,7 +10,7 @@ import {
   currentItems,
   type ItemContent,
   isGradedByHand,
-  solutionOf,
+  staffKeys,
   variantOf,
 } from "#slices/items/api.ts";
 import { answerFiles } from "../attempts/answer-files.ts";
@@ -46,7 +46,7 @@ export const gradableQuestions = gradableWork(async (database, { courseId, workI
     title: `${quiz.title}: ${item.title}`,
     path: `${path}/results`,
     question: variant.text,
-    reference: solutionOf(variant).response?.text ?? "",
+    reference: staffKeys("system")(variant).response?.text ?? "",
     notes: variant.graderNotes,
     criteria: scaledCriteria(item.content, hundredthsMax),
     pointsMax: fromHundredths(hundredthsMax),

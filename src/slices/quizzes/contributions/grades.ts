@@ -37,6 +37,7 @@ export const quizColumns = gradedWork({
       hasColumn: hasColumn(quiz),
       isDraft: quiz.published === 0,
       isExam: isExam(quiz),
+      opensAt: quiz.opens_at,
       dueAt: quiz.closes_at,
       closesAt: quiz.closes_at,
       missingAfter: quiz.closes_at,

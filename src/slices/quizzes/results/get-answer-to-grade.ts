@@ -13,7 +13,7 @@ import {
   itemIdField,
   ShownItem,
   show,
-  solutionOf,
+  staffKeys,
   variantOf,
 } from "#slices/items/api.ts";
 import { responseOf } from "../attempts/attempts.ts";
@@ -75,7 +75,7 @@ export const getAnswerToGrade = operation({
   }),
   output: AnswerToGrade,
   policy: teachesQuiz,
-  async handle({ input: { quizId, itemId, answerId }, found: { row: quiz }, db }) {
+  async handle({ input: { quizId, itemId, answerId }, found: { row: quiz, ...inCourse }, db }) {
     const newest = await requireAsked(db, quiz, itemId);
     const all = await submittedAnswers(db, quizId)
       .select(["id", "points_hundredths"])
@@ -110,7 +110,7 @@ export const getAnswerToGrade = operation({
     const variant = variantOf({ ...contentOf(answer), modelAnswer, graderNotes }, answer.seed);
     const question = {
       item: show(variant, { shuffle: false }),
-      solution: responseText(variant, solutionOf(variant).response),
+      solution: responseText(variant, staffKeys(inCourse)(variant).response),
       graderNotes: variant.graderNotes,
     };
     const response = responseOf(answer);

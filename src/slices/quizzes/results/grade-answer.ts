@@ -17,6 +17,7 @@ export const gradeAnswer = operation({
   name: "quizzes.gradeAnswer",
   summary: "Grades an answer in a quiz, with points or the question's rubric.",
   kind: "command",
+  leavesWorkAlone: true,
   input: z.strictObject({ answerId: idField("the answer"), ...AnswerGradeInput.shape }),
   output: z.object({ version: z.int() }),
   policy: answerRows.policy("teaches the answer's course", ({ access }) =>

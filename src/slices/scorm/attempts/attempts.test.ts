@@ -135,7 +135,7 @@ eachCourse("SCORM attempts", [observersSlice, materialsSlice, gradesSlice, scorm
     assert.equal(await grade(), undefined);
     await call("instructor", "updateScormPackage", { version: 3, pointsMax: 10, isGraded: false });
     await call("instructor", "updateScormPackage", { version: 4, title: "Waves" });
-    assert.equal(await grade(), undefined);
+    assert.equal(await grade(), 8.5);
   });
 
   onSqlite().test("a part can save 64,000 characters to resume from, and a refused save loses nothing", async () => {

@@ -1,9 +1,11 @@
 /** What the pipeline must know besides the question: the rules, the conversation so far, and hints already given. */
+
 import type { Kysely } from "kysely";
 import { checkDistress } from "#engines/distress/distress.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { courseName } from "#slices/courses/api.ts";
 import type { AnswerOptions, GradedWork, Turn } from "../pipeline/tools.ts";
+import { withTaskFiles } from "../rules/task-files.ts";
 import { type OpenWork, requireTutor } from "../rules/tutor-rules.ts";
 import type { TutorTables } from "../tables.ts";
 import { type AskContext, readAs } from "./bind-tools.ts";
@@ -17,7 +19,7 @@ export async function optionsFor(context: AskContext): Promise<AnswerOptions> {
   const { courseId, conversationId, selection, materialId, assignmentId } = context.input;
   const { personId } = personOf(context.actor);
   const check = await checkDistress(context.input.question, context.services.embedder);
-  return readAs(context, async (reading) => {
+  const options = await readAs(context, async (reading) => {
     const { database } = reading;
     const { switches, supportContact, openWork } = await requireTutor(reading, courseId, check);
     // The reply to distress needs no history, and is given even if the conversation has no room to store it.
@@ -35,6 +37,7 @@ export async function optionsFor(context: AskContext): Promise<AnswerOptions> {
       gradedWork: await withHintLevels(database, personId, openWork),
     };
   });
+  return withTaskFiles(context, options);
 }
 
 async function historyOf(reading: Reading, conversationId: string): Promise<Turn[]> {

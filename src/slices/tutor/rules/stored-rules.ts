@@ -1,7 +1,7 @@
 /** What admins and instructors have set, with defaults for the rest. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { hasMigration } from "#kernel/declare/has-migration.ts";
-import type { DeclaredWork } from "#slices/courses/api.ts";
+import { type DeclaredWork, instructorSettings } from "#slices/courses/api.ts";
 import { teaching } from "../migrations/0002-teaching.ts";
 import { defaultSwitches, type StageSwitches, SwitchName } from "../pipeline/stage-names.ts";
 import type { TutorCourseRulesTable, TutorSchoolRulesTable, TutorTables } from "../tables.ts";
@@ -48,9 +48,22 @@ export async function modesIn(
     .where("course_id", "=", courseId)
     .execute();
   const chosen = new Map(rows.map(({ id, mode }) => [id, mode]));
-  return ({ id, hundredthsMax, isExam }) =>
-    chosen.get(id) ?? (isExam ? "closed_book" : hundredthsMax > 0 ? "hints" : "full");
+  return ({ id, hundredthsMax, counts, isExam }) =>
+    chosen.get(id) ?? (isExam ? "closed_book" : counts && hundredthsMax > 0 ? "hints" : "full");
 }
+
+/** Closed book begins when such work opens, before anyone has submitted. Its dates decide how long the course is paused. */
+export const closedBookDates = instructorSettings(async ({ database, now }, courseId, work) => {
+  const modeOf = await modesIn(database, courseId);
+  return work
+    .filter((each) => !each.isExam && modeOf(each) === "closed_book")
+    .map(({ id, title, isVisible, opensAt, dueAt, closesAt }) => ({
+      id,
+      title,
+      values: [isVisible, opensAt, closesAt ?? dueAt],
+      isStarted: async () => isVisible && (opensAt ?? 0) <= now,
+    }));
+});
 
 /** Lyceum's defaults, then the school's choices, then the course's if the school allows them. */
 export function switchesOf(school: TutorSchoolRulesTable, course?: TutorCourseRulesTable): StageSwitches {

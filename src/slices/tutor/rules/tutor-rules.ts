@@ -4,13 +4,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import {
-  type Asking,
-  type ClosedBook,
-  type DeclaredWork,
-  gradedWork,
-  workOpenTo,
-} from "#slices/courses/api.ts";
+import { type Asking, type ClosedBook, gradedWork, workOpenTo } from "#slices/courses/api.ts";
 import { languageOf, timeZonesOf } from "#slices/identity/api.ts";
 import { defaultSwitches, type StageSwitches } from "../pipeline/stage-names.ts";
 import type { TutorTables } from "../tables.ts";
@@ -135,15 +129,16 @@ export async function closedBooksAmong(asking: Asking, courseIds: readonly strin
 async function closedBy(
   { database, actor, now }: Asking,
   courseId: string,
-  work: readonly (DeclaredWork & { readonly endsAt: number | null })[],
+  work: Awaited<ReturnType<typeof workOpenTo>>,
 ): Promise<ClosedBook[]> {
   const open = work.filter(({ endsAt }) => now <= (endsAt ?? now));
+  const active = open.filter(({ attempt }) => attempt !== "unused");
   // An exam also pauses other closed-book work, because classmates may write there.
-  const exams = open.filter((each) => each.isExam);
-  const running = exams.length > 0 ? exams : open;
-  const exam = running.at(-1);
+  const exams = active.filter((each) => each.isExam);
+  const running = exams.length > 0 ? exams : active;
+  const exam = running.at(-1) ?? open.at(-1);
   if (exam === undefined) return [];
-  const { title, endsAt, isExam } = exam;
+  const { title, endsAt, attempt } = exam;
   const { personId } = personOf(actor);
   const timeZone = (await timeZonesOf(database, [personId])).get(personId);
   const format = new Intl.DateTimeFormat(await languageOf(database, personId), {
@@ -154,10 +149,14 @@ async function closedBy(
     minute: "2-digit",
     timeZoneName: "short",
   });
-  const withoutDate = isExam ? "you've submitted your last attempt" : "it's graded";
-  const until = endsAt === null ? withoutDate : format.format(endsAt);
-  const message = `“${title}” is closed book. Most of its course is paused until ${until}.`;
-  return [{ courseId, activityIds: running.map(({ activityId }) => activityId), message }];
+  const until = endsAt === null ? "it's graded" : format.format(endsAt);
+  const message = {
+    running: `“${title}” is closed book. Most of its course is paused until you submit your attempt.`,
+    unused: `“${title}” is closed book. The tutor and search are paused until it closes or you've used all your attempts.`,
+    none: `“${title}” is closed book. Most of its course is paused until ${until}.`,
+  }[attempt ?? "none"];
+  const activityIds = running.map(({ activityId }) => activityId);
+  return [{ courseId, activityIds, isBetweenAttempts: active.length === 0, message }];
 }
 
 function refusal(code: keyof typeof rulesRefusals, message: string): Refusal {
