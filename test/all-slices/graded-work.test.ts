@@ -445,6 +445,10 @@ eachCourse("graded work", [...others, postersSlice], (built) => {
     const uncounted = { packageId, version: 1, isGraded: false };
     assert.equal(await outcome("scorm.updateScormPackage", uncounted, "assistant"), "forbidden");
     await call("scorm.updateScormPackage", uncounted);
+    assert.equal(
+      await outcome("scorm.updateScormPackage", { ...change, version: 2 }, "assistant"),
+      "forbidden",
+    );
     const fate = async () =>
       (await call("grades.getStudentGrades", inCourse(), "student")).cells.find(
         ({ columnId }) => columnId === packageId,
