@@ -134,7 +134,7 @@ test("an access token for one course can't change it in the archive", async (t) 
   );
   await school.setCourseState("courses.archiveCourse");
   t.after(() => school.setCourseState("courses.reopenCourse"));
-  const answer = await kernel.call(secret, "courses.createSection", { courseId, title: "Too late" });
+  const answer = await kernel.call(secret, "courses.createHeading", { courseId, title: "Too late" });
   assert.equal("failure" in answer && answer.failure.code, "course_archived");
 });
 

@@ -105,10 +105,10 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     code: "BIO-COPY",
     term: "Autumn 2027",
   });
-  const { sectionId = "" } = await make("courses.createSection", instructor, { courseId, title: "Near" });
+  const { headingId = "" } = await make("courses.createHeading", instructor, { courseId, title: "Near" });
   const { moduleId = "" } = await make("courses.createModule", instructor, {
     courseId,
-    sectionId,
+    headingId,
     title: "Cells",
   });
   const { moduleId: draftModuleId = "" } = await make("courses.createModule", instructor, {
@@ -313,13 +313,13 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       getCourseImage: { imageId },
       viewAsStudent: { courseId, personId: student.id },
       previewAsStudent: { courseId },
-      createSection: { courseId, title: "Far" },
-      updateSection: { sectionId, version: 1, title: "Nearer" },
-      moveSection: { sectionId, afterSectionId: null },
-      removeSection: { sectionId },
+      createHeading: { courseId, title: "Far" },
+      updateHeading: { headingId, version: 1, title: "Nearer" },
+      moveHeading: { headingId, afterHeadingId: null },
+      removeHeading: { headingId },
       createModule: { courseId, title: "Plants" },
       updateModule: { moduleId, version: 1, title: "Cells!" },
-      moveModule: { moduleId, sectionId: null, afterModuleId: null },
+      moveModule: { moduleId, headingId: null, afterModuleId: null },
       removeModule: { moduleId },
       restoreModule: { moduleId },
       getOutline: { courseId },

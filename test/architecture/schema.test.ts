@@ -42,7 +42,7 @@ const notPersonal: Readonly<Record<string, string>> = {
   "item_import_lines.place": "its place in the file",
   "terms.name": "what a term is called",
   "terms.name_key": "what a term is called",
-  "course_sections.title": "course content",
+  "course_headings.title": "course content",
   "course_modules.title": "course content",
   "courses.join_code": "a course's code, no person's",
   "courses.join_code_off": "whether a course's code is off",

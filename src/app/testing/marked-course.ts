@@ -117,8 +117,8 @@ export async function makeMarkedCourse(
   const { moduleId: draftModuleId = "" } = await must("teacher", "courses.createModule", {
     ...{ courseId, published: false, title: mark("module", "draft", "title", staff) },
   });
-  await must("teacher", "courses.createSection", {
-    ...{ courseId, published: false, title: mark("section", "draft", "title", staff) },
+  await must("teacher", "courses.createHeading", {
+    ...{ courseId, published: false, title: mark("heading", "draft", "title", staff) },
   });
 
   async function makePage(

@@ -10,17 +10,17 @@ import { courseImages, hasImages, imageBytes, imageRows } from "./images/course-
 import { memberImporter } from "./imports/importer.ts";
 import type { CoursesTables } from "./tables.ts";
 
-const sectionRows = coursePartFor<CoursesTables>()({
+const headingRows = coursePartFor<CoursesTables>()({
   choice: "outline",
   isItem: true,
   rowsEach: 1,
   read: ({ db, courseId }) =>
-    db.selectFrom("course_sections").selectAll().where("course_id", "=", courseId).orderBy("id").execute(),
+    db.selectFrom("course_headings").selectAll().where("course_id", "=", courseId).orderBy("id").execute(),
   idOf: (row) => row.id,
   async write({ tx, courseId, by, now, newIdOf }, rows) {
     for (const row of rows)
       await tx
-        .insertInto("course_sections")
+        .insertInto("course_headings")
         .values({
           ...row,
           id: newIdOf(row.id),
@@ -54,7 +54,7 @@ const moduleRows = coursePartFor<CoursesTables>()({
           ...row,
           id: newIdOf(row.id),
           course_id: courseId,
-          section_id: newIdIfCopied(row.section_id),
+          heading_id: newIdIfCopied(row.heading_id),
           summary: relinked(row.summary),
           version: 1,
           updated_by: by,
@@ -179,7 +179,7 @@ const purgedAtOnce = 300;
 
 export const coursesLife = courseLifeFor<CoursesTables>()({
   parts: [
-    sectionRows,
+    headingRows,
     moduleRows,
     groupSetRows,
     groupRows,
@@ -201,7 +201,7 @@ export const coursesLife = courseLifeFor<CoursesTables>()({
     const tables = [
       "announcements",
       "course_modules",
-      "course_sections",
+      "course_headings",
       "course_links",
       "enrolments",
     ] as const;

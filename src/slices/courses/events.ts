@@ -11,9 +11,9 @@ export const coursePublished = eventType<{ courseId: string; publishedBy: string
 export const courseCopied = eventType<{ courseId: string; sourceId: string }>("course.copied");
 /** A course was permanently deleted with everything in it. */
 export const courseDeleted = eventType<{ courseId: string }>("course.deleted");
-/** Sections or modules were added, changed, moved, removed or restored. */
+/** Headings or modules were added, changed, moved, removed or restored. */
 export const outlineChanged = eventType<{ courseId: string }>("course.outline_changed");
-/** Students can now see these modules, which were drafts, in a draft section, or removed. */
+/** Students can now see these modules, which were drafts, under a draft heading, or removed. */
 export const modulesShown = eventType<{ courseId: string; moduleIds: string[] }>("course.modules_shown");
 export const joinCodeRenewed = eventType<{ courseId: string }>("join_code.renewed");
 

@@ -37,8 +37,8 @@ export const renamedCoursesMax = 400;
 export const courseBytesDefault = 20_000_000_000;
 /** The highest storage limit: a petabyte. */
 const courseBytesMax = 1_000_000_000_000_000;
-/** Sections per course. */
-export const sectionsMax = 100;
+/** Headings per course. */
+export const headingsMax = 100;
 /** Modules per course, including removed ones. */
 export const modulesMax = 400;
 /** Wrong join codes per person within `joinAttemptsWindowMs`. */
@@ -65,7 +65,7 @@ export const idField = (what: string) =>
     .max(64)
     .meta({ description: `The id of ${what}.` });
 export const courseIdField = idField("the course");
-export const sectionIdField = idField("the section");
+export const headingIdField = idField("the heading");
 export const moduleIdField = idField("the module");
 export const versionField = (what: string) =>
   z
@@ -83,7 +83,7 @@ export const summaryField = z
   .max(summaryLengthMax)
   .meta({ description: "What the course is about, in plain text or Markdown." });
 
-export const sectionTitleField = lineField(titleLengthMax, "The heading, in one line.");
+export const headingTitleField = lineField(titleLengthMax, "The heading, in one line.");
 export const moduleTitleField = lineField(titleLengthMax, "The title of the module, such as Week 1: Light.");
 export const publishedField = z.boolean().meta({ description: "Whether students and observers can see it." });
 
@@ -92,7 +92,7 @@ const OutlineState = z.enum(["draft", "published"]).meta({ id: "OutlineState" })
 const moduleShape = {
   moduleId: z.string(),
   courseId: z.string(),
-  sectionId: z.string().nullable().meta({ description: "The module's section. Null for none." }),
+  headingId: z.string().nullable().meta({ description: "The module's heading. Null for none." }),
   title: z.string(),
   summary: z.string(),
   state: OutlineState,
@@ -102,22 +102,22 @@ const moduleShape = {
 export const CourseModule = z.object(moduleShape).meta({ id: "CourseModule" });
 export type CourseModule = z.output<typeof CourseModule>;
 
-const sectionShape = {
-  sectionId: z.string(),
+const headingShape = {
+  headingId: z.string(),
   courseId: z.string(),
   title: z.string(),
   state: OutlineState,
   version: z.int(),
 };
-export const CourseSection = z.object(sectionShape).meta({ id: "CourseSection" });
-export type CourseSection = z.output<typeof CourseSection>;
+export const CourseHeading = z.object(headingShape).meta({ id: "CourseHeading" });
+export type CourseHeading = z.output<typeof CourseHeading>;
 
 export const CourseOutline = z
   .object({
     courseId: z.string(),
-    modules: z.array(CourseModule).meta({ description: "Modules without a section. They come first." }),
-    sections: z.array(
-      z.object({ ...sectionShape, modules: z.array(CourseModule) }).meta({ id: "CourseOutlineSection" }),
+    modules: z.array(CourseModule).meta({ description: "Modules without a heading. They come first." }),
+    headings: z.array(
+      z.object({ ...headingShape, modules: z.array(CourseModule) }).meta({ id: "CourseOutlineHeading" }),
     ),
   })
   .meta({ id: "CourseOutline" });

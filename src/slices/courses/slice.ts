@@ -88,18 +88,19 @@ import { waysIn } from "./migrations/0008-ways-in.ts";
 import { copyNotes } from "./migrations/0009-copy-notes.ts";
 import { images } from "./migrations/0010-images.ts";
 import { language } from "./migrations/0011-language.ts";
+import { headings } from "./migrations/0012-headings.ts";
 import { coursesNotifications } from "./notifications.ts";
 import { createModule } from "./outline/create-module.ts";
-import { createSection } from "./outline/create-section.ts";
+import { createHeading } from "./outline/create-heading.ts";
 import { getOutline } from "./outline/get-outline.ts";
 import { moveModule } from "./outline/move-module.ts";
-import { moveSection } from "./outline/move-section.ts";
+import { moveHeading } from "./outline/move-heading.ts";
 import { portableModules } from "./outline/portable-modules.ts";
 import { removeModule } from "./outline/remove-module.ts";
-import { removeSection } from "./outline/remove-section.ts";
+import { removeHeading } from "./outline/remove-heading.ts";
 import { restoreModule } from "./outline/restore-module.ts";
 import { updateModule } from "./outline/update-module.ts";
-import { updateSection } from "./outline/update-section.ts";
+import { updateHeading } from "./outline/update-heading.ts";
 import { coursesPerson } from "./personal-data/person-life.ts";
 import { getCourseStorage } from "./storage/get-course-storage.ts";
 import { listCourseStorage } from "./storage/list-course-storage.ts";
@@ -142,10 +143,10 @@ export const coursesSlice = {
     listAnnouncementReaders,
     addAnnouncementFile,
     getAnnouncementFile,
-    createSection,
-    updateSection,
-    moveSection,
-    removeSection,
+    createHeading,
+    updateHeading,
+    moveHeading,
+    removeHeading,
     createModule,
     updateModule,
     moveModule,
@@ -234,6 +235,7 @@ export const coursesSlice = {
     copyNotes,
     images,
     language,
+    headings,
   ],
   tables: coursesTables,
   things: coursesThings,

@@ -112,8 +112,8 @@ export interface CourseImagesTable extends FileColumns {
   course_id: string;
 }
 
-/** A section in a course's outline. */
-export interface CourseSectionsTable {
+/** A heading in a course's outline. */
+export interface CourseHeadingsTable {
   id: string;
   course_id: string;
   title: string;
@@ -145,12 +145,12 @@ export interface GroupSetsTable {
 export interface CourseModulesTable {
   id: string;
   course_id: string;
-  /** Its section. Null for modules before the first one. */
-  section_id: string | null;
+  /** Its heading. Null for modules before the first one. */
+  heading_id: string | null;
   title: string;
   summary: string;
   published: 0 | 1;
-  /** Ascending within the section. */
+  /** Ascending within the heading. */
   position: number;
   version: number;
   updated_by: string;
@@ -233,7 +233,7 @@ export interface CoursesTables extends MemberImportTables {
   announcement_reads: AnnouncementReadsTable;
   announcement_files: AnnouncementFilesTable;
   course_images: CourseImagesTable;
-  course_sections: CourseSectionsTable;
+  course_headings: CourseHeadingsTable;
   course_modules: CourseModulesTable;
   group_sets: GroupSetsTable;
   course_groups: CourseGroupsTable;
@@ -252,7 +252,7 @@ export const coursesTables: Readonly<Record<keyof CoursesTables, TableFacts>> = 
   announcement_reads: { personal: ["person_id", "read_at"] },
   announcement_files: { personal: ["added_by", "file_name"] },
   course_images: { personal: [] },
-  course_sections: { personal: ["updated_by"] },
+  course_headings: { personal: ["updated_by"] },
   course_modules: { personal: ["updated_by"] },
   group_sets: { personal: ["updated_by"] },
   course_groups: { personal: [] },

@@ -19,9 +19,9 @@ const materialRows = part({
   choice: "materials",
   isItem: true,
   async read({ db, courseId }) {
-    const { modules, sections } = await outlineOf(db, courseId, { drafts: false });
+    const { modules, headings } = await outlineOf(db, courseId, { drafts: false });
     const seen = new Set(
-      [...modules, ...sections.flatMap((each) => each.modules)].map((each) => each.moduleId),
+      [...modules, ...headings.flatMap((each) => each.modules)].map((each) => each.moduleId),
     );
     const rows = await db
       .selectFrom("materials")

@@ -15,7 +15,7 @@ eachCourse(
   [materialsSlice, itemsSlice, quizzesSlice, noticesSlice],
   (built) => {
     const teach = (name: string, input: JsonObject) =>
-      built().test.must<Record<"courseId" | "enrolmentId" | "sectionId" | "moduleId" | "materialId", string>>(
+      built().test.must<Record<"courseId" | "enrolmentId" | "headingId" | "moduleId" | "materialId", string>>(
         ...([built().people.instructor.token, name, input] as const),
       );
 
@@ -44,8 +44,8 @@ eachCourse(
     test("a page in a draft module is announced when it's moved out, or when the module can be seen", async () => {
       const { courseId } = built().course;
       const draft = { courseId, title: "Later", published: false };
-      const { sectionId } = await teach("courses.createSection", draft);
-      const { moduleId } = await teach("courses.createModule", { ...draft, sectionId });
+      const { headingId } = await teach("courses.createHeading", draft);
+      const { moduleId } = await teach("courses.createModule", { ...draft, headingId });
       const createPage = async (title: string) =>
         (await teach("materials.createPage", { courseId, moduleId, title, text: "x", published: true }))
           .materialId;
@@ -55,7 +55,7 @@ eachCourse(
       await teach("courses.updateModule", { moduleId, version: 1, published: true });
       assert.deepEqual(await titlesAbout(moved), ["Moved"]);
       assert.deepEqual(await titlesAbout(kept), []);
-      await teach("courses.updateSection", { sectionId, version: 1, published: true });
+      await teach("courses.updateHeading", { headingId, version: 1, published: true });
       assert.deepEqual(await titlesAbout(kept), ["Kept"]);
     });
 

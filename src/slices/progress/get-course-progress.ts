@@ -136,19 +136,19 @@ async function modulesOf(
   courseId: string,
   placed: readonly Placed[],
 ): Promise<z.input<typeof ProgressModule>[]> {
-  const { modules, sections } = await outlineOf(db, courseId, { drafts: false });
+  const { modules, headings } = await outlineOf(db, courseId, { drafts: false });
   const byModule = Map.groupBy(placed, ({ moduleId }) => moduleId);
   const known = [
-    ...modules.map((each) => ({ ...each, section: null as string | null })),
-    ...sections.flatMap((section) => section.modules.map((each) => ({ ...each, section: section.title }))),
+    ...modules.map((each) => ({ ...each, heading: null as string | null })),
+    ...headings.flatMap((heading) => heading.modules.map((each) => ({ ...each, heading: heading.title }))),
   ];
   const seen = new Set(known.map(({ moduleId }) => moduleId));
   // An assignment in a hidden module still has to be done.
   const loose = placed.filter(({ moduleId }) => !seen.has(moduleId));
   const all = [
-    { moduleId: null, title: "", section: null, items: loose },
-    ...known.map(({ moduleId, title, section }) => ({
-      ...{ moduleId, title, section },
+    { moduleId: null, title: "", heading: null, items: loose },
+    ...known.map(({ moduleId, title, heading }) => ({
+      ...{ moduleId, title, heading },
       items: byModule.get(moduleId) ?? [],
     })),
   ];

@@ -167,7 +167,7 @@ export const ProgressModule = z
   .object({
     moduleId: z.string().nullable().meta({ description: "Null if it's not in a module." }),
     title: z.string(),
-    section: z.string().nullable().meta({ description: "The module's section." }),
+    heading: z.string().nullable().meta({ description: "The module's heading." }),
     items: z.array(ProgressItem),
   })
   .meta({ id: "ProgressModule" });

@@ -22,11 +22,11 @@ export async function itemsOfStudent(
   database: Database,
   { actor, courseId, slices, now }: StudentInCourse,
 ): Promise<CourseItem[]> {
-  const { modules, sections } = await outlineOf(database, courseId, { drafts: false });
+  const { modules, headings } = await outlineOf(database, courseId, { drafts: false });
   const outline = [
     { moduleId: "", title: "" },
     ...modules,
-    ...sections.flatMap((section) => section.modules),
+    ...headings.flatMap((heading) => heading.modules),
   ];
   const placed = new Map(
     await gather(await activityPositions.ready(database, slices), (read) => read(database, courseId)),

@@ -129,11 +129,11 @@ function View({
           </Notice>
         )}
       </div>
-      {modules.map(({ moduleId, title, section, items }) => (
+      {modules.map(({ moduleId, title, heading, items }) => (
         <section key={moduleId ?? "general"} className="section">
           <div className="row row-apart">
             <h3>
-              {section !== null && <span className="faint">{section} · </span>}
+              {heading !== null && <span className="faint">{heading} · </span>}
               {moduleId === null ? text("progress.general") : title}
             </h3>
             <span className="soft number">

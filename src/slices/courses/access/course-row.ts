@@ -2,12 +2,12 @@
  * A kind of row that belongs to a course, declared once. Its policies look up the row, answer "not found", load the
  * person's role and hand all that to the handler:
  *
- *     const sectionRows = courseRow<CoursesTables>()({ table: "course_sections", noun: "section", idField: "sectionId" });
+ *     const headingRows = courseRow<CoursesTables>()({ table: "course_headings", noun: "heading", idField: "headingId" });
  *
- *     policy: sectionRows.policy("teaches the section's course", onlyStaff),
+ *     policy: headingRows.policy("teaches the heading's course", onlyStaff),
  *     async handle({ input, found: { row }, actor, tx, now }) {
- *       await sectionRows.requireVersion(tx, row, input.version);
- *       return sectionOfRow(await sectionRows.update({ tx, actor, now }, row, { title: input.title }));
+ *       await headingRows.requireVersion(tx, row, input.version);
+ *       return headingOfRow(await headingRows.update({ tx, actor, now }, row, { title: input.title }));
  *     }
  */
 
@@ -32,11 +32,11 @@ export interface FoundChild<Row, Parent> extends FoundRow<Row> {
 
 interface RowOptions<Table, IdField> {
   readonly table: Table;
-  /** Its name in "This section doesn't exist". */
+  /** Its name in "This heading doesn't exist". */
   readonly noun: string;
   /** The field of the input that has its id. */
   readonly idField: IdField;
-  /** Its name in "Ada changed the section", if that isn't "the" and the noun. */
+  /** Its name in "Ada changed the heading", if that isn't "the" and the noun. */
   readonly called?: string;
 }
 

@@ -19,7 +19,7 @@ import { materialsSlice } from "../../materials/slice.ts";
 import { queriesSlice } from "../../queries/slice.ts";
 import { systemSlice } from "../../system/slice.ts";
 import { buildBareCourse, type Persona } from "../fixtures.ts";
-import type { Course, CourseCopy, CourseModule, CourseOutline, CourseSection } from "../schema.ts";
+import type { Course, CourseCopy, CourseModule, CourseOutline, CourseHeading } from "../schema.ts";
 import type { CoursesTables } from "../tables.ts";
 import { eachCourse } from "../testing.ts";
 
@@ -76,11 +76,11 @@ eachCourse("copying a course", slices, (built) => {
 
   test("what was chosen goes along whole, links lead into the copy, dates keep their time of day", async () => {
     const teach = <Output>(operation: string, input: object) => call<Output>("instructor", operation, input);
-    const { sectionId } = await teach<CourseSection>("courses.createSection", {
+    const { headingId } = await teach<CourseHeading>("courses.createHeading", {
       courseId: source(),
       title: "Near",
     });
-    await teach<CourseModule>("courses.createModule", { courseId: source(), sectionId, title: "Moon" });
+    await teach<CourseModule>("courses.createModule", { courseId: source(), headingId, title: "Moon" });
     const material = await buildMaterial(built(), { published: true });
     await teach("assignments.createAssignment", {
       courseId: source(),
@@ -117,8 +117,8 @@ eachCourse("copying a course", slices, (built) => {
     assert.equal(await code("student", "courses.getCourse", { courseId: newId }), "not_found");
 
     const outline = await teach<CourseOutline>("courses.getOutline", { courseId: newId });
-    assert.equal(outline.sections[0]?.title, "Near");
-    assert.equal(outline.sections[0]?.modules[0]?.title, "Moon");
+    assert.equal(outline.headings[0]?.title, "Near");
+    assert.equal(outline.headings[0]?.modules[0]?.title, "Moon");
     const contents = await teach<{ items: Material[] }>("materials.getCourseContents", { courseId: newId });
     assert.equal(contents.items.length, 1);
     const newMaterial = contents.items[0]?.materialId ?? "";
@@ -273,7 +273,7 @@ eachCourse("copying a course", slices, (built) => {
     assert.equal(done.state, "done");
     const courseId = done.course?.courseId ?? "";
     const outline = await call<CourseOutline>("instructor", "courses.getOutline", { courseId });
-    assert.equal(outline.sections.length, 1);
+    assert.equal(outline.headings.length, 1);
 
     trouble.times = 10;
     const failing = await copy();
@@ -286,7 +286,7 @@ eachCourse("copying a course", slices, (built) => {
     assert.deepEqual([failed.state, failed.course], ["failed", null]);
     const { value: rows } = await built().test.kernel.store.read((database) =>
       tablesOf<CoursesTables>(database)
-        .selectFrom("course_sections")
+        .selectFrom("course_headings")
         .select("id")
         .where("course_id", "=", failing.course?.courseId ?? "")
         .execute(),
@@ -339,7 +339,7 @@ eachCourse("copying a course", slices, (built) => {
       for (const table of [
         "courses",
         "enrolments",
-        "course_sections",
+        "course_headings",
         "course_modules",
         "materials",
         "assignments",

@@ -17,16 +17,16 @@ import {
 import { type CourseModulesTable, type CoursesTables, operation } from "../tables.ts";
 import { changedBy } from "../versions.ts";
 import { moduleOfRow } from "./outline.ts";
-import { lastModulePosition, requireSection } from "./outline-order.ts";
+import { lastModulePosition, requireHeading } from "./outline-order.ts";
 
-/** Adds a module to the end of a section, or before the first section. */
+/** Adds a module as the last one under a heading, or before the first heading. */
 export const createModule = operation({
   name: "courses.createModule",
-  summary: "Adds a module to a course, at the end of a section.",
+  summary: "Adds a module to a course, as the last one under a heading.",
   kind: "command",
   input: z.strictObject({
     courseId: courseIdField,
-    sectionId: idField("the section to add it to. Leave out for none").nullable().default(null),
+    headingId: idField("the heading to add it to. Leave out for none").nullable().default(null),
     title: moduleTitleField,
     summary: summaryField.default(""),
     published: publishedField.default(true),
@@ -41,10 +41,10 @@ export const createModule = operation({
 export async function addModule(
   { actor, tx, now, emit }: Step<CoursesTables> & { readonly actor: Actor },
   id: string,
-  input: Pick<CourseModule, "courseId" | "sectionId" | "title" | "summary"> & { readonly published: boolean },
+  input: Pick<CourseModule, "courseId" | "headingId" | "title" | "summary"> & { readonly published: boolean },
 ): Promise<CourseModulesTable> {
-  const { courseId, sectionId } = input;
-  if (sectionId !== null) await requireSection(tx, courseId, sectionId);
+  const { courseId, headingId } = input;
+  if (headingId !== null) await requireHeading(tx, courseId, headingId);
   const { count } = await tx
     .selectFrom("course_modules")
     .select((each) => each.fn.countAll<number>().as("count"))
@@ -58,11 +58,11 @@ export async function addModule(
   const row = {
     id,
     course_id: courseId,
-    section_id: sectionId,
+    heading_id: headingId,
     title: cleanLine(input.title),
     summary: input.summary,
     published: input.published ? 1 : 0,
-    position: (await lastModulePosition(tx, courseId, sectionId)) + 1,
+    position: (await lastModulePosition(tx, courseId, headingId)) + 1,
     version: 1,
     updated_by: changedBy(actor),
     updated_at: now,

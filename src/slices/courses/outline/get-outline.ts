@@ -6,12 +6,12 @@ import { outlineOf, removedModules } from "./outline.ts";
 import { seesOutline } from "./outline-policy.ts";
 
 /**
- * Returns the sections and modules of a course in order: all of them for instructors, the published ones for everyone
+ * Returns the headings and modules of a course in order: all of them for instructors, the published ones for everyone
  * else.
  */
 export const getOutline = operation({
   name: "courses.getOutline",
-  summary: "Returns a course's sections and modules, in order.",
+  summary: "Returns a course's headings and modules, in order.",
   kind: "read",
   input: z.strictObject({
     courseId: courseIdField,
@@ -24,7 +24,7 @@ export const getOutline = operation({
   policy: seesOutline,
   async handle({ input, found: { access }, db }) {
     const { courseId } = input;
-    if (input.removed) return { courseId, modules: await removedModules(db, courseId), sections: [] };
+    if (input.removed) return { courseId, modules: await removedModules(db, courseId), headings: [] };
     return outlineOf(db, courseId, { drafts: teaches(access) });
   },
 });

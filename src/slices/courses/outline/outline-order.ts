@@ -1,7 +1,7 @@
-/** The order of sections and modules, as whole numbers that are rewritten after a move. */
+/** The order of headings and modules, as whole numbers that are rewritten after a move. */
 import type { Kysely } from "kysely";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import type { CourseSectionsTable, CoursesTables } from "../tables.ts";
+import type { CourseHeadingsTable, CoursesTables } from "../tables.ts";
 
 type Tx = Kysely<CoursesTables>;
 
@@ -13,31 +13,31 @@ export function reordered(ids: readonly string[], moved: string, after: string |
   return [...others.slice(0, index), moved, ...others.slice(index)];
 }
 
-/** Moves a section after another one of its course, or to the front. */
-export async function placeSection(
+/** Moves a heading after another one of its course, or to the front. */
+export async function placeHeading(
   tx: Tx,
-  { courseId, sectionId, after }: { courseId: string; sectionId: string; after: string | null },
+  { courseId, headingId, after }: { courseId: string; headingId: string; after: string | null },
 ): Promise<void> {
   const rows = await tx
-    .selectFrom("course_sections")
+    .selectFrom("course_headings")
     .select(["id", "position"])
     .where("course_id", "=", courseId)
     .orderBy("position")
     .orderBy("id")
     .execute();
-  await writePositions(tx, "course_sections", rows, sectionId, { field: "afterSectionId", after });
+  await writePositions(tx, "course_headings", rows, headingId, { field: "afterHeadingId", after });
 }
 
-/** Moves a module into a section (or none if `sectionId` is null), after another module or to the front. */
+/** Moves a module under a heading (or none if `headingId` is null), after another module or to the front. */
 export async function placeModule(
   tx: Tx,
-  { courseId, moduleId, sectionId, after }: ModulePlacing,
+  { courseId, moduleId, headingId, after }: ModulePlacing,
 ): Promise<void> {
   const rows = await tx
     .selectFrom("course_modules")
     .select(["id", "position"])
     .where("course_id", "=", courseId)
-    .where("section_id", sectionId === null ? "is" : "=", sectionId)
+    .where("heading_id", headingId === null ? "is" : "=", headingId)
     .where("removed_at", "is", null)
     .orderBy("position")
     .orderBy("id")
@@ -48,13 +48,13 @@ export async function placeModule(
 export interface ModulePlacing {
   readonly courseId: string;
   readonly moduleId: string;
-  readonly sectionId: string | null;
+  readonly headingId: string | null;
   readonly after: string | null;
 }
 
 async function writePositions(
   tx: Tx,
-  table: "course_sections" | "course_modules",
+  table: "course_headings" | "course_modules",
   rows: readonly { readonly id: string; readonly position: number }[],
   moved: string,
   { field, after }: { readonly field: string; readonly after: string | null },
@@ -73,30 +73,30 @@ async function writePositions(
         .execute();
 }
 
-/** The position after the last module of a section. */
+/** The position after the last module of a heading. */
 export async function lastModulePosition(
   tx: Tx,
   courseId: string,
-  sectionId: string | null,
+  headingId: string | null,
 ): Promise<number> {
   const { last } = await tx
     .selectFrom("course_modules")
     .select((each) => each.fn.max<number | null>("position").as("last"))
     .where("course_id", "=", courseId)
-    .where("section_id", sectionId === null ? "is" : "=", sectionId)
+    .where("heading_id", headingId === null ? "is" : "=", headingId)
     .executeTakeFirstOrThrow();
   return Number(last ?? 0);
 }
 
-/** Refuses a section of another course. */
-export async function requireSection(tx: Tx, courseId: string, sectionId: string): Promise<void> {
+/** Refuses a heading of another course. */
+export async function requireHeading(tx: Tx, courseId: string, headingId: string): Promise<void> {
   const row = await tx
-    .selectFrom("course_sections")
+    .selectFrom("course_headings")
     .select("id")
-    .where("id", "=", sectionId)
+    .where("id", "=", headingId)
     .where("course_id", "=", courseId)
     .executeTakeFirst();
-  if (row === undefined) throw invalidField("sectionId", "This section no longer exists.");
+  if (row === undefined) throw invalidField("headingId", "This heading no longer exists.");
 }
 
 /** Refuses to change a removed module. */
@@ -104,10 +104,10 @@ export function requirePresent({ removed_at }: { readonly removed_at: number | n
   if (removed_at !== null) throw new Refusal("module_removed", "This module was removed. Restore it first.");
 }
 
-/** Moves the modules of a removed section to the end of another one. If the section was hidden, they become drafts. */
+/** Moves the modules of a removed heading to the end of another one. If the heading was hidden, they become drafts. */
 export async function liftModules(
   tx: Tx,
-  { id, course_id, published }: CourseSectionsTable,
+  { id, course_id, published }: CourseHeadingsTable,
   target: string | null,
 ): Promise<void> {
   let position = await lastModulePosition(tx, course_id, target);
@@ -115,14 +115,14 @@ export async function liftModules(
     .selectFrom("course_modules")
     .select("id")
     .where("course_id", "=", course_id)
-    .where("section_id", "=", id)
+    .where("heading_id", "=", id)
     .orderBy("position")
     .orderBy("id")
     .execute();
   for (const row of rows)
     await tx
       .updateTable("course_modules")
-      .set({ section_id: target, position: ++position, ...(published === 1 ? {} : { published: 0 }) })
+      .set({ heading_id: target, position: ++position, ...(published === 1 ? {} : { published: 0 }) })
       .where("id", "=", row.id)
       .execute();
 }

@@ -8,10 +8,10 @@ import type { CoursesTables } from "../tables.ts";
 import { moduleOf } from "./outline.ts";
 
 /** The headings of the outline. */
-export const sectionRows = courseRow<CoursesTables>()({
-  table: "course_sections",
-  noun: "section",
-  idField: "sectionId",
+export const headingRows = courseRow<CoursesTables>()({
+  table: "course_headings",
+  noun: "heading",
+  idField: "headingId",
 });
 
 /** The modules of the outline, including removed ones. */
@@ -31,9 +31,9 @@ export const seesOutline = coursePolicy<{ readonly courseId: string; readonly re
 );
 
 /** Instructors of the course. */
-export const changesSection = sectionRows.policy("teaches the section's course", ({ row, access }) => {
+export const changesHeading = headingRows.policy("teaches the heading's course", ({ row, access }) => {
   const isSeen = teaches(access) || (belongs(access) && row.published === 1);
-  return isSeen ? onlyStaff({ access }) : denyNotFound("section");
+  return isSeen ? onlyStaff({ access }) : denyNotFound("heading");
 });
 
 /** Instructors of the course. */

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { moduleOf } from "../api.ts";
 import type { BuiltCourse } from "../fixtures.ts";
-import type { CourseModule, CourseOutline, CourseSection } from "../schema.ts";
+import type { CourseModule, CourseOutline, CourseHeading } from "../schema.ts";
 import { eachCourse, runScenarios, turnedAway } from "../testing.ts";
 import { reordered } from "./outline-order.ts";
 
@@ -19,41 +19,41 @@ eachCourse("the outline", [], (built) => {
   const teach = <Output>(operation: string, input: object) =>
     built().test.must<Output>(built().people.assistant.token, operation, input as never);
   const inCourse = () => ({ courseId: built().course.courseId });
-  const section = (title: string, published = true) =>
-    teach<CourseSection>("courses.createSection", { ...inCourse(), title, published });
-  const module = (title: string, sectionId: string | null = null, published = true) =>
-    teach<CourseModule>("courses.createModule", { ...inCourse(), title, sectionId, published });
+  const heading = (title: string, published = true) =>
+    teach<CourseHeading>("courses.createHeading", { ...inCourse(), title, published });
+  const module = (title: string, headingId: string | null = null, published = true) =>
+    teach<CourseModule>("courses.createModule", { ...inCourse(), title, headingId, published });
   const seen = async (as: keyof BuiltCourse["people"]) => {
     const { token } = built().people[as];
     return textOf(await built().test.must<CourseOutline>(token, "courses.getOutline", inCourse()));
   };
 
-  test("modules and sections stand where they were put, and students see what is published", async () => {
-    const [near, far, hidden] = [await section("Near"), await section("Far"), await section("Hidden", false)];
+  test("modules and headings stand where they were put, and students see what is published", async () => {
+    const [near, far, hidden] = [await heading("Near"), await heading("Far"), await heading("Hidden", false)];
     await module("Welcome");
-    const moon = await module("Moon", near.sectionId);
-    const sun = await module("Sun", near.sectionId);
-    await module("Draft", near.sectionId, false);
-    const stars = await module("Stars", hidden.sectionId);
+    const moon = await module("Moon", near.headingId);
+    const sun = await module("Sun", near.headingId);
+    await module("Draft", near.headingId, false);
+    const stars = await module("Stars", hidden.headingId);
     const all = "Welcome; Near: Moon, Sun, Draft (draft); Far: ; Hidden (draft): Stars";
     assert.equal(await seen("instructor"), all);
     assert.equal(await seen("student"), "Welcome; Near: Moon, Sun; Far: ");
 
     await teach("courses.moveModule", {
       moduleId: sun.moduleId,
-      sectionId: near.sectionId,
+      headingId: near.headingId,
       afterModuleId: null,
     });
     await teach("courses.moveModule", {
       moduleId: moon.moduleId,
-      sectionId: far.sectionId,
+      headingId: far.headingId,
       afterModuleId: null,
     });
-    await teach("courses.moveSection", { sectionId: far.sectionId, afterSectionId: null });
+    await teach("courses.moveHeading", { headingId: far.headingId, afterHeadingId: null });
     assert.equal(await seen("student"), "Welcome; Far: Moon; Near: Sun");
 
-    // Removing a hidden section must not reveal its modules.
-    await teach("courses.removeSection", { sectionId: hidden.sectionId });
+    // Removing a hidden heading must not reveal its modules.
+    await teach("courses.removeHeading", { headingId: hidden.headingId });
     assert.equal(await seen("student"), "Welcome; Far: Moon; Near: Sun");
     assert.equal(await seen("instructor"), "Welcome; Far: Moon; Near: Sun, Draft (draft), Stars (draft)");
     const { value } = await built().test.kernel.store.read((database) => moduleOf(database, stars.moduleId));
@@ -74,8 +74,8 @@ eachCourse("the outline", [], (built) => {
     const { token } = built().people.instructor;
     const lone = await module("Lone");
     for (const [input, field] of [
-      [{ moduleId: lone.moduleId, sectionId: null, afterModuleId: "gone" }, "afterModuleId"],
-      [{ moduleId: lone.moduleId, sectionId: "gone", afterModuleId: null }, "sectionId"],
+      [{ moduleId: lone.moduleId, headingId: null, afterModuleId: "gone" }, "afterModuleId"],
+      [{ moduleId: lone.moduleId, headingId: "gone", afterModuleId: null }, "headingId"],
     ] as const) {
       const result = await built().test.call(token, "courses.moveModule", input);
       assert("failure" in result && result.failure.problems[0]?.field === field, JSON.stringify(result));
@@ -92,24 +92,24 @@ eachCourse("the outline", [], (built) => {
   });
 });
 
-function textOf({ modules, sections }: CourseOutline): string {
+function textOf({ modules, headings }: CourseOutline): string {
   const name = ({ title, state }: { readonly title: string; readonly state: string }) =>
     state === "draft" ? `${title} (draft)` : title;
   const names = (each: readonly CourseModule[]) => each.map(name).join(", ");
-  return [names(modules), ...sections.map((section) => `${name(section)}: ${names(section.modules)}`)].join(
+  return [names(modules), ...headings.map((heading) => `${name(heading)}: ${names(heading.modules)}`)].join(
     "; ",
   );
 }
 
 const staff = ["admin", "instructor", "assistant"] as const;
-type Operation = "courses.createSection" | "courses.createModule" | "courses.getOutline";
+type Operation = "courses.createHeading" | "courses.createModule" | "courses.getOutline";
 runScenarios<Operation, object>(
   "who changes the outline",
   [],
   [
     ...turnedAway<Operation, object>(
       {
-        operation: "courses.createSection",
+        operation: "courses.createHeading",
         input: ({ course }) => ({ courseId: course.courseId, title: "Near" }),
       },
       staff,
@@ -135,7 +135,7 @@ runScenarios<Operation, object>(
       outcome: "not_found",
     },
     {
-      operation: "courses.createSection",
+      operation: "courses.createHeading",
       as: "instructor",
       input: ({ course }) => ({ courseId: course.courseId, title: "  Near   us " }),
       outcome: "done",

@@ -1,14 +1,14 @@
-/** The outline of a course: its sections and their modules, in order. */
+/** The outline of a course: its headings and their modules, in order. */
 
 import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import type { CourseModule, CourseOutline, CourseSection } from "../schema.ts";
-import type { CourseModulesTable, CourseSectionsTable, CoursesTables } from "../tables.ts";
+import type { CourseModule, CourseOutline, CourseHeading } from "../schema.ts";
+import type { CourseModulesTable, CourseHeadingsTable, CoursesTables } from "../tables.ts";
 
 const outlineRows = oncePerSnapshot(async (database, courseId: string) => {
   const db = tablesOf<CoursesTables>(database);
-  const sectionRows = await db
-    .selectFrom("course_sections")
+  const headingRows = await db
+    .selectFrom("course_headings")
     .selectAll()
     .where("course_id", "=", courseId)
     .orderBy("position")
@@ -22,47 +22,47 @@ const outlineRows = oncePerSnapshot(async (database, courseId: string) => {
     .orderBy("position")
     .orderBy("id")
     .execute();
-  return { sectionRows, moduleRows };
+  return { headingRows, moduleRows };
 });
 
 /**
- * The outline with drafts for instructors, and without them for everyone else. Modules in a draft section are drafts
- * too. Modules without a section come first.
+ * The outline with drafts for instructors, and without them for everyone else. Modules under a draft heading are drafts
+ * too. Modules without a heading come first.
  */
 export async function outlineOf(
   database: Database,
   courseId: string,
   { drafts }: { readonly drafts: boolean },
 ): Promise<CourseOutline> {
-  const { sectionRows, moduleRows } = await outlineRows(database, courseId);
+  const { headingRows, moduleRows } = await outlineRows(database, courseId);
   const isSeen = ({ published }: { readonly published: 0 | 1 }) => drafts || published === 1;
-  const modulesIn = (sectionId: string | null) =>
-    moduleRows.filter((row) => row.section_id === sectionId && isSeen(row)).map(moduleOfRow);
+  const modulesIn = (headingId: string | null) =>
+    moduleRows.filter((row) => row.heading_id === headingId && isSeen(row)).map(moduleOfRow);
   return {
     courseId,
     modules: modulesIn(null),
-    sections: sectionRows.filter(isSeen).map((row) => ({ ...sectionOfRow(row), modules: modulesIn(row.id) })),
+    headings: headingRows.filter(isSeen).map((row) => ({ ...headingOfRow(row), modules: modulesIn(row.id) })),
   };
 }
 
 /** The modules that students see in the outline. */
 export async function shownModuleIds(database: Database, courseId: string): Promise<string[]> {
-  const { modules, sections } = await outlineOf(database, courseId, { drafts: false });
-  return [...modules, ...sections.flatMap((section) => section.modules)].map(({ moduleId }) => moduleId);
+  const { modules, headings } = await outlineOf(database, courseId, { drafts: false });
+  return [...modules, ...headings.flatMap((heading) => heading.modules)].map(({ moduleId }) => moduleId);
 }
 
-/** The modules of these courses that students don't see: drafts, those in a draft section, and removed ones. */
+/** The modules of these courses that students don't see: drafts, those under a draft heading, and removed ones. */
 export const hiddenModuleIds = oncePerSnapshot(async (database, courseIds: readonly string[]) => {
   if (courseIds.length === 0) return [];
   const rows = await tablesOf<CoursesTables>(database)
     .selectFrom("course_modules as module")
-    .leftJoin("course_sections as section", "section.id", "module.section_id")
+    .leftJoin("course_headings as heading", "heading.id", "module.heading_id")
     .select("module.id")
     .where("module.course_id", "in", courseIds)
     .where((each) =>
       each.or([
         each("module.published", "=", 0),
-        each("section.published", "=", 0),
+        each("heading.published", "=", 0),
         each("module.removed_at", "is not", null),
       ]),
     )
@@ -88,7 +88,7 @@ export interface ModuleInOutline {
   readonly moduleId: string;
   readonly courseId: string;
   readonly title: string;
-  /** Whether students see it: it is published, in a published section, and not removed. */
+  /** Whether students see it: it is published, under a published heading, and not removed. */
   readonly isSeen: boolean;
   readonly isRemoved: boolean;
 }
@@ -98,20 +98,20 @@ export async function moduleOf(database: Database, moduleId: string): Promise<Mo
   const db = tablesOf<CoursesTables>(database);
   const row = await db
     .selectFrom("course_modules")
-    .leftJoin("course_sections", "course_sections.id", "course_modules.section_id")
+    .leftJoin("course_headings", "course_headings.id", "course_modules.heading_id")
     .select([
       "course_modules.course_id as courseId",
       "course_modules.title as title",
       "course_modules.published as published",
       "course_modules.removed_at as removedAt",
-      "course_sections.published as sectionPublished",
+      "course_headings.published as headingPublished",
     ])
     .where("course_modules.id", "=", moduleId)
     .executeTakeFirst();
   if (row === undefined) return null;
   const { courseId, title, removedAt } = row;
   const isRemoved = removedAt !== null;
-  const isSeen = !isRemoved && row.published === 1 && row.sectionPublished !== 0;
+  const isSeen = !isRemoved && row.published === 1 && row.headingPublished !== 0;
   return { moduleId, courseId, title, isSeen, isRemoved };
 }
 
@@ -130,9 +130,9 @@ export async function studentsSeeModule(
   return moduleId === "" || ((await moduleOf(database, moduleId))?.isSeen ?? false);
 }
 
-export function sectionOfRow(row: CourseSectionsTable): CourseSection {
+export function headingOfRow(row: CourseHeadingsTable): CourseHeading {
   return {
-    sectionId: row.id,
+    headingId: row.id,
     courseId: row.course_id,
     title: row.title,
     state: row.published === 1 ? "published" : "draft",
@@ -144,7 +144,7 @@ export function moduleOfRow(row: CourseModulesTable): CourseModule {
   return {
     moduleId: row.id,
     courseId: row.course_id,
-    sectionId: row.section_id,
+    headingId: row.heading_id,
     title: row.title,
     summary: row.summary,
     state: row.published === 1 ? "published" : "draft",

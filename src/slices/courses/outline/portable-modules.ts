@@ -1,4 +1,4 @@
-/** Modules in imports and exports. Sections are left out, because most systems have only one level. */
+/** Modules in imports and exports. Headings are left out, because most systems have only one level. */
 import { emptyPortableItem, portableKindFor } from "../contributions/portable.ts";
 import { outlineChanged } from "../events.ts";
 import { summaryLengthMax } from "../schema.ts";
@@ -12,7 +12,7 @@ export const portableModules = portableKindFor<CoursesTables>()({
   textLengthMax: summaryLengthMax,
   path: ({ courseId }) => `/courses/${courseId}`,
   async add(step, { id, title, text, isPublished }) {
-    const module = { courseId: step.courseId, sectionId: null, title, summary: text, published: isPublished };
+    const module = { courseId: step.courseId, headingId: null, title, summary: text, published: isPublished };
     await addModule(step, id, module);
   },
   async remove(step, id) {
@@ -30,14 +30,14 @@ export const portableModules = portableKindFor<CoursesTables>()({
       .where("removed_at", "is", null)
       .execute(),
   async list(db, courseId) {
-    const { modules, sections } = await outlineOf(db, courseId, { drafts: true });
-    return [{ modules, state: "published" }, ...sections].flatMap((section) =>
-      section.modules.map(({ moduleId, title, summary, state }) => ({
+    const { modules, headings } = await outlineOf(db, courseId, { drafts: true });
+    return [{ modules, state: "published" }, ...headings].flatMap((heading) =>
+      heading.modules.map(({ moduleId, title, summary, state }) => ({
         ...emptyPortableItem,
         id: moduleId,
         title,
         text: summary,
-        isPublished: state === "published" && section.state === "published",
+        isPublished: state === "published" && heading.state === "published",
       })),
     );
   },

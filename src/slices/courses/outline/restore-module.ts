@@ -6,7 +6,7 @@ import { emitOutlineChange } from "./outline-events.ts";
 import { lastModulePosition } from "./outline-order.ts";
 import { changesModule, moduleRows } from "./outline-policy.ts";
 
-/** Restores a module to the end of its section, or to the top of the outline if that is gone. It's safe to repeat. */
+/** Restores a module to the end of its heading, or to the top of the outline if that is gone. It's safe to repeat. */
 export const restoreModule = operation({
   name: "courses.restoreModule",
   summary: "Restores a removed module and its contents.",
@@ -18,7 +18,7 @@ export const restoreModule = operation({
     if (row.removed_at === null) return moduleOfRow(row);
     const shown = await shownModuleIds(tx, row.course_id);
     const updated = await moduleRows.update({ tx, actor, now }, row, {
-      position: (await lastModulePosition(tx, row.course_id, row.section_id)) + 1,
+      position: (await lastModulePosition(tx, row.course_id, row.heading_id)) + 1,
       removed_at: null,
     });
     await emitOutlineChange({ tx, emit }, row.course_id, shown);

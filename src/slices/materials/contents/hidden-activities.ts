@@ -3,7 +3,7 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { hiddenModuleIds } from "#slices/courses/api.ts";
 import type { MaterialsTables } from "../tables.ts";
 
-/** The activities of these courses that are in a draft or removed module, or in a draft section. Maps each to its module. */
+/** The activities of these courses that are in a draft or removed module, or under a draft heading. Maps each to its module. */
 export async function hiddenActivities(
   database: Database,
   courseIds: readonly string[],

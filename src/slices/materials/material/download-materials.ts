@@ -57,7 +57,7 @@ export const downloadMaterials = operation({
       .execute();
     const pages = new Map(texts.map(({ materialId, text }) => [materialId, text]));
     const outline = await outlineOf(db, courseId, { drafts: viewer.seesAll });
-    const modules = [...outline.modules, ...outline.sections.flatMap((section) => section.modules)];
+    const modules = [...outline.modules, ...outline.headings.flatMap((heading) => heading.modules)];
     const paths = archivePaths(
       modules.map(({ moduleId, title }) => ({ id: moduleId, title })),
       seen.map(({ materialId, moduleId, title, file, kind }) => ({

@@ -108,8 +108,8 @@ async function workSteps({ db, slices, courseIds, studentId, now }: Attending): 
 
 /** What is unread, in the order of the outline. A material that teaches an active skill comes before practicing that. */
 async function readingSteps({ db, courseId }: Practicing, student: Student): Promise<Step[]> {
-  const { modules, sections } = await outlineOf(db, courseId, { drafts: false });
-  const moduleIds = [...modules, ...sections.flatMap((section) => section.modules)].map(
+  const { modules, headings } = await outlineOf(db, courseId, { drafts: false });
+  const moduleIds = [...modules, ...headings.flatMap((heading) => heading.modules)].map(
     ({ moduleId }) => moduleId,
   );
   const moduleOrder = ({ position }: OwnReading) => moduleIds.indexOf(position.moduleId);

@@ -18,8 +18,8 @@ export async function subjectTitles(
       return new Map(work.map(({ id, title }) => [id, title]));
     }
     case "unopened_module": {
-      const { modules, sections } = await outlineOf(db, courseId, { drafts: false });
-      const all = [...modules, ...sections.flatMap((section) => section.modules)];
+      const { modules, headings } = await outlineOf(db, courseId, { drafts: false });
+      const all = [...modules, ...headings.flatMap((heading) => heading.modules)];
       return new Map(all.map(({ moduleId, title }) => [moduleId, title]));
     }
     case "weak_skill":

@@ -84,8 +84,8 @@ export async function moduleTitles(
   courseId: string,
   options: { readonly drafts: boolean },
 ): Promise<Map<string, string>> {
-  const { modules, sections } = await outlineOf(database, courseId, options);
-  const all = [...modules, ...sections.flatMap((section) => section.modules)];
+  const { modules, headings } = await outlineOf(database, courseId, options);
+  const all = [...modules, ...headings.flatMap((heading) => heading.modules)];
   return new Map([["", ""], ...all.map(({ moduleId, title }): [string, string] => [moduleId, title])]);
 }
 

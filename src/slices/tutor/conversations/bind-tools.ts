@@ -126,12 +126,12 @@ async function outlineFor(
   materialIds: readonly string[],
 ): Promise<OutlineEntry[]> {
   const open = [...(await openMaterials(database, actor, { materialIds, now })).values()];
-  const { modules, sections } = await outlineOf(database, courseId, { drafts: false });
+  const { modules, headings } = await outlineOf(database, courseId, { drafts: false });
   const places = [
     { moduleId: null, within: [] },
     ...modules.map(({ moduleId, title }) => ({ moduleId, within: [title] })),
-    ...sections.flatMap((section) =>
-      section.modules.map(({ moduleId, title }) => ({ moduleId, within: [title, section.title] })),
+    ...headings.flatMap((heading) =>
+      heading.modules.map(({ moduleId, title }) => ({ moduleId, within: [title, heading.title] })),
     ),
   ];
   return places.flatMap(({ moduleId, within }) =>

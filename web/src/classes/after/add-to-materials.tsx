@@ -29,7 +29,7 @@ export function AddToMaterials({ liveClass, picture, onClose }: AddProps) {
   const { history } = useRouter();
   const { classId, courseId, title, notes } = liveClass;
   const outline = useRead("courses.getOutline", { courseId }).data;
-  const modules = (outline ? [outline, ...outline.sections] : []).flatMap((part) => part.modules);
+  const modules = (outline ? [outline, ...outline.headings] : []).flatMap((part) => part.modules);
   const uploadFile = useCommand("classes.uploadClassFile");
   const uploadMaterial = useCommand("materials.courseMaterialUpload");
   const add = useCommand("classes.addToMaterials");

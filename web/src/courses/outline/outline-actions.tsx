@@ -1,4 +1,4 @@
-/** The menu of a section or module, for instructors. */
+/** The menu of a heading or module, for instructors. */
 import { useState } from "react";
 import type { Outline } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
@@ -11,20 +11,20 @@ import { useText } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
 import "../messages.ts";
 
-type Section = Outline["sections"][number];
+type Heading = Outline["headings"][number];
 type Module = Outline["modules"][number];
 
 export interface OutlineActionsProps {
   readonly outline: Outline;
-  readonly section?: Section;
+  readonly heading?: Heading;
   readonly module?: Module;
 }
 
-export function OutlineActions({ outline, section, module }: OutlineActionsProps) {
+export function OutlineActions({ outline, heading, module }: OutlineActionsProps) {
   const text = useText();
   const [isRenaming, setRenaming] = useState(false);
-  const change = useChanges(section, module);
-  const thing = module ?? section;
+  const change = useChanges(heading, module);
+  const thing = module ?? heading;
   if (thing === undefined) return null;
   const isDraft = thing.state === "draft";
   const sayFailed = (error: unknown) => toast(text("outline.failed", { reason: reasonOf(error) }));
@@ -42,10 +42,10 @@ export function OutlineActions({ outline, section, module }: OutlineActionsProps
     ...change
       .moves(outline)
       .map(({ id, label, run }) => ({ id, label: text(label), run: () => attempt(run()) })),
-    ...sectionsFor(outline, module).map(({ sectionId, title }) => ({
-      id: `under ${sectionId}`,
-      label: text("outline.moveInto", { section: title ?? text("outline.noSection") }),
-      run: () => attempt(change.moveUnder(sectionId)),
+    ...headingsFor(outline, module).map(({ headingId, title }) => ({
+      id: `under ${headingId}`,
+      label: text("outline.moveInto", { heading: title ?? text("outline.noHeading") }),
+      run: () => attempt(change.moveUnder(headingId)),
     })),
     {
       id: "remove",
@@ -60,7 +60,7 @@ export function OutlineActions({ outline, section, module }: OutlineActionsProps
       <Menu label={text("actionsFor", { name: thing.title })} actions={actions} />
       <Dialog title={text("rename")} isOpen={isRenaming} onClose={() => setRenaming(false)}>
         <Form
-          draft={`outline:${module?.moduleId ?? section?.sectionId}`}
+          draft={`outline:${module?.moduleId ?? heading?.headingId}`}
           onSubmit={async ({ title = "" }, key) => {
             await change.update({ title }, key);
             setRenaming(false);
@@ -85,50 +85,50 @@ export function OutlineActions({ outline, section, module }: OutlineActionsProps
   );
 }
 
-function sectionsFor(outline: Outline, module: Module | undefined) {
+function headingsFor(outline: Outline, module: Module | undefined) {
   if (module === undefined) return [];
   const all = [
-    { sectionId: null as string | null, title: null as string | null },
-    ...outline.sections.map(({ sectionId, title }) => ({ sectionId, title })),
+    { headingId: null as string | null, title: null as string | null },
+    ...outline.headings.map(({ headingId, title }) => ({ headingId, title })),
   ];
-  return all.filter(({ sectionId }) => sectionId !== module.sectionId);
+  return all.filter(({ headingId }) => headingId !== module.headingId);
 }
 
-/** The commands for one section or module, with the versions that people saw. */
-function useChanges(section: Section | undefined, module: Module | undefined) {
+/** The commands for one heading or module, with the versions that people saw. */
+function useChanges(heading: Heading | undefined, module: Module | undefined) {
   const text = useText();
-  const updateSection = useCommand("courses.updateSection");
+  const updateHeading = useCommand("courses.updateHeading");
   const updateModule = useCommand("courses.updateModule");
-  const moveSection = useCommand("courses.moveSection");
+  const moveHeading = useCommand("courses.moveHeading");
   const moveModule = useCommand("courses.moveModule");
-  const removeSection = useCommand("courses.removeSection");
+  const removeHeading = useCommand("courses.removeHeading");
   const removeModule = useCommand("courses.removeModule");
   const restoreModule = useCommand("courses.restoreModule");
   async function update(changes: { title?: string; published?: boolean }, key?: string) {
     if (module)
       await updateModule.run({ moduleId: module.moduleId, version: module.version, ...changes }, key);
-    else if (section)
-      await updateSection.run({ sectionId: section.sectionId, version: section.version, ...changes }, key);
+    else if (heading)
+      await updateHeading.run({ headingId: heading.headingId, version: heading.version, ...changes }, key);
   }
   async function remove() {
     if (module) {
       const { moduleId, title } = module;
       await removeModule.run({ moduleId });
       toast(text("outline.removed", { title }), () => void restoreModule.run({ moduleId }));
-    } else if (section) await removeSection.run({ sectionId: section.sectionId });
+    } else if (heading) await removeHeading.run({ headingId: heading.headingId });
   }
-  /** Finds the new neighbor of a section or module that moves one step up or down. */
+  /** Finds the new neighbor of a heading or module that moves one step up or down. */
   function moves(outline: Outline) {
     const siblings = module
       ? (
-          outline.sections.find(({ sectionId }) => sectionId === module.sectionId)?.modules ?? outline.modules
+          outline.headings.find(({ headingId }) => headingId === module.headingId)?.modules ?? outline.modules
         ).map(({ moduleId }) => moduleId)
-      : outline.sections.map(({ sectionId }) => sectionId);
-    const at = siblings.indexOf(module?.moduleId ?? section?.sectionId ?? "");
+      : outline.headings.map(({ headingId }) => headingId);
+    const at = siblings.indexOf(module?.moduleId ?? heading?.headingId ?? "");
     const after = (id: string | null) => () =>
       module
-        ? moveModule.run({ moduleId: module.moduleId, sectionId: module.sectionId, afterModuleId: id })
-        : moveSection.run({ sectionId: section?.sectionId ?? "", afterSectionId: id });
+        ? moveModule.run({ moduleId: module.moduleId, headingId: module.headingId, afterModuleId: id })
+        : moveHeading.run({ headingId: heading?.headingId ?? "", afterHeadingId: id });
     return [
       ...(at > 0
         ? [{ id: "up", label: "outline.moveUp" as const, run: after(siblings[at - 2] ?? null) }]
@@ -138,8 +138,8 @@ function useChanges(section: Section | undefined, module: Module | undefined) {
         : []),
     ];
   }
-  async function moveUnder(sectionId: string | null) {
-    if (module) await moveModule.run({ moduleId: module.moduleId, sectionId, afterModuleId: null });
+  async function moveUnder(headingId: string | null) {
+    if (module) await moveModule.run({ moduleId: module.moduleId, headingId, afterModuleId: null });
   }
   return { update, remove, moves, moveUnder };
 }

@@ -35,7 +35,7 @@ export function AddToMaterials({
   const upload = useCommand("materials.courseMaterialUpload");
   const [module, setModule] = useState("none");
   const [published, setPublished] = useState(!hasWarnings);
-  const modules = (outline ? [outline, ...outline.sections] : []).flatMap((part) => part.modules);
+  const modules = (outline ? [outline, ...outline.headings] : []).flatMap((part) => part.modules);
   const options = [
     { value: "none", label: text("decks.noModule") },
     ...modules.map((each) => ({ value: each.moduleId, label: each.title })),

@@ -57,14 +57,14 @@ export function ContentsDialog({ dialog, editor, contents, onClose }: DialogsPro
         <AddDialog courseId={courseId} kind={dialog.about} moduleId={dialog.moduleId} onClose={onClose} />
       );
     case "module":
-    case "section":
+    case "heading":
       return <AddDialog courseId={courseId} kind={dialog.about} moduleId={null} onClose={onClose} />;
   }
 }
 
 interface AddDialogProps {
   readonly courseId: string;
-  readonly kind: "page" | "link" | "module" | "section";
+  readonly kind: "page" | "link" | "module" | "heading";
   /** Where a page or link goes. */
   readonly moduleId: string | null;
   readonly onClose: () => void;
@@ -74,11 +74,11 @@ function AddDialog({ courseId, kind, moduleId, onClose }: AddDialogProps) {
   const navigate = useNavigate();
   const link = useCommand("materials.addLink");
   const page = useCommand("materials.createPage");
-  const section = useCommand("courses.createSection");
+  const heading = useCommand("courses.createHeading");
   const module = useCommand("courses.createModule");
   async function add({ title = "", url = "" }: Readonly<Record<string, string>>, key: string) {
     if (kind === "link") await link.run({ courseId, moduleId, title, url }, key);
-    else if (kind === "section") await section.run({ courseId, title }, key);
+    else if (kind === "heading") await heading.run({ courseId, title }, key);
     else if (kind === "module") showModule((await module.run({ courseId, title }, key)).moduleId);
     else {
       const { materialId } = await page.run({ courseId, moduleId, title }, key);
@@ -93,7 +93,7 @@ function AddDialog({ courseId, kind, moduleId, onClose }: AddDialogProps) {
       onSubmit={add}
       onClose={onClose}
     >
-      {(kind === "module" || kind === "section") && <p className="soft">{text(`add.${kind}Hint`)}</p>}
+      {(kind === "module" || kind === "heading") && <p className="soft">{text(`add.${kind}Hint`)}</p>}
       <TextField label={text("title")} name="title" maxLength={200} isRequired autoFocus />
       {kind === "link" && (
         <TextField
@@ -126,11 +126,11 @@ function MoveDialog({
   return (
     <Dialog title={text("materials.moveTitle", { count: ids.length })} isOpen onClose={onClose}>
       <ul className="contents-targets">
-        {contents.parts.flatMap(({ section, groups }) =>
+        {contents.parts.flatMap(({ heading, groups }) =>
           groups.map(({ module }) => (
             <li key={module?.moduleId ?? ""}>
               <Button look="quiet" onPress={() => moveTo(module?.moduleId ?? null)}>
-                <bdi>{titleOfModule(module)}</bdi> <bdi className="faint">{section?.title}</bdi>
+                <bdi>{titleOfModule(module)}</bdi> <bdi className="faint">{heading?.title}</bdi>
               </Button>
             </li>
           )),

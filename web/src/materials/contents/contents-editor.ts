@@ -24,7 +24,7 @@ export type OpenDialog =
   | { readonly about: "edit" | "release" | "history" | "captions"; readonly material: Material }
   | { readonly about: "move"; readonly ids: readonly string[] }
   | { readonly about: "page" | "link" | "activity"; readonly moduleId: string | null }
-  | { readonly about: "module" | "section" | "download" };
+  | { readonly about: "module" | "heading" | "download" };
 
 /** The page as it was last drawn. */
 export interface EditedPage {

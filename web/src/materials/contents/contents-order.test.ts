@@ -5,7 +5,7 @@ import { type ContentsItem, contentsOf, positionAmongOthers, stepOf } from "./co
 
 const outline = {
   modules: [{ moduleId: "one" }],
-  sections: [{ sectionId: "section", modules: [{ moduleId: "two" }] }],
+  headings: [{ headingId: "heading", modules: [{ moduleId: "two" }] }],
 } as Outline;
 const item = (id: string, moduleId: string | null, order: number) =>
   ({ id, moduleId, order }) as ContentsItem;

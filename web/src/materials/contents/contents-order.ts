@@ -24,8 +24,8 @@ export interface ContentsGroup {
 }
 
 export interface ContentsPart {
-  /** Null for modules outside all sections. */
-  readonly section: Outline["sections"][number] | null;
+  /** Null for modules outside all headings. */
+  readonly heading: Outline["headings"][number] | null;
   readonly groups: readonly ContentsGroup[];
 }
 
@@ -37,7 +37,7 @@ export interface Position {
 
 /** Items of a removed module appear outside all modules, so that nothing is lost. */
 export function contentsOf(outline: Outline, items: readonly ContentsItem[]): ContentsPart[] {
-  const modules = [...outline.modules, ...outline.sections.flatMap((section) => section.modules)];
+  const modules = [...outline.modules, ...outline.headings.flatMap((heading) => heading.modules)];
   const known = new Set<string | null>(modules.map(({ moduleId }) => moduleId));
   const byModule = Map.groupBy(
     items.toSorted((one, other) => one.order - other.order || (one.id < other.id ? -1 : 1)),
@@ -48,16 +48,16 @@ export function contentsOf(outline: Outline, items: readonly ContentsItem[]): Co
     items: byModule.get(module?.moduleId ?? null) ?? [],
   });
   return [
-    { section: null, groups: [null, ...outline.modules].map(groupOf) },
-    ...outline.sections.map((section) => ({ section, groups: section.modules.map(groupOf) })),
+    { heading: null, groups: [null, ...outline.modules].map(groupOf) },
+    ...outline.headings.map((heading) => ({ heading, groups: heading.modules.map(groupOf) })),
   ];
 }
 
 /** The modules that students see. They also see the items outside all modules, whose module is null. */
-export function shownModuleIds({ modules, sections }: Outline): Set<string | null> {
+export function shownModuleIds({ modules, headings }: Outline): Set<string | null> {
   const isPublished = ({ state }: Pick<Module, "state">) => state !== "draft";
-  const inSections = sections.filter(isPublished).flatMap((section) => section.modules);
-  return new Set([null, ...[...modules, ...inSections].filter(isPublished).map(({ moduleId }) => moduleId)]);
+  const underHeadings = headings.filter(isPublished).flatMap((heading) => heading.modules);
+  return new Set([null, ...[...modules, ...underHeadings].filter(isPublished).map(({ moduleId }) => moduleId)]);
 }
 
 function positionAt({ module, items }: ContentsGroup, index: number): Position {

@@ -70,10 +70,10 @@ function Modules({ course, contents }: { readonly course: Course; readonly conte
   const isAnyExpanded = groups.some((group) => group.items.length > 0 && isExpanded(keyOfGroup(group)));
   const actions: (MenuAction | false)[] = [
     mayChange && {
-      id: "section",
-      label: text("add.section"),
+      id: "heading",
+      label: text("add.heading"),
       icon: "plus",
-      run: () => openDialog({ about: "section" }),
+      run: () => openDialog({ about: "heading" }),
     },
     hasModules && {
       id: "expand",
@@ -94,11 +94,11 @@ function Modules({ course, contents }: { readonly course: Course; readonly conte
       run: () => openDialog({ about: "download" }),
     },
   ];
-  const cardOf = (group: ContentsGroup, isInSection: boolean) => {
+  const cardOf = (group: ContentsGroup, isUnderHeading: boolean) => {
     const key = keyOfGroup(group);
     const props = {
       ...group,
-      isInSection,
+      isUnderHeading,
       isComplete,
       indexingProblems,
       isExpanded: isExpanded(key),
@@ -131,17 +131,17 @@ function Modules({ course, contents }: { readonly course: Course; readonly conte
         )}
         <Menu label={text("materials.more")} actions={actions.filter((action) => action !== false)} />
       </div>
-      {parts.map(({ section, groups: inSection }) => (
-        <div key={section?.sectionId ?? ""} className="stack contents-section">
-          {section !== null && (
+      {parts.map(({ heading, groups: underHeading }) => (
+        <div key={heading?.headingId ?? ""} className="stack contents-part">
+          {heading !== null && (
             <div className="contents-bar">
               <h2 className="grow">
-                <bdi>{section.title}</bdi>
+                <bdi>{heading.title}</bdi>
               </h2>
-              {mayChange && <OutlineActions outline={outline} section={section} />}
+              {mayChange && <OutlineActions outline={outline} heading={heading} />}
             </div>
           )}
-          {inSection.map((group) => cardOf(group, section !== null))}
+          {underHeading.map((group) => cardOf(group, heading !== null))}
         </div>
       ))}
       <p id={keysHintId} hidden>

@@ -42,7 +42,7 @@ export function MaterialPicker({ courseId, value, onChange }: Props) {
       ({ kind, materialId }) => kind !== "link" && wanted.includes(states.get(materialId) ?? ""),
     );
   const byModule = Map.groupBy(inState("words", "meaning"), ({ moduleId }) => moduleId);
-  const modules = [...(outline?.modules ?? []), ...(outline?.sections.flatMap((each) => each.modules) ?? [])];
+  const modules = [...(outline?.modules ?? []), ...(outline?.headings.flatMap((each) => each.modules) ?? [])];
   const offered = [{ moduleId: null, title: "" }, ...modules].flatMap(({ moduleId, title: module }) =>
     (byModule.get(moduleId) ?? []).map(({ materialId, title }) => ({ materialId, title, module })),
   );

@@ -16,8 +16,8 @@ import "../messages.ts";
 const rowsShownMax = 100;
 
 export interface ModuleProps extends ContentsGroup {
-  /** Inside a section, the heading is one level lower. */
-  readonly isInSection: boolean;
+  /** Under a heading, the module's title is one level lower. */
+  readonly isUnderHeading: boolean;
   /** False while more items may arrive. */
   readonly isComplete: boolean;
   readonly isExpanded: boolean;
@@ -66,8 +66,8 @@ interface ModuleBodyProps extends ModuleProps {
 }
 
 export function ModuleBody(props: ModuleBodyProps) {
-  const { module, items, isInSection, isComplete, isExpanded, onExpand, summary, tools, rowOf } = props;
-  const Heading = isInSection ? "h3" : "h2";
+  const { module, items, isUnderHeading, isComplete, isExpanded, onExpand, summary, tools, rowOf } = props;
+  const Heading = isUnderHeading ? "h3" : "h2";
   const bodyId = useId();
   const [showsAll, setShowsAll] = useState(false);
   const shown = showsAll ? items : items.slice(0, rowsShownMax);

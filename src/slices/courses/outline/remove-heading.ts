@@ -1,25 +1,25 @@
 import { z } from "zod";
-import { CourseOutline, sectionIdField } from "../schema.ts";
+import { CourseOutline, headingIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { outlineOf, shownModuleIds } from "./outline.ts";
 import { emitOutlineChange } from "./outline-events.ts";
 import { liftModules } from "./outline-order.ts";
-import { changesSection } from "./outline-policy.ts";
+import { changesHeading } from "./outline-policy.ts";
 
 /**
- * Removes a section but keeps its modules. They move to the previous section. If the section was hidden, they become
+ * Removes a heading but keeps its modules. They move to the previous heading. If the heading was hidden, they become
  * drafts, so that nothing is revealed.
  */
-export const removeSection = operation({
-  name: "courses.removeSection",
-  summary: "Removes a section. Its modules move to the section before it.",
+export const removeHeading = operation({
+  name: "courses.removeHeading",
+  summary: "Removes a heading. Its modules move to the heading before it.",
   kind: "command",
-  input: z.strictObject({ sectionId: sectionIdField }),
+  input: z.strictObject({ headingId: headingIdField }),
   output: CourseOutline,
-  policy: changesSection,
+  policy: changesHeading,
   async handle({ found: { row, courseId }, tx, emit }) {
     const before = await tx
-      .selectFrom("course_sections")
+      .selectFrom("course_headings")
       .select("id")
       .where("course_id", "=", courseId)
       .where((each) =>
@@ -34,7 +34,7 @@ export const removeSection = operation({
       .executeTakeFirst();
     const shown = await shownModuleIds(tx, courseId);
     await liftModules(tx, row, before?.id ?? null);
-    await tx.deleteFrom("course_sections").where("id", "=", row.id).execute();
+    await tx.deleteFrom("course_headings").where("id", "=", row.id).execute();
     await emitOutlineChange({ tx, emit }, courseId, shown);
     return outlineOf(tx, courseId, { drafts: true });
   },

@@ -3,36 +3,36 @@ import { cleanLine } from "#base/folding.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { outlineChanged } from "../events.ts";
 import { teachesCourse } from "../policy.ts";
-import { CourseSection, courseIdField, publishedField, sectionsMax, sectionTitleField } from "../schema.ts";
+import { CourseHeading, courseIdField, publishedField, headingsMax, headingTitleField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { changedBy } from "../versions.ts";
-import { sectionOfRow } from "./outline.ts";
+import { headingOfRow } from "./outline.ts";
 
-/** Adds a section to the end of the outline. */
-export const createSection = operation({
-  name: "courses.createSection",
-  summary: "Adds a section, which is a heading for modules, at the end of a course.",
+/** Adds a heading to the end of the outline. */
+export const createHeading = operation({
+  name: "courses.createHeading",
+  summary: "Adds a heading for modules at the end of a course.",
   kind: "command",
   input: z.strictObject({
     courseId: courseIdField,
-    title: sectionTitleField,
+    title: headingTitleField,
     published: publishedField.default(true),
   }),
-  output: CourseSection,
+  output: CourseHeading,
   policy: teachesCourse,
   refusals: { outline_full: "failed_precondition" },
   async handle({ input, actor, tx, now, newId, emit }) {
     const { courseId } = input;
     const { count, last } = await tx
-      .selectFrom("course_sections")
+      .selectFrom("course_headings")
       .select((each) => [
         each.fn.countAll<number>().as("count"),
         each.fn.max<number | null>("position").as("last"),
       ])
       .where("course_id", "=", courseId)
       .executeTakeFirstOrThrow();
-    if (Number(count) >= sectionsMax)
-      throw new Refusal("outline_full", `A course can have at most ${sectionsMax} sections.`);
+    if (Number(count) >= headingsMax)
+      throw new Refusal("outline_full", `A course can have at most ${headingsMax} headings.`);
     const row = {
       id: newId(),
       course_id: courseId,
@@ -43,8 +43,8 @@ export const createSection = operation({
       updated_by: changedBy(actor),
       updated_at: now,
     } as const;
-    await tx.insertInto("course_sections").values(row).execute();
+    await tx.insertInto("course_headings").values(row).execute();
     emit(outlineChanged, { courseId });
-    return sectionOfRow(row);
+    return headingOfRow(row);
   },
 });
