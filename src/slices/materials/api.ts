@@ -9,7 +9,7 @@ export {
 } from "./contents/hidden-activities.ts";
 export { listMaterialOutline, type OutlinedMaterial } from "./contents/material-outline.ts";
 export { openMaterials, openToAllStudents } from "./contents/open-materials.ts";
-export { idsInModule, placeImported } from "./contents/portable.ts";
+export { idsInModule, placeInModule } from "./contents/portable.ts";
 export { materialChanges } from "./events.ts";
 export { addingRefusals } from "./material/new-material.ts";
 export { addPage } from "./pages/add-page.ts";

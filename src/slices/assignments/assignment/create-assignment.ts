@@ -3,8 +3,10 @@ import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { changedBy, courseIdField, courseTimeZone, teachesCourse } from "#slices/courses/api.ts";
+import { placeInModule } from "#slices/materials/api.ts";
 import { assignmentCreated, assignmentPublished } from "../events.ts";
 import { hideNames } from "../grading/grading-settings.ts";
+import { rubricField, withRubric } from "../rubrics/set-rubric.ts";
 import { Assignment, assignmentsMax } from "../schema.ts";
 import { requireGroupSet } from "../submissions/group-work.ts";
 import { type AssignmentsTable, type AssignmentsTables, operation } from "../tables.ts";
@@ -21,13 +23,20 @@ export const createAssignment = operation({
     courseId: courseIdField,
     ...newSettingsFields,
     published: publishedField.default(false),
+    rubric: rubricField,
+    moduleId: z.string().max(64).optional().meta({
+      description: "Adds it to the end of this module. Empty to list it in the contents, outside all modules.",
+    }),
   }),
   output: Assignment,
   policy: teachesCourse,
-  refusals: { course_assignments_full: "failed_precondition" },
+  refusals: { course_assignments_full: "failed_precondition", module_full: "failed_precondition", rubric_sum: "failed_precondition", stale_version: "conflict" },
   async handle(context) {
-    const { input, tx, now } = context;
-    const row = await insertAssignment(context, input);
+    const { tx, now, slices } = context;
+    const { rubric, moduleId, ...input } = context.input;
+    const row = await withRubric(context, await insertAssignment(context, input), rubric);
+    if (moduleId !== undefined)
+      await placeInModule({ tx, slices, courseId: input.courseId }, { id: row.id, moduleId: moduleId || null });
     return assignmentOf(row, {
       now,
       timeZone: await courseTimeZone(tx, input.courseId),

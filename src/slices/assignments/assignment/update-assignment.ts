@@ -13,6 +13,7 @@ import { giveUpHiding, hideNames } from "../grading/grading-settings.ts";
 import { fromHundredths } from "../grading/points.ts";
 import { assignmentRows, teachesAssignment } from "../policy.ts";
 import { currentRubric } from "../rubrics/rubrics.ts";
+import { rubricField, withRubric } from "../rubrics/set-rubric.ts";
 import { Assignment, assignmentIdField } from "../schema.ts";
 import { requireNoWorkOfOthers } from "../submissions/group-work.ts";
 import { type AssignmentsTable, type AssignmentsTables, operation } from "../tables.ts";
@@ -33,6 +34,7 @@ export const updateAssignment = operation({
     version: versionField("the assignment"),
     ...changedSettingsFields,
     published: publishedField.optional(),
+    rubric: rubricField,
   }),
   output: Assignment,
   policy: teachesAssignment,
@@ -40,12 +42,15 @@ export const updateAssignment = operation({
     stale_version: "conflict",
     has_submissions: "failed_precondition",
     points_below_mark: "failed_precondition",
+    rubric_changing: "conflict",
     rubric_sum: "failed_precondition",
     names_hidden: "failed_precondition",
   },
-  async handle({ input, found: { row }, actor, tx, now, random, emit }) {
-    const { assignmentId, version, published, ...changed } = input;
-    await assignmentRows.requireVersion(tx, row, version);
+  async handle(context) {
+    const { input, found, actor, tx, now, random, emit } = context;
+    const { assignmentId, version, published, rubric, ...changed } = input;
+    await assignmentRows.requireVersion(tx, found.row, version);
+    const row = await withRubric(context, found.row, rubric);
     const isPublished = published ?? row.published === 1;
     if (row.published === 1 && !isPublished) await requireNoWork(tx, row.id);
     const columns = columnsOf(withChanges(settingsOf(row), changed));

@@ -1,9 +1,11 @@
 import { z } from "zod";
+import type { Actor } from "#kernel/declare/actor.ts";
+import type { Step } from "#kernel/declare/step.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { CriterionInput, criteriaMax, Rubric } from "../grading/grading-schema.ts";
 import { teachesAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
-import { operation } from "../tables.ts";
+import { type AssignmentsTable, type AssignmentsTables, operation } from "../tables.ts";
 import { putRubric } from "./rubric-change.ts";
 import { criteriaOf, rubricOf, rubricsInForce } from "./rubrics.ts";
 
@@ -15,6 +17,15 @@ export const takesPointsField = z.boolean().default(false).meta({
   description: "Whether to set the assignment's points to the rubric's total when it's applied.",
 });
 
+const RubricChange = z.strictObject({
+  version: rubricVersionField,
+  criteria: z.array(CriterionInput).max(criteriaMax).meta({ description: "Empty to remove the rubric." }),
+  takesPoints: takesPointsField,
+});
+export const rubricField = RubricChange.optional().meta({
+  description: "A rubric to save in the same step, as with `setRubric`.",
+});
+
 /**
  * Creates or changes the rubric of an assignment. If nothing was graded with an earlier one, it applies immediately.
  * Otherwise it is a proposal: the preview shows which grades would change, and applying it changes them. Criteria and
@@ -24,12 +35,7 @@ export const setRubric = operation({
   name: "assignments.setRubric",
   summary: "Creates or changes the rubric of an assignment. If grades would change, this creates a proposal.",
   kind: "command",
-  input: z.strictObject({
-    assignmentId: assignmentIdField,
-    version: rubricVersionField,
-    criteria: z.array(CriterionInput).max(criteriaMax).meta({ description: "Empty to remove the rubric." }),
-    takesPoints: takesPointsField,
-  }),
+  input: z.strictObject({ assignmentId: assignmentIdField, ...RubricChange.shape }),
   output: Rubric,
   policy: teachesAssignment,
   refusals: {
@@ -38,15 +44,34 @@ export const setRubric = operation({
     rubric_sum: "failed_precondition",
     points_below_mark: "failed_precondition",
   },
-  async handle({ input, found: { row: assignment }, actor, tx, now, newId }) {
-    const { current, next } = await rubricsInForce(tx, assignment.id);
-    const known = [...(current?.criteria ?? []), ...(next?.criteria ?? [])];
-    const criteria = criteriaOf(input.criteria, merged(known), newId);
-    const { version: seen, takesPoints } = input;
-    const by = changedBy(actor);
-    return rubricOf(tx, await putRubric(tx, { assignment, criteria, seen, takesPoints, by, now }));
+  async handle(context) {
+    return rubricOf(context.tx, await saveRubric(context, context.found.row, context.input));
   },
 });
+
+/** Stores the rubric, or a proposal. That can change the assignment's points and version. */
+async function saveRubric(
+  { actor, tx, now, newId }: Step<AssignmentsTables> & { readonly actor: Actor },
+  assignment: AssignmentsTable,
+  input: z.output<typeof RubricChange>,
+) {
+  const { current, next } = await rubricsInForce(tx, assignment.id);
+  const known = [...(current?.criteria ?? []), ...(next?.criteria ?? [])];
+  const criteria = criteriaOf(input.criteria, merged(known), newId);
+  const { version: seen, takesPoints } = input;
+  return putRubric(tx, { assignment, criteria, seen, takesPoints, by: changedBy(actor), now });
+}
+
+/** Saves the rubric that came with an assignment's settings, if any. Returns the assignment as it is then. */
+export async function withRubric(
+  step: Step<AssignmentsTables> & { readonly actor: Actor },
+  assignment: AssignmentsTable,
+  rubric: z.output<typeof rubricField>,
+): Promise<AssignmentsTable> {
+  if (rubric === undefined) return assignment;
+  await saveRubric(step, assignment, rubric);
+  return step.tx.selectFrom("assignments").selectAll().where("id", "=", assignment.id).executeTakeFirstOrThrow();
+}
 
 /** Criteria by id, with all levels of the current rubric and a proposal. */
 function merged<C extends { readonly criterionId: string; readonly levels: readonly object[] }>(

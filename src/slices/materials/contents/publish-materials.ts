@@ -1,4 +1,6 @@
 import { z } from "zod";
+import type { Actor } from "#kernel/declare/actor.ts";
+import type { Step } from "#kernel/declare/step.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
 import { materialUpdated } from "../events.ts";
@@ -6,7 +8,7 @@ import { datesOf } from "../material/materials.ts";
 import { materialRows } from "../policy.ts";
 import { shownSoFar } from "../revisions/shown-revisions.ts";
 import { materialIdField, publishedAtOnceMax, publishedField } from "../schema.ts";
-import { operation } from "../tables.ts";
+import { type MaterialsTable, type MaterialsTables, operation } from "../tables.ts";
 import { publicationOf, sayPublication } from "./publication.ts";
 
 /** Publishes or unpublishes several materials. Those that already are stay as they are. */
@@ -23,7 +25,8 @@ export const publishMaterials = operation({
     changedIds: z.array(z.string()).meta({ description: "The number of materials that changed." }),
   }),
   policy: teachesCourse,
-  async handle({ input, actor, tx, now, emit }) {
+  async handle(context) {
+    const { input, tx } = context;
     const { courseId, published } = input;
     const ids = [...new Set(input.materialIds)];
     const rows = await tx
@@ -40,15 +43,23 @@ export const publishMaterials = operation({
         "One of these materials is no longer in the course. Reload to see the changes.",
       );
     const changed = rows.filter((row) => (row.published === 1) !== published);
-    for (const row of changed) {
-      const publication = publicationOf(row, { ...datesOf(row), published, publishAt: null }, now);
-      await materialRows.update({ tx, actor, now }, row, {
-        ...publication.changes,
-        revision_shown: await shownSoFar(tx, row, now),
-      });
-      emit(materialUpdated, { materialId: row.id, courseId });
-      sayPublication(emit, row, publication);
-    }
+    for (const row of changed) await setPublished(context, row, published);
     return { changedIds: changed.map((row) => row.id) };
   },
 });
+
+/** Publishes or unpublishes a material right away, and returns its new row. */
+export async function setPublished(
+  { actor, tx, now, emit }: Step<MaterialsTables> & { readonly actor: Actor },
+  row: MaterialsTable,
+  published: boolean,
+): Promise<MaterialsTable> {
+  const publication = publicationOf(row, { ...datesOf(row), published, publishAt: null }, now);
+  const updated = await materialRows.update({ tx, actor, now }, row, {
+    ...publication.changes,
+    revision_shown: await shownSoFar(tx, row, now),
+  });
+  emit(materialUpdated, { materialId: row.id, courseId: row.course_id });
+  sayPublication(emit, row, publication);
+  return updated;
+}

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
+import { setPublished } from "../contents/publish-materials.ts";
 import { requireThere } from "../material/materials.ts";
 import { emptyRevision } from "../material/new-material.ts";
 import { changesMaterial } from "../policy.ts";
@@ -26,6 +27,7 @@ export const savePage = operation({
     }),
     text: pageTextField,
     note: revisionNoteField.default(""),
+    publish: z.boolean().default(false).meta({ description: "Also publish the page, if it's a draft." }),
   }),
   output: Material,
   policy: changesMaterial,
@@ -53,8 +55,10 @@ export const savePage = operation({
       .where("material_id", "=", row.id)
       .where("person_id", "=", personOf(actor).personId)
       .execute();
-    if ((await pageText(tx, row.id, row.revision)) === input.text) return shownToStaff(tx, row, now);
     const { note, text } = input;
-    return shownToStaff(tx, await reviseMaterial(context, row, { content: emptyRevision, note, text }), now);
+    const isSame = (await pageText(tx, row.id, row.revision)) === text;
+    const saved = isSame ? row : await reviseMaterial(context, row, { content: emptyRevision, note, text });
+    const publishes = input.publish && saved.published === 0;
+    return shownToStaff(tx, publishes ? await setPublished(context, saved, true) : saved, now);
   },
 });

@@ -10,7 +10,7 @@ import type { Applier } from "#kernel/imports/spec.ts";
 import { courseContents, type ImportStep, type PortableItem, portableContent } from "#slices/courses/api.ts";
 import { addImportedColumn } from "#slices/grades/api.ts";
 import { actorOfPerson, unlessAllowed } from "#slices/identity/api.ts";
-import { placeImported } from "#slices/materials/api.ts";
+import { placeInModule } from "#slices/materials/api.ts";
 import { teachesImport } from "../policy.ts";
 import type { CourseImportsTable, CourseImportLinesTable as Line, TransfersTables } from "../tables.ts";
 import type { PlannedItem } from "./preview.ts";
@@ -90,7 +90,7 @@ async function addLine(
     .execute();
   if (plan.column !== undefined) await addImportedColumn(step, item.id, plan.column);
   const isActivity = courseContents.of(slices).some(({ about }) => about.kind === line.kind);
-  const notPlaced = isActivity && plan.isPlaced ? await refusalOf(() => placeImported(step, item)) : null;
+  const notPlaced = isActivity && plan.isPlaced ? await refusalOf(() => placeInModule(step, item)) : null;
   if (notPlaced === null) return { status: "added" };
   return {
     status: "added",

@@ -4,7 +4,7 @@ import { useParams, useRouter } from "@tanstack/react-router";
 import { useRef, useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
 import type { Assignment, Course, DatesPreview } from "../../contract.ts";
-import { useCommand, useRead } from "../../data.ts";
+import { useRead } from "../../data.ts";
 import { forgetDraft } from "../../drafts.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { isOpen } from "../../shared/course/course-context.ts";
@@ -115,21 +115,16 @@ function AssignmentForm({ course: { courseId, timeZone }, current, rubric, onRes
   const hasRubric = criteria.length > 0;
   // A module's "Add" menu links here. The id is empty for the items outside all modules.
   const [moduleId] = useState(() => new URLSearchParams(location.search).get("module"));
-  const place = useCommand("materials.placeAssignment");
 
   function showMoreOptions() {
     if (moreOptions.current !== null) moreOptions.current.open = true;
   }
 
-  async function beforePublishing(assignmentId: string) {
-    await newFiles.attach(assignmentId);
-    if (moduleId !== null) await place.run({ courseId, assignmentId, moduleId: moduleId || null });
-  }
-
   async function submit(fields: Readonly<Record<string, string>>) {
     const settings = settingsSaid(fields, timeZone, assignment);
     const published = publishes.current;
-    const saved = await save({ settings, published, criteria, beforePublishing }).catch((error: unknown) => {
+    const attach = newFiles.files.length > 0 ? newFiles.attach : null;
+    const saved = await warnBeforeLeaving(save({ settings, published, criteria, attach, moduleId: moduleId ?? undefined })).catch((error: unknown) => {
       // The error may belong to one of its fields.
       showMoreOptions();
       throw error;
@@ -278,4 +273,11 @@ function Moved({ moved }: { readonly moved: DatesPreview }) {
       {lineOf("assignments.previewOnTime", moved.becomeOnTime)}
     </Notice>
   );
+}
+
+/** A busy server can ask for another try, and files take requests of their own. Both need the tab. */
+function warnBeforeLeaving<Result>(saving: Promise<Result>): Promise<Result> {
+  const ask = (event: BeforeUnloadEvent) => event.preventDefault();
+  addEventListener("beforeunload", ask);
+  return saving.finally(() => removeEventListener("beforeunload", ask));
 }

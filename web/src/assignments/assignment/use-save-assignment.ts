@@ -1,6 +1,6 @@
 /**
- * Saves an assignment with its rubric and files. It's published last, so students never see half of it. If a step
- * fails, saving again continues from there. It never overwrites someone else's changes without a warning.
+ * Saves and publishes an assignment in one request, so that leaving the page can't undo half of it. It never overwrites
+ * someone else's changes without a warning.
  */
 import { useRef, useState } from "react";
 import { CallError, read } from "../../client.ts";
@@ -24,8 +24,10 @@ export interface Edited {
   readonly settings: Settings;
   readonly published: boolean;
   readonly criteria: readonly CriterionDraft[];
-  /** Does what had to wait until the assignment existed, such as attaching files. */
-  readonly beforePublishing: (assignmentId: string) => Promise<void>;
+  /** For a new assignment: its module, or an empty text for the contents outside all modules. */
+  readonly moduleId: string | undefined;
+  /** For a new assignment with files. Each file is a request, so it stays a draft until they're attached. */
+  readonly attach: ((assignmentId: string) => Promise<void>) | null;
 }
 
 /** The rubric that the editor starts with: a proposed change, or else the current one. */
@@ -36,15 +38,10 @@ export function startingCriteria(found: FoundRubric | undefined): CriterionDraft
 export function useSaveAssignment(courseId: string, opened?: Assignment, rubric?: FoundRubric) {
   const create = useCommand("assignments.createAssignment");
   const update = useCommand("assignments.updateAssignment");
-  const setRubric = useCommand("assignments.setRubric");
   // What the school had when the form began, or has from an earlier step. New data from the server never changes it.
   const base = useRef(opened);
   const seenVersion = useRef(opened?.version ?? 1);
-  const savedRubric = useRef({
-    version: rubric?.version ?? 0,
-    summary: JSON.stringify(inputOf(startingCriteria(rubric))),
-    needsReview: false,
-  });
+  const savedRubric = useRef({ version: rubric?.version ?? 0, criteria: inputOf(startingCriteria(rubric)) });
   const [conflict, setConflict] = useState<Conflict | null>(null);
   const [hiding, setHiding] = useState<{ groupSetId: string | null; count: number } | null>(null);
   const [preview, setPreview] = useState<(Pick<Settings, "dueAt" | "untilAt"> & DatesPreview) | null>(null);
@@ -68,13 +65,11 @@ export function useSaveAssignment(courseId: string, opened?: Assignment, rubric?
     return isAnyoneAffected;
   }
 
-  async function saveRubric(assignmentId: string, drafts: readonly CriterionDraft[]): Promise<void> {
+  function changedRubric(drafts: readonly CriterionDraft[]) {
     const criteria = inputOf(drafts);
-    const summary = JSON.stringify(criteria);
-    if (summary === savedRubric.current.summary) return;
-    const { version } = savedRubric.current;
-    const saved = await setRubric.run({ assignmentId, version, criteria, takesPoints: criteria.length > 0 });
-    savedRubric.current = { version: saved.version, summary, needsReview: saved.state !== "current" };
+    const { version, criteria: saved } = savedRubric.current;
+    if (JSON.stringify(criteria) === JSON.stringify(saved)) return undefined;
+    return { version, criteria, takesPoints: criteria.length > 0 };
   }
 
   /** Returns false if someone else has changed the same settings. */
@@ -85,10 +80,10 @@ export function useSaveAssignment(courseId: string, opened?: Assignment, rubric?
     const { assignmentId } = before;
     const begun = { ...before, published: before.state === "published" };
     // A rubric sets the points itself, once it applies.
-    const keepsPoints = criteria.length > 0 || savedRubric.current.needsReview;
-    const pointsMax = keepsPoints ? before.pointsMax : settings.pointsMax;
+    const pointsMax = criteria.length > 0 ? before.pointsMax : settings.pointsMax;
     const changes = changedFields({ ...settings, pointsMax }, begun);
-    const input = { assignmentId, ...changes, ...changedFields({ published }, begun) };
+    const change = changedRubric(criteria);
+    const input = { assignmentId, ...changes, ...(change && { rubric: change }), ...changedFields({ published }, begun) };
     if (Object.keys(input).length === 1) return true;
     try {
       await update.run({ ...input, version: seenVersion.current });
@@ -107,13 +102,20 @@ export function useSaveAssignment(courseId: string, opened?: Assignment, rubric?
 
   /** Returns null if people must decide something first. `needsReview` means that the rubric would change grades. */
   async function save(edited: Edited) {
-    if (base.current !== undefined && (await warns(base.current, edited.settings))) return null;
-    base.current ??= await create.run({ courseId, ...edited.settings });
+    const { settings, criteria, moduleId, attach } = edited;
+    if (base.current === undefined) {
+      const published = edited.published && attach === null;
+      const added = changedRubric(criteria);
+      base.current = await create.run({ courseId, ...settings, published, moduleId, rubric: added });
+      if (attach === null) return { assignmentId: base.current.assignmentId, needsReview: false };
+      seenVersion.current = base.current.version;
+      if (added) savedRubric.current = { ...added, version: 1 };
+    } else if (await warns(base.current, settings)) return null;
     const { assignmentId } = base.current;
-    await saveRubric(assignmentId, edited.criteria);
-    await edited.beforePublishing(assignmentId);
+    await attach?.(assignmentId);
     if (!(await saveSettings(base.current, edited))) return null;
-    return { assignmentId, needsReview: savedRubric.current.needsReview };
+    const saved = changedRubric(criteria) && (await read("assignments.getRubric", { assignmentId }));
+    return { assignmentId, needsReview: saved?.proposal != null };
   }
 
   function keepMine({ newest }: Conflict) {

@@ -16,7 +16,7 @@ import { Button } from "../../ui/button.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { PageTitle } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
-import { reasonOf, toast } from "../../ui/toast.tsx";
+import { toast } from "../../ui/toast.tsx";
 import "../messages.ts";
 import "../../shared/files/reader.css";
 import "../../shared/messages.ts";
@@ -84,7 +84,6 @@ function Editor({ material, saved, begun }: EditorProps) {
   const [conflict, setConflict] = useState<{ base: string; theirs: string; revision: number } | null>(null);
   const save = useCommand("materials.savePage");
   const discard = useCommand("materials.discardPageDraft");
-  const publish = useCommand("materials.publishMaterials");
   const isDraft = material.state === "draft";
   const isUntouched = useRef(unsent === null);
 
@@ -125,18 +124,13 @@ function Editor({ material, saved, begun }: EditorProps) {
 
   async function saveNow({ publishes = false } = {}) {
     try {
-      await save.run({ materialId, baseRevision: base, text: source });
+      await save.run({ materialId, baseRevision: base, text: source, publish: publishes });
     } catch (error) {
       if (error instanceof CallError && error.code === "stale_revision") await compare();
       return;
     }
     forgetDraft(name);
-    try {
-      if (publishes) await publish.run({ courseId, materialIds: [materialId], published: true });
-      toast(text(publishes ? "page.published" : "page.saved", { title }));
-    } catch (error) {
-      toast(text("page.notPublished", { reason: reasonOf(error) }), undefined, { stays: true });
-    }
+    toast(text(publishes ? "page.published" : "page.saved", { title }));
     router.history.push(places.material(courseId, materialId));
   }
 
@@ -191,7 +185,7 @@ function Editor({ material, saved, begun }: EditorProps) {
         {isDraft && (
           <Button
             look="primary"
-            isPending={save.isPending || publish.isPending}
+            isPending={save.isPending}
             onPress={() => void saveNow({ publishes: true })}
           >
             {text("page.publish")}
