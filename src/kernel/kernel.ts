@@ -264,10 +264,10 @@ export async function openKernel(given: KernelParts): Promise<Kernel> {
         ]
       : [];
 
-  const streams = createOpenStreams(clock);
   const sight = cluster === null ? null : { view: () => cluster.view(), reports: nodeReports };
   const live = createLive({ ...parts, restoredCopy, sight, readCache }, registry, callQueue);
   const bus = parts.bus ?? createMemoryBus();
+  const streams = createOpenStreams(clock, bus);
   const rooms = createRooms({ ...parts, restoredCopy, bus, leadership, canOwn: isMain });
 
   const kernel: Kernel = {

@@ -634,6 +634,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     },
     tutor: {
       askLlm: question,
+      stopAnswer: { courseId, stopKey: "first" },
       attachFile: { courseId, uploadId: "none" },
       rateAnswer: { turnId: turn.turnId, rating: "helpful" },
       listConversations: { courseId },

@@ -34,6 +34,8 @@ export interface StreamSpec<Tables, Input extends z.ZodObject, Pieces extends Pi
    * commands is refused where commands are: in archived courses, in views, and for tokens that only read.
    */
   readonly commands?: readonly Operation[];
+  /** If this returns a key, the stream goes on after its client has left. The same caller can end it with `stopStream`. */
+  stopKey?(input: z.output<Input>): string | undefined;
   /** Offers it to other assistants over MCP, where an answer is one object: makes that from all pieces. */
   tool?(pieces: readonly NoInfer<z.output<PieceSchema<Pieces>>>[]): object;
   /** Yields the pieces. Each `yield` waits for the client. If the stream ends early, `finally` blocks still run. */
@@ -43,7 +45,7 @@ export interface StreamSpec<Tables, Input extends z.ZodObject, Pieces extends Pi
 }
 
 export interface StreamContext<Tables, Input, Found = unknown> extends CommonContext<Input, Found> {
-  /** Aborted when the client leaves, at the deadline, and when the node stops. Pass it to everything slow. */
+  /** Aborted when the client leaves or stops it, at the deadline, and when the node stops. Pass it to everything slow. */
   readonly signal: AbortSignal;
   /** `now` is when the stream began. */
   readonly clock: Clock;
@@ -60,6 +62,8 @@ export interface StreamContext<Tables, Input, Found = unknown> extends CommonCon
     input: z.input<CommandInput>,
     options?: { readonly repeatsOnRetry: boolean },
   ) => Promise<z.output<Output>>;
+  /** Ends the caller's streams with this `stopKey`, on every node. */
+  readonly stopStream: (stopKey: string) => void;
   readonly services: Pick<
     Services,
     "blobs" | "textIndex" | "embedder" | "inspector" | "limiter" | "languageModels" | "tokens" | "slices"

@@ -1,5 +1,6 @@
 /** The streams that this process is answering. Each one ends: by its client, at its deadline, or with the node. */
 import type { Clock } from "#base/clock.ts";
+import { type Bus, everyNode } from "#engines/bus/port.ts";
 import { Refusal, Unavailable } from "../declare/errors.ts";
 
 /** How many streams one person can have open in one process. */
@@ -9,11 +10,15 @@ export const drainMsMax = 3_000;
 /** How long we wait for a handler to clean up after its stream has ended. */
 export const cleanUpMsMax = 2_000;
 
+const stopTopic = everyNode("stopped-streams");
+
 export interface StreamOptions {
   readonly caller: string;
   readonly deadlineMs: number;
   /** Aborted when the client leaves. */
   readonly signal: AbortSignal | undefined;
+  /** With a key, `stop` ends the stream instead of `signal`. */
+  readonly stopKey: string | undefined;
   /** Ends the handler. Must not reject. */
   readonly cleanUp: () => Promise<unknown>;
 }
@@ -21,26 +26,33 @@ export interface StreamOptions {
 export interface OpenStreams {
   /** Counts a stream until the returned controller is aborted. Its reason is the error for the client. */
   add(options: StreamOptions): AbortController;
+  /** Ends the caller's streams with this key. The request to stop can reach any node. */
+  stop(caller: string, stopKey: string): void;
   /** Refuses new streams, gives the others a moment to finish, and ends them. */
   drain(): Promise<void>;
 }
 
 /** Starts with no streams. */
-export function createOpenStreams(clock: Clock): OpenStreams {
-  const open = new Set<{ caller: string; life: AbortController; ended: Promise<unknown> }>();
+export function createOpenStreams(clock: Clock, bus: Bus): OpenStreams {
+  const open = new Set<{ caller: string; stopKey: string | undefined; life: AbortController; ended: Promise<unknown> }>();
   let isDraining = false;
+  const stopListening = bus.listen(stopTopic, (message) => {
+    const { caller, stopKey } = message as { caller: string; stopKey: string };
+    for (const each of open) if (each.caller === caller && each.stopKey === stopKey) each.life.abort(canceled());
+  });
   return {
-    add({ caller, deadlineMs, signal, cleanUp }) {
+    stop: (caller, stopKey) => bus.send(`${bus.node}/streams`, stopTopic, { caller, stopKey }),
+    add({ caller, deadlineMs, signal, stopKey, cleanUp }) {
       if (isDraining) throw stopping();
       if (signal?.aborted === true) throw canceled();
       if ([...open].filter((each) => each.caller === caller).length >= streamsPerCallerMax)
         throw new Refusal("rate_limited", "You have too many answers in progress. Wait for one, or stop it.");
       const life = new AbortController();
       const ended = Promise.withResolvers<unknown>();
-      const stream = { caller, life, ended: ended.promise };
+      const stream = { caller, stopKey, life, ended: ended.promise };
       open.add(stream);
       const cancel = () => life.abort(canceled());
-      signal?.addEventListener("abort", cancel);
+      if (stopKey === undefined) signal?.addEventListener("abort", cancel);
       const stopDeadline = clock.after(deadlineMs, () =>
         life.abort(new Refusal("deadline_exceeded", "This took too long and was stopped.")),
       );
@@ -63,6 +75,7 @@ export function createOpenStreams(clock: Clock): OpenStreams {
       });
       await Promise.all([...open].map(({ ended }) => ended));
       stopWaiting();
+      stopListening();
     },
   };
 }

@@ -32,7 +32,7 @@ const recordStream = histogram<"operation" | "outcome">(
 export interface StreamAnswer {
   /** The handler only runs while someone asks for the next piece. Throws like `call`. */
   readonly pieces: AsyncIterable<JsonObject>;
-  /** Aborted when the stream has ended. Then a door stops waiting for a client that doesn't read. */
+  /** Aborted when the stream has ended or its client has left. Then a door stops waiting for a client that doesn't read. */
   readonly ended: AbortSignal;
   /** The position of everything that the stream has read and stored so far. */
   position(): number;
@@ -105,8 +105,10 @@ export async function runStream(
     endWith(span, outcome);
   }
 
+  const stopKey = operation.stream?.stopKey?.(asked.input as never);
   const life = streams.add({
     caller,
+    stopKey,
     deadlineMs,
     signal: request.signal,
     cleanUp: () =>
@@ -127,6 +129,7 @@ export async function runStream(
     newId: () => kernel.newId(clock.now()),
     read,
     command,
+    stopStream: (key) => streams.stop(caller, key),
     services: kernel.services,
   };
   const handler = operation.handle(context as never) as AsyncGenerator<unknown, void>;
@@ -153,7 +156,7 @@ export async function runStream(
     });
   }
 
-  async function* pieces(): AsyncIterable<JsonObject> {
+  async function* pieces(): AsyncGenerator<JsonObject, void> {
     try {
       for (let step = await next(); step.done !== true; step = await next()) {
         if (clock.monotonic() - decidedAt >= decisionMsMax) await forCaller(decideAgain);
@@ -167,5 +170,20 @@ export async function runStream(
       life.abort();
     }
   }
-  return { pieces: pieces(), ended: signal, position: () => position };
+
+  /** Once the client has left, the handler runs to its end without it. */
+  async function* whileClientStays(): AsyncIterable<JsonObject> {
+    const all = pieces();
+    try {
+      for (let step = await all.next(); !step.done && !request.signal?.aborted; step = await all.next())
+        yield step.value;
+    } finally {
+      void Array.fromAsync(all, () => null).catch(logIfBug);
+    }
+  }
+  return {
+    pieces: stopKey === undefined ? pieces() : whileClientStays(),
+    ended: AbortSignal.any([signal, request.signal ?? signal]),
+    position: () => position,
+  };
 }

@@ -11,6 +11,7 @@ import { getConversation } from "./conversations/get-conversation.ts";
 import { listConversations } from "./conversations/list-conversations.ts";
 import { rateAnswer } from "./conversations/rate-answer.ts";
 import { renameConversation } from "./conversations/rename-conversation.ts";
+import { stopAnswer } from "./conversations/stop-answer.ts";
 import { storeTurn } from "./conversations/store-turn.ts";
 import { approvedCourseAnswers, courseAnswerParts } from "./course-answers/course-answers.ts";
 import { createCourseAnswer } from "./course-answers/create-course-answer.ts";
@@ -51,6 +52,7 @@ export const tutorSlice = {
   summary: "Answers questions from the materials of a course.",
   operations: [
     askLlm,
+    stopAnswer,
     attachFile,
     rateAnswer,
     listConversations,
@@ -80,7 +82,7 @@ export const tutorSlice = {
   staysOpen: [
     {
       reason: "The tutor's page, which says why it's paused. It only answers a student in distress.",
-      only: [askLlm, getTutorStatus, listWorkModes],
+      only: [askLlm, stopAnswer, getTutorStatus, listWorkModes],
     },
   ],
   migrations: [conversations, teaching],

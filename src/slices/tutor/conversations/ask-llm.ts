@@ -49,6 +49,7 @@ export const askLlm = operation({
     saved: z.boolean().meta({ description: "Comes last. False if the answer couldn't be stored." }),
   },
   commands: [storeTurn, ...modelCommands],
+  stopKey: ({ stopKey }) => stopKey,
   tool(pieces) {
     const { trace: _trace, ...whole } = wholeAnswer(pieces as readonly Piece[]);
     return { ...pieces[0]?.turn, ...whole };

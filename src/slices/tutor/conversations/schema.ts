@@ -14,6 +14,8 @@ export const turnsMax = 100;
 
 export const conversationIdField = idField("the conversation");
 
+export const stopKeyField = z.string().min(1).max(64);
+
 export const AskInput = z.strictObject({
   courseId: courseIdField,
   question: z
@@ -39,6 +41,10 @@ export const AskInput = z.strictObject({
   preview: z.boolean().default(false).meta({
     description:
       "For a question that you're still writing: only quote, and keep nothing in your conversations.",
+  }),
+  stopKey: stopKeyField.optional().meta({
+    description:
+      "Any unique text. With it, the answer is finished and stored even if you disconnect. Use `stopAnswer` to stop it.",
   }),
 });
 export type AskInput = z.output<typeof AskInput>;

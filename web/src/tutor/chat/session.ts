@@ -1,6 +1,6 @@
 /**
  * The conversation that someone has open in a course. It lives outside of React, unlike `useStream`, so that an answer
- * keeps arriving while they follow a citation or close the panel.
+ * keeps arriving while they follow a citation or close the panel. If they close the tab, the server finishes the answer.
  */
 import { useSyncExternalStore } from "react";
 import { isNotFound } from "../../client.ts";
@@ -38,6 +38,12 @@ interface State {
   readonly turns: readonly LiveTurn[];
 }
 
+const stopMsMax = 30_000;
+
+async function readToEnd(pieces: AsyncIterator<unknown>): Promise<void> {
+  while (!(await pieces.next()).done);
+}
+
 class ChatSession {
   readonly #courseId: string;
   readonly #storageKey: string;
@@ -64,6 +70,11 @@ class ChatSession {
   stop(): void {
     this.#life.abort();
     this.#life = new AbortController();
+    for (const { key: stopKey } of this.#state.turns.filter(({ isRunning }) => isRunning)) {
+      const stopping = stream("tutor.stopAnswer", { courseId: this.#courseId, stopKey }, AbortSignal.timeout(stopMsMax));
+      // If this fails, the conversation gets the whole answer.
+      void readToEnd(stopping).catch(askIfSignedOut);
+    }
   }
 
   ask({ question, selection, attachment }: Question, about: About): void {
@@ -89,6 +100,7 @@ class ChatSession {
       courseId: this.#courseId,
       question,
       selection,
+      stopKey: key,
       attachmentId: attachment?.attachmentId,
     };
     const { signal } = this.#life;
