@@ -22,7 +22,7 @@ export const getQueries = operation({
   kind: "read",
   input: z.strictObject({
     courseId: courseIdField.optional(),
-    state: QueryState.optional(),
+    state: QueryState.optional().meta({ description: "`open` leaves out questions that a moderator has hidden." }),
     whose: z.enum(["all", "mine", "class"]).default("all").meta({
       description: "`mine` returns your own questions, `class` those that the whole class can see.",
     }),
@@ -82,6 +82,7 @@ export const getQueries = operation({
     if (input.assignmentId !== undefined) select = select.where("assignment_id", "=", input.assignmentId);
     if (input.state !== undefined) select = select.where("state", "=", input.state);
     if (await hasForum(db)) {
+      if (input.state === "open") select = select.where("visibility_before_hiding", "is", null);
       const hidden = await hiddenAssignmentIds(db, studied, now);
       if (hidden.length > 0)
         select = select.where((each) =>

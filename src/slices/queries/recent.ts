@@ -66,6 +66,7 @@ export async function waitingQueries(
     .select(["id", "course_id as courseId", "title", "waiting_since as waitingSince"])
     .where("course_id", "in", courseIds)
     .where("state_rank", "=", 0)
+    .$if(await hasForum(database), (select) => select.where("visibility_before_hiding", "is", null))
     .where("merged_into", "is", null)
     .orderBy("order_key")
     .orderBy("id")

@@ -3,7 +3,7 @@ import type { Feature } from "../feature.ts";
 
 export const feature: Feature = {
   tabs: {
-    classes: { path: "/classes", place: "discuss", order: 30, shownTo: "participants", needs: ["classes"] },
+    classes: { path: "/classes", place: "home", order: 30, shownTo: "participants", needs: ["classes"] },
   },
   things: { live_class: { icon: "camera", searchOrder: 55, beforeId: "/classes/" } },
   notifications: { class_started: { icon: "camera", role: "student" } },

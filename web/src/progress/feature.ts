@@ -5,8 +5,8 @@ export const feature: Feature = {
   tabs: {
     progress: {
       path: "/progress",
-      place: "grades",
-      order: 20,
+      place: "home",
+      order: 40,
       shownTo: "participants",
       needs: ["materials", "assignments", "quizzes"],
     },

@@ -1,4 +1,4 @@
-/** The forum: one list of questions and discussions. Instructors start with the questions that have waited longest. */
+/** The forum: one list of questions and discussions, latest activity first. */
 
 import { Link, Navigate, useLocation } from "@tanstack/react-router";
 import { type ReactNode, useState } from "react";
@@ -29,7 +29,7 @@ function QueriesTab({ course }: { readonly course: Course }) {
   const text = useText();
   const { courseId, mayTeach } = course;
   const search = useLocation({ select: (location) => location.search as Record<string, unknown> });
-  const [shown, setShown] = useShown(course);
+  const [shown, setShown] = useState<Shown>("all");
   const [categoryId, setCategoryId] = useState<string>();
   const [isSettingUp, setSettingUp] = useState(false);
   const settings = useForumSettings(courseId);
@@ -115,16 +115,6 @@ function QueriesTab({ course }: { readonly course: Course }) {
       />
     </section>
   );
-}
-
-/** Staff start with the unanswered questions. If there are none, they see all threads, so the forum doesn't look empty. */
-function useShown({ courseId, mayTeach }: Course): [Shown, (shown: Shown) => void] {
-  const [shown, setShown] = useState<Shown | null>(mayTeach ? null : "all");
-  const open = usePages("queries.getQueries", { courseId, ...filters.open }, { enabled: shown === null });
-  // Decided once, so that the list doesn't switch when a question arrives or is answered.
-  if (shown === null && open.isSuccess && !open.isFetching)
-    setShown(open.data.pages[0]?.items.length === 0 ? "all" : "open");
-  return [shown ?? "open", setShown];
 }
 
 /** Questions from all of the person's courses. */

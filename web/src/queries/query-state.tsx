@@ -8,7 +8,7 @@ import "./messages.ts";
 const tones = { open: "warm", answered: "good", closed: undefined } as const;
 
 export interface QueryStateBadgeProps {
-  readonly query: Pick<Query, "state" | "waitingSince" | "kind" | "hasPoll" | "assignmentId">;
+  readonly query: Pick<Query, "state" | "waitingSince" | "kind" | "hasPoll" | "assignmentId" | "isHidden">;
   /** Set this if the page already says what the question is waiting for. */
   readonly isShort?: boolean;
 }
@@ -24,6 +24,7 @@ export function QueryStateBadge({ query, isShort = false }: QueryStateBadgeProps
         )}
       </Badge>
     );
+  if (state === "open" && query.isHidden) return null;
   const tone = tones[state];
   return (
     <Badge {...(tone === undefined ? {} : { tone })}>

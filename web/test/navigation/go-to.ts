@@ -14,7 +14,7 @@ const placeOfTab = {
   tutor: "study",
   queries: "discuss",
   grades: "grades",
-  progress: "grades",
+  progress: "home",
 } as const;
 
 /** The link to a place: in the header, or in the bottom menu on a phone. */

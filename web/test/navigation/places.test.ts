@@ -30,7 +30,7 @@ test("students see a place once it has something for them, and a long name keeps
   await demo.call("mira", "courses.joinCourse", { joinCode });
   const page = await demo.tabOf("mira");
   await openSettled(page, `/courses/${courseId}/home`);
-  assert.deepEqual(await placesShown(page), ["Home", "Study", "Discuss"]);
+  assert.deepEqual(await placesShown(page), ["Home", "Study", "Forum"]);
   const assignment = { courseId, instructions: "", pointsMax: 10 };
   await demo.call("ines", "assignments.createAssignment", {
     ...assignment,
@@ -40,7 +40,7 @@ test("students see a place once it has something for them, and a long name keeps
   assert.deepEqual(await demo.call("mira", "courses.listFilledParts", { courseId }), { parts: [] });
   await demo.call("ines", "assignments.createAssignment", { ...assignment, title: "First", published: true });
   await placeLink(page, "work").waitFor();
-  assert.deepEqual(await placesShown(page), ["Home", "Content", "Work", "Study", "Discuss", "Grades"]);
+  assert.deepEqual(await placesShown(page), ["Home", "Content", "Work", "Study", "Forum", "Grades"]);
 
   // 320 × 200 is a laptop at 400% zoom.
   for (const size of [

@@ -102,6 +102,15 @@ eachCourse("deleting posts", slices, (built) => {
     assert.deepEqual([await traces("numbat"), await forTutor()], [false, "remove"]);
   });
 
+  test("a hidden question leaves the queue, and returns when it's shown again", async () => {
+    const contentId = await ask("An insult");
+    for (const hidden of [true, false]) {
+      await call("instructor", "moderation.hideContent", { ...course(), kind: "query", contentId, hidden });
+      const queue = await call("instructor", "queries.getQueries", { ...course(), state: "open" });
+      assert.equal(JSON.stringify(queue).includes(contentId), !hidden);
+    }
+  });
+
   test("what is graded or hidden can't be deleted", async () => {
     const { queryId } = await call("instructor", "queries.startDiscussion", {
       ...course(),

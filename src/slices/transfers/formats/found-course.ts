@@ -198,7 +198,7 @@ export class FoundCourse {
     const module = this.get(discussion.moduleKey ?? "");
     if (module === undefined) return;
     discussion.isPublished &&= module.isPublished;
-    discussion.notes.push("It's under Discuss, and no longer in its module.");
+    discussion.notes.push("It's in the forum, and no longer in its module.");
   }
 
   #listImages(item: FoundItem): void {

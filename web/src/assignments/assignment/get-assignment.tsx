@@ -7,7 +7,6 @@ import { PreviewCourse } from "../../courses/course/preview-course.tsx";
 import { useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { lazyPart } from "../../lazy-part.ts";
-import { AccessLink } from "../../shared/access-link.tsx";
 import { HiddenByModule } from "../../shared/course/hidden-by-module.tsx";
 import { IfOpen, useIsOpen } from "../../shared/course/if-open.tsx";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
@@ -26,6 +25,7 @@ import { MyWork } from "../submissions/submit-assignment.tsx";
 import { AssignmentFacts, Counts, MyStateBadge } from "./assignment-facts.tsx";
 import "../messages.ts";
 
+const ActionsMenu = lazyPart(async () => (await import("../../shared/actions-menu.tsx")).ActionsMenu);
 const ExtensionsDialog = lazyPart(async () => (await import("../deadlines/extensions.tsx")).ExtensionsDialog);
 
 export function AssignmentPage() {
@@ -55,7 +55,6 @@ export function AssignmentPage() {
                 {found.state === "draft" && <Badge>{text("assignments.draft")}</Badge>}
                 {found.mine !== null && <MyStateBadge state={found.mine.state} />}
                 {found.counts !== null && found.state === "published" && <Counts counts={found.counts} />}
-                {mayTeach && <AccessLink kind="assignment" id={found.assignmentId} />}
               </p>
             }
             actions={
@@ -94,6 +93,7 @@ export function AssignmentPage() {
                       {text("assignments.grade")}
                     </PlaceLink>
                   )}
+<ActionsMenu kind="assignment" id={assignmentId} title={found.title} actions={[]} />
                 </>
               )
             }

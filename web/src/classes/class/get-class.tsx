@@ -4,12 +4,11 @@ import { useState } from "react";
 import { useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { lazyPart } from "../../lazy-part.ts";
-import { AccessLink } from "../../shared/access-link.tsx";
 import { IfOpen } from "../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
-import { Menu } from "../../ui/menu.tsx";
+import { ActionsMenu } from "../../shared/actions-menu.tsx";
 import { Badge, PageHead, Skeleton } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
@@ -49,10 +48,9 @@ function ClassDetails({ liveClass }: { readonly liveClass: LiveClass }) {
           <p className="row soft">
             {whenText(liveClass)}
             <Badge tone={state === "live" ? "danger" : undefined}>{text(`classes.state.${state}`)}</Badge>
-            {canHost && <AccessLink kind="live_class" id={classId} />}
           </p>
         }
-        actions={<IfOpen>{canHost && <ClassActions liveClass={liveClass} />}</IfOpen>}
+        actions={canHost && <ClassActions liveClass={liveClass} />}
       />
       <div className="stack-wide">
         {description !== "" && <p className="prose class-description">{description}</p>}
@@ -79,8 +77,8 @@ function ClassActions({ liveClass }: { readonly liveClass: LiveClass }) {
   const startAgain = () => void start.run({ classId }).catch((error) => toast(reasonOf(error)));
   return (
     <>
-      <Menu
-        label={text("actionsFor", { name: title })}
+      <ActionsMenu
+        kind="live_class" id={classId} title={title}
         actions={[
           { id: "edit", label: text("edit"), run: () => setDialog("edit") },
           {

@@ -9,7 +9,8 @@ import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
-import { Menu } from "../../ui/menu.tsx";
+import { IfOpen } from "../../shared/course/if-open.tsx";
+import { ActionsMenu } from "../../shared/actions-menu.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import type { Game } from "../game-types.ts";
@@ -25,11 +26,11 @@ export function GameActions({ game }: { readonly game: Game }) {
   const close = () => ask(null);
   return (
     <>
-      <Button icon="again" onPress={() => ask("again")}>
+      <IfOpen><Button icon="again" onPress={() => ask("again")}>
         {text(game.isOver ? "games.playAgain" : "games.copy")}
-      </Button>
-      <Menu
-        label={text("actionsFor", { name: title })}
+      </Button></IfOpen>
+<ActionsMenu
+        kind="game" id={gameId} title={title}
         actions={[
           { id: "edit", label: text("games.edit"), run: () => ask("edit") },
           { id: "delete", label: text("games.delete"), isDangerous: true, run: () => ask("delete") },

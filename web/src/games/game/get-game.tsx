@@ -3,7 +3,6 @@
 import { useParams } from "@tanstack/react-router";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
-import { AccessLink } from "../../shared/access-link.tsx";
 import { IfOpen } from "../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
@@ -41,16 +40,15 @@ function GameDetails({ game }: { readonly game: Game }) {
           <p className="row soft">
             {gameFacts(game)}
             <GameBadges game={game} />
-            {canHost && <AccessLink kind="game" id={game.gameId} />}
           </p>
         }
         actions={
-          <IfOpen>
-            {(isHomework || !isOver) && (
+<><IfOpen>
+{(isHomework || !isOver) && (
               <PlayLink game={game} look={canHost && isHomework ? "plain" : "primary"} />
             )}
-            {canHost && <GameActions game={game} />}
-          </IfOpen>
+</IfOpen>
+{canHost && <GameActions game={game} />}</>
         }
       />
       {!canHost ? (

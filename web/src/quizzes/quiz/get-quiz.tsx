@@ -3,7 +3,6 @@ import { Link, Outlet, useParams } from "@tanstack/react-router";
 import { Fragment } from "react";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
-import { AccessLink } from "../../shared/access-link.tsx";
 import { isOpen } from "../../shared/course/course-context.ts";
 import { HiddenByModule } from "../../shared/course/hidden-by-module.tsx";
 import { dateTimeIn } from "../../shared/dates/course-dates.ts";
@@ -47,7 +46,6 @@ export function QuizPage() {
               <p className="row soft">
                 {quiz.mine === null ? factsText(quiz, quiz.timeZone) : sizeText(quiz)}
                 <QuizBadges quiz={quiz} />
-                {quiz.counts !== null && <AccessLink kind="quiz" id={quizId} />}
               </p>
             }
             actions={quiz.counts !== null && <QuizActions />}

@@ -9,7 +9,7 @@ import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { quizPath } from "../../shared/links/quiz-path.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
-import { Menu } from "../../ui/menu.tsx";
+import { ActionsMenu } from "../../shared/actions-menu.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { inputOf } from "./parts.ts";
@@ -62,8 +62,9 @@ export function QuizActions() {
             {text("quiz.publish")}
           </Button>
         )}
-        <Menu
-          label={text("actionsFor", { name: title })}
+        </IfOpen>
+<ActionsMenu
+          kind="quiz" id={quizId} title={title}
           actions={more.map((id) => ({
             id,
             label: text(`quiz.${id}`),
@@ -71,7 +72,6 @@ export function QuizActions() {
             run: () => ask(id),
           }))}
         />
-      </IfOpen>
       {isPublishing && <PublishDialog onClose={() => setPublishing(false)} />}
       {asked !== null && (
         <ConfirmDialog
