@@ -1,5 +1,5 @@
 /** Buttons, and links that look like them. A busy button can't be pressed again. */
-import type { ReactNode } from "react";
+import { type ReactNode, useEffect, useRef } from "react";
 import { Button as AriaButton, type ButtonProps as AriaButtonProps } from "react-aria-components/Button";
 import { Icon, type IconName } from "./icon.tsx";
 import { useText } from "./text.ts";
@@ -14,6 +14,7 @@ export interface ButtonProps extends Omit<AriaButtonProps, "children" | "classNa
 
 export function Button({ look = "plain", icon, children, isPending = false, ...rest }: ButtonProps) {
   const text = useText();
+  useAnnouncementCleanUp(isPending);
   return (
     <AriaButton {...rest} isPending={isPending} className="button" data-look={look}>
       {icon && <Icon name={icon} />}
@@ -30,6 +31,7 @@ export interface IconButtonProps extends Omit<AriaButtonProps, "children" | "cla
 }
 
 export function IconButton({ icon, label, look = "quiet", ...rest }: IconButtonProps) {
+  useAnnouncementCleanUp(rest.isPending);
   return (
     <AriaButton
       {...rest}
@@ -41,5 +43,18 @@ export function IconButton({ icon, label, look = "quiet", ...rest }: IconButtonP
     >
       <Icon name={icon} />
     </AriaButton>
+  );
+}
+
+/** React Aria announces a busy button by its id, and keeps that for seconds. Without the button, it's a nameless image. */
+function useAnnouncementCleanUp(isPending = false): void {
+  const wasPending = useRef(false);
+  wasPending.current ||= isPending;
+  useEffect(
+    () => () => {
+      if (wasPending.current)
+        for (const node of document.querySelectorAll("[data-live-announcer] [role=img]")) node.remove();
+    },
+    [],
   );
 }

@@ -12,9 +12,11 @@ export const listClasses = operation({
   summary: "Lists a course's live and upcoming classes, soonest first, or its past ones, latest first.",
   kind: "read",
   input: z.strictObject({ courseId: courseIdField, isPast: z.boolean().default(false), ...pageFields }),
-  output: pageOf(LiveClass),
+  output: pageOf(LiveClass).extend({
+    schoolHasVideo: z.boolean().meta({ description: "Whether the school has set up audio and video." }),
+  }),
   policy: coursePolicy("studies or teaches in the course", onlyParticipants),
-  async handle({ input: { courseId, isPast, limit, cursor }, db, now }) {
+  async handle({ input: { courseId, isPast, limit, cursor }, db, now, hasMediaServer }) {
     const [direction, beyond] = isPast ? (["desc", "<"] as const) : (["asc", ">"] as const);
     let classes = selectClasses(db)
       .where("course_id", "=", courseId)
@@ -34,6 +36,7 @@ export const listClasses = operation({
       .orderBy("id", direction)
       .limit(limit + 1)
       .execute();
-    return cutPage(rows, limit, (row) => [row.starts_at, row.id], shownClass);
+    const page = cutPage(rows, limit, (row) => [row.starts_at, row.id], shownClass);
+    return { ...page, schoolHasVideo: hasMediaServer };
   },
 });

@@ -1,8 +1,12 @@
-/** Gives a class its slides: any PDF, or one of the course's decks, which becomes a PDF first. */
+/** Gives a class its slides: a PDF of the course, one of its decks, which becomes a PDF first, or an upload. */
+import { useMutation } from "@tanstack/react-query";
 import { useEffect, useEffectEvent, useState } from "react";
 import { read } from "../../client.ts";
 import { useCommand, usePages } from "../../data.ts";
 import { JobProgress, useJob } from "../../job.tsx";
+import { useWhole } from "../../materials/contents/use-whole.ts";
+import { atNode } from "../../nodes.ts";
+import { Badge } from "../../ui/pieces.tsx";
 import { bytesOf } from "../../shared/files/file-bytes.ts";
 import { UploadList } from "../../shared/files/upload-list.tsx";
 import { useUploads } from "../../shared/files/upload-queue.ts";
@@ -38,25 +42,41 @@ export function AddSlides({ liveClass: { classId, courseId }, onAdded, onClose }
       (started) => setExportId(started.exportId),
       () => {},
     );
+  const contents = usePages("materials.getCourseContents", { courseId });
+  useWhole(contents);
+  // The class gets a copy, so that a new revision doesn't move its pages.
+  const download = useMutation({
+    async mutationFn({ materialId, fileName }: Readonly<Record<"materialId" | "fileName", string>>) {
+      const getUrl = async () => atNode((await read("materials.getCourseMaterial", { materialId })).url);
+      return new File([await bytesOf(getUrl)(null)], fileName);
+    },
+  });
+  const sources = [
+    ...(contents.data?.pages.flatMap((page) => page.items) ?? []).flatMap(({ materialId, title, state, file }) =>
+      file?.mediaType === "application/pdf"
+        ? {
+            id: materialId,
+            title,
+            isDraft: state !== "published",
+            pick: () => download.mutate({ materialId, fileName: file.fileName }, { onSuccess: (pdf) => queue.add([pdf]) }),
+          }
+        : [],
+    ),
+    ...decks.map(({ deckId, title }) => ({ id: deckId, title, isDraft: false, pick: () => void choose(deckId) })),
+  ];
   return (
     <Dialog title={text("classes.slides.add")} isOpen isLive onClose={onClose}>
       <p className="soft">{text("classes.slides.hint")}</p>
-      <FileDrop
-        label={text("classes.slides.choose")}
-        hint={text("classes.slides.chooseHint")}
-        accept={["application/pdf"]}
-        isDisabled={pending > 0}
-        onFiles={(files) => queue.add(files)}
-      />
-      {decks.length > 0 && (
-        <ul className="list" aria-label={text("classes.slides.decks")}>
-          {decks.map(({ deckId, title }) => (
-            <li key={deckId}>
+      {sources.length > 0 && (
+        <ul className="list class-slide-sources" aria-label={text("classes.slides.decks")}>
+          {sources.map(({ id, title, isDraft, pick }) => (
+            <li key={id}>
               <span className="grow item-title">{title}</span>
+              {isDraft && <Badge tone="warm">{text("classes.slides.unpublished")}</Badge>}
               <Button
                 aria-label={text("classes.slides.useDeck", { title })}
-                isDisabled={exportDeck.isPending || pending > 0}
-                onPress={() => void choose(deckId)}
+                isDisabled={exportDeck.isPending || download.isPending || pending > 0}
+                onPress={pick}
               >
                 {text("classes.slides.use")}
               </Button>
@@ -64,7 +84,14 @@ export function AddSlides({ liveClass: { classId, courseId }, onAdded, onClose }
           ))}
         </ul>
       )}
-      <ErrorNotice error={exportDeck.error} />
+      <FileDrop
+        label={text("classes.slides.choose")}
+        hint={text("classes.slides.chooseHint")}
+        accept={["application/pdf"]}
+        isDisabled={pending > 0}
+        onFiles={(files) => queue.add(files)}
+      />
+      <ErrorNotice error={exportDeck.error ?? download.error ?? contents.error} />
       {exportId !== null && (
         <ExportedDeck key={exportId} exportId={exportId} onFile={(file) => queue.add([file])} />
       )}

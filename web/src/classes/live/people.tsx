@@ -30,7 +30,7 @@ export function People() {
       {host !== undefined && (host.people.length > shownMax || sought !== "") && (
         <TextField label={text("classes.findPerson")} type="search" value={sought} onChange={setSought} />
       )}
-      <ul className="class-list" tabIndex={0} aria-label={text("classes.shows.people")}>
+      <ul className="class-list" tabIndex={0} aria-label={text("classes.people")}>
         {shown.map((person) => (
           <li key={person.personId}>
             <Avatar name={person.name} />
