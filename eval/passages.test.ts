@@ -24,6 +24,11 @@ Suppose that the water is highest at noon. It's lowest six hours later.
 Why does the sea have two tides a day?`,
   Swell: `${padding("storms")} **Swell** is a wave from a distant storm.`,
   Surf: `**Surf** is a wave that breaks on the shore. ${padding("beaches")}`,
+  Nets: "## Drift net\nIt hangs from floats.\n## Trawl net\nA boat pulls it.",
+  Week: `Know the difference between drift and trawl nets, because boats in our harbor carry drift nets and trawl nets all year.
+
+1. Explain why a drift net is cheap.
+2. Describe a situation where a trawl net is better than a drift net.`,
   Slides: "## Fog\n- Fog forms over cold water\n## Fog\n- Fog forms over cold water\n- It lifts at noon",
 };
 const documents = Object.entries(pages).map(([id, text]) => ({ id, title: id, entries: passagesOf(text) }));
@@ -45,6 +50,12 @@ test("a comparison has a passage for each side, and what doesn't fit can be read
   assert.match(answer.text, /distant storm.*breaks on the shore/s);
   assert(wordCount(answer) <= 320);
   assert.match(answer.citations[1]?.readOn?.rest ?? "", /note 21 about beaches/);
+});
+
+test("a comparison quotes the slide about each side, and no task", async () => {
+  const { text } = await ask("what is the difference between drift and trawl nets?");
+  assert.match(text, /hangs from floats.*A boat pulls it/s);
+  assert.doesNotMatch(text, /Describe a situation|Explain why/);
 });
 
 test("an example and simpler words stay on the topic", async () => {

@@ -94,6 +94,7 @@ export const uncalledReads: Excuses = {
     "cluster.getCluster",
     "system.checkFiles",
   ],
+  "It reads nothing, and always gives the same answer.": ["tutor.stopAnswer"],
   "They ask other servers.": ["models.findServers", "models.testServer", "models.listServerModels"],
 };
 

@@ -13,8 +13,7 @@ export async function findings(page: Page): Promise<string[]> {
     const { violations } = await (
       globalThis as unknown as { axe: { run(context: object, options: object): Promise<AxeResults> } }
     ).axe.run(
-      // React Aria keeps an announcement for some seconds, even when the button that it names is gone.
-      { exclude: ["[data-live-announcer]"] },
+      document,
       {
         runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"],
         // What passes is not written down.

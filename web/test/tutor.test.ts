@@ -115,7 +115,7 @@ test("the quotation doesn't wait for the model, and a second student sees their 
   t.after(() => server.close());
   await passTrials(demo.kernel, { url: server.url, name: "test-model" }, ["judge_evidence"]);
   await demo.call("rowan", "models.setServer", { kind: "chat", url: server.url, name: "test-model" });
-  async function ask(who: "jonas" | "amina") {
+  async function ask(who: "jonas" | "amina" | "lena") {
     const page = await demo.openAs(who, `/courses/${courseId}/tutor`);
     await page.getByRole("textbox", { name: say("chat.question") }).fill(question);
     await page.keyboard.press("Enter");
@@ -125,12 +125,29 @@ test("the quotation doesn't wait for the model, and a second student sees their 
   }
   const [first, second] = [await ask("jonas"), await ask("amina")];
   await second.getByText(say("chat.next")).waitFor();
+  // Leaving the page doesn't stop the answer.
+  await first.reload();
+  await first.getByRole("blockquote").first().waitFor();
   mayAnswer.resolve(`${said}.`);
   for (const page of [first, second]) await page.getByRole("article").getByText(said).waitFor();
   await first.getByRole("button", { name: say("chat.rating.helpful"), exact: true }).waitFor();
   await first.reload();
   await first.getByRole("article").getByText(said).waitFor();
   await first.getByText(say("chat.unchecked")).waitFor();
+
+  const asked = Promise.withResolvers<{ closed: Promise<unknown> }>();
+  server.reply = (request) => {
+    asked.resolve(request);
+    return { text: "A near star", end: "hang" };
+  };
+  const third = await ask("lena");
+  const { closed } = await asked.promise;
+  let isClosed = false;
+  void closed.then(() => {
+    isClosed = true;
+  });
+  await third.getByRole("button", { name: say("chat.stop") }).click();
+  await soon(async () => assert(isClosed, "Stop frees the model"));
 
   server.reply = () => "Ice takes up more room than water.";
   const admin = await demo.openAs("rowan", "/models");

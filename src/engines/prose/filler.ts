@@ -14,6 +14,7 @@ const navigation =
 const announcesGoals = /\b(?:you|students) (?:should|will) be able to\b/i;
 const setsTask =
   /^(?:(?:given|using|then|next|in) ?[^.]{0,120}, )?(?:(?:write|implement|complete|improve|modify|update|rewrite|edit|fix|run) (?:an?|the|this|two) (?:\S{1,20} ){0,2}(?:program|functions?|class|code|script|essay)\b|(?:create|define) an? (?:\S{1,20} ){0,2}(?:program|function|class)(?:,| that| called| named))|^given [^.]{1,120}, (?:print|write|find|create|calculate) |\b(?:your task|(?:the|your) (?:program|output|answer) should)\b/i;
+const asksToExplain = /^\d{1,2}[.)] \W{0,2}(?:describe|explain) (?:an?|how|wh\w{1,3}) /i;
 const pointsElsewhere =
   /\b(?:the following questions?|questions? below)\b|^(?:in )?this (?:chapter|section|lecture|unit)\b|^(?:consider|given) the (?:following|code|example)|^(?:for each|which) of the following|^(?:please )?refer to\b/i;
 const credit =
@@ -74,6 +75,7 @@ export function fillerIn(parts: readonly Part[], heading: string): Set<Part> {
     ...announcedGoals(parts),
     ...captionsIn(parts),
     ...trueOrFalseClaims(parts),
+    ...reviewQuestions(parts),
     ...exampleDataIn(parts),
   );
   const task = parts.findIndex(({ kind, text }) => kind !== "code" && setsTask.test(text));
@@ -107,6 +109,12 @@ function trueOrFalseClaims(parts: readonly Part[]): Part[] {
     const isAlone = block.length === 1 && /[:?؟]$/.test(block[0]?.text ?? "");
     return blocks.slice(at, at + (isAlone ? 2 : 1)).flat();
   });
+}
+
+/** Numbered tasks such as "Explain why…". A single one is more likely a step in instructions. */
+function reviewQuestions(parts: readonly Part[]): Part[] {
+  const tasks = parts.filter(({ markdown }) => asksToExplain.test(markdown));
+  return tasks.length > 1 ? tasks : [];
 }
 
 /** The paragraph that announces objectives, and the list after it. */

@@ -11,6 +11,7 @@ import { DialogActions } from "../ui/forms/dialog-actions.tsx";
 import { TextField } from "../ui/forms/fields.tsx";
 import { Form } from "../ui/forms/form.tsx";
 import { NumberField } from "../ui/forms/number-field.tsx";
+import { NoVideoNotice } from "../shared/course/no-video.tsx";
 import { useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
 import "./messages.ts";
@@ -99,6 +100,7 @@ function EventForm({ courses, item, day, onClose }: EventDialogProps) {
               {text("calendar.isLive")}
             </Checkbox>
           )}
+          {isLive && <NoVideoNotice courseId={courseId} />}
           {!isLive && (
             <TextField
               label={text("calendar.place")}

@@ -113,13 +113,13 @@ function Courses({ courses }: { readonly courses: ReturnType<typeof usePages<"co
   );
 }
 
-/** The most urgent things in one line. */
+/** What is waiting, in one line. */
 function Lead({ today: { due, queries, grading } }: { readonly today: Today }) {
   const text = useText();
-  const pressing = due.filter(({ isDone, bucket }) => !isDone && bucket !== "later" && bucket !== "undated");
+  const open = due.filter(({ isDone }) => !isDone);
   const toGrade = grading.reduce((sum, one) => sum + one.toGrade, 0);
   const leads = [
-    ...(pressing.length > 0 ? [text("home.lead.due", { count: pressing.length })] : []),
+    ...(open.length > 0 ? [text("home.lead.due", { count: open.length })] : []),
     ...(queries.length > 0 ? [text("home.lead.waiting", { count: queries.length })] : []),
     ...(toGrade > 0 ? [text("home.lead.toGrade", { count: toGrade })] : []),
   ];

@@ -35,6 +35,15 @@ interface LetterLine {
   readonly from: string;
 }
 
+/** Common scales, with the lowest percentage of each letter. */
+const letterPresets = {
+  plain: { A: 90, B: 80, C: 70, D: 60, F: 0 },
+  plusMinus: { A: 93, "A-": 90, "B+": 87, B: 83, "B-": 80, "C+": 77, C: 73, "C-": 70, "D+": 67, D: 63, "D-": 60, F: 0 },
+};
+
+const presetLines = (preset: keyof typeof letterPresets): LetterLine[] =>
+  Object.entries(letterPresets[preset]).map(([letter, from]) => ({ key: letter, letter, from: String(from) }));
+
 export function GradingSchemePage() {
   const text = useText();
   const { courseId } = useCourse();
@@ -256,7 +265,18 @@ function Letters({
           />
         </div>
       ))}
-      <div>
+      <div className="row">
+        {(["plain", "plusMinus"] as const).map((preset) => (
+          <Button
+            key={preset}
+            onPress={() => {
+              onChange(presetLines(preset));
+              if (lines.length > 0) toast(text("scheme.lettersReplaced"), () => onChange(lines));
+            }}
+          >
+            {text(`scheme.preset.${preset}`)}
+          </Button>
+        ))}
         <Button
           icon="plus"
           onPress={() => onChange([...lines, { key: crypto.randomUUID(), letter: "", from: "0" }])}

@@ -19,7 +19,7 @@ interface Saved {
   readonly attachments: readonly unknown[];
 }
 
-test("three clicks publish an assignment with a file and a 3 × 3 rubric, and edits keep other people's", async () => {
+test("three clicks publish an assignment with a file and a 3 × 4 rubric, and edits keep other people's", async () => {
   const page = await demo.openAs("ines", `/courses/${demo.courseId}/assignments`);
   const press = (key: string) => page.getByRole("button", { name: say(key), exact: true }).click();
   await page.getByRole("link", { name: say("assignments.create") }).click();
@@ -45,7 +45,7 @@ test("three clicks publish an assignment with a file and a 3 × 3 rubric, and ed
   );
   assert.deepEqual(
     rubric.criteria.map(({ levels }) => levels.length),
-    [3, 3, 3],
+    [4, 4, 4],
   );
 
   await page.getByRole("link", { name: say("edit"), exact: true }).click();

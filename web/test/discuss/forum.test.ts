@@ -57,9 +57,8 @@ test("a student reports a reply, and a moderator hides it from the queue", async
   assert.equal(await rude.count(), 0);
 });
 
-test("without unanswered questions, an instructor starts with all threads", async () => {
-  const course = { title: "Comets", code: "SKY-150", term: "Spring" };
-  const { courseId } = await demo.call<{ courseId: string }>("ines", "courses.createCourse", course);
+test("an instructor sees their own discussion while questions are waiting", async () => {
+  const { courseId } = demo;
   const title = "Introduce yourself";
   await demo.call("ines", "queries.startDiscussion", { courseId, title, body: "Who are you?" });
   const teacher = await demo.openAs("ines", `/courses/${courseId}/queries`);

@@ -46,6 +46,14 @@ eachCourse("the contents of a course", [materialsSlice], (built) => {
       assert.equal(await add(url), "invalid_input", url);
   });
 
+  test("a page is saved and published in one request, and its draft revision stays private", async () => {
+    const draft = { courseId: built().course.courseId, title: "Tides", text: "The key.\n", published: false };
+    const { materialId } = await instructor.must<Material>("createPage", draft);
+    await instructor.must("savePage", { materialId, baseRevision: 1, text: "A hint.\n", publish: true });
+    assert.equal((await student.must<{ text: string }>("getPage", { materialId })).text, "A hint.\n");
+    assert.equal(await student.refused("getPage", { materialId, revision: 1 }), "not_found");
+  });
+
   test("a page keeps drafts to oneself, and a second writer is told, with nothing lost", async () => {
     const { materialId } = await page("Week 1");
     const mine = { materialId, baseRevision: 1, text: "Mine.\n" };

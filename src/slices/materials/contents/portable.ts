@@ -150,7 +150,7 @@ async function hasReleaseRules(db: Db, row: MaterialsTables["materials"]): Promi
   return false;
 }
 
-/** Puts an activity that was just imported at the end of a module, or of the general contents for null. */
+/** Puts a new activity at the end of a module, or of the general contents for null. */
 export async function placeInModule(
   { tx, slices, courseId }: Pick<ImportStep<unknown>, "slices" | "courseId"> & { readonly tx: Database },
   { id, moduleId }: Pick<PortableItem, "id" | "moduleId">,

@@ -1,7 +1,7 @@
 /** Chooses the passages of an answer: the best one whole, and the next as far as there is room. */
 import { plainText } from "#base/plain-text.ts";
-import type { Part } from "#engines/prose/parts.ts";
-import { phrasesIn } from "#engines/prose/wording.ts";
+import { ownHeading, type Part } from "#engines/prose/parts.ts";
+import { phrasesIn, termsOf } from "#engines/prose/wording.ts";
 import { searchTerms } from "#slices/search/api.ts";
 import { type AnswerOptions, canExplain, type Tools } from "../pipeline/tools.ts";
 import type { Evidence } from "./evidence.ts";
@@ -36,7 +36,7 @@ export async function rank(evidence: Evidence, tools: Tools, options: AnswerOpti
         all.map(({ passage }) => passage),
         { ...wanted, question: `What is ${name}` },
       ).filter((each) => searchTerms(name).every((term) => termsIn(each).includes(term)));
-    return [...sides.map((name) => about(name).slice(0, 1)), all];
+    return [...sides.map((name) => bestFor(name, about(name), question)), all];
   }
   // A text names its topic once, so search can miss the example that follows.
   const { after } = await tools.neighborsOf(best.passage);
@@ -53,6 +53,16 @@ export async function rank(evidence: Evidence, tools: Tools, options: AnswerOpti
   return [
     chosen.map((each) => ({ ...(isRepeated(each) ? shortened(each, answerWords.least) : each), score: 1 })),
   ];
+}
+
+/** Search favors passages that name both sides of a comparison. One with a side as its heading explains that side. */
+function bestFor(side: string, excerpts: readonly Excerpt[], question: string): Excerpt[] {
+  const [own, asked] = [termsOf(side), termsOf(question)];
+  const titled = excerpts.filter(({ passage }) => {
+    const heading = termsOf(ownHeading(passage.heading));
+    return own.isSubsetOf(heading) && heading.isSubsetOf(asked);
+  });
+  return [...titled, ...excerpts].slice(0, 1);
 }
 
 /** For "an example", "simpler" and "more": what the student hasn't read yet, or else the example that they overlooked. */

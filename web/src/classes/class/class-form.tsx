@@ -3,13 +3,13 @@ import { useRouter } from "@tanstack/react-router";
 import { useState } from "react";
 import { minuteMs } from "../../../../src/base/time-units.ts";
 import { numberIn } from "../../../../src/base/typed-number.ts";
-import { useCommand, usePages, useRead } from "../../data.ts";
+import { useCommand, useRead } from "../../data.ts";
 import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
 import { instantOf } from "../../shared/dates/course-time.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
-import { Notice } from "../../ui/notice.tsx";
+import { NoVideoNotice } from "../../shared/course/no-video.tsx";
 import { useText } from "../../ui/text.ts";
 import { classPath, type ListedClass } from "../classes.ts";
 
@@ -29,7 +29,6 @@ export function ClassForm({ courseId, edited, onClose }: ClassFormProps) {
   const update = useCommand("classes.updateClass");
   const [soon] = useState(() => Math.ceil(Date.now() / quarterHourMs) * quarterHourMs);
   const timeZone = useRead("courses.getCourse", { courseId }).data?.timeZone;
-  const hasVideo = usePages("classes.listClasses", { courseId }).data?.pages[0]?.schoolHasVideo;
   if (timeZone === undefined) return null;
 
   const save = async (fields: Readonly<Record<string, string>>, key: string) => {
@@ -101,7 +100,7 @@ export function ClassForm({ courseId, edited, onClose }: ClassFormProps) {
         maxLength={4_000}
         defaultValue={edited?.description ?? ""}
       />
-      {hasVideo === false && <Notice tone="warm">{text("classes.noVideo")}</Notice>}
+      <NoVideoNotice courseId={courseId} />
       <TextField
         label={text("classes.meetingUrl")}
         hint={text("classes.meetingUrlHint")}

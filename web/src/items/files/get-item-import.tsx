@@ -87,9 +87,9 @@ function View({ one }: Props) {
   );
 }
 
-function Decide({ one: { importId, fileName, exact, degraded, refused, duplicates } }: Props) {
+function Decide({ one: { importId, exact, degraded, refused, duplicates } }: Props) {
   const text = useText();
-  const [path, setPath] = useState(fileName.replace(/\.[^.]*$/, "").slice(0, 60));
+  const [path, setPath] = useState("");
   const [addDuplicates, setAddDuplicates] = useState(false);
   const category = path
     .split("/")

@@ -1,4 +1,4 @@
-/** Rubrics to start from, each with three criteria of three levels. Their words are in the catalog. */
+/** Rubrics to start from, each with three criteria of four levels. Their words are in the catalog. */
 import type { useText } from "../../ui/text.ts";
 import { type CriterionDraft, newLevel } from "./rubric-draft.ts";
 
@@ -17,6 +17,7 @@ const defaultLevels = [
   ["excellent", 1],
   ["good", 0.7],
   ["weak", 0.3],
+  ["missing", 0],
 ] as const;
 
 /** Below this, the levels of a criterion would round to the same whole number. */

@@ -1,9 +1,9 @@
 /** A conversation with the tutor: its turns, and the field for the next question. */
 
-import { useLayoutEffect, useRef } from "react";
+import { useEffect, useLayoutEffect, useRef } from "react";
 import { plainText } from "../../../../src/base/plain-text.ts";
 import { isNotFound } from "../../client.ts";
-import { useRead } from "../../data.ts";
+import { usePages, useRead } from "../../data.ts";
 import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { listText } from "../../ui/list-text.ts";
@@ -44,6 +44,14 @@ export function Chat({ courseId, about, opening }: ChatProps) {
     { conversationId: conversationId ?? "" },
     { enabled: conversationId !== null && !isStoring },
   );
+  // After a reload, the first answer may not be stored yet. A refused read isn't live, but the list is.
+  const isMissing = isNotFound(stored.error);
+  const latest = usePages("tutor.listConversations", { courseId }, { enabled: isMissing }).data?.pages[0]?.items[0];
+  const hasArrived = stored.data === undefined && !isStoring && latest?.conversationId === conversationId;
+  const { refetch } = stored;
+  useEffect(() => {
+    if (hasArrived) void refetch({ cancelRefetch: false });
+  }, [hasArrived, refetch]);
   const closed = status?.closed ?? null;
   const isOpen = useIsOpen() && closed === null;
   const turns = closed?.code === "closed_book" ? [] : shownTurns(stored.data?.turns ?? [], liveTurns);
@@ -68,7 +76,7 @@ export function Chat({ courseId, about, opening }: ChatProps) {
   return (
     <div className="chat">
       <section ref={log} className="chat-log" tabIndex={0} aria-label={text("chat.conversation")}>
-        {closed === null && !isNotFound(stored.error) && (
+        {closed === null && !isMissing && (
           <ErrorNotice error={stored.error} onRetry={() => void stored.refetch()} />
         )}
         {last === undefined &&
