@@ -125,10 +125,10 @@ eachCourse("rules of quizzes", others, (built) => {
       published: true,
       acceptsText: true,
     });
-    const { sectionId } = await call("courses.createSection", { courseId, title: "Part 2", published: true });
+    const { headingId } = await call("courses.createHeading", { courseId, title: "Part 2", published: true });
     const { moduleId } = await call("courses.createModule", {
       courseId,
-      sectionId,
+      headingId,
       title: "Week 9",
       published: false,
     });
@@ -150,9 +150,9 @@ eachCourse("rules of quizzes", others, (built) => {
     await call("courses.updateModule", { moduleId, version: 1, published: true });
     assert.equal(await outcome("assignments.getAssignment", { assignmentId }), "ok");
     assert.equal(await outcome("quizzes.getQuiz", { quizId }), "ok");
-    await call("courses.updateSection", { sectionId, version: 1, published: false });
+    await call("courses.updateHeading", { headingId, version: 1, published: false });
     await assertHidden();
-    await call("courses.updateSection", { sectionId, version: 2, published: true });
+    await call("courses.updateHeading", { headingId, version: 2, published: true });
     await call("courses.removeModule", { moduleId });
     await assertHidden();
 

@@ -243,7 +243,11 @@ export interface Operation {
   /** Whether it can change something: a command, or a stream with commands. */
   readonly writes: boolean;
   /** The deadline of a stream and the names of its commands. Null for other kinds. */
-  readonly stream: { readonly deadlineMs: number; readonly commands: readonly string[]; readonly stopKey: ((input: never) => string | undefined) | undefined } | null;
+  readonly stream: {
+    readonly deadlineMs: number;
+    readonly commands: readonly string[];
+    readonly stopKey: ((input: never) => string | undefined) | undefined;
+  } | null;
   readonly input: z.ZodObject;
   readonly output: z.ZodType;
   readonly policy: Policy<never>;
@@ -346,7 +350,8 @@ export function operationFor<Tables>() {
       input,
       output: spec.kind === "stream" ? pieceSchema(spec.pieces) : spec.output,
       writes: kind === "command" || commands.length > 0,
-      stream: spec.kind === "stream" ? { deadlineMs: spec.deadlineMs, commands, stopKey: spec.stopKey } : null,
+      stream:
+        spec.kind === "stream" ? { deadlineMs: spec.deadlineMs, commands, stopKey: spec.stopKey } : null,
       policy,
       refusals: spec.refusals ?? {},
       examples: spec.examples ?? [],

@@ -34,11 +34,17 @@ export interface OpenStreams {
 
 /** Starts with no streams. */
 export function createOpenStreams(clock: Clock, bus: Bus): OpenStreams {
-  const open = new Set<{ caller: string; stopKey: string | undefined; life: AbortController; ended: Promise<unknown> }>();
+  const open = new Set<{
+    caller: string;
+    stopKey: string | undefined;
+    life: AbortController;
+    ended: Promise<unknown>;
+  }>();
   let isDraining = false;
   const stopListening = bus.listen(stopTopic, (message) => {
     const { caller, stopKey } = message as { caller: string; stopKey: string };
-    for (const each of open) if (each.caller === caller && each.stopKey === stopKey) each.life.abort(canceled());
+    for (const each of open)
+      if (each.caller === caller && each.stopKey === stopKey) each.life.abort(canceled());
   });
   return {
     stop: (caller, stopKey) => bus.send(`${bus.node}/streams`, stopTopic, { caller, stopKey }),

@@ -22,7 +22,9 @@ export const getQueries = operation({
   kind: "read",
   input: z.strictObject({
     courseId: courseIdField.optional(),
-    state: QueryState.optional().meta({ description: "`open` leaves out questions that a moderator has hidden." }),
+    state: QueryState.optional().meta({
+      description: "`open` leaves out questions that a moderator has hidden.",
+    }),
     whose: z.enum(["all", "mine", "class"]).default("all").meta({
       description: "`mine` returns your own questions, `class` those that the whole class can see.",
     }),

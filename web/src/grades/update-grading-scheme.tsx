@@ -38,11 +38,28 @@ interface LetterLine {
 /** Common scales, with the lowest percentage of each letter. */
 const letterPresets = {
   plain: { A: 90, B: 80, C: 70, D: 60, F: 0 },
-  plusMinus: { A: 93, "A-": 90, "B+": 87, B: 83, "B-": 80, "C+": 77, C: 73, "C-": 70, "D+": 67, D: 63, "D-": 60, F: 0 },
+  plusMinus: {
+    A: 93,
+    "A-": 90,
+    "B+": 87,
+    B: 83,
+    "B-": 80,
+    "C+": 77,
+    C: 73,
+    "C-": 70,
+    "D+": 67,
+    D: 63,
+    "D-": 60,
+    F: 0,
+  },
 };
 
 const presetLines = (preset: keyof typeof letterPresets): LetterLine[] =>
-  Object.entries(letterPresets[preset]).map(([letter, from]) => ({ key: letter, letter, from: String(from) }));
+  Object.entries(letterPresets[preset]).map(([letter, from]) => ({
+    key: letter,
+    letter,
+    from: String(from),
+  }));
 
 export function GradingSchemePage() {
   const text = useText();

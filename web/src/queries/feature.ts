@@ -5,7 +5,13 @@ export const feature: Feature = {
   pages: { queries: { path: "/queries", shownTo: "everyone" } },
   tabs: {
     queries: { path: "/queries", place: "discuss", order: 10, shownTo: "participants" },
-    forumHealth: { path: "/forum-health", place: "discuss", under: "moderation", order: 90, shownTo: "staff" },
+    forumHealth: {
+      path: "/forum-health",
+      place: "discuss",
+      under: "moderation",
+      order: 90,
+      shownTo: "staff",
+    },
   },
   things: { query: { icon: "query", searchOrder: 50, beforeId: "/queries/" } },
   news: { answer: { tone: "accent" } },

@@ -22,7 +22,11 @@ export function ActionsMenu({ kind, id, title, actions }: ActionsMenuProps) {
       label={text("actionsFor", { name: title })}
       actions={[
         ...offered.filter(({ isDangerous }) => !isDangerous),
-        { id: "access", label: text("access.link"), run: () => void navigate({ to: "/access", search: { kind, id } }) },
+        {
+          id: "access",
+          label: text("access.link"),
+          run: () => void navigate({ to: "/access", search: { kind, id } }),
+        },
         ...offered.filter(({ isDangerous }) => isDangerous),
       ]}
     />

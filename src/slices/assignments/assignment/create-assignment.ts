@@ -25,18 +25,27 @@ export const createAssignment = operation({
     published: publishedField.default(false),
     rubric: rubricField,
     moduleId: z.string().max(64).optional().meta({
-      description: "Adds it to the end of this module. Empty to list it in the contents, outside all modules.",
+      description:
+        "Adds it to the end of this module. Empty to list it in the contents, outside all modules.",
     }),
   }),
   output: Assignment,
   policy: teachesCourse,
-  refusals: { course_assignments_full: "failed_precondition", module_full: "failed_precondition", rubric_sum: "failed_precondition", stale_version: "conflict" },
+  refusals: {
+    course_assignments_full: "failed_precondition",
+    module_full: "failed_precondition",
+    rubric_sum: "failed_precondition",
+    stale_version: "conflict",
+  },
   async handle(context) {
     const { tx, now, slices } = context;
     const { rubric, moduleId, ...input } = context.input;
     const row = await withRubric(context, await insertAssignment(context, input), rubric);
     if (moduleId !== undefined)
-      await placeInModule({ tx, slices, courseId: input.courseId }, { id: row.id, moduleId: moduleId || null });
+      await placeInModule(
+        { tx, slices, courseId: input.courseId },
+        { id: row.id, moduleId: moduleId || null },
+      );
     return assignmentOf(row, {
       now,
       timeZone: await courseTimeZone(tx, input.courseId),

@@ -15,7 +15,11 @@ const published = { state: "published", pointsMax: 8 };
 
 eachCourse("publishing in one request", [materialsSlice, assignmentsSlice], (built) => {
   const teach = (name: string, input: JsonObject) =>
-    built().test.must<Record<"assignmentId" | "moduleId" | "items", string>>(built().people.instructor.token, name, input);
+    built().test.must<Record<"assignmentId" | "moduleId" | "items", string>>(
+      built().people.instructor.token,
+      name,
+      input,
+    );
   const course = () => ({ courseId: built().course.courseId });
   const create = (more: JsonObject) =>
     teach("assignments.createAssignment", { ...course(), title: "Lab", pointsMax: 10, ...more });
@@ -25,7 +29,9 @@ eachCourse("publishing in one request", [materialsSlice, assignmentsSlice], (bui
     assert.deepEqual((await teach("assignments.listAssignments", course())).items, []);
     const { moduleId } = await teach("courses.createModule", { ...course(), title: "Week 1" });
     assert.partialDeepStrictEqual(await create({ rubric, published: true, moduleId }), published);
-    assert.partialDeepStrictEqual(await teach("materials.listPlacedAssignments", course()), { items: [{ moduleId }] });
+    assert.partialDeepStrictEqual(await teach("materials.listPlacedAssignments", course()), {
+      items: [{ moduleId }],
+    });
   });
 
   test("a draft is published with its new rubric", async () => {

@@ -70,7 +70,11 @@ export async function withRubric(
 ): Promise<AssignmentsTable> {
   if (rubric === undefined) return assignment;
   await saveRubric(step, assignment, rubric);
-  return step.tx.selectFrom("assignments").selectAll().where("id", "=", assignment.id).executeTakeFirstOrThrow();
+  return step.tx
+    .selectFrom("assignments")
+    .selectAll()
+    .where("id", "=", assignment.id)
+    .executeTakeFirstOrThrow();
 }
 
 /** Criteria by id, with all levels of the current rubric and a proposal. */

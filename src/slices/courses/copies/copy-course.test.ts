@@ -19,7 +19,7 @@ import { materialsSlice } from "../../materials/slice.ts";
 import { queriesSlice } from "../../queries/slice.ts";
 import { systemSlice } from "../../system/slice.ts";
 import { buildBareCourse, type Persona } from "../fixtures.ts";
-import type { Course, CourseCopy, CourseModule, CourseOutline, CourseHeading } from "../schema.ts";
+import type { Course, CourseCopy, CourseHeading, CourseModule, CourseOutline } from "../schema.ts";
 import type { CoursesTables } from "../tables.ts";
 import { eachCourse } from "../testing.ts";
 

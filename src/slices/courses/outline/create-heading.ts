@@ -3,7 +3,7 @@ import { cleanLine } from "#base/folding.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { outlineChanged } from "../events.ts";
 import { teachesCourse } from "../policy.ts";
-import { CourseHeading, courseIdField, publishedField, headingsMax, headingTitleField } from "../schema.ts";
+import { CourseHeading, courseIdField, headingsMax, headingTitleField, publishedField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { changedBy } from "../versions.ts";
 import { headingOfRow } from "./outline.ts";

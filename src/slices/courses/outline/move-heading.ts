@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { outlineChanged } from "../events.ts";
-import { CourseOutline, idField, headingIdField } from "../schema.ts";
+import { CourseOutline, headingIdField, idField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { outlineOf } from "./outline.ts";
 import { placeHeading } from "./outline-order.ts";

@@ -3,7 +3,7 @@ import { CourseOutline, idField, moduleIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { outlineOf, shownModuleIds } from "./outline.ts";
 import { emitOutlineChange } from "./outline-events.ts";
-import { placeModule, requirePresent, requireHeading } from "./outline-order.ts";
+import { placeModule, requireHeading, requirePresent } from "./outline-order.ts";
 import { changesModule } from "./outline-policy.ts";
 
 /** Moves a module under a heading, after another module or to the front. Returns the new outline. */

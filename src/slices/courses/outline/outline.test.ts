@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { moduleOf } from "../api.ts";
 import type { BuiltCourse } from "../fixtures.ts";
-import type { CourseModule, CourseOutline, CourseHeading } from "../schema.ts";
+import type { CourseHeading, CourseModule, CourseOutline } from "../schema.ts";
 import { eachCourse, runScenarios, turnedAway } from "../testing.ts";
 import { reordered } from "./outline-order.ts";
 

@@ -2,8 +2,8 @@
 
 import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import type { CourseModule, CourseOutline, CourseHeading } from "../schema.ts";
-import type { CourseModulesTable, CourseHeadingsTable, CoursesTables } from "../tables.ts";
+import type { CourseHeading, CourseModule, CourseOutline } from "../schema.ts";
+import type { CourseHeadingsTable, CourseModulesTable, CoursesTables } from "../tables.ts";
 
 const outlineRows = oncePerSnapshot(async (database, courseId: string) => {
   const db = tablesOf<CoursesTables>(database);

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
-import { CourseHeading, publishedField, headingIdField, headingTitleField, versionField } from "../schema.ts";
+import { CourseHeading, headingIdField, headingTitleField, publishedField, versionField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { headingOfRow, shownModuleIds } from "./outline.ts";
 import { emitOutlineChange } from "./outline-events.ts";

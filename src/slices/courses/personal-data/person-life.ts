@@ -25,7 +25,7 @@ export const coursesPerson = personLifeFor<CoursesTables>()({
     },
     announcement_files: { key: ["id"], authored: ["added_by"] },
     course_images: "nobody",
-    course_sections: { key: ["id"], authored: ["updated_by"] },
+    course_headings: { key: ["id"], authored: ["updated_by"] },
     course_modules: { key: ["id"], authored: ["updated_by"] },
     group_sets: { key: ["id"], authored: ["updated_by"] },
     course_groups: "nobody",

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { Actor } from "#kernel/declare/actor.ts";
-import type { Step } from "#kernel/declare/step.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
+import type { Step } from "#kernel/declare/step.ts";
 import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
 import { materialUpdated } from "../events.ts";
 import { datesOf } from "../material/materials.ts";

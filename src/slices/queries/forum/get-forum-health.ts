@@ -83,7 +83,16 @@ async function studentPosts(db: Db, courseId: string, since: number): Promise<Po
   const frustrated = await frustratedContentIds(db, courseId, since);
   const threads = await db
     .selectFrom("queries")
-    .select(["id", "created_at", "category_id", "kind", "state", "merged_into", "visibility_before_hiding", "by_staff"])
+    .select([
+      "id",
+      "created_at",
+      "category_id",
+      "kind",
+      "state",
+      "merged_into",
+      "visibility_before_hiding",
+      "by_staff",
+    ])
     .where("course_id", "=", courseId)
     .where("created_at", ">=", since)
     .execute();
@@ -106,7 +115,8 @@ async function studentPosts(db: Db, courseId: string, since: number): Promise<Po
     ...threads
       .filter((row) => row.by_staff !== 1)
       .map((row) => {
-        const isQuestion = row.kind !== "discussion" && row.merged_into === null && row.visibility_before_hiding == null;
+        const isQuestion =
+          row.kind !== "discussion" && row.merged_into === null && row.visibility_before_hiding == null;
         return { ...post(row), isQuestion, isUnanswered: isQuestion && row.state === "open" };
       }),
     ...replies.map(post),

@@ -14,7 +14,9 @@ export const stopAnswer = operation({
     courseId: courseIdField,
     stopKey: stopKeyField.meta({ description: "The key that you sent with the question." }),
   }),
-  pieces: { accepted: z.boolean().meta({ description: "Always true, also if the answer had already ended." }) },
+  pieces: {
+    accepted: z.boolean().meta({ description: "Always true, also if the answer had already ended." }),
+  },
   policy: asksTutor,
   async *handle({ input, stopStream }) {
     stopStream(input.stopKey);

@@ -124,7 +124,9 @@ function AssignmentForm({ course: { courseId, timeZone }, current, rubric, onRes
     const settings = settingsSaid(fields, timeZone, assignment);
     const published = publishes.current;
     const attach = newFiles.files.length > 0 ? newFiles.attach : null;
-    const saved = await warnBeforeLeaving(save({ settings, published, criteria, attach, moduleId: moduleId ?? undefined })).catch((error: unknown) => {
+    const saved = await warnBeforeLeaving(
+      save({ settings, published, criteria, attach, moduleId: moduleId ?? undefined }),
+    ).catch((error: unknown) => {
       // The error may belong to one of its fields.
       showMoreOptions();
       throw error;

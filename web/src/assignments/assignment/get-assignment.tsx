@@ -93,7 +93,7 @@ export function AssignmentPage() {
                       {text("assignments.grade")}
                     </PlaceLink>
                   )}
-<ActionsMenu kind="assignment" id={assignmentId} title={found.title} actions={[]} />
+                  <ActionsMenu kind="assignment" id={assignmentId} title={found.title} actions={[]} />
                 </>
               )
             }

@@ -83,7 +83,12 @@ export function useSaveAssignment(courseId: string, opened?: Assignment, rubric?
     const pointsMax = criteria.length > 0 ? before.pointsMax : settings.pointsMax;
     const changes = changedFields({ ...settings, pointsMax }, begun);
     const change = changedRubric(criteria);
-    const input = { assignmentId, ...changes, ...(change && { rubric: change }), ...changedFields({ published }, begun) };
+    const input = {
+      assignmentId,
+      ...changes,
+      ...(change && { rubric: change }),
+      ...changedFields({ published }, begun),
+    };
     if (Object.keys(input).length === 1) return true;
     try {
       await update.run({ ...input, version: seenVersion.current });

@@ -6,7 +6,6 @@ import { useCommand, usePages } from "../../data.ts";
 import { JobProgress, useJob } from "../../job.tsx";
 import { useWhole } from "../../materials/contents/use-whole.ts";
 import { atNode } from "../../nodes.ts";
-import { Badge } from "../../ui/pieces.tsx";
 import { bytesOf } from "../../shared/files/file-bytes.ts";
 import { UploadList } from "../../shared/files/upload-list.tsx";
 import { useUploads } from "../../shared/files/upload-queue.ts";
@@ -14,6 +13,7 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { FileDrop } from "../../ui/forms/file-drop.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
+import { Badge } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import type { LiveClass } from "../classes.ts";
@@ -52,17 +52,27 @@ export function AddSlides({ liveClass: { classId, courseId }, onAdded, onClose }
     },
   });
   const sources = [
-    ...(contents.data?.pages.flatMap((page) => page.items) ?? []).flatMap(({ materialId, title, state, file }) =>
-      file?.mediaType === "application/pdf"
-        ? {
-            id: materialId,
-            title,
-            isDraft: state !== "published",
-            pick: () => download.mutate({ materialId, fileName: file.fileName }, { onSuccess: (pdf) => queue.add([pdf]) }),
-          }
-        : [],
+    ...(contents.data?.pages.flatMap((page) => page.items) ?? []).flatMap(
+      ({ materialId, title, state, file }) =>
+        file?.mediaType === "application/pdf"
+          ? {
+              id: materialId,
+              title,
+              isDraft: state !== "published",
+              pick: () =>
+                download.mutate(
+                  { materialId, fileName: file.fileName },
+                  { onSuccess: (pdf) => queue.add([pdf]) },
+                ),
+            }
+          : [],
     ),
-    ...decks.map(({ deckId, title }) => ({ id: deckId, title, isDraft: false, pick: () => void choose(deckId) })),
+    ...decks.map(({ deckId, title }) => ({
+      id: deckId,
+      title,
+      isDraft: false,
+      pick: () => void choose(deckId),
+    })),
   ];
   return (
     <Dialog title={text("classes.slides.add")} isOpen isLive onClose={onClose}>

@@ -4,12 +4,12 @@ import { useState } from "react";
 import { minuteMs } from "../../../../src/base/time-units.ts";
 import { numberIn } from "../../../../src/base/typed-number.ts";
 import { useCommand, useRead } from "../../data.ts";
+import { NoVideoNotice } from "../../shared/course/no-video.tsx";
 import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
 import { instantOf } from "../../shared/dates/course-time.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
-import { NoVideoNotice } from "../../shared/course/no-video.tsx";
 import { useText } from "../../ui/text.ts";
 import { classPath, type ListedClass } from "../classes.ts";
 

@@ -4,11 +4,11 @@ import { useState } from "react";
 import { useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { lazyPart } from "../../lazy-part.ts";
+import { ActionsMenu } from "../../shared/actions-menu.tsx";
 import { IfOpen } from "../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
-import { ActionsMenu } from "../../shared/actions-menu.tsx";
 import { Badge, PageHead, Skeleton } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
@@ -29,7 +29,7 @@ export function ClassPage() {
 
 function ClassDetails({ liveClass }: { readonly liveClass: LiveClass }) {
   const text = useText();
-  const { classId, courseId, title, description, state, canHost } = liveClass;
+  const { courseId, title, description, state, canHost } = liveClass;
   const [hasJoined, setJoined] = useState(false);
   // If it's started again, cameras must not come on automatically.
   if (hasJoined && state === "ended") setJoined(false);
@@ -78,7 +78,9 @@ function ClassActions({ liveClass }: { readonly liveClass: LiveClass }) {
   return (
     <>
       <ActionsMenu
-        kind="live_class" id={classId} title={title}
+        kind="live_class"
+        id={classId}
+        title={title}
         actions={[
           { id: "edit", label: text("edit"), run: () => setDialog("edit") },
           {

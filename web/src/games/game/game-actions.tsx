@@ -2,6 +2,8 @@
 import { useRouter } from "@tanstack/react-router";
 import { useState } from "react";
 import { useCommand, useRead } from "../../data.ts";
+import { ActionsMenu } from "../../shared/actions-menu.tsx";
+import { IfOpen } from "../../shared/course/if-open.tsx";
 import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
 import { instantOf } from "../../shared/dates/course-time.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
@@ -9,8 +11,6 @@ import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
-import { IfOpen } from "../../shared/course/if-open.tsx";
-import { ActionsMenu } from "../../shared/actions-menu.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import type { Game } from "../game-types.ts";
@@ -26,11 +26,15 @@ export function GameActions({ game }: { readonly game: Game }) {
   const close = () => ask(null);
   return (
     <>
-      <IfOpen><Button icon="again" onPress={() => ask("again")}>
-        {text(game.isOver ? "games.playAgain" : "games.copy")}
-      </Button></IfOpen>
-<ActionsMenu
-        kind="game" id={gameId} title={title}
+      <IfOpen>
+        <Button icon="again" onPress={() => ask("again")}>
+          {text(game.isOver ? "games.playAgain" : "games.copy")}
+        </Button>
+      </IfOpen>
+      <ActionsMenu
+        kind="game"
+        id={gameId}
+        title={title}
         actions={[
           { id: "edit", label: text("games.edit"), run: () => ask("edit") },
           { id: "delete", label: text("games.delete"), isDangerous: true, run: () => ask("delete") },

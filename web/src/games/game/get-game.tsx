@@ -43,12 +43,14 @@ function GameDetails({ game }: { readonly game: Game }) {
           </p>
         }
         actions={
-<><IfOpen>
-{(isHomework || !isOver) && (
-              <PlayLink game={game} look={canHost && isHomework ? "plain" : "primary"} />
-            )}
-</IfOpen>
-{canHost && <GameActions game={game} />}</>
+          <>
+            <IfOpen>
+              {(isHomework || !isOver) && (
+                <PlayLink game={game} look={canHost && isHomework ? "plain" : "primary"} />
+              )}
+            </IfOpen>
+            {canHost && <GameActions game={game} />}
+          </>
         }
       />
       {!canHost ? (

@@ -57,7 +57,10 @@ export function contentsOf(outline: Outline, items: readonly ContentsItem[]): Co
 export function shownModuleIds({ modules, headings }: Outline): Set<string | null> {
   const isPublished = ({ state }: Pick<Module, "state">) => state !== "draft";
   const underHeadings = headings.filter(isPublished).flatMap((heading) => heading.modules);
-  return new Set([null, ...[...modules, ...underHeadings].filter(isPublished).map(({ moduleId }) => moduleId)]);
+  return new Set([
+    null,
+    ...[...modules, ...underHeadings].filter(isPublished).map(({ moduleId }) => moduleId),
+  ]);
 }
 
 function positionAt({ module, items }: ContentsGroup, index: number): Position {

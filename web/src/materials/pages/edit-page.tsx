@@ -183,11 +183,7 @@ function Editor({ material, saved, begun }: EditorProps) {
           {text("page.save")}
         </Button>
         {isDraft && (
-          <Button
-            look="primary"
-            isPending={save.isPending}
-            onPress={() => void saveNow({ publishes: true })}
-          >
+          <Button look="primary" isPending={save.isPending} onPress={() => void saveNow({ publishes: true })}>
             {text("page.publish")}
           </Button>
         )}

@@ -4,12 +4,12 @@ import { useState } from "react";
 import { read } from "../../client.ts";
 import { useCommand } from "../../data.ts";
 import { PlayLiveButton } from "../../games/game/create-game.tsx";
+import { ActionsMenu } from "../../shared/actions-menu.tsx";
 import { IfOpen } from "../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { quizPath } from "../../shared/links/quiz-path.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
-import { ActionsMenu } from "../../shared/actions-menu.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { inputOf } from "./parts.ts";
@@ -62,16 +62,18 @@ export function QuizActions() {
             {text("quiz.publish")}
           </Button>
         )}
-        </IfOpen>
-<ActionsMenu
-          kind="quiz" id={quizId} title={title}
-          actions={more.map((id) => ({
-            id,
-            label: text(`quiz.${id}`),
-            isDangerous: id === "delete",
-            run: () => ask(id),
-          }))}
-        />
+      </IfOpen>
+      <ActionsMenu
+        kind="quiz"
+        id={quizId}
+        title={title}
+        actions={more.map((id) => ({
+          id,
+          label: text(`quiz.${id}`),
+          isDangerous: id === "delete",
+          run: () => ask(id),
+        }))}
+      />
       {isPublishing && <PublishDialog onClose={() => setPublishing(false)} />}
       {asked !== null && (
         <ConfirmDialog

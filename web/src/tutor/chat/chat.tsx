@@ -46,7 +46,8 @@ export function Chat({ courseId, about, opening }: ChatProps) {
   );
   // After a reload, the first answer may not be stored yet. A refused read isn't live, but the list is.
   const isMissing = isNotFound(stored.error);
-  const latest = usePages("tutor.listConversations", { courseId }, { enabled: isMissing }).data?.pages[0]?.items[0];
+  const latest = usePages("tutor.listConversations", { courseId }, { enabled: isMissing }).data?.pages[0]
+    ?.items[0];
   const hasArrived = stored.data === undefined && !isStoring && latest?.conversationId === conversationId;
   const { refetch } = stored;
   useEffect(() => {

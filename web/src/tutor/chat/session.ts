@@ -71,7 +71,11 @@ class ChatSession {
     this.#life.abort();
     this.#life = new AbortController();
     for (const { key: stopKey } of this.#state.turns.filter(({ isRunning }) => isRunning)) {
-      const stopping = stream("tutor.stopAnswer", { courseId: this.#courseId, stopKey }, AbortSignal.timeout(stopMsMax));
+      const stopping = stream(
+        "tutor.stopAnswer",
+        { courseId: this.#courseId, stopKey },
+        AbortSignal.timeout(stopMsMax),
+      );
       // If this fails, the conversation gets the whole answer.
       void readToEnd(stopping).catch(askIfSignedOut);
     }
