@@ -6,10 +6,11 @@ import { slices } from "#app/slices.ts";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { postLimit } from "#kernel/access/posting.ts";
-import { absentGuestsMax, requestRate } from "#kernel/rooms/shares.ts";
+import { absentGuestMs, absentGuestsMax, requestRate } from "#kernel/rooms/shares.ts";
 import { connectMember } from "#kernel/rooms/testing/members.ts";
 import { codeOf, openTestKernel, type TestKernel } from "#kernel/testing.ts";
 import { actorOfPerson, createAuthenticator } from "#slices/identity/api.ts";
+import type { Case } from "#slices/moderation/schema.ts";
 import { buildMatrixSchool, type MatrixSchool } from "./matrix-school.ts";
 
 let kernel: TestKernel;
@@ -116,6 +117,8 @@ const inputOf = (name: string, more: JsonObject = {}): JsonObject => ({
   ...school.inputs[name]?.(),
   ...more,
 });
+const must = <Output>(who: string, name: string, more?: JsonObject) =>
+  kernel.must<Output>(school.people[who]?.token ?? null, name, inputOf(name, more));
 const outcome = async (who: string, name: string, more?: JsonObject) =>
   codeOf(await kernel.call(school.people[who]?.token ?? null, name, inputOf(name, more)));
 
@@ -156,6 +159,37 @@ test("a mute holds wherever classmates would read, also on an open socket, and n
   for (const member of [attendee, player]) member.close();
 });
 
+test("a muted student's post about a crisis reaches the support contact once, and not the audit trail", async () => {
+  const post = { visibility: "class", body: "I want to kill myself" };
+  for (const _try of [1, 2]) assert.equal(await outcome("student", "queries.createQuery", post), "muted");
+  await kernel.kernel.settle();
+  const { items } = await must<{ items: Case[] }>("teacher", "moderation.listCases", { concern: "distress" });
+  const cases = items.filter(({ kind }) => kind === "muted_post");
+  assert.deepEqual(
+    cases.map(({ text }) => text),
+    [post.body],
+  );
+  const id = new RegExp(cases[0]?.caseId ?? "");
+  assert.match(JSON.stringify(await must("teacher", "notices.listNotices")), id);
+  assert.doesNotMatch(JSON.stringify(await must("admin", "system.listAuditEntries")), id);
+});
+
+test("a muted student can submit to a graded discussion's assignment", async () => {
+  const { assignmentId } = await must<{ assignmentId: string }>("teacher", "queries.startDiscussion", {
+    grading: { pointsMax: 5 },
+  });
+  await must("student", "assignments.saveDraft", { assignmentId });
+  assert.equal(await outcome("student", "assignments.submitDraft", { assignmentId, version: 1 }), "done");
+});
+
+test("questions in a live class have the rate of posts", async () => {
+  const hello = { room: "classes.class", id: String(inputOf("classes.getClass").classId) };
+  const member = await connectMember(kernel.kernel, hello, school.people.classmate?.token);
+  for (let sent = 0; sent < postLimit.attemptsMax; sent++) await member.send("ask", { text: "Why?" });
+  assert.equal((await member.send("ask", { text: "Why?" }))?.code, "rate_limited");
+  member.close();
+});
+
 test("private questions count as posts", async () => {
   kernel.clock.advance(postLimit.windowMs);
   for (let sent = 0; sent < postLimit.attemptsMax; sent++)
@@ -173,6 +207,8 @@ test("one network can't take seat after seat, and a new socket gives a guest no 
     guest.close();
   }
   assert.equal((await connect("192.0.2.7")).ended?.code, "too_many_guests");
+  kernel.clock.advance(absentGuestMs);
+  assert.equal((await connect("192.0.2.7")).ended?.code, undefined);
   const first = await connect("198.51.100.1");
   const second = await connect("198.51.100.1", { token: first.token });
   for (let sent = 0; sent < requestRate.burst; sent++)

@@ -6,7 +6,7 @@ import { slices } from "#app/slices.ts";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
-import { dayMs } from "#base/time-units.ts";
+import { dayMs, minuteMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { AnyTables } from "#kernel/attachments/attachments.ts";
 import { stepsOf } from "#kernel/declare/step.ts";
@@ -186,7 +186,8 @@ test("a link from an admin opens an account with its private data locked, until 
       codeOf(await school.call(token, name, present(matrix.inputs[name], name)())) === locked
     )
       refused.add(slice);
-  assert.deepEqual([...refused], ["moderation", "tutor", "practice"], "the rest works");
+  assert.deepEqual([...refused], ["tutor", "practice"], "the rest works");
+  assert((await school.must<JsonObject>(token, "practice.getNextStep", {})).step);
   assert.equal(await reading(await enter(student.email, fixturePassword)), locked);
   for (const name of ["identity.createAccessToken", "tutor.renameConversation"])
     assert.equal(codeOf(await school.call(token, name, present(matrix.inputs[name], name)())), locked, name);
@@ -229,7 +230,7 @@ test("a locked session can delete and report posts, and starting over doesn't re
   );
 });
 
-test("a locked support contact is told of a crisis, and must unlock to read it", async () => {
+test("a locked support contact is told of a crisis, and can read it", async () => {
   const contact = await newStudent("Cora");
   await admin("courses.enrolPerson", { courseId, email: contact.email, role: "instructor" });
   await admin("moderation.setSupportContact", { courseId, personId: contact.id });
@@ -242,7 +243,9 @@ test("a locked support contact is told of a crisis, and must unlock to read it",
   });
   await school.kernel.settle();
   assert.match(JSON.stringify(await school.must(token, "notices.listNotices", {})), /may need support/);
-  assert.equal(codeOf(await school.call(token, "moderation.listCases", { courseId })), locked);
+  const cases = await school.must(token, "moderation.listCases", { courseId, concern: "distress" });
+  assert.match(JSON.stringify(cases), /kill myself/);
+  await school.must(token, "tutor.getInsights", { courseId });
 });
 
 test("a live class doesn't show a locked session the owner's vote", async () => {
@@ -250,13 +253,52 @@ test("a live class doesn't show a locked session the owner's vote", async () => 
   const hello = { room: "classes.class", id: String(matrix.inputs["classes.getClass"]?.().classId) };
   const join = (token: string) => connectMember<ClassView, PersonalView>(school.kernel, hello, token);
   const [host, owner] = [await join(person("teacher").token), await join(student.token)];
+  // So that this poll is newer than the one that the class has.
+  school.clock.advance(1_000);
   await host.send("openPoll", { question: "Fair?", options: ["Yes", "No"] });
   await school.kernel.rooms.settle();
   await owner.send("vote", { pollId: owner.view.poll?.pollId, option: 1 });
   await school.kernel.rooms.settle();
-  const intruder = await join(await resetByAdmin(student));
+  const token = await resetByAdmin(student);
+  const intruder = await join(token);
   assert.deepEqual([owner.me.choice, intruder.me.choice], [1, null]);
-  for (const member of [host, owner, intruder]) member.close();
+  await unlock(token, { startsOver: true });
+  const unlocked = await join(token);
+  await school.kernel.rooms.settle();
+  assert.deepEqual([unlocked.me.choice, host.me.host?.votes], [null, [0, 1]]);
+  for (const member of [host, owner, intruder, unlocked]) member.close();
+});
+
+test("neither a merge nor starting over reveals a ballot or a case of distress", async () => {
+  const [merged, reset, puppet] = [
+    await newStudent("Mia"),
+    await newStudent("Rolf"),
+    await newStudent("Pia"),
+  ];
+  const thread = { courseId, title: "Fair?", body: "Be honest." };
+  const { queryId = "" } = await admin("queries.startDiscussion", {
+    ...thread,
+    poll: { options: ["Yes", "No"] },
+  });
+  async function seenBy(token: string) {
+    await school.kernel.settle();
+    const { exportId } = await school.must<{ exportId: string }>(token, "identity.exportPerson", {});
+    const seen = JSON.stringify([
+      await school.must(token, "queries.getQuery", { queryId }),
+      await school.must(token, "identity.getPersonExport", { exportId }),
+    ]);
+    return [/"isChosen":true/.test(seen), /distress/.test(seen)];
+  }
+  for (const { token } of [merged, reset]) {
+    await school.must(token, "queries.voteInPoll", { queryId, choices: [1] });
+    await school.must(token, "queries.answerQuery", { queryId, body: "I want to kill myself" });
+  }
+  assert.deepEqual(await seenBy(merged.token), [true, true]);
+  await admin("identity.mergePeople", { fromId: merged.id, intoId: puppet.id, confirmName: "Mia" });
+  const token = await resetByAdmin(reset);
+  await unlock(token, { startsOver: true });
+  for (const each of [puppet.token, token]) assert.deepEqual(await seenBy(each), [false, false]);
+  assert.match(JSON.stringify(await admin("queries.getQuery", { queryId })), /"voterCount":2/);
 });
 
 test("an address that an admin chose locks them too, even if the student opens its link while signed in", async () => {
@@ -272,6 +314,35 @@ test("an address that an admin chose locks them too, even if the student opens i
     });
     assert.equal(await reading(await resetByMail(email)), locked);
   }
+});
+
+test("an address that an admin chose gets no email about direct messages", async () => {
+  const [kept, moved] = [await newStudent("Kim"), await newStudent("Max")];
+  await admin("identity.updatePerson", { personId: moved.id, version: 1, email: "max@new.example" });
+  await school.must(null, "identity.confirmEmail", { confirmationToken: await mailedToken() });
+  const teacher = person("teacher").token;
+  for (const { id: personId, token } of [kept, moved]) {
+    const { version } = await school.must<{ version: number }>(token, "notices.getNoticePreferences", {});
+    const kinds = [{ kind: "chat_direct_message", mail: "at_once" }];
+    await school.must(token, "notices.updateNoticePreferences", {
+      version,
+      quietFrom: null,
+      quietTo: null,
+      kinds,
+    });
+    const { roomId } = await school.must<{ roomId: string }>(teacher, "chat.openRoom", {
+      courseId,
+      personId,
+    });
+    await school.must(teacher, "chat.postMessage", { roomId, text: "How are you?" });
+  }
+  await school.kernel.settle();
+  school.clock.advance(10 * minuteMs);
+  await school.kernel.settle();
+  const told = school.mailer.sent
+    .map((mail) => JSON.stringify(mail))
+    .filter((mail) => /New message/.test(mail));
+  assert.deepEqual([/kim@/.test(told.join()), /max@/.test(told.join())], [true, false]);
 });
 
 test("an address from a roster locks them too, even after it is changed back", async () => {

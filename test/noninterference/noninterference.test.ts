@@ -54,7 +54,7 @@ for (const [who, pair] of Object.entries(pairs))
       const examples = [...byChannel.values()].map(([first]) => first);
       assert.deepEqual(
         [...byChannel.keys()].sort(),
-        pair.knownLeaks ?? [],
+        [],
         `${leaks.length} answers differ, such as:\n${examples.join("\n")}`,
       );
     });

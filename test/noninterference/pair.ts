@@ -14,8 +14,6 @@ export interface Pair {
   readonly secrets: readonly Secret[];
   /** Whether they also differ in the texts of the marked course that the spies can't read. */
   readonly variesTexts: boolean;
-  /** Reads that are known to differ. The test fails once they no longer do. */
-  readonly knownLeaks?: readonly string[];
   readonly isInExam?: true;
   /** For testing the test: the schools also differ in what the spies may know. */
   readonly variesAll?: true;

@@ -21,12 +21,7 @@ export const pairs: Readonly<Record<string, Pair>> = {
   "a classmate": { ...all, spies: ["classmate"] },
   "a student in an exam": { secrets: examSecrets, isInExam: true, variesTexts: false, spies: ["student"] },
   "a parent": { ...all, spies: ["parent"] },
-  "an observer of the course": {
-    ...all,
-    spies: ["observer", "as student"],
-    // An instructor who signs in as a student still sees which kinds of notifications they got as an instructor.
-    knownLeaks: ["notices.countNotices", "notices.listNotices"],
-  },
+  "an observer of the course": { ...all, spies: ["observer", "as student"] },
   "an outsider": { ...all, spies: ["former", "colleague", "nobody"] },
   "a teaching assistant": { ...all, spies: ["assistant"] },
   "an instructor": { ...all, spies: ["teacher"], views: [["courses.viewAsStudent", "student"]] },

@@ -189,12 +189,12 @@ export async function fetchRead(address: string, signal?: AbortSignal): Promise<
   return { output: await response.json(), digest: response.headers.get("lyceum-digest") };
 }
 
-/** The latest command without a key from its caller, if its outcome is unknown. */
-let unanswered: { readonly request: string; readonly key: string } | null = null;
+/** The latest call of each command, if its outcome is unknown. Not earlier ones: "on, off, on" must end as on. */
+const unanswered = new Map<string, { readonly request: string; readonly key: string }>();
 
 /**
  * Runs a command. If the school can't be reached, it's sent again with the same key, so it only happens once. So is the same
- * command right after an unknown outcome. To repeat it later, pass `key`. `signal` stops waiting, but it may still have run.
+ * call after an unknown outcome. To repeat it after a reload, pass `key`. `signal` stops waiting, but it may still have run.
  */
 export async function command<Name extends CommandName>(
   name: Name,
@@ -202,14 +202,15 @@ export async function command<Name extends CommandName>(
   key?: string,
   signal?: AbortSignal,
 ): Promise<CommandOutput<Name>> {
-  const request = JSON.stringify([name, input]);
-  const used = key ?? (unanswered?.request === request ? unanswered.key : crypto.randomUUID());
-  unanswered = null;
+  const request = JSON.stringify(input);
+  const earlier = unanswered.get(name);
+  const used = key ?? (earlier?.request === request ? earlier.key : crypto.randomUUID());
+  unanswered.delete(name);
   const init = { ...post(input, used, "application/json"), signal: signal ?? null };
   try {
     return (await patiently(() => send(pathOf(name), init), signal)) as CommandOutput<Name>;
   } catch (error) {
-    if (key === undefined && !isRefusal(error)) unanswered = { request, key: used };
+    if (key === undefined && !isRefusal(error)) unanswered.set(name, { request, key: used });
     throw error;
   }
 }

@@ -11,6 +11,9 @@ const signedOutKey = "lyceum-signed-out";
 /** Older drafts are ignored. */
 const keptMsMax = 60 * 86_400_000;
 
+/** Stored with the fields until one of them changes: the idempotency key that they were sent with. */
+export const sentKeyField = "#key";
+
 /** The fields of one form by name, as JSON. */
 export type DraftFields = Readonly<Record<string, unknown>>;
 
@@ -75,7 +78,8 @@ export function draftOf(name: string): DraftFields {
 
 /** Pass `undefined` if the field is back to its original value. */
 export function keepField(name: string, field: string, value: unknown): void {
-  const { [field]: _, ...others } = draftOf(name);
+  const { [field]: before, [sentKeyField]: _, ...others } = draftOf(name);
+  if (JSON.stringify(before) === JSON.stringify(value)) return;
   write(name, value === undefined ? others : { ...others, [field]: value });
 }
 

@@ -45,6 +45,23 @@ test("a command whose answer was lost is sent again under its key, and happens o
   assert.equal(items.filter(({ code }) => code === "WEA-1").length, 1);
 });
 
+test("a reply that is restored after its answer was lost is posted once", async () => {
+  const thread = { courseId: demo.courseId, title: "Echoes", body: "Say it once." };
+  const { queryId } = await demo.call<{ queryId: string }>("ines", "queries.startDiscussion", thread);
+  const page = await demo.openAs("mira", `/courses/${demo.courseId}/queries/${queryId}`);
+  const field = page.getByRole("main").locator("[contenteditable=true]");
+  await field.fill("Once");
+  for (const replayed of [undefined, "true"]) {
+    const sent = Promise.withResolvers<APIResponse>();
+    await page.route("**/answer-query", (route) => sent.resolve(route.fetch()));
+    await field.getByText("Once").waitFor();
+    await page.getByRole("main").locator("[type=submit]").click();
+    const answer = await sent.promise;
+    assert.deepEqual([answer.status(), answer.headers()["lyceum-replayed"]], [200, replayed]);
+    await page.reload();
+  }
+});
+
 test("after a reload, a file only counts as incomplete if it didn't reach the draft", async () => {
   const { path } = (await pagesOf(demo)).find(({ name }) => name === "contents-student") ?? assert.fail();
   const { assignmentId } = await demo.call<{ assignmentId: string }>("ines", "assignments.createAssignment", {

@@ -1,6 +1,6 @@
 /** The command line from outside: words in, text and an exit status out, with a real server. */
 import assert from "node:assert/strict";
-import { chmod, mkdtemp, readFile, rm, stat, writeFile } from "node:fs/promises";
+import { chmod, glob, mkdtemp, readFile, rm, stat, utimes, writeFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
@@ -304,6 +304,10 @@ describe("commands", () => {
     const again = await lyceum(attach);
     assert.match(again.err, /had already done this/);
     assert.equal(again.out, await ok([...attach, "--idempotency-key", key]));
+
+    await lyceum(attach, { fetch: deaf });
+    for await (const saved of glob(join(home, ".config/**/unanswered/*"))) await utimes(saved, 0, 0);
+    assert.doesNotMatch((await lyceum(attach)).err, /had already done this/, "an old key has expired");
 
     const two = ["notes", "make-two", "retried", "--yes"];
     const statuses = [await lyceum(two, { fetch: deaf }), await lyceum(two), await lyceum(two)];

@@ -2,11 +2,14 @@
  * Makes it safe to run a command again. Its idempotency key is saved before it's sent, and stays until the run has a result.
  * If the run is interrupted, the next one with the same input finds that key.
  */
+
 import { hash, randomUUID } from "node:crypto";
-import { readFile, rm, stat } from "node:fs/promises";
-import { basename, join } from "node:path";
+import { readdir, readFile, rm, stat } from "node:fs/promises";
+import { basename, dirname, join } from "node:path";
 import { z } from "zod";
 import { canonicalJson, type JsonObject } from "#base/json.ts";
+import { isRunning } from "#base/workers/is-running.ts";
+import { idempotencyRetentionMs } from "#kernel/audit/idempotency-records.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import type { CallResult } from "./client.ts";
 import { CliFailure } from "./failure.ts";
@@ -57,6 +60,8 @@ export class CommandKeys {
     if (this.#given !== undefined || request.operation.kind !== "command" || session.token === null)
       return send(this.#given ?? randomUUID());
     const path = await this.#pathOf(request);
+    // The folder may not exist yet, or be read-only.
+    if (this.#paths.size === 0) await dropExpired(dirname(path)).catch(() => {});
     const earlier = this.#paths.has(path) ? null : await abandonedKey(path);
     const key = earlier ?? randomUUID();
     this.latest = key;
@@ -88,10 +93,10 @@ async function abandonedKey(path: string): Promise<string | null> {
   return saved === undefined || (saved.pid !== process.pid && isRunning(saved.pid)) ? null : saved.key;
 }
 
-function isRunning(pid: number): boolean {
-  try {
-    return process.kill(pid, 0);
-  } catch {
-    return false;
+/** Deletes the keys that the server has forgotten too. */
+async function dropExpired(folder: string): Promise<void> {
+  for (const name of await readdir(folder)) {
+    const path = join(folder, name);
+    if ((await stat(path)).mtimeMs < Date.now() - idempotencyRetentionMs) await rm(path);
   }
 }

@@ -2,6 +2,7 @@
  * When to stop a server. One signal often arrives twice: a terminal or systemd sends it to both the launcher and the
  * server, and the launcher forwards it. If the launcher is killed, it can't forward anything, so its end also counts.
  */
+import { isRunning } from "#base/workers/is-running.ts";
 
 /** A second signal within this time is the same one again. Impatient people take longer. */
 const sameSignalMs = 2_000;
@@ -47,12 +48,4 @@ function onLauncherEnd(then: () => void): void {
     then();
   }, lookMs);
   look.unref();
-}
-
-function isRunning(pid: number): boolean {
-  try {
-    return process.kill(pid, 0);
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === "EPERM";
-  }
 }

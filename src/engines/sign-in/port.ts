@@ -17,6 +17,8 @@ export interface Profile {
   /** Null if the provider doesn't say. */
   readonly isEmailVerified: boolean | null;
   readonly claims: readonly Claim[];
+  /** For SAML: the certificate that signed. */
+  readonly key?: string;
 }
 
 /** The message is for admins. Others must not see it, because the details would help to forge a response. */

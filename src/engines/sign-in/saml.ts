@@ -28,15 +28,28 @@ export async function samlSignInUrl(client: SamlClient, state: string): Promise<
  */
 export async function acceptSaml(client: SamlClient, state: string, response: string): Promise<Profile> {
   const xml = await decrypted(Buffer.from(response, "base64").toString(), client.privateKey);
-  const library = await libraryFor(client, state);
-  const { profile } = await library.validatePostResponseAsync({
-    SAMLResponse: Buffer.from(xml).toString("base64"),
-  });
+  const { profile, key } = await validate(client, state, xml);
   const signed = profile?.getAssertionXml?.();
   if (signed === undefined) throw new ProviderFailure("denied", "The response has no assertion.");
   const assertion = await parseXml(signed);
   requireOurs(assertion, client, state);
-  return profileOfAssertion(assertion);
+  return { ...profileOfAssertion(assertion), key };
+}
+
+/** Tries one certificate at a time, because the library doesn't say which one matched. */
+async function validate(client: SamlClient, state: string, xml: string) {
+  const SAMLResponse = Buffer.from(xml).toString("base64");
+  let failure: unknown;
+  for (const key of client.idp.certificates) {
+    const library = await libraryFor({ ...client, idp: { ...client.idp, certificates: [key] } }, state);
+    try {
+      return { ...(await library.validatePostResponseAsync({ SAMLResponse })), key };
+    } catch (error) {
+      // The error with the right certificate says what is really wrong.
+      if (failure === undefined || !/signature/i.test(String(error))) failure = error;
+    }
+  }
+  throw failure;
 }
 
 /**

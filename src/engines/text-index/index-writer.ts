@@ -90,6 +90,8 @@ export function createIndexWriter(database: DatabaseSync) {
       ...values,
     );
     indexWords("insert", "id = ?", Number(lastInsertRowid));
+    if (entry.authorId)
+      run("update unembedded set turn = ? where entry_id = ?", entry.authorId, Number(lastInsertRowid));
   }
 
   function addFromFile(source: Source, entries: readonly IndexEntry[], file: WantedFile): void {

@@ -15,6 +15,8 @@ export interface IndexEntry {
   readonly body: string;
   /** The passage as in the material, with its code, formulas and pictures. */
   readonly markdown?: string;
+  /** For a post. It waits for its vector in its author's turn, so a flood doesn't delay the course. */
+  readonly authorId?: string | null;
 }
 
 export interface Source {

@@ -9,17 +9,19 @@ import { contributionPoint } from "../contributions/point.ts";
 import { Refusal } from "../declare/errors.ts";
 import type { Permission, Question } from "../declare/policy.ts";
 import type { AttemptLimiter } from "../declare/services.ts";
+import type { Step } from "../declare/step.ts";
 import type { GuardedQuestion } from "./guards.ts";
 
 /**
  * Who reads what a student sends.
  *
  * - `class`: classmates. It's refused while they're muted, and counts as a post.
- * - `live`: the same, but not counted, for what is sent more often, such as chat and autosaves.
+ * - `live`: the same, but not counted, for what is sent more often, such as chat.
+ * - `private`: like `live`, but only for a partner or a group, so moderation doesn't read it.
  * - `staff`: only people who teach. It counts as a post.
  * - `none`: it's no post, such as a quiz answer, a vote or a setting.
  */
-export type Audience = "class" | "live" | "staff" | "none";
+export type Audience = "class" | "live" | "private" | "staff" | "none";
 
 /** For a command whose audience depends on its input, or on what its policy found. */
 export type AudienceOf<Input, Found> = (
@@ -38,6 +40,26 @@ export const postsKey = (personId: string, audience: "class" | "staff") => `post
 
 export const mutedMessage =
   "An instructor has muted you in this course. You can still read, and write to your instructors.";
+
+/** A post that its author wasn't allowed to send. `texts` are the text fields of its input. */
+export interface MutedPost {
+  readonly courseId: string;
+  readonly authorId: string;
+  readonly texts: readonly string[];
+}
+
+/** Gets what a mute kept from the class, which may be a cry for help. Its changes stay, though the command is refused. */
+export const mutedPosts = contributionPoint<(step: Step<never>, post: MutedPost) => Promise<void>>();
+
+/** The refusal for a muted student. `post` is null if it was private. */
+export class Muted extends Refusal {
+  readonly post: MutedPost | null;
+
+  constructor(post: MutedPost | null) {
+    super("muted", mutedMessage, { kind: "forbidden" });
+    this.post = post;
+  }
+}
 
 /** Whether the actor is muted in a course that this permission is about. */
 export async function isMuted(
@@ -59,12 +81,18 @@ export async function admitPost(
   count: (key: string) => void,
 ): Promise<void> {
   const { actor } = question;
-  const { courseIds, isStaff, found } = permission;
-  if (actor.kind !== "person" || isStaff || courseIds.length === 0) return;
+  const {
+    courseIds: [courseId],
+    isStaff,
+    found,
+  } = permission;
+  if (actor.kind !== "person" || isStaff || courseId === undefined) return;
   const audience =
     typeof declared === "function" ? await declared({ ...question, found } as never) : (declared ?? "class");
-  if ((audience === "class" || audience === "live") && (await isMuted(question, permission)))
-    throw new Refusal("muted", mutedMessage, { kind: "forbidden" });
+  if (audience !== "staff" && audience !== "none" && (await isMuted(question, permission))) {
+    const texts = Object.values(question.input ?? {}).filter((value) => typeof value === "string");
+    throw new Muted(audience === "private" ? null : { courseId, authorId: actor.personId, texts });
+  }
   if (audience === "class" || audience === "staff") count(postsKey(actor.personId, audience));
 }
 

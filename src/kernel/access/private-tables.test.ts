@@ -54,12 +54,26 @@ const careless = [
   }),
 ];
 const getTotal = operation({ ...read, name: "diaries.getTotal", handle: ({ db }) => count(evenInView(db)) });
+const inCommand = operation({
+  ...common,
+  name: "diaries.inCommand",
+  kind: "command",
+  output,
+  prepare: (context) => context.read(count),
+  handle: async ({ facts }) => facts,
+});
+const review = operation({
+  ...read,
+  name: "diaries.review",
+  whileLocked: "open",
+  handle: ({ db }) => count(db),
+});
 
 const slice: Slice = {
   name: "diaries",
   grpcService: "DiaryService",
   summary: "Diaries.",
-  operations: [...careless, getTotal],
+  operations: [...careless, getTotal, inCommand, review],
   tables: { diaries: { personal: ["id"] } },
   person: personLifeFor<Tables>()({
     tables: { diaries: { key: ["id"], theirs: ["id"], shown: "Diary", isPrivate: true } },
@@ -75,16 +89,20 @@ const slice: Slice = {
 };
 
 eachEngine("private tables", (engine) => {
-  test("a view is refused wherever it reads one, even if the owner's read has put the rows in the cache", async (t) => {
+  test("a view or a locked session is refused wherever it reads one, even if the owner's read has put the rows in the cache", async (t) => {
     const store = await engine.open(t, { migrations: migrationsOf([slice]) });
     const { call, close } = await openTestKernel({ slices: [slice], store });
     await using _kernel = { [Symbol.asyncDispose]: close };
     const owner = { kind: "person", personId: "ada", sessionId: "one", roles: [], scope: "full" } as const;
     const viewer = tokenOf({ ...owner, view: { viewerId: "noor", courseId: null } });
-    for (const { name } of careless) {
+    for (const { name } of [...careless, review]) {
       assert.equal(codeOf(await call(tokenOf(owner), name, {})), "done", name);
       assert.equal(codeOf(await call(viewer, name, {})), "read_only_view", name);
     }
     assert.equal(codeOf(await call(viewer, getTotal.name, {})), "done");
+    const locked = tokenOf({ ...owner, isLocked: true });
+    for (const { name } of [...careless, inCommand])
+      assert.equal(codeOf(await call(locked, name, {})), "private_data_locked", name);
+    assert.equal(codeOf(await call(locked, review.name, {})), "done");
   });
 });

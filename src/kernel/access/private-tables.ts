@@ -5,10 +5,11 @@
 import { handleOver } from "#engines/store/handle.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "../declare/actor.ts";
+import type { Operation } from "../declare/operation.ts";
 import { refusalOfDecision } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
 import { onSameSnapshot } from "../reads/same-snapshot.ts";
-import { isLocked, personalPage, privateDataLocked, seesPrivateRows } from "./view.ts";
+import { isLocked, isToldToOthers, personalPage, privateDataLocked, seesPrivateRows } from "./view.ts";
 
 const unguarded = new WeakMap<Database, Database>();
 
@@ -20,8 +21,13 @@ export function privateTablesOf({ person }: Slice): string[] {
 }
 
 /** The handle for everything that is read for `actor`. It wraps the read cache's, so kept rows are refused too. */
-export function databaseFor(actor: Actor, database: Database, slices: readonly Slice[]): Database {
-  if (seesPrivateRows(actor)) return database;
+export function databaseFor(
+  actor: Actor,
+  database: Database,
+  slices: readonly Slice[],
+  operation?: Pick<Operation, "whileLocked">,
+): Database {
+  if (operation?.whileLocked === "open" ? !isToldToOthers(actor) : seesPrivateRows(actor)) return database;
   const refused = new Set(slices.flatMap(privateTablesOf));
   const db = tablesOf(database);
   const guarded = handleOver(

@@ -103,7 +103,7 @@ export async function findIdempotencyRecord(
   if (row.input_hash !== inputHash)
     throw new Refusal(
       "idempotency_key_reused",
-      "This idempotency key was already used with different input. Use a new key.",
+      "An earlier try with different input has already arrived. Check its result before you send this again.",
       { kind: "conflict" },
     );
   return JSON.parse(row.outcome) as Outcome;

@@ -139,6 +139,8 @@ export interface CommonSpec<Input extends z.ZodObject, Output extends z.ZodType,
   readonly refusals?: DeclaredRefusals;
   /** What it does for people who view the school as someone else. See `view.ts`. */
   readonly underView?: UnderView;
+  /** `open`: a locked session can use private tables here. For what any colleague could see, never the person's own rows. */
+  readonly whileLocked?: "open";
   /** `open`: also works in a restored school that is still closed. See `restored-copy.ts`. */
   readonly whileClosed?: "open";
   /**
@@ -254,6 +256,7 @@ export interface Operation {
   readonly refusals: DeclaredRefusals;
   readonly examples: readonly { readonly summary: string; readonly input: unknown }[];
   readonly underView: UnderView | null;
+  readonly whileLocked: "open" | null;
   readonly whileClosed: "open" | null;
   readonly heavy: boolean;
   readonly priority: Priority;
@@ -356,6 +359,7 @@ export function operationFor<Tables>() {
       refusals: spec.refusals ?? {},
       examples: spec.examples ?? [],
       underView: spec.underView ?? null,
+      whileLocked: spec.whileLocked ?? null,
       whileClosed: spec.whileClosed ?? null,
       toolResult:
         (spec.kind === "stream" ? spec.tool?.bind(spec) : undefined) ??

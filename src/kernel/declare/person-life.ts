@@ -50,9 +50,11 @@ export interface PersonTableSpec<Row> {
   /**
    * For rows that admins must not learn about, not even how many there are. Previews, reports and an admin's export
    * leave them out, and a view as someone else can't read the table (`private-tables.ts`).
-   * If the owner can read them, also let them end in a merge (see `private-rows.ts`).
+   * They are erased in a merge and when someone starts over (`private-rows.ts`), unless `whenMerged` keeps them.
    */
   readonly isPrivate?: true;
+  /** Replaces that erasure for a private row that others still need. Afterward, the account must not be able to read it. */
+  readonly disown?: RowErasure;
   /** For a table in which only some rows are private. Admins get no counts, and only what a section exports. */
   readonly isPartlyPrivate?: true;
   /** The migration that added this table to an older slice. During that upgrade, the table is left out until it exists. */

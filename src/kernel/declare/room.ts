@@ -31,6 +31,8 @@ export interface MessageSpec {
   readonly durable: boolean;
   /** `open`: muted members can send it too, because no one reads their words in it. */
   readonly whileMuted?: "open";
+  /** For a text that moderation reads. It has the lower rate of posts. */
+  readonly isPost?: boolean;
 }
 
 type MessageSpecs = Readonly<Record<string, MessageSpec>>;

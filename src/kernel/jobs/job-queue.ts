@@ -57,7 +57,8 @@ export async function enqueueJob<Input extends JsonObject>(
 
 /**
  * For work that only needs to be done once, however often it's asked for: gives the course's job that hasn't started
- * yet this input. Returns false if there is none, so that one must be added.
+ * yet this input. Returns false if there is none, so that one must be added. In a command, add it with the course
+ * as its `batchId`, or it would wait in the person's queue.
  */
 export async function updateWaitingJob<Input extends JsonObject & { readonly courseId: string }>(
   database: Database,
@@ -70,7 +71,7 @@ export async function updateWaitingJob<Input extends JsonObject & { readonly cou
     .set({ input: JSON.stringify(input) })
     .where("state", "=", "waiting")
     .where("name", "=", type.name)
-    .where("queue", "like", `${input.courseId}%`)
+    .where("queue", "=", input.courseId)
     .where("attempt", "=", 0)
     .executeTakeFirstOrThrow();
   return numUpdatedRows > 0n;

@@ -151,7 +151,7 @@ eachEngine("lanes and leases", (engine) => {
         )
       ).value;
     await enqueue(1, { courseId: "art" });
-    assert.deepEqual([await update("art"), await update("law")], [true, false]);
+    assert.deepEqual([await update("art"), await update("ar")], [true, false]);
     await runner(doubling()).settle();
     assert.deepEqual([await results(), await update("art")], [[10], false]);
   });

@@ -95,7 +95,8 @@ async function mergeRow(
   const named = columns.filter((column) => row[column] === merge.from);
   if (named.length === 0) return null;
   const changes = Object.fromEntries(named.map((column) => [column, merge.into]));
-  const isEnded = plan.whenMerged === "ended" && named.some((column) => plan.theirs?.includes(column));
+  const { whenMerged = plan.isPrivate && !plan.disown ? "ended" : "moved" } = plan;
+  const isEnded = whenMerged === "ended" && named.some((column) => plan.theirs?.includes(column));
   if (isEnded || (await isThere(db, { table, plan }, { key, row, changes }))) {
     await db.deleteFrom(table).where(isRow(plan.key, key)).execute();
     return "ended";

@@ -36,7 +36,7 @@ export async function* findPrivateRows(
       }
 }
 
-/** Erases rows from `findPrivateRows`. Safe to repeat. */
+/** Erases or disowns rows from `findPrivateRows`. Safe to repeat. */
 export async function erasePrivateRows(
   step: Step<never>,
   slices: readonly Slice[],
@@ -45,8 +45,9 @@ export async function erasePrivateRows(
   const plan = privateTables(slices).get(table);
   if (plan === undefined) return;
   const erasing = { ...step, count: () => {} } as never;
-  for (const key of keys) while (await plan.erase?.(erasing, key, personId));
-  await deleteRows(step.tx as Database, { table, plan, personIds: [personId] }, keys);
+  for (const key of keys) while (await (plan.disown ?? plan.erase)?.(erasing, key, personId));
+  if (plan.disown === undefined)
+    await deleteRows(step.tx as Database, { table, plan, personIds: [personId] }, keys);
 }
 
 function privateTables(slices: readonly Slice[]): Map<string, Plan> {
@@ -54,7 +55,9 @@ function privateTables(slices: readonly Slice[]): Map<string, Plan> {
     slices
       .flatMap(({ person }) => Object.entries(person.tables))
       .flatMap(([table, plan]) =>
-        plan !== "nobody" && plan.isPrivate && plan.whenMerged === "ended" ? [[table, plan] as const] : [],
+        plan !== "nobody" && plan.isPrivate && (plan.whenMerged ?? "ended") === "ended"
+          ? [[table, plan] as const]
+          : [],
       ),
   );
 }

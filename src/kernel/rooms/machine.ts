@@ -95,7 +95,7 @@ export class Machine {
     const [oldest] = others;
     const refusal = oldest === undefined ? this.#admit(member, now) : null;
     if (refusal !== null) {
-      this.#shares.leave(member);
+      this.#shares.leave(member, now);
       this.audience.end({ gateway, connection }, refusal);
       return;
     }
@@ -109,7 +109,7 @@ export class Machine {
     if (this.audience.size >= membersMax)
       return { code: "full", message: "There is no room for more people." };
     return refusalIn(() => {
-      this.#shares.arrive(member);
+      this.#shares.arrive(member, now);
       this.#step({ type: "connected", member }, now);
     });
   }
@@ -117,7 +117,7 @@ export class Machine {
   #remove(seat: Seat, now: number): void {
     const member = this.audience.remove(seat);
     if (member === null) return;
-    this.#shares.leave(member);
+    this.#shares.leave(member, now);
     this.#step({ type: "disconnected", member }, now);
   }
 
@@ -131,7 +131,7 @@ export class Machine {
     const changeCount = changes.length;
     const member = present(this.audience.memberAt(seat), "a seat has a member");
     const refusal = refusalIn(() => {
-      this.#shares.countMessage(member.id, receivedAt);
+      this.#shares.countMessage(member.id, receivedAt, spec.isPost);
       if (member.isMuted && spec.whileMuted !== "open") throw new Refusal("muted", mutedMessage);
       const parsed = parseInput(wrapped(spec), { data }).data;
       if (member.isClosedBook && !room.closedBookPart?.messages.includes(name))

@@ -1,4 +1,6 @@
 /** What one member, or one network of guests, may take of a room. New connections don't give them more. */
+import { minuteMs } from "#base/time-units.ts";
+import { postLimit } from "../access/posting.ts";
 import { Refusal } from "../declare/errors.ts";
 import type { Member } from "../declare/room.ts";
 import { type Rate, takeToken } from "./guesses.ts";
@@ -7,6 +9,10 @@ export const requestRate: Rate = { burst: 60, everyMs: 50 };
 
 /** A whole hall can share one network, but its guests stay. So the absent ones may only outnumber the others by this. */
 export const absentGuestsMax = 100;
+/** How long they count, so that one prank doesn't shut the hall out for good. */
+export const absentGuestMs = 2 * minuteMs;
+
+const postRate: Rate = { burst: postLimit.attemptsMax, everyMs: postLimit.windowMs / postLimit.attemptsMax };
 
 export function tooFast(): Refusal {
   return new Refusal("rate_limited", "You're sending too fast. Wait a moment.", { retryAfterMs: 5_000 });
@@ -14,14 +20,18 @@ export function tooFast(): Refusal {
 
 export class Shares {
   readonly #bucketsFullAt = new Map<string, number>();
-  /** By network: the guests who have saved something, and those of them who have left. */
-  readonly #guests = new Map<string, { readonly seated: Set<string>; readonly absent: Set<string> }>();
+  /** By network: the guests who have saved something, and when some of them left. */
+  readonly #guests = new Map<
+    string,
+    { readonly seated: Set<string>; readonly absent: Map<string, number> }
+  >();
 
   /** Refuses a member who sends too much, in all their tabs together. */
-  countMessage(memberId: string, receivedAt: number): void {
-    const fullAt = takeToken(this.#bucketsFullAt.get(memberId) ?? 0, requestRate, receivedAt);
+  countMessage(memberId: string, receivedAt: number, isPost = false): void {
+    const [bucket, rate] = isPost ? [`posts ${memberId}`, postRate] : [memberId, requestRate];
+    const fullAt = takeToken(this.#bucketsFullAt.get(bucket) ?? 0, rate, receivedAt);
     if (fullAt === null) throw tooFast();
-    this.#bucketsFullAt.set(memberId, fullAt);
+    this.#bucketsFullAt.set(bucket, fullAt);
   }
 
   /** Forgets the buckets that are full again. */
@@ -30,23 +40,24 @@ export class Shares {
   }
 
   /** Refuses a new guest from a network that takes seat after seat. */
-  arrive({ id, network = "" }: Member): void {
+  arrive({ id, network = "" }: Member, now: number): void {
     const guests = this.#guests.get(network);
     if (guests === undefined || guests.absent.delete(id)) return;
     const present = guests.seated.size - guests.absent.size;
-    if (guests.absent.size >= present + absentGuestsMax)
+    const recent = [...guests.absent.values()].filter((leftAt) => leftAt > now - absentGuestMs);
+    if (recent.length >= present + absentGuestsMax)
       throw new Refusal("too_many_guests", "Too many guests have joined from your network. Sign in to join.");
   }
 
   seat({ id, network }: Member): void {
     if (network === undefined) return;
-    const guests = this.#guests.get(network) ?? { seated: new Set(), absent: new Set() };
+    const guests = this.#guests.get(network) ?? { seated: new Set(), absent: new Map() };
     this.#guests.set(network, guests);
     guests.seated.add(id);
   }
 
-  leave({ id, network = "" }: Member): void {
+  leave({ id, network = "" }: Member, now: number): void {
     const guests = this.#guests.get(network);
-    if (guests?.seated.has(id)) guests.absent.add(id);
+    if (guests?.seated.has(id)) guests.absent.set(id, now);
   }
 }

@@ -94,7 +94,7 @@ export async function answerRead(
   const { value, position } = await store
     .read(async (database) => {
       const { actor, found } = await admit(parts, database, operation, read);
-      const db = tablesOf<never>(databaseFor(actor, database, slices));
+      const db = tablesOf<never>(databaseFor(actor, database, slices, operation));
       const context = {
         input,
         actor,
@@ -151,7 +151,7 @@ async function factsOf(
     read: async (work) =>
       (
         await store.read(
-          (database) => work(tablesOf<never>(databaseFor(actor, database, parts.slices))),
+          (database) => work(tablesOf<never>(databaseFor(actor, database, parts.slices, operation))),
           options,
         )
       ).value,
@@ -182,7 +182,7 @@ export async function admit(
   asked: Asker & { readonly input: JsonObject },
 ): Promise<Admitted> {
   const actor = await identify(authenticator, snapshot, asked);
-  const database = databaseFor(actor, snapshot, slices);
+  const database = databaseFor(actor, snapshot, slices, operation);
   restoredCopy?.demandOpen(operation, actor);
   const { input, now } = asked;
   return { actor, found: (await authorize(operation, { actor, input, database, now, slices })).found };

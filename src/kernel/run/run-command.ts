@@ -9,7 +9,7 @@ import { currentCaller } from "#engines/caller.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { type Answer, tablesOf, type WriteTransaction } from "#engines/store/port.ts";
 import { changeGuards } from "../access/guards.ts";
-import { admitPost, postCounter } from "../access/posting.ts";
+import { admitPost, Muted, mutedPosts, postCounter } from "../access/posting.ts";
 import { databaseFor } from "../access/private-tables.ts";
 import { decideOperation } from "../access/view.ts";
 import { audit, subjectOf } from "../audit/audit.ts";
@@ -83,7 +83,8 @@ export async function runCommand(
           subject: {
             ...seenAs(actor),
             ...(who === null ? {} : { personId: who.personId }),
-            ...subjectOf(one.input, events),
+            // The events of a refused post would tell admins about a crisis.
+            ...subjectOf(one.input, "refusal" in outcome ? [] : events),
           },
           outcome: "refusal" in outcome ? outcome.refusal.code : "done",
           requestId: request.requestId,
@@ -163,7 +164,11 @@ async function prepare(
       origin: request.origin,
       now,
       read: async (work: (db: never) => Promise<unknown>) =>
-        (await parts.store.read((database) => work(tablesOf<never>(database) as never))).value,
+        (
+          await parts.store.read((database) =>
+            work(tablesOf<never>(databaseFor(actor, database, parts.slices, operation)) as never),
+          )
+        ).value,
       random: (count: number) => parts.random.bytes(count),
       services: kernel.services,
       blob,
@@ -195,7 +200,14 @@ async function runHandler(
   const events: NewEvent[] = [];
   let who: Identified | null = null;
   let isAudited = true;
-  const database = databaseFor(actor, tx.database, parts.slices);
+  const database = databaseFor(actor, tx.database, parts.slices, operation);
+  const stepParts = {
+    now,
+    newId: () => kernel.newId(now),
+    random: (count: number) => parts.random.bytes(count),
+    events,
+    causedBy: actor.kind === "person" ? actor.personId : undefined,
+  };
   const context: Omit<CommandContext<never, JsonObject, unknown>, "found"> = {
     input,
     actor,
@@ -209,13 +221,7 @@ async function runHandler(
     skipAudit: () => {
       isAudited = false;
     },
-    ...stepIn<never>(database, {
-      now,
-      newId: () => kernel.newId(now),
-      random: (count) => parts.random.bytes(count),
-      events,
-      causedBy: actor.kind === "person" ? actor.personId : undefined,
-    }),
+    ...stepIn<never>(database, stepParts),
   };
   try {
     const output = await tx.attempt(async () => {
@@ -233,7 +239,11 @@ async function runHandler(
     return { outcome: { output }, events, who, isAudited };
   } catch (error) {
     if (!(error instanceof Refusal) || !isWritten(error)) throw error;
-    return { outcome: { refusal: asDeclared(operation, error) }, events: [], who: null, isAudited: true };
+    events.length = 0;
+    if (error instanceof Muted && error.post !== null)
+      for (const take of await mutedPosts.ready(tx.database, parts.slices))
+        await take(stepIn<never>(tx.database, stepParts), error.post);
+    return { outcome: { refusal: asDeclared(operation, error) }, events, who: null, isAudited: true };
   }
 }
 

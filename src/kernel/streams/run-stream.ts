@@ -66,7 +66,7 @@ export async function runStream(
     const seen = await store.read(
       async (database) => {
         const reader = (await admit(parts, database, operation, { ...asked, now: clock.now() })).actor;
-        return work(tablesOf<never>(databaseFor(reader, database, parts.slices)), reader);
+        return work(tablesOf<never>(databaseFor(reader, database, parts.slices, operation)), reader);
       },
       { atLeast: position, strong: request.strong === true },
     );

@@ -104,7 +104,7 @@ export function decideChange(
 
 /** The members of a group read each other's work. */
 export const audienceOfWork = ({ group_set_id }: AssignmentsTable) =>
-  group_set_id === null ? "none" : "live";
+  group_set_id === null ? "none" : "private";
 
 /** Whether someone may see a submission: instructors, and the student it belongs to. */
 export function decideSeeWork(access: CourseAccess, { isOwn }: { readonly isOwn: boolean }): Decision {

@@ -148,7 +148,6 @@ export const chatPerson = personLifeFor<ChatTables>()({
       theirs: ["person_id"],
       shown: "Direct conversations",
       isPrivate: true,
-      whenMerged: "ended",
     },
   },
 });

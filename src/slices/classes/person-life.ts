@@ -38,6 +38,17 @@ const eraseVote = erasure(async ({ tx, count }, [classId = "", subjectId = "", p
   return false;
 });
 
+/** The vote still counts, or the change in the totals would reveal it. */
+const disownVote = erasure(async ({ tx, newId }, [class_id = "", subject_id = "", person_id = ""]) => {
+  await tx
+    .updateTable("class_votes")
+    .set({ person_id: newId() })
+    .where((row) => row.and({ class_id, subject_id, person_id }))
+    .execute();
+  await classRoom.reload(tx, class_id);
+  return false;
+});
+
 export const classesPerson = personLifeFor<ClassesTables>()({
   tables: {
     classes: { key: ["id"], authored: ["updated_by"] },
@@ -62,6 +73,7 @@ export const classesPerson = personLifeFor<ClassesTables>()({
       theirs: ["person_id"],
       shown: "Votes in live classes",
       erase: eraseVote,
+      disown: disownVote,
       // Polls promise that no one sees who chose what.
       isPrivate: true,
     },

@@ -56,7 +56,6 @@ export const consentPerson = personLifeFor<ConsentTables>()({
       shown: "Who received your questions to the tutor",
       leaveOut: ["id", "records", "reason", "basis", "retracted_at"],
       isPrivate: true,
-      whenMerged: "ended",
     },
     corrections: {
       key: ["id"],

@@ -62,7 +62,7 @@ export { signInSecrets } from "./sessions/finish-sign-in.ts";
 export { tooManyAttempts } from "./sessions/guessing.ts";
 export { recentSignInRefusals, requireRecentSignIn } from "./sessions/recent-sign-in.ts";
 export { BegunView, viewRefusals } from "./sessions/views.ts";
-export { credentialOf } from "./trust/trusted-credentials.ts";
+export { credentialOf, hasTrustedAddress } from "./trust/trusted-credentials.ts";
 
 /** Ids per query. */
 const idsPerQuery = 500;

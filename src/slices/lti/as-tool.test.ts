@@ -48,9 +48,9 @@ async function withPlatform(stage: Stage, settings: JsonObject = {}) {
   }
   const post = (id_token: string, state: string) => send(paths.launch, form({ id_token, state }));
   /** A verified launch whose person isn't signed in yet. */
-  async function launch(changes: JsonObject = {}) {
+  async function launch(changes: JsonObject = {}, key: "own" | "foreign" = "own") {
     const { state, browserKey, claims } = await login();
-    const { headers, text } = await post(await sign({ ...claims, ...changes }), state);
+    const { headers, text } = await post(await sign({ ...claims, ...changes }, key), state);
     const [, launchId = assert.fail(text)] = /^\/launch#([\w-]+)\./.exec(headers.get("location") ?? "") ?? [];
     return { launchId, browserKey };
   }
@@ -166,6 +166,8 @@ eachStage("Lyceum as a tool", (stage) => {
     const { secret } = await kernel.must<{ secret: string }>(token, "identity.createAccessToken", {
       name: "Mine",
     });
+    const password = { currentPassword: "", newPassword: "nine loud herons" };
+    assert.equal(codeOf(await kernel.call(token, "identity.changePassword", password)), "sign_in_again");
     await kernel.must(school.admin.token, "identity.updatePerson", {
       personId: person.id,
       version: 1,
@@ -176,13 +178,17 @@ eachStage("Lyceum as a tool", (stage) => {
   });
 
   onSqlite().test("other keys for a platform lock private data, even if they are changed back in time", async () => {
-    const { enter, launch, save, platformId, kernel, origin } = await withPlatform(stage());
-    const isLocked = async () =>
-      (await kernel.must<JsonObject>((await enter()).token, "identity.whoAmI", {})).isLocked;
+    const { launch, save, platformId, kernel, origin } = await withPlatform(stage());
+    async function isLocked(key?: "foreign") {
+      const { token } = await kernel.must<SignedIn>(null, "lti.completeLaunch", await launch({}, key));
+      return (await kernel.must<JsonObject>(token, "identity.whoAmI", {})).isLocked;
+    }
     assert.equal(await isLocked(), false);
-    await save({ platformId, jwksUrl: `${platformAt(origin).jwksUrl}#other` });
-    assert.equal(await isLocked(), true);
-    const proof = await launch();
+    await save({ platformId, jwksUrl: `${platformAt(origin).jwksUrl}#moved` });
+    assert.equal(await isLocked(), false, "the same key at another address");
+    await save({ platformId, jwksUrl: `${origin}/foreign-jwks` });
+    assert.equal(await isLocked("foreign"), true);
+    const proof = await launch({}, "foreign");
     await save({ platformId });
     assert.equal(codeOf(await kernel.call(null, "lti.completeLaunch", proof)), "launch_expired");
   });

@@ -16,14 +16,14 @@ export const modelsPerson = personLifeFor<ModelsTables>()({
       theirs: ["person_id"],
       shown: "Use of language models",
       leaveOut: ["id", "course_id", "cost"],
-      // The row's id contains the account's.
-      whenMerged: "ended",
       isPrivate: true,
     },
     model_requests: {
       key: ["id"],
       theirs: ["person_id"],
       shown: { never: "Admins can export a person's data, and must not learn who sent which request." },
+      // No account can read its own, and admins would notice which ones disappear.
+      whenMerged: "moved",
       isPrivate: true,
     },
   },

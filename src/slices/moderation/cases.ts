@@ -9,6 +9,9 @@ import { type CasesTable, caseTexts, type Db, type ModerationTables } from "./ta
 
 type CaseAddress = ContentAddress & { readonly concern: Concern };
 
+/** The kind of a post that was refused, so no slice has it. */
+export const mutedPostKind = "muted_post";
+
 /** The case about this content and concern, if there is one. */
 export async function findCase(db: Db, address: CaseAddress): Promise<CasesTable | undefined> {
   const rows = await db
@@ -26,7 +29,7 @@ export async function findCase(db: Db, address: CaseAddress): Promise<CasesTable
 export async function insertCase(
   { tx, now, newId }: Step<ModerationTables>,
   address: CaseAddress,
-  content: Content,
+  content: Pick<Content, "authorId" | "text">,
 ): Promise<CasesTable> {
   const row: CasesTable = {
     id: newId(),
@@ -65,7 +68,7 @@ export async function updateCase(tx: Db, row: CasesTable, changes: Partial<Cases
 export async function openCase(
   step: Step<ModerationTables>,
   address: CaseAddress,
-  content: Content,
+  content: Pick<Content, "authorId" | "text">,
 ): Promise<CasesTable> {
   const known = await findCase(step.tx, address);
   if (known?.state === "open" || known?.state === "hidden") return known;
@@ -135,7 +138,7 @@ export async function describeCases(
       openedAt: row.opened_at,
       decidedBy: row.decided_by === null ? null : person(row.decided_by),
       version: row.version,
-      isDeleted: content === undefined,
+      isDeleted: content === undefined && row.kind !== mutedPostKind,
     };
   });
 }

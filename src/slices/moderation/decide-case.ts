@@ -15,6 +15,7 @@ export const decideCase = operation({
   kind: "command",
   input: z.strictObject({ caseId: idField("the case"), version: versionField("the case"), state: CaseState }),
   output: z.object({ version: z.int() }),
+  whileLocked: "open",
   policy: moderatesCase,
   refusals: { decided_meanwhile: "conflict" },
   async handle(context) {

@@ -13,6 +13,7 @@ export const getCase = operation({
   kind: "read",
   input: z.strictObject({ caseId: idField("the case") }),
   output: Case,
+  whileLocked: "open",
   policy: moderatesCase,
   handle: async ({ found: { row }, db, slices }) =>
     present((await describeCases(db, slices, [row]))[0], "one row makes one case"),

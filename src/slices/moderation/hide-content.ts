@@ -15,6 +15,7 @@ export const hideContent = operation({
   kind: "command",
   input: z.strictObject({ ...contentFields, hidden: z.boolean().default(true) }),
   output: z.object({}),
+  whileLocked: "open",
   policy: teachesCourse,
   refusals: { own_content: "failed_precondition" },
   async handle(context) {

@@ -18,6 +18,7 @@ export const listCases = operation({
     ...pageFields,
   }),
   output: pageOf(Case),
+  whileLocked: "open",
   policy: teachesCourse,
   async handle({ input, found, actor, db, slices }) {
     const { filter } = await loadCaseAccess(db, actor, found);

@@ -30,7 +30,7 @@ const caseSubject: Subject = {
   path: ({ courseId, id }) => `/courses/${courseId}/moderation/${id}`,
   async seenBy({ database, actor }, ids) {
     if (isToldToOthers(actor)) return new Map();
-    // A locked session learns that there is a case, and must be unlocked to read it.
+    // Staff can moderate in a locked session too.
     const byCourse = Map.groupBy(await casesWithIds(evenInView(database), ids), (row) => row.course_id);
     const seen = new Map<string, { title: string }>();
     for (const [courseId, access] of await loadAccessByCourse(database, actor, byCourse.keys())) {

@@ -47,6 +47,17 @@ const eraseCase = rowErasureFor<ModerationTables>()(async ({ tx, count }, [id = 
   return false;
 });
 
+/** Moderators keep the case. Without its flag, distress isn't exported. Admins can see the other concerns anyway. */
+const disownCase = rowErasureFor<ModerationTables>()(async ({ tx }, [id = ""]) => {
+  await tx
+    .updateTable("moderation_cases")
+    .set({ flagged_text: null })
+    .where("id", "=", id)
+    .where("concern", "=", "distress")
+    .execute();
+  return false;
+});
+
 /** Both are private, because they can say that someone was in distress. */
 export const moderationPerson = personLifeFor<ModerationTables>()({
   sections: [moderatedPosts],
@@ -57,6 +68,7 @@ export const moderationPerson = personLifeFor<ModerationTables>()({
       authored: ["decided_by"],
       shown: { by: moderatedPosts.name },
       erase: eraseCase,
+      disown: disownCase,
       isPrivate: true,
     },
     moderation_reports: {
@@ -64,7 +76,6 @@ export const moderationPerson = personLifeFor<ModerationTables>()({
       theirs: ["reporter_id"],
       shown: "Reports",
       isPrivate: true,
-      whenMerged: "ended",
     },
     moderation_backlog: {
       key: ["id"],

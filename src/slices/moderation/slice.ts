@@ -3,7 +3,7 @@
 import { courseLifeFor } from "#kernel/declare/course-life.ts";
 import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import { classifyBacklog, noteNewContent } from "./classifier/backlog.ts";
+import { classifyBacklog, flagMutedPost, noteNewContent } from "./classifier/backlog.ts";
 import { decideCase } from "./decide-case.ts";
 import { getCase } from "./get-case.ts";
 import { hideContent } from "./hide-content.ts";
@@ -37,5 +37,5 @@ export const moderationSlice = {
       ),
   }),
   person: moderationPerson,
-  contributes: moderationNotifications,
+  contributes: [...moderationNotifications, flagMutedPost],
 } as const satisfies Slice;

@@ -13,6 +13,7 @@ export const summarizeQueue = operation({
   kind: "read",
   input: z.strictObject({ courseId: courseIdField }),
   output: Overview,
+  whileLocked: "open",
   policy: teachesCourse,
   async handle({ input: { courseId }, found, actor, db }) {
     const { filter, isSupportContact } = await loadCaseAccess(db, actor, found);

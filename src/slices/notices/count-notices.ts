@@ -23,7 +23,7 @@ export const countNotices = operation({
   policy: signedIn,
   async handle({ actor, db, slices }) {
     const reader = { personId: personOf(actor).personId, actor };
-    const rows = await selectNotices(db, slices, reader)
+    const rows = await (await selectNotices(db, slices, reader))
       .select("subject_id")
       .where("read_at", "is", null)
       .limit(countMax)

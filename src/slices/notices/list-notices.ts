@@ -20,7 +20,7 @@ export const listNotices = operation({
   policy: signedIn,
   async handle({ input, actor, db, now, slices }) {
     const reader = { personId: personOf(actor).personId, actor };
-    let select = selectNotices(db, slices, reader).selectAll().where("kind", "in", kindNames(slices));
+    let select = (await selectNotices(db, slices, reader)).selectAll().where("kind", "in", kindNames(slices));
     if (input.unread) select = select.where("read_at", "is", null);
     const page = await pageById(select, input, "newest first");
     return {

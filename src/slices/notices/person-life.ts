@@ -8,7 +8,7 @@ const receivedNotices = personSectionFor<NoticesTables>()({
   name: "notices",
   title: "Notices",
   async page({ db, slices, personId, actor }, { limit, offset }) {
-    const rows = await selectNotices(db, slices, { personId, actor })
+    const rows = await (await selectNotices(db, slices, { personId, actor }))
       .select(["id", "kind", "course_id", "subject_id", "created_at", "read_at"])
       .orderBy("id")
       .limit(limit)

@@ -4,16 +4,19 @@ import { isLocked, isToldToOthers } from "#kernel/access/view.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { isPerson } from "#kernel/declare/policy.ts";
-import { notification } from "#slices/courses/api.ts";
+import { coursesTaughtBy, notification } from "#slices/courses/api.ts";
 import type { NoticesTables } from "./tables.ts";
 
 /** A query for the person's notifications. If they're for someone else to read, private kinds are left out. */
-export function selectNotices(
+export async function selectNotices(
   db: Kysely<NoticesTables>,
   slices: Contributors,
   { personId, actor }: { readonly personId: string; readonly actor: Actor },
 ) {
-  const own = db.selectFrom("notices").where("person_id", "=", personId);
+  let own = db.selectFrom("notices").where("person_id", "=", personId);
+  // A student's session must not see what the person was told as an instructor.
+  if (actor.kind === "person" && actor.scope === "student")
+    for (const { id } of await coursesTaughtBy(db, personId)) own = own.where("course_id", "!=", id);
   const isForOthers = !isPerson(actor, personId) || isToldToOthers(actor);
   const hidden = notification
     .of(slices)

@@ -7,6 +7,7 @@ import { translator } from "#engines/translations/translations.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import {
+  hasTrustedAddress,
   languageOf,
   type Person,
   personById,
@@ -17,6 +18,7 @@ import {
 import { describe, readerOf } from "./describe.ts";
 import { kindNamed } from "./kinds.ts";
 import { mailText, type WordedNotice } from "./mail-text.ts";
+import { selectNotices } from "./select-notices.ts";
 import { job, type NoticesTables } from "./tables.ts";
 import { sealUnsubscribe } from "./unsubscribe-token.ts";
 
@@ -82,14 +84,15 @@ async function contentOf(
   if (mail === undefined || mail.ended_at !== null) return null;
   const person = await personById(db, mail.person_id);
   if (person === null || !person.active) return null;
-  const rows = await db
-    .selectFrom("notices")
+  // An address that an admin chose gets no more than a locked session.
+  const lock = !(await hasTrustedAddress(db, person.id)) && ({ isLocked: true } as const);
+  const reader = { ...readerOf(person), ...lock };
+  const rows = await (await selectNotices(db, slices, { personId: person.id, actor: reader }))
     .selectAll()
     .where("mail_id", "=", mailId)
     .where("read_at", "is", null)
     .orderBy("id")
     .execute();
-  const reader = readerOf(person);
   const language = await languageOf(db, person.id);
   const translate = translator(language);
   const notices = (await describe({ database: db, actor: reader, now }, slices, rows)).flatMap((notice) => {

@@ -42,7 +42,6 @@ export const practicePerson = personLifeFor<PracticeTables>()({
       theirs,
       shown: "Learning goals and interests",
       isPrivate: true,
-      whenMerged: "ended",
     },
   },
 });

@@ -74,7 +74,7 @@ async function changesFor(db: Db, id: string): Promise<SourceChange[]> {
     ...replacing,
     part: "thread",
     entries: [
-      { place: "", title: row.title, heading: "", body: plainText(row.body) },
+      { place: "", title: row.title, heading: "", body: plainText(row.body), authorId: row.asker_id },
       ...entriesOf(await answerRows(db, row.id, 1), row.title),
     ],
     edition: editionOf(row.title, row.body),
@@ -96,5 +96,11 @@ function audiencesOf(row: QueriesTable): string[] {
 function entriesOf(answers: readonly AnswersTable[], title: string) {
   return answers
     .filter((answer) => answer.hidden_at == null)
-    .map((answer) => ({ place: `answer=${answer.id}`, title, heading: "", body: plainText(answer.body) }));
+    .map((answer) => ({
+      place: `answer=${answer.id}`,
+      title,
+      heading: "",
+      body: plainText(answer.body),
+      authorId: answer.author_id,
+    }));
 }

@@ -3,7 +3,7 @@ import { present } from "#base/assert.ts";
 import type { NodeSchedule } from "#kernel/declare/node-schedule.ts";
 import type { SearchEngines } from "./rank.ts";
 
-/** Less than a second of work. Then it's the next course's turn, or the node can stop. */
+/** Less than a second of work. Then it's the next course's or author's turn, or the node can stop. */
 const textsAtOnce = 12;
 
 export const embedPassages: NodeSchedule = {

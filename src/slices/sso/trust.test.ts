@@ -1,7 +1,9 @@
 /** What a provider can open and take away, when an admin may be behind it. */
+
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { minuteMs } from "#base/time-units.ts";
+import { serveForTest } from "#engines/outbound/testing.ts";
 import { codeOf } from "#kernel/testing.ts";
 import { fixturePassword } from "#slices/identity/fixtures.ts";
 import { openOauthProvider } from "./testing/oauth-provider.ts";
@@ -104,6 +106,48 @@ test("another certificate for the same issuer is locked, even if it's changed ba
   const tokens = await school.tokensOf(begun, forged.as()(begun.url));
   await school.update(id, real.settings);
   assert.equal(await isLocked(await school.must<Finished>(null, "sso.finishSignIn", tokens)), true);
+});
+
+test("unlocking doesn't trust an admin's certificate next to the real one", async () => {
+  const [real, forged] = [await openSamlProvider(), await openSamlProvider()];
+  const [added] = /<KeyDescriptor>.*/.exec(forged.settings.connection.metadataXml) ?? [];
+  const metadataXml = real.settings.connection.metadataXml.replace("<KeyDescriptor>", `${added}$&`);
+  const owner = { nameId: "other", email: school.otherStudent.email };
+  const id = await school.connect("saml", { connection: { metadataXml }, rules }, real.as(owner));
+  const { token } = await school.mustSignIn(id, real.as(owner));
+  await school.must(token, "identity.unlockPrivateData", { currentPassword: fixturePassword });
+  assert.equal(await isLocked(await school.mustSignIn(id, forged.as(owner))), true);
+  await school.update(id, real.settings);
+  assert.equal(await isLocked(await school.mustSignIn(id, real.as(owner))), false);
+});
+
+test("a trusted address can replace its key, but a trusted key doesn't vouch for another address", async () => {
+  const [first, second, forged] = [
+    await openSamlProvider(),
+    await openSamlProvider(),
+    await openSamlProvider(),
+  ];
+  let served = first;
+  await using host = await serveForTest(() => new Response(served.settings.connection.metadataXml));
+  const at = (path: string) => ({ connection: { url: host.origin + path } });
+  const owner = { nameId: "uma", email: "uma@lindenhof.example" };
+  const id = await school.connect(
+    "saml",
+    { ...at("/real"), rules: { ...rules, defaultRole: "student" } },
+    first.as(owner),
+  );
+  const locks = [];
+  for (const [path, signer] of [
+    ["/real", first],
+    ["/real", second],
+    ["/copy", second],
+    ["/copy", forged],
+  ] as const) {
+    served = signer;
+    await school.update(id, at(path));
+    locks.push(await isLocked(await school.mustSignIn(id, signer.as(owner))));
+  }
+  assert.deepEqual(locks, [false, false, false, true]);
 });
 
 test("a role from the provider follows it downward, even if the sign-in is then refused", async () => {

@@ -11,7 +11,7 @@ const eraseFile = rowErasureFor<TutorTables>()(async (step, [id = ""]) => {
   return false;
 });
 
-const secret = { shown: { by: exportedTurns.name }, isPrivate: true, whenMerged: "ended" } as const;
+const secret = { shown: { by: exportedTurns.name }, isPrivate: true } as const;
 
 export const tutorPerson = personLifeFor<TutorTables>()({
   sections: [exportedTurns],

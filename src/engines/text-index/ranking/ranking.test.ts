@@ -21,13 +21,13 @@ after(() => index.close().then(() => rm(folder, { recursive: true })));
 const kind = "note";
 const vectorOf = (text: string) =>
   normalized(Float32Array.from({ length: 100 }, (_, at) => Math.sin(crc32(text) * (at + 1))));
-const note = (sourceId: string, bodies: readonly string[], course = "one"): SourceChange => ({
+const note = (sourceId: string, bodies: readonly string[], course = "one", authorId = ""): SourceChange => ({
   change: "replace",
   kind,
   sourceId,
   part: "text",
   audiences: [course],
-  entries: bodies.map((body) => ({ place: "", title: "", heading: "", body })),
+  entries: bodies.map((body) => ({ place: "", title: "", heading: "", body, authorId })),
 });
 
 async function fill(...changes: SourceChange[]): Promise<void> {
@@ -84,6 +84,11 @@ test("courses take turns, and copies, edits and rebuilds reuse their vectors", a
   assert.deepEqual(await embedAll(), ["edited"]);
   await fill(note("a", ["a1", "a2"]));
   assert.deepEqual(await embedAll(), ["a2"]);
+});
+
+test("a flood of posts only delays its author", async () => {
+  await fill(note("a", ["page"]), note("b", ["spam 1", "spam 2", "spam 3"], "one", "mallory"));
+  assert((await embedAll()).slice(0, 2).includes("page"));
 });
 
 test("after a change of model, words are found until the new vectors are there", async () => {

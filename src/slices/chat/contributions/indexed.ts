@@ -95,11 +95,12 @@ async function changeOf(database: Database, sourceId: string): Promise<SourceCha
     change: "replace",
     part: "messages",
     audiences: [audienceOfCourse(room.course_id)],
-    entries: messages.map(({ seq, text }) => ({
+    entries: messages.map(({ seq, text, author_id }) => ({
       place: `message=${seq}`,
       title: "",
       heading: "",
       body: plainText(text),
+      authorId: author_id,
     })),
   };
 }

@@ -81,7 +81,7 @@ export async function audienceOf(
 ): Promise<Audience> {
   if (room.kind !== "direct") return "live";
   const partner = (await partnersIn(database, [room.id], personId)).get(room.id) ?? "";
-  return (await roleOf(database, room.course_id, partner)) === "student" ? "live" : "none";
+  return (await roleOf(database, room.course_id, partner)) === "student" ? "private" : "none";
 }
 
 /** Why the person can only read the room, as a sentence, or null. */
@@ -91,7 +91,7 @@ export async function whyReadOnly(
   personId: string,
 ): Promise<string | null> {
   const isMuted = await isMutedStudent(database, room.course_id, personId);
-  if (isMuted && (await audienceOf(database, room, personId)) === "live") return mutedMessage;
+  if (isMuted && (await audienceOf(database, room, personId)) !== "none") return mutedMessage;
   return whyClosed(database, room, personId);
 }
 

@@ -19,15 +19,15 @@ import type { Person } from "../schema.ts";
 import { findSchool } from "../school/school.ts";
 import type { ExternalIdentitiesTable, IdentityTables } from "../tables.ts";
 import { endOtherAccess } from "../trust/end-other-access.ts";
-import { type Causes, credentialOf, recordCredential } from "../trust/trusted-credentials.ts";
+import { type Causes, credentialOf, recordCredential, type Signature } from "../trust/trusted-credentials.ts";
 
 const externalIdentitiesPerPersonMax = 20;
 
 /** The protocol is part of it, so that an LTI platform can't claim to be the school's identity provider. */
 export type ExternalIdentity = Readonly<Pick<ExternalIdentitiesTable, "protocol" | "issuer" | "subject">>;
 
-/** `signer` is everything in the settings that decided whose word was taken for it, such as the address of the keys. */
-export type VerifiedIdentity = ExternalIdentity & { readonly signer: string };
+/** An identity that a provider or platform has just vouched for. */
+export type VerifiedIdentity = ExternalIdentity & Signature;
 
 /** What these functions need. Commands of every slice have it. */
 export type ExternalStep = Pick<Step<never>, "now" | "newId" | "enqueue" | "emit"> & {
@@ -95,7 +95,7 @@ export async function addExternalPerson(
  */
 export async function linkExternal(
   step: ExternalStep,
-  { protocol, issuer, subject, signer }: VerifiedIdentity,
+  { protocol, issuer, subject, ...signature }: VerifiedIdentity,
   { personId, label, causes }: { readonly personId: string; readonly label: string; readonly causes: Causes },
 ): Promise<void> {
   const { now, newId, emit } = step;
@@ -105,7 +105,12 @@ export async function linkExternal(
     (row) => row.protocol === protocol && row.issuer === issuer && row.subject === subject,
   );
   const id = known?.id ?? newId();
-  const { replacesOthers } = await recordCredential(tx, personId, credentialOf.external(id, signer), causes);
+  const { replacesOthers } = await recordCredential(
+    tx,
+    personId,
+    credentialOf.external(id, signature),
+    causes,
+  );
   if (replacesOthers) await endOtherAccess({ tx, now, emit }, personId, null);
   const owner = await personOfExternal(tx, { protocol, issuer, subject });
   if (owner?.id === personId) return;

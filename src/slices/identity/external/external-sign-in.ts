@@ -10,7 +10,7 @@ import { type RelyingParty, relyingPartyOf } from "../passkeys/relying-party.ts"
 import { type Finished, finishSignIn, type SignInStep } from "../sessions/finish-sign-in.ts";
 import { beginAttempt, placeOf } from "../sessions/guessing.ts";
 import type { IdentityTables } from "../tables.ts";
-import { credentialOf } from "../trust/trusted-credentials.ts";
+import { credentialOf, followKey } from "../trust/trusted-credentials.ts";
 import { type ExternalIdentity, personOfExternal, type VerifiedIdentity } from "./external-identities.ts";
 import { refuseIfProviderRequired } from "./required-provider.ts";
 
@@ -66,13 +66,9 @@ export async function signInExternal(
     .returning("id")
     .executeTakeFirstOrThrow();
   const deviceId = facts.device?.personId === person.id ? facts.device.id : null;
-  const proved = {
-    person,
-    scope,
-    by: credentialOf.external(id, identity.signer),
-    deviceId,
-    party: facts.party,
-  } as const;
+  const by = credentialOf.external(id, identity);
+  await followKey(tx, person.id, by);
+  const proved = { person, scope, by, deviceId, party: facts.party };
   return finishSignIn({ ...context, tx }, proved, coursesTaughtBy);
 }
 

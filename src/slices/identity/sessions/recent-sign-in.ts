@@ -14,17 +14,18 @@ export const recentSignInRefusals = { sign_in_again: "forbidden" } as const;
 
 /**
  * Refuses older sessions. For changes to sign-in, which must take more than an unlocked screen. It also refuses a
- * session that lacks roles of its account, such as one from an LTI launch: a new way to sign in would have them.
+ * session that lacks roles of its account, because a new way to sign in would have them. One from an LTI launch
+ * would lack them after a promotion.
  */
 export async function requireRecentSignIn(database: Database, actor: Actor, now: number): Promise<void> {
   const db = tablesOf<IdentityTables>(database);
-  const { sessionId, personId, roles } = personOf(actor);
+  const { sessionId, personId, roles, scope } = personOf(actor);
   const session = await db
     .selectFrom("sessions")
     .select("opened_at")
     .where("id", "=", sessionId)
     .executeTakeFirst();
-  const isLimited = (await findPerson(db, personId))?.roles.length !== roles.length;
+  const isLimited = scope === "launch" || (await findPerson(db, personId))?.roles.length !== roles.length;
   if (session === undefined || session.opened_at + recentMs <= now || isLimited)
     throw new Refusal("sign_in_again", "To confirm that it's you, sign in again first.", {
       kind: "forbidden",

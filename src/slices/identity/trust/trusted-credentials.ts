@@ -2,8 +2,10 @@
  * Admins can make a way into any account, so only the credentials on the account's own list open its private data. One gets
  * there if a trusted one caused it. Whatever else adds or changes a credential leaves it untrusted, without knowing of this.
  */
+
 import { hash } from "node:crypto";
 import type { Kysely } from "kysely";
+import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { beingUpdated } from "#kernel/declare/has-migration.ts";
 import type { IdentityTables } from "../tables.ts";
@@ -16,6 +18,16 @@ export interface Credential {
   readonly id: string;
   /** Differs as soon as someone else could hold it. */
   readonly version: string;
+  /** The key that last signed for an external identity. It stays trusted if the settings change. */
+  readonly key?: string;
+}
+
+/** Whose word was taken for an external identity. */
+export interface Signature {
+  /** Everything in the settings that decided it, such as the address of the keys. */
+  readonly signer: string;
+  /** The key that signed, where an admin could put others next to it. */
+  readonly key?: string | undefined;
 }
 
 const digest = (text: string) => hash("sha256", text, "base64url");
@@ -25,7 +37,11 @@ export const credentialOf = {
   password: (version: number): Credential => ({ id: "password", version: String(version) }),
   address: (email: string): Credential => ({ id: "address", version: digest(email) }),
   passkey: (id: string): Credential => ({ id, version: "" }),
-  external: (id: string, signer: string): Credential => ({ id, version: digest(signer) }),
+  external: (id: string, { signer, key }: Signature): Credential => ({
+    id,
+    version: digest(signer),
+    ...(key && { key: digest(key) }),
+  }),
 };
 
 /** Who made a change, and what they have proved. Empty if it came from an admin or another system. */
@@ -67,9 +83,25 @@ export async function lockFor(db: Db, personId: string, credential: Credential):
   return used.every((each) => includes(trusted, each)) ? undefined : JSON.stringify(used);
 }
 
-/** Whether the list has this credential, in this version. */
-export function includes(list: readonly Credential[], { id, version }: Credential): boolean {
-  return list.some((each) => each.id === id && each.version === version);
+/** A trusted address can replace its key. A trusted key never vouches for an address, which may have an admin's key too. */
+export async function followKey(tx: Db, personId: string, credential: Credential): Promise<void> {
+  const { trusted } = await loadTrust(tx, personId);
+  const known = trusted.find(({ id }) => id === credential.id);
+  if (known?.version === credential.version && known.key !== credential.key)
+    await trustOnly(tx, personId, [...trusted, credential]);
+}
+
+/** Whether email to this person may mention private data. */
+export async function hasTrustedAddress(database: Database, personId: string): Promise<boolean> {
+  const { row, trusted } = await loadTrust(tablesOf<IdentityTables>(database), personId);
+  return includes(trusted, credentialOf.address(row.email));
+}
+
+/** Whether the list has this credential, in this version or with this key. */
+export function includes(list: readonly Credential[], { id, version, key }: Credential): boolean {
+  return list.some(
+    (each) => each.id === id && (each.version === version || (key !== undefined && each.key === key)),
+  );
 }
 
 /** The person's row, and the trusted credentials that still exist. */

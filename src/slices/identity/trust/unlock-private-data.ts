@@ -24,10 +24,12 @@ export const unlockPrivateData = operation({
       .meta({ description: "A password that you chose without a link from an admin." }),
     startsOver: z.boolean().default(false).meta({
       description:
-        "Instead of the password: deletes your conversations with the tutor and your direct messages, and signs you out elsewhere.",
+        "Instead of the password: deletes your private data, such as conversations and flashcard reviews, and signs you out elsewhere.",
     }),
   }),
   output: z.object({}),
+  // Starting over must find the rows that it erases.
+  whileLocked: "open",
   policy: signedInThemselves,
   refusals: { ...confirmPasswordRefusals, password_untrusted: "forbidden" },
   async prepare(context) {

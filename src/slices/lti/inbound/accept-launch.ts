@@ -28,11 +28,12 @@ import { nonceFor, statePurpose } from "./login.ts";
 /** Anyone can send a bad token, so the debugger only keeps this many for each platform. */
 const failuresKept = { attemptsMax: 30, windowMs: 10 * minuteMs };
 
+/** Returns the key that signed. */
 async function check(
   idToken: string,
   platform: Platform,
   { nonce, outbound, now }: { nonce: string; outbound: Services["outbound"]; now: number },
-): Promise<void> {
+): Promise<string> {
   const { jwksUrl, issuer, clientId, deploymentIds } = platform;
   const claims = await verifyMessage(idToken, { jwksUrl, issuer, audience: [clientId], outbound, now });
   const message = parseMessage(LaunchMessage, claims, "The ID token");
@@ -43,6 +44,7 @@ async function check(
   const deploymentId = message[claim.deploymentId];
   if (deploymentIds.length > 0 && !deploymentIds.includes(deploymentId))
     throw invalidMessage(`The deployment ${deploymentId} isn't among those that are registered.`);
+  return claims.signedBy;
 }
 
 export const acceptLaunch = operation({
@@ -60,20 +62,27 @@ export const acceptLaunch = operation({
     if (begun === null || row?.enabled !== 1)
       throw invalidMessage("This launch has expired, or didn't start here.");
     const nonce = nonceFor(tokens, state);
-    const problem = await check(idToken, platformOfRow(row), { nonce, outbound, now }).then(
-      () => null,
+    const checked = await check(idToken, platformOfRow(row), { nonce, outbound, now }).then(
+      (signedBy) => ({ signedBy, problem: null }),
       (error: unknown) => {
         const key = `lti failure ${row.id}`;
         if (!(error instanceof Refusal) || limiter.wait(key, failuresKept, now) !== null) throw error;
         limiter.count(key, now);
-        return error.message;
+        return { signedBy: undefined, problem: error.message };
       },
     );
     const frame = typeof begun.frame === "string" ? begun.frame : null;
-    return { platformId: row.id, version: row.version, frame, nonce, problem, claims: await peekAt(idToken) };
+    return {
+      platformId: row.id,
+      version: row.version,
+      frame,
+      nonce,
+      ...checked,
+      claims: await peekAt(idToken),
+    };
   },
   async handle(context) {
-    const { platformId, version, frame, nonce, problem, claims } = context.facts;
+    const { platformId, version, frame, nonce, problem, signedBy, claims } = context.facts;
     if ((await findPlatform(context.tx, platformId))?.version !== version)
       throw invalidMessage("This launch has expired, or didn't start here.");
     if (problem === null && !(await spendNonce(context, nonceId("launch", nonce))))
@@ -87,7 +96,7 @@ export const acceptLaunch = operation({
       state: problem === null ? "verified" : "failed",
       problem,
       email: email === undefined ? null : foldEmail(email),
-      claims: claims && JSON.stringify(claims),
+      claims: claims && JSON.stringify({ ...claims, signedBy }),
       return_key: frame,
     });
     // `completeLaunch` is in the audit trail, with the person.

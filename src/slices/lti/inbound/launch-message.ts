@@ -19,6 +19,8 @@ export const LaunchMessage = z
     // Without it the launch is anonymous, and everything here needs an account.
     sub: foreignText(255).min(1),
     nonce: z.string(),
+    // Set by `acceptLaunch`, never by the sender.
+    signedBy: z.string().optional(),
     aud: z.union([z.string(), z.array(z.string())]),
     azp: z.string().optional(),
     name: z.string().nullish(),
@@ -76,6 +78,7 @@ export async function loadIncoming(db: Kysely<LtiTables>, launchId: string) {
     issuer: platform.issuer,
     subject: message.sub,
     signer: platform.jwks_url,
+    key: message.signedBy,
   };
   const isTeaching = role === "instructor" || role === "teaching_assistant";
   return { launch, platform, message, connection: connection ?? null, role, isTeaching, identity };

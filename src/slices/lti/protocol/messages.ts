@@ -44,11 +44,14 @@ export interface Expected {
   readonly now: number;
 }
 
-/** The claims of a JWT that the sender's registered keys have signed. Otherwise throws `invalidMessage`. */
-export async function verifyMessage(token: string, expected: Expected): Promise<JWTPayload> {
-  const { errors, jwtVerify } = await import("jose");
+/** The claims of a JWT that one of the sender's keys has signed, and that key's thumbprint. Otherwise throws `invalidMessage`. */
+export async function verifyMessage(
+  token: string,
+  expected: Expected,
+): Promise<JWTPayload & { signedBy: string }> {
+  const { calculateJwkThumbprint, errors, exportJWK, jwtVerify } = await import("jose");
   try {
-    const { payload } = await jwtVerify(token, await keySetAt(expected.jwksUrl, expected.outbound), {
+    const { payload, key } = await jwtVerify(token, await keySetAt(expected.jwksUrl, expected.outbound), {
       algorithms: ["RS256", "RS384", "RS512"],
       ...(expected.issuer !== undefined && { issuer: expected.issuer }),
       audience: [...expected.audience],
@@ -57,7 +60,7 @@ export async function verifyMessage(token: string, expected: Expected): Promise<
       clockTolerance: clockToleranceMs / 1_000,
       currentDate: new Date(expected.now),
     });
-    return payload;
+    return { ...payload, signedBy: await calculateJwkThumbprint(await exportJWK(key)) };
   } catch (error) {
     if (error instanceof OutboundFailure)
       throw invalidMessage(`Couldn't get the sender's keys. ${error.message}`);

@@ -5,6 +5,7 @@ import { chatModel } from "#engines/chat/chat-model.ts";
 import { type ChatModel, type Complete, ModelFailure } from "#engines/chat/port.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { WebSearch } from "#engines/web-search/port.ts";
+import { evenInView } from "#kernel/access/private-tables.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import type { StreamContext } from "#kernel/declare/stream.ts";
 import { logDisclosureOutside } from "#slices/consent/api.ts";
@@ -62,7 +63,10 @@ interface Context extends Pick<StreamContext<never, unknown>, "command" | "servi
 
 /** The models for one answer. Nothing is counted until one is called. The stream must list `modelCommands`. */
 export async function modelsFor(context: Context, use: ModelUse): Promise<ModelsInUse> {
-  const plan = await context.read((database) => planFor(tablesOf<ModelsTables>(database), context, use));
+  // Budgets apply to locked sessions too.
+  const plan = await context.read((database) =>
+    planFor(tablesOf<ModelsTables>(evenInView(database)), context, use),
+  );
   const isHosted = typeof plan === "string" || plan.chat.isHosted;
   const refusing = () => context.read((database) => refusingIn(database, use.courseId, isHosted));
   if (typeof plan === "string")

@@ -25,6 +25,7 @@ export const getCourseModel = operation({
     host: z.string().nullable().meta({ description: "Where text is sent. Null if it stays in the school." }),
     reason: noModelReasonField.nullable().meta({ description: "Null if you can use the model." }),
   }),
+  whileLocked: "open",
   policy: teachesCourse,
   prepare: async ({ defaultModel }) => defaultModel,
   async handle({ db, input, actor, now, facts: defaultModel }) {

@@ -1,11 +1,13 @@
 /** Classifies new content in the background, so that posting never waits for a model. It only opens cases. */
+import { tablesOf } from "#engines/store/port.ts";
+import { mutedPosts } from "#kernel/access/posting.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { hasMigration } from "#kernel/declare/has-migration.ts";
 import { type ScheduleRun, scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
 import { roleOf } from "#slices/courses/api.ts";
-import { findCase, openCase, updateCase } from "../cases.ts";
+import { findCase, mutedPostKind, openCase, updateCase } from "../cases.ts";
 import { findContent, moderatedContent } from "../content.ts";
 import { backlogAuthors } from "../migrations/0002-backlog-authors.ts";
 import { type BacklogTable, caseTexts, type Db, type ModerationTables } from "../tables.ts";
@@ -50,6 +52,14 @@ export const noteNewContent: ClusterSubscriber = {
     }
   },
 };
+
+/** A muted student has one such case in a course, however often they try. It has the only copy of the text. */
+export const flagMutedPost = mutedPosts(async (step, { courseId, authorId, texts }) => {
+  const text = texts.find((each) => crisisIn(each) !== null);
+  if (text === undefined) return;
+  const address = { courseId, kind: mutedPostKind, contentId: authorId, concern: "distress" } as const;
+  await openCase({ ...step, tx: tablesOf<ModerationTables>(step.tx) }, address, { authorId, text });
+});
 
 export const classifyBacklog = scheduleFor<ModerationTables>()({
   name: "moderation.classifyBacklog",

@@ -1,4 +1,5 @@
 /** Keeps the extracts of a course in step with its materials. */
+
 import { isDeepStrictEqual } from "node:util";
 import type { Kysely } from "kysely";
 import { z } from "zod";
@@ -8,6 +9,7 @@ import { guideVersion } from "#engines/guide/topics.ts";
 import type { Database } from "#engines/store/port.ts";
 import { editionOf } from "#kernel/declare/indexed-source.ts";
 import type { JobRun } from "#kernel/declare/job.ts";
+import type { Step } from "#kernel/declare/step.ts";
 import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
 import { updateWaitingJob } from "#kernel/jobs/job-queue.ts";
 import { listMaterialOutline, materialSubject } from "#slices/materials/api.ts";
@@ -182,16 +184,11 @@ export async function dropSource(
 
 /** Starts the job, unless one is waiting for this course. */
 export async function requestReading(
-  {
-    tx,
-    enqueue,
-  }: {
-    readonly tx: Database;
-    enqueue(type: typeof readMaterials, input: { courseId: string }): Promise<string>;
-  },
+  { tx, enqueue }: { readonly tx: Database } & Pick<Step<never>, "enqueue">,
   courseId: string,
 ): Promise<void> {
-  if (!(await updateWaitingJob(tx, readMaterials, { courseId }))) await enqueue(readMaterials, { courseId });
+  if (!(await updateWaitingJob(tx, readMaterials, { courseId })))
+    await enqueue(readMaterials, { courseId }, { batchId: courseId });
 }
 
 /** Skills are derived once the materials have been read: after a change, a copy or an upgrade. */
@@ -199,7 +196,7 @@ export const onSkillsDerived: ClusterSubscriber = {
   where: "once",
   name: "practice.readMaterials",
   events: [skillsDerived],
-  async take({ database, event, enqueue }) {
-    if (skillsDerived.matches(event)) await requestReading({ tx: database, enqueue }, event.data.courseId);
+  async take({ event, inStep }) {
+    if (skillsDerived.matches(event)) await inStep((step) => requestReading(step, event.data.courseId));
   },
 };

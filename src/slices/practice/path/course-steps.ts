@@ -23,15 +23,19 @@ const minutesFor = (count: number, eachMs: number) => Math.ceil((count * eachMs)
 
 /**
  * The steps that the student hasn't postponed. Courses take turns: the one that they practiced longest ago comes first.
- * Work that is due soon comes before any other step, so then we don't look for others.
+ * Work that is due soon comes before any other step, so then we don't look for others. A locked session gets the
+ * steps that need no private data.
  */
-export async function possibleSteps({ courseIds, ...student }: Attending): Promise<NextStep[]> {
+export async function possibleSteps(
+  { courseIds, ...student }: Attending,
+  isLocked: boolean,
+): Promise<NextStep[]> {
   if (courseIds.length === 0) return [];
-  const isPostponed = await loadPostponed({ ...student, courseIds });
+  const isPostponed = isLocked ? () => false : await loadPostponed({ ...student, courseIds });
   const due = (await workSteps({ ...student, courseIds })).filter((step) => !isPostponed(step));
   if (due.length > 0) return due;
   const courses = [];
-  for (const own of await loadOwnFacts({ ...student, courseIds }))
+  for (const own of await loadOwnFacts({ ...student, courseIds }, isLocked))
     courses.push(await studySteps({ ...student, courseId: own.courseId }, own));
   return courses
     .sort((one, other) => one.practicedAt - other.practicedAt)
@@ -47,22 +51,22 @@ function completed(courseId: string, { subjectId, ...step }: Step): NextStep {
 interface OwnFacts extends MasteryFacts {
   readonly courseId: string;
   readonly recent: Recent;
-  readonly dueDates: DueDates;
+  readonly dueDates: DueDates | null;
 }
 
 /** The student's own rows, for all courses together. The rest is loaded course by course, so that a class shares it. */
-async function loadOwnFacts(attending: Attending): Promise<OwnFacts[]> {
+async function loadOwnFacts(attending: Attending, isLocked: boolean): Promise<OwnFacts[]> {
   const { db, slices, courseIds, studentId, now } = attending;
   const reading = await readingByCourse(db, attending);
   const evidence = await shownEvidenceByCourse(db, { slices, courseIds, studentIds: [studentId], now });
   const recent = await recentAnswersByCourse(attending);
-  const dueDates = await dueDatesByCourse(attending);
+  const dueDates = isLocked ? null : await dueDatesByCourse(attending);
   return courseIds.map((courseId) => ({
     courseId,
     reading: reading.get(courseId) ?? [],
     evidence: present(evidence.get(courseId), "each course has a result"),
     recent: recent.get(courseId) ?? [],
-    dueDates: dueDates.get(courseId) ?? [],
+    dueDates: dueDates && (dueDates.get(courseId) ?? []),
   }));
 }
 
@@ -72,7 +76,7 @@ async function studySteps(practicing: Practicing, { recent, dueDates, ...facts }
   const steps = [
     ...(await readingSteps(practicing, student)),
     ...roundSteps(practicing, student, slotsFor(student, recent, { kind: "practice" })),
-    ...(await cardSteps(practicing, student, dueDates)),
+    ...(dueDates === null ? [] : await cardSteps(practicing, student, dueDates)),
   ];
   return {
     steps: steps.map((step) => completed(practicing.courseId, step)),

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { dayMs } from "#base/time-units.ts";
+import { isLocked } from "#kernel/access/view.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import {
   attendedCourses,
@@ -44,12 +45,14 @@ export const getNextStep = operation({
     const courseIds = courses
       .map(({ courseId }) => courseId)
       .filter((courseId) => !closed.some((book) => book.courseId === courseId));
-    const steps = await possibleSteps({ db, slices, courseIds, studentId, now, isForGraders: false });
-    const personalized = await isPersonalized(db, studentId);
-    const profile = await loadProfile(db, studentId);
-    const week = await loadWeek({ db, studentId, now }, profile);
+    const locked = isLocked(actor);
+    const steps = await possibleSteps({ db, slices, courseIds, studentId, now, isForGraders: false }, locked);
+    const personalized = !locked && (await isPersonalized(db, studentId));
+    const profile = locked ? null : await loadProfile(db, studentId);
+    const week = locked ? { minutes: 0, goalMinutes: null } : await loadWeek({ db, studentId, now }, profile);
     const step = firstStep(steps, { goal: personalized ? (profile?.goal ?? null) : null, week });
     const logged =
+      personalized &&
       step &&
       (await db
         .selectFrom("practice_suggestions")

@@ -1,9 +1,15 @@
 /** Deletes someone's questions with their account. Answers by instructors stay, without a name. */
-import { personLifeFor } from "#kernel/declare/person-life.ts";
+import { personLifeFor, rowErasureFor } from "#kernel/declare/person-life.ts";
 import type { QueriesTables } from "../tables.ts";
 import { eraseAnswer, eraseAttachment, eraseQuery, eraseSame } from "./erase-person.ts";
 import { askedQueries, attachedFiles, writtenAnswers } from "./export-person.ts";
 import { mergeInQueries } from "./merge-person.ts";
+
+/** The ballot still counts, or the change in the totals would reveal it. */
+const disown = rowErasureFor<QueriesTables>()(async ({ tx, newId }, [id = ""]) => {
+  await tx.updateTable("forum_ballots").set({ person_id: newId() }).where("id", "=", id).execute();
+  return false;
+});
 
 const marks = {
   key: ["id"],
@@ -43,7 +49,7 @@ export const queriesPerson = personLifeFor<QueriesTables>()({
     forum_settings: { key: ["course_id"], authored: ["updated_by"] },
     forum_votes: { ...marks, shown: "Posts marked as helpful" },
     forum_follows: { ...marks, shown: "Followed threads" },
-    forum_ballots: { ...marks, shown: "Votes in polls", isPrivate: true },
+    forum_ballots: { ...marks, shown: "Votes in polls", isPrivate: true, disown },
   },
   sections: [askedQueries, writtenAnswers, attachedFiles],
 });

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { asProviderFailure } from "#engines/sign-in/port.ts";
 import { Unavailable } from "#kernel/declare/errors.ts";
 import { systemOnly } from "#kernel/declare/policy.ts";
-import { signerOf } from "../providers/providers.ts";
+import { withSigner } from "../providers/providers.ts";
 import { providerIdField, responseLengthMax } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { type Answer, keepAnswer } from "./answers.ts";
@@ -27,9 +27,7 @@ export const acceptResponse = operation({
     // A response at another provider's address is a mix-up attack. Its code must not be sent anywhere.
     if (provider.id !== input.providerId || isAnswered(attempt)) throw attemptEnded();
     try {
-      return {
-        profile: { ...(await verifyResponse(services, provider, input)), signer: signerOf(provider) },
-      };
+      return { profile: withSigner(provider, await verifyResponse(services, provider, input)) };
     } catch (error) {
       if (error instanceof Unavailable) throw error;
       return { failure: asProviderFailure(error) };

@@ -51,10 +51,10 @@ export function vouchedFor({ attempt, provider }: OpenAttempt): {
 } {
   if (attempt.failure !== null) throw providerFailed(provider, attempt.failure);
   if (attempt.profile === null) throw attemptEnded();
-  const { signer, ...profile } = JSON.parse(attempt.profile) as SignedProfile;
+  const { signer, key, ...profile } = JSON.parse(attempt.profile) as SignedProfile;
   return {
     profile,
-    identity: { protocol: provider.protocol, issuer: attempt.issuer, subject: profile.subject, signer },
+    identity: { protocol: provider.protocol, issuer: attempt.issuer, subject: profile.subject, signer, key },
   };
 }
 

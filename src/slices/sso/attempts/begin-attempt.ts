@@ -14,7 +14,7 @@ import {
   requireRecentSignIn,
   signedInThemselves,
 } from "#slices/identity/api.ts";
-import { findProvider, managesProviders, type StoredProvider, signerOf } from "../providers/providers.ts";
+import { findProvider, managesProviders, type StoredProvider, withSigner } from "../providers/providers.ts";
 import { providerIdField } from "../schema.ts";
 import { operation, type SignInAttemptsTable, type SsoTables } from "../tables.ts";
 import { keepAnswer } from "./answers.ts";
@@ -93,7 +93,7 @@ function beginning<const Name extends string>(
         const profile = await askDirectory(context, provider, begun.issuer);
         if (profile === null)
           throw new Refusal("wrong_credentials", "Wrong user name or password.", { kind });
-        return { ...begun, url: null, answer: { profile: { ...profile, signer: signerOf(provider) } } };
+        return { ...begun, url: null, answer: { profile: withSigner(provider, profile) } };
       } catch (error) {
         if (error instanceof Refusal || error instanceof Unavailable) throw error;
         const failure = asProviderFailure(error);

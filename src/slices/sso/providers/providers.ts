@@ -1,6 +1,8 @@
 /** Reads the rows of providers for the operations of this slice. */
+
 import { hash } from "node:crypto";
 import type { Kysely } from "kysely";
+import type { Profile } from "#engines/sign-in/port.ts";
 import type { IdpMetadata } from "#engines/sign-in/saml-metadata.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { SecretPlace } from "#kernel/access/stored-secrets.ts";
@@ -53,9 +55,15 @@ export async function requireProvider(db: Kysely<SsoTables>, id: string): Promis
   return provider;
 }
 
-/** What decides who can speak for the issuer. Keys that come from an address can be replaced there. */
-export function signerOf({ connection: { url, clientId, caCertificate }, idp }: StoredProvider): string {
-  return hash("sha256", JSON.stringify([url || idp?.certificates.toSorted(), clientId, caCertificate]));
+/** Adds whose word was taken: the address that the keys came from, or else the pasted certificate that signed. */
+export function withSigner(
+  { connection: { url, clientId, caCertificate } }: StoredProvider,
+  profile: Profile,
+) {
+  return {
+    ...profile,
+    signer: hash("sha256", JSON.stringify([url || [profile.key], clientId, caCertificate])),
+  };
 }
 
 /** The addresses that the provider needs to know. */

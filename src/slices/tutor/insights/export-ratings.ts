@@ -17,6 +17,7 @@ export const exportRatings = operation({
   returns: "text",
   input: z.strictObject(scopeFields),
   output: TextFile,
+  whileLocked: "open",
   policy: teachesCourse,
   async handle({ input, actor, db, now }) {
     const { turns: shared } = await sharedTurns(db, input, now);

@@ -21,6 +21,7 @@ export const getInsights = operation({
     isPartial: z.boolean().meta({ description: `Whether only the latest ${turnsMax} questions count.` }),
     showsNames: z.boolean(),
   }),
+  whileLocked: "open",
   policy: teachesCourse,
   async handle({ input, db, now }) {
     const { turns, isPartial, showsNames } = await sharedTurns(db, input, now);

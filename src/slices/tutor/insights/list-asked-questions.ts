@@ -48,6 +48,7 @@ export const listAskedQuestions = operation({
     ...pageFields,
   }),
   output: pageOf(Asked),
+  whileLocked: "open",
   policy: teachesCourse,
   async handle({ input, actor, db, now, slices }) {
     const { courseId, topic } = input;

@@ -21,6 +21,7 @@ export const listTopics = operation({
   kind: "read",
   input: z.strictObject({ ...scopeFields, ...pageFields }),
   output: pageOf(Topic),
+  whileLocked: "open",
   policy: teachesCourse,
   async handle({ input, actor, db, now, slices }) {
     const { turns } = await sharedTurns(db, input, now);

@@ -39,8 +39,8 @@ export function useQueuedUploads(assignment: Address, { queue, items }: Uploads)
     queue.pause(id);
     const work = { kind: "draftFile", assignmentId } as const;
     // An earlier upload of this file may have reached the draft.
-    enqueue({ title: file.name, path, file, work }, { key: keyFor(file) }).then(() => {
-      forgetKey(file);
+    enqueue({ title: file.name, path, file, work }, { key: keyFor(next) }).then(() => {
+      forgetKey(next);
       setError(null);
       queue.dismiss(id);
     }, setError);

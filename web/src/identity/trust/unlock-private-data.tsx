@@ -47,7 +47,7 @@ export function UnlockSection() {
                   isRequired
                 />
                 <div>
-                  <Button type="submit" isPending={isPending}>
+                  <Button type="submit" look="primary" isPending={isPending}>
                     {text("locked.unlock")}
                   </Button>
                 </div>

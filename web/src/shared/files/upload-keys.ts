@@ -4,21 +4,29 @@
  */
 import { attempt, uploadPrefix } from "../../drafts.ts";
 
-const nameOf = ({ name, size, lastModified }: File) => `${uploadPrefix}${size}:${lastModified}:${name}`;
+/** A file, and the path of the page where it was chosen. On another page, the same file is a new upload. */
+export interface ChosenFile {
+  readonly file: File;
+  readonly page: string;
+}
+
+const nameOf = ({ file, page }: ChosenFile) =>
+  `${uploadPrefix}${page}:${file.size}:${file.lastModified}:${file.name}`;
 
 /** For browsers that block storage. */
 const unstored = new WeakMap<File, string>();
 
 /** The key of an earlier try, or else a new one. It's kept until `forgetKey`. */
-export function keyFor(file: File): string {
-  const key = unstored.get(file) ?? attempt(() => localStorage.getItem(nameOf(file))) ?? crypto.randomUUID();
-  unstored.set(file, key);
-  attempt(() => localStorage.setItem(nameOf(file), key));
+export function keyFor(chosen: ChosenFile): string {
+  const key =
+    unstored.get(chosen.file) ?? attempt(() => localStorage.getItem(nameOf(chosen))) ?? crypto.randomUUID();
+  unstored.set(chosen.file, key);
+  attempt(() => localStorage.setItem(nameOf(chosen), key));
   return key;
 }
 
 /** Call this when the command is done or refused, or the outbox has the key. */
-export function forgetKey(file: File): void {
-  unstored.delete(file);
-  attempt(() => localStorage.removeItem(nameOf(file)));
+export function forgetKey(chosen: ChosenFile): void {
+  unstored.delete(chosen.file);
+  attempt(() => localStorage.removeItem(nameOf(chosen)));
 }

@@ -12,15 +12,14 @@ import { callPausesMs, spread } from "../../patience.ts";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { isAtNode } from "./upload-address.ts";
-import { forgetKey, keyFor } from "./upload-keys.ts";
+import { type ChosenFile, forgetKey, keyFor } from "./upload-keys.ts";
 import { demandAnswer, mayRetry, problemOf } from "./upload-problems.ts";
 import "../messages.ts";
 
 export type UploadState = "waiting" | "sending" | "paused" | "checking" | "done" | "failed";
 
-export interface UploadItem {
+export interface UploadItem extends ChosenFile {
   readonly id: string;
-  readonly file: File;
   readonly state: UploadState;
   readonly sent: number;
   /** Null until there's an estimate. */
@@ -63,6 +62,7 @@ export class UploadQueue {
     const added = files.map((file) => ({
       id: crypto.randomUUID(),
       file,
+      page: location.pathname,
       state: "waiting" as const,
       sent: 0,
       secondsLeft: null,
@@ -177,8 +177,8 @@ export class UploadQueue {
     this.#change(id, { state: "checking", sent: item.file.size, secondsLeft: null, isCutOff: false });
     const uploadId = job.upload.url?.split("/").at(-1) ?? "";
     try {
-      await this.finish(uploadId, item.file, keyFor(item.file));
-      forgetKey(item.file);
+      await this.finish(uploadId, item.file, keyFor(item));
+      forgetKey(item);
       this.#change(id, { state: "done" });
       const remembered = await job.upload.findPreviousUploads();
       for (const { urlStorageKey } of remembered)
@@ -193,7 +193,7 @@ export class UploadQueue {
         job.upload.start();
         return;
       }
-      if (isRefusal(error)) forgetKey(item.file);
+      if (isRefusal(error)) forgetKey(item);
       this.#fail(id, error);
     }
     this.#next();

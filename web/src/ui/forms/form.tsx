@@ -1,8 +1,9 @@
 /** A form that runs one command, and keeps what people type until it's sent. */
 
-import { forgetDraft } from "../../drafts.ts";
+import { isRefusal } from "../../client.ts";
+import { draftOf, forgetDraft, keepField, sentKeyField } from "../../drafts.ts";
 import { useEditing } from "../../live/editing.ts";
-import { Draft } from "./draft.tsx";
+import { Draft, hasDraft } from "./draft.tsx";
 import { besideFields } from "./field-errors.ts";
 import { PlainForm, type PlainFormProps } from "./plain-form.tsx";
 
@@ -18,11 +19,17 @@ export interface FormProps extends PlainFormProps {
 
 export function Form({ draft, version, onSubmit, children }: FormProps) {
   useEditing(version !== undefined);
-  async function send(fields: Readonly<Record<string, string>>, key: string) {
+  async function send(fields: Readonly<Record<string, string>>, newKey: string) {
+    // A draft that is restored after a lost answer must not be posted again.
+    const key = String((draft && draftOf(draft)[sentKeyField]) ?? newKey);
+    const keepKey = (kept?: string) => draft && hasDraft(draft) && keepField(draft, sentKeyField, kept);
+    keepKey(key);
     const outcome = await onSubmit(fields, key).catch((error: unknown) => {
+      if (isRefusal(error)) keepKey();
       throw besideFields(error, Object.keys(fields));
     });
-    if (draft !== null && outcome !== notSent) forgetDraft(draft);
+    if (outcome === notSent) keepKey();
+    else if (draft !== null) forgetDraft(draft);
   }
   return (
     <PlainForm onSubmit={send}>
