@@ -116,6 +116,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     title: "Draft",
     published: false,
   });
+  const { sectionId = "" } = await make("courses.createSection", instructor, { courseId, name: "Lab 1" });
   const { groupSetId = "" } = await make("courses.createGroupSet", instructor, {
     courseId,
     name: "Lab groups",
@@ -298,6 +299,12 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       enrolPerson: { courseId, email: school.thirdStudent.email, role: "student" },
       listEnrolments: { courseId },
       endEnrolment: { enrolmentId },
+      listSections: { courseId },
+      createSection: { courseId, name: "Lab 2" },
+      renameSection: { sectionId, name: "Lab 3" },
+      deleteSection: { sectionId },
+      setSectionsOfPeople: { courseId, people: [{ personId: student.id, sectionIds: [sectionId] }] },
+      limitAssistant: { enrolmentId, isLimited: true },
       postAnnouncement: { courseId, title: "Tomorrow in room 204" },
       removeAnnouncement: { announcementId },
       listAnnouncements: { courseId },

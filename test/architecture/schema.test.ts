@@ -68,6 +68,8 @@ const notPersonal: Readonly<Record<string, string>> = {
   "deck_images.file_name": "course content",
   "group_sets.name": "what groups are called",
   "group_sets.name_key": "what groups are called",
+  "sections.name": "what a section is called",
+  "sections.name_key": "what a section is called",
   "course_groups.name": "what a group is called",
   "course_groups.name_key": "what a group is called",
   "materials.title": "course content",

@@ -3,12 +3,13 @@ import type { Pair } from "./pair.ts";
 import { examSecrets } from "./secrets/exam.ts";
 import { fileSecrets } from "./secrets/files.ts";
 import { personalSecrets } from "./secrets/personal.ts";
+import { otherSectionSecrets, sectionSecrets } from "./secrets/sections.ts";
 import { talkSecrets } from "./secrets/talk.ts";
 import { teachingSecrets } from "./secrets/teaching.ts";
 import { workSecrets } from "./secrets/work.ts";
 
 const all = {
-  secrets: [...talkSecrets, ...workSecrets, ...teachingSecrets, ...personalSecrets],
+  secrets: [...talkSecrets, ...workSecrets, ...teachingSecrets, ...personalSecrets, ...sectionSecrets],
   variesTexts: true,
 };
 const withFiles = { ...all, secrets: [...all.secrets, ...fileSecrets] };
@@ -24,6 +25,7 @@ export const pairs: Readonly<Record<string, Pair>> = {
   "an observer of the course": { ...all, spies: ["observer", "as student"] },
   "an outsider": { ...all, spies: ["former", "colleague", "nobody"] },
   "a teaching assistant": { ...all, spies: ["assistant"] },
+  "a limited assistant": { secrets: otherSectionSecrets, variesTexts: false, spies: ["assistant"] },
   "an instructor": { ...all, spies: ["teacher"], views: [["courses.viewAsStudent", "student"]] },
   "an admin": {
     ...all,

@@ -4,6 +4,7 @@ import { readFile } from "node:fs/promises";
 import { after, afterEach, before, test } from "node:test";
 import { people } from "../../src/app/demo/school.ts";
 import { say } from "./app-text.ts";
+import { findings } from "./axe.ts";
 import { type Demo, demoPassword, openDemo } from "./demo.ts";
 import { soon } from "./soon.ts";
 
@@ -93,8 +94,9 @@ test("a file of members: preview, brake, report; an admin has the unknown invite
   await upload("\uFEFFE-Mail;Name;Section\r\nlayla@lyceum.example;ليلى 🌙;Äpfel\r\nnobody;;\r\n");
   await page.getByText(/1 without an account, 1 invalid/).waitFor();
   await page.getByText('"nobody" is not an email address.').waitFor();
-  await page.getByText(say("memberImport.invite", { count: 1 })).click();
-  await page.getByRole("button", { name: say("import.apply"), exact: true }).click();
+  await page
+    .getByRole("button", { name: say("memberImport.applyInvite", { count: 1 }), exact: true })
+    .click();
   await page.getByText(say("memberImport.invited", { count: 1 })).waitFor();
   const downloading = page.waitForEvent("download");
   await page.getByRole("button", { name: say("import.links") }).click();
@@ -167,4 +169,51 @@ test("groups: a set is made, students are moved, one chooses and leaves; what ha
     .click();
   await page.getByRole("button", { name: say("draft.undo") }).click();
   await page.getByText(say("groups.setRestored", { name: "Projects" })).waitFor();
+});
+
+test("an instructor fills a section and limits its assistant, whose pages then show only that section", async () => {
+  const { courseId } = demo;
+  await demo.call("ines", "courses.enrolPerson", {
+    courseId,
+    email: people.tomas.email,
+    role: "teaching_assistant",
+  });
+  const page = await demo.openAs("ines", `${at}/people`);
+  const dialog = page.getByRole("dialog");
+  await page.getByRole("button", { name: say("sections.add") }).click();
+  await dialog.getByLabel(say("name"), { exact: true }).fill("Tuesday lab");
+  await dialog.getByRole("button", { name: say("save") }).click();
+  await dialog.waitFor({ state: "detached" });
+  for (const { name } of [people.tomas, people.mira]) await page.getByRole("checkbox", { name }).check();
+  await page.getByRole("button", { name: say("sections.change") }).click();
+  await dialog.getByText("Tuesday lab").click();
+  await dialog.getByText(say("sections.limit")).click();
+  await dialog.getByRole("button", { name: say("save") }).click();
+  await page.getByText(say("sections.limited")).waitFor();
+  await soon(async () => assert.deepEqual(await findings(page), []));
+  await page.goto(`${at}/grades`);
+  await page.getByText(people.jonas.name).first().waitFor();
+  await page.getByRole("button", { name: say("sections.all") }).click();
+  await page.getByRole("option", { name: "Tuesday lab" }).click();
+  await page.getByText(people.jonas.name).first().waitFor({ state: "detached" });
+
+  const assistant = await demo.openAs("tomas", at);
+  const { items } = await demo.call<{ items: { assignmentId: string }[] }>(
+    "mira",
+    "assignments.listAssignments",
+    { courseId },
+  );
+  const refused: string[] = [];
+  assistant.on("response", (response) => response.status() === 403 && refused.push(response.url()));
+  for (const path of [
+    "people",
+    "grades",
+    `assignments/${items[0]?.assignmentId}/submissions`,
+    "progress?view=students",
+  ]) {
+    await assistant.goto(`${at}/${path}`);
+    await assistant.getByText(people.mira.name).first().waitFor();
+    assert.equal(await assistant.getByText(people.jonas.name).count(), 0, path);
+  }
+  assert.deepEqual(refused, []);
 });

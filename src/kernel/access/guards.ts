@@ -36,3 +36,14 @@ export interface StaysOpen {
   /** Narrows it by what the policy found. */
   when?(found: unknown, question: Question<unknown>): boolean;
 }
+
+/** What teaching assistants who are limited to their sections can use. */
+export interface WithinSections {
+  /** Why it shows and changes nothing of other sections' students. */
+  readonly reason: string;
+  /** Without this, it's everything in the slice whose policy checks no course. */
+  readonly only?: Named | "all";
+  readonly except?: Named;
+  /** Whose work it is, by what the policy found. It's refused unless one of them is in the assistant's sections. */
+  students?(found: unknown, question: Question<unknown>): readonly string[] | Promise<readonly string[]>;
+}

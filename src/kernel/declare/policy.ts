@@ -19,6 +19,8 @@ export interface Permission<Found = unknown> extends Decided {
   readonly allowed: true;
   /** What the policy looked up. The handler gets it, so it works on the very row that was checked. */
   readonly found: Found;
+  /** What that row is called, so that a guard can refuse as if it didn't exist. */
+  readonly noun?: string;
   /** Whether they teach there, so that mutes and the limit on posts don't apply. */
   readonly isStaff?: boolean;
   /** The courses that were checked. Views and tokens for certain courses refuse a permission that names none. */
@@ -98,6 +100,7 @@ export function both<Found>(first: Permission<Found>, second: Decision): Decisio
   return {
     ...decision,
     ...(first.isStaff !== undefined && { isStaff: first.isStaff }),
+    ...(first.noun !== undefined && { noun: first.noun }),
     found: first.found,
     courseIds: [...first.courseIds, ...decision.courseIds],
     closed: first.closed ?? decision.closed,

@@ -1,7 +1,7 @@
 /** A slice is one area of the product, described in one table of contents. */
 
 import type { Database, Migration } from "#engines/store/port.ts";
-import type { StaysOpen } from "../access/guards.ts";
+import type { StaysOpen, WithinSections } from "../access/guards.ts";
 import type { Contribution } from "../contributions/point.ts";
 import type { CourseLife } from "./course-life.ts";
 import type { Endpoint } from "./endpoint.ts";
@@ -45,6 +45,8 @@ export interface Slice {
   readonly rooms?: readonly Room[];
   /** Everything else is refused while a student has closed-book work open. */
   readonly staysOpen?: readonly StaysOpen[];
+  /** Everything else is refused to teaching assistants who are limited to their sections. */
+  readonly withinSections?: readonly WithinSections[];
   readonly migrations: readonly Migration[];
   /** Every table that the migrations create, by name. */
   readonly tables: Readonly<Record<string, TableFacts>>;

@@ -1,7 +1,8 @@
 /** Everything that belongs to the assignments slice. */
 
+import type { Question } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import { calendarDates, copyChoice, dueWork } from "#slices/courses/api.ts";
+import { calendarDates, copyChoice, dueWork, type FoundRow, membersOfGroup } from "#slices/courses/api.ts";
 import { listAnnotations } from "./annotations/list-annotations.ts";
 import { removeAnnotation } from "./annotations/remove-annotation.ts";
 import { saveAnnotation } from "./annotations/save-annotation.ts";
@@ -84,7 +85,7 @@ import { submitAssignment } from "./submissions/submit-assignment.ts";
 import { verifyReceipt } from "./submissions/verify-receipt.ts";
 import { withdrawSubmission } from "./submissions/withdraw-submission.ts";
 import { workOfCourse, workOfPerson } from "./submissions/work-of-courses.ts";
-import { type AssignmentsTable, assignmentsTables } from "./tables.ts";
+import { type AssignmentsTable, assignmentsTables, type SubmissionsTable } from "./tables.ts";
 import { assignmentsActs, assignmentsThings } from "./things.ts";
 import { assignmentsWebhooks } from "./webhooks.ts";
 
@@ -181,6 +182,73 @@ export const assignmentsSlice = {
     annotations,
     queuedAttempts,
     workByStudent,
+  ],
+  withinSections: [
+    { reason: "Their own comments, and receipts." },
+    {
+      reason: "The assignment itself.",
+      only: [
+        createAssignment,
+        updateAssignment,
+        previewDates,
+        getGrading,
+        getRubric,
+        setRubric,
+        copyRubric,
+        discardRubric,
+        addAssignmentAttachment,
+        replaceAssignmentAttachment,
+        removeAssignmentAttachment,
+        downloadAssignmentAttachment,
+      ],
+    },
+    {
+      reason: "Filtered by `visibleStudents`.",
+      only: [
+        listAssignments,
+        getAssignment,
+        listSubmissions,
+        getSubmittedAssignment,
+        downloadSubmissions,
+        getGrades,
+        listAppeals,
+        listExtensions,
+      ],
+    },
+    {
+      reason: "One submission. A group's belongs to the sections of the member who submitted it.",
+      only: [
+        getSubmission,
+        downloadSubmission,
+        gradeSubmission,
+        agreeGrade,
+        getGradeHistory,
+        addFeedbackFile,
+        saveAnnotation,
+        removeAnnotation,
+        listAnnotations,
+      ],
+      students: ({ row }: FoundRow<SubmissionsTable>) => [row.student_id],
+    },
+    {
+      reason: "A part of one submission.",
+      only: [answerAppeal, reopenAppeal, removeFeedbackFile, downloadFeedbackFile],
+      students: ({ parent }: { parent: SubmissionsTable }) => [parent.student_id],
+    },
+    {
+      reason: "The input names the student or group.",
+      only: [grantExtension],
+      students: (_found, { database, input }: Question<{ studentId?: string; groupId?: string }>) =>
+        input.studentId === undefined ? membersOfGroup(database, input.groupId ?? "") : [input.studentId],
+    },
+    {
+      reason: "The extension of one student or group.",
+      only: [revokeExtension],
+      students: async ({ row }: FoundRow<{ owner_key: string }>, { database }) => [
+        row.owner_key,
+        ...(await membersOfGroup(database, row.owner_key)),
+      ],
+    },
   ],
   tables: assignmentsTables,
   things: assignmentsThings,

@@ -1,7 +1,15 @@
 /** Where assignments and submissions are shown, and who sees them. */
-import { coursesOf, type Subject, staffRoles } from "#slices/courses/api.ts";
+
+import { tablesOf } from "#engines/store/port.ts";
+import {
+  loadCourseAccess,
+  type SeenSubject,
+  type Subject,
+  teaches,
+  visibleStudents,
+} from "#slices/courses/api.ts";
 import { assignmentsSeenBy } from "./assignment/seen-assignments.ts";
-import { assignmentsOfSubmissions } from "./assignment/whom-it-concerns.ts";
+import type { AssignmentsTables } from "./tables.ts";
 
 export const assignmentSubject: Subject = {
   kind: "assignment",
@@ -16,16 +24,27 @@ export const submissionSubject: Subject = {
   parentKind: assignmentSubject.kind,
   path: ({ courseId, id, parentId }) => `/courses/${courseId}/assignments/${parentId}/grade?submission=${id}`,
   async seenBy({ database, actor, now }, ids) {
-    const parents = await assignmentsOfSubmissions(database, ids);
-    const seen = await assignmentsSeenBy(database, actor, { assignmentIds: [...parents.values()], now });
-    const taught = (await coursesOf(database, actor)).filter(({ role }) => staffRoles.includes(role));
-    return new Map(
-      [...parents].flatMap(([id, parentId]) => {
-        const parent = seen.get(parentId);
-        return parent !== undefined && taught.some(({ courseId }) => courseId === parent.courseId)
-          ? [[id, { title: parent.title, parentId }]]
-          : [];
-      }),
-    );
+    if (ids.length === 0) return new Map();
+    const rows = await tablesOf<AssignmentsTables>(database)
+      .selectFrom("submissions")
+      .select(["id", "course_id", "assignment_id", "student_id"])
+      .where("id", "in", ids)
+      .execute();
+    const parents = await assignmentsSeenBy(database, actor, {
+      assignmentIds: rows.map((row) => row.assignment_id),
+      now,
+    });
+    const seen = new Map<string, SeenSubject>();
+    for (const [courseId, submissions] of Map.groupBy(rows, (row) => row.course_id)) {
+      const access = await loadCourseAccess(database, actor, courseId);
+      if (!teaches(access)) continue;
+      const among = await visibleStudents(database, { courseId, access });
+      for (const { id, assignment_id: parentId, student_id } of submissions) {
+        const parent = parents.get(parentId);
+        if (parent !== undefined && (among?.has(student_id) ?? true))
+          seen.set(id, { title: parent.title, parentId });
+      }
+    }
+    return seen;
   },
 };

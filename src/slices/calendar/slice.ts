@@ -26,6 +26,7 @@ export const calendarSlice = {
     },
   ],
   migrations: [calendar],
+  withinSections: [{ reason: "Dates.", only: "all" }],
   tables: calendarTables,
   things: calendarThings,
   course: calendarLife,

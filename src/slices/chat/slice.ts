@@ -72,6 +72,7 @@ export const chatSlice = {
   jobs: [answerInRoom, dropRoomJob],
   schedules: [dropUnsentFiles],
   migrations: [chat, mutesAndBlocks],
+  withinSections: [{ reason: "Chat is for the whole course.", only: "all" }],
   tables: chatTables,
   things: [roomThing],
   course: chatLife,

@@ -33,6 +33,7 @@ export const clusterSlice = {
   ],
   staysOpen: [{ reason: "Finding a node that works, so that an exam outlasts a failure." }],
   migrations: [cluster0001, cluster0002],
+  withinSections: [{ reason: "Finding a node." }],
   tables: clusterTables,
   person: clusterPerson,
 } as const satisfies Slice;

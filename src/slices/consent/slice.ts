@@ -54,6 +54,10 @@ export const consentSlice = {
   ],
   staysOpen: [{ reason: "Privacy choices and requests, which are a right at any time." }],
   migrations: [consent],
+  withinSections: [
+    { reason: "Their own privacy choices." },
+    { reason: "The input names the student.", only: [recordDisclosure] },
+  ],
   tables: consentTables,
   subscribers: [onAccessGiven],
   schedules: [comeOfAge, applyRetention],

@@ -5,6 +5,7 @@ export {
   type CourseAccess,
   decideResults,
   denyOutside,
+  isLimited,
   manages,
   studies,
   takesPart,
@@ -229,6 +230,15 @@ export {
   titleField,
   versionField,
 } from "./schema.ts";
+export { sectionsText, sectionTexts } from "./sections/named-sections.ts";
+export { sectionFilterField, sectionNameLengthMax } from "./sections/section-schema.ts";
+export {
+  isAmong,
+  onlyAmong,
+  sectionIdsByPerson,
+  sectionsOf,
+  visibleStudents,
+} from "./sections/sections-of-people.ts";
 export { requireStorage } from "./storage/storage.ts";
 export { changedBy, nextVersion, requireVersion, type Versioned } from "./versions.ts";
 export { instructorSettings } from "./work/assistant-limits.ts";

@@ -8,6 +8,7 @@ import type { HeldBlobs } from "#kernel/files/held-blobs.ts";
 import { announcementFiles } from "./announcements/announcement-files.ts";
 import { courseImages, hasImages, imageBytes, imageRows } from "./images/course-images.ts";
 import { memberImporter } from "./imports/importer.ts";
+import { purgeSections, sectionRows } from "./sections/section-life.ts";
 import type { CoursesTables } from "./tables.ts";
 
 const headingRows = coursePartFor<CoursesTables>()({
@@ -179,6 +180,7 @@ const purgedAtOnce = 300;
 
 export const coursesLife = courseLifeFor<CoursesTables>()({
   parts: [
+    sectionRows,
     headingRows,
     moduleRows,
     groupSetRows,
@@ -194,6 +196,7 @@ export const coursesLife = courseLifeFor<CoursesTables>()({
   },
   async purge(step, courseId) {
     const { tx } = step;
+    if (await purgeSections(tx, courseId)) return true;
     if (await purgeGroups(tx, courseId)) return true;
     if (await purgeAroundAnnouncements(step, courseId)) return true;
     if (await purgeMemberImports(step, courseId)) return true;

@@ -143,6 +143,14 @@ export const Course = z
     }),
     mayTeach: z.boolean().meta({ description: "Whether you can add materials, grade and answer questions." }),
     mayManage: z.boolean().meta({ description: "Whether you can change the course and its members." }),
+    hasSections: z
+      .boolean()
+      .optional()
+      .meta({ description: "Only `getCourse` sets it, for people who teach a course with sections." }),
+    isLimited: z
+      .boolean()
+      .optional()
+      .meta({ description: "Only `getCourse` sets it, for assistants who are limited to their sections." }),
     joinCode: z.string().nullable().meta({
       description:
         "The code that students use to join. Null if it's turned off or you don't manage the course.",
@@ -316,6 +324,10 @@ export const Enrolment = z
     name: z.string(),
     email: z.string(),
     role: CourseRole,
+    sectionIds: z.array(z.string()),
+    isLimited: z
+      .boolean()
+      .meta({ description: "Whether this teaching assistant only sees their own sections." }),
     origin: EnrolmentOrigin,
     originLabel: z.string().nullable().meta({
       description: "The label of the link, or the name of the imported file. Otherwise null.",

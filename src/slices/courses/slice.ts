@@ -89,6 +89,7 @@ import { copyNotes } from "./migrations/0009-copy-notes.ts";
 import { images } from "./migrations/0010-images.ts";
 import { language } from "./migrations/0011-language.ts";
 import { headings } from "./migrations/0012-headings.ts";
+import { sections } from "./migrations/0013-sections.ts";
 import { coursesNotifications } from "./notifications.ts";
 import { createHeading } from "./outline/create-heading.ts";
 import { createModule } from "./outline/create-module.ts";
@@ -102,6 +103,13 @@ import { restoreModule } from "./outline/restore-module.ts";
 import { updateHeading } from "./outline/update-heading.ts";
 import { updateModule } from "./outline/update-module.ts";
 import { coursesPerson } from "./personal-data/person-life.ts";
+import { createSection } from "./sections/create-section.ts";
+import { deleteSection } from "./sections/delete-section.ts";
+import { limitAssistant } from "./sections/limit-assistant.ts";
+import { listSections } from "./sections/list-sections.ts";
+import { renameSection } from "./sections/rename-section.ts";
+import { sectionGuard } from "./sections/section-guard.ts";
+import { setSectionsOfPeople } from "./sections/set-sections-of-people.ts";
 import { getCourseStorage } from "./storage/get-course-storage.ts";
 import { listCourseStorage } from "./storage/list-course-storage.ts";
 import { setStorageLimit } from "./storage/set-storage-limit.ts";
@@ -204,6 +212,12 @@ export const coursesSlice = {
     listGroupSetUses,
     addCourseImage,
     getCourseImage,
+    listSections,
+    createSection,
+    renameSection,
+    deleteSection,
+    setSectionsOfPeople,
+    limitAssistant,
   ],
   topics: [announcementsTopic],
   staysOpen: [
@@ -236,6 +250,58 @@ export const coursesSlice = {
     images,
     language,
     headings,
+    sections,
+  ],
+  withinSections: [
+    { reason: "Listing, joining and creating other courses." },
+    {
+      reason: "The course and its outline.",
+      only: [
+        getCourse,
+        listFilledParts,
+        getOutline,
+        previewAsStudent,
+        addCourseImage,
+        getCourseImage,
+        createHeading,
+        updateHeading,
+        moveHeading,
+        removeHeading,
+        createModule,
+        updateModule,
+        moveModule,
+        removeModule,
+        restoreModule,
+      ],
+    },
+    {
+      reason: "Announcements.",
+      only: [
+        postAnnouncement,
+        updateAnnouncement,
+        removeAnnouncement,
+        listAnnouncements,
+        getAnnouncement,
+        markAnnouncementsRead,
+        countUnreadAnnouncements,
+        addAnnouncementFile,
+        getAnnouncementFile,
+      ],
+    },
+    {
+      reason: "Groups can span sections, and only show names.",
+      only: [
+        listGroupSets,
+        listGroups,
+        listGroupSetUses,
+        listPeopleWithoutGroup,
+        createGroupSet,
+        addGroups,
+        renameGroup,
+        setGroupOfPerson,
+      ],
+    },
+    { reason: "Only their own sections.", only: [listSections, listEnrolments, listAnnouncementReaders] },
   ],
   tables: coursesTables,
   things: coursesThings,
@@ -248,6 +314,7 @@ export const coursesSlice = {
     hiddenModuleGuard,
     closedBookGuard,
     assistantGuard,
+    sectionGuard,
     ...coursesWebhooks,
     ...coursesActs,
     ...coursesNotifications,

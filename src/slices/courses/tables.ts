@@ -54,6 +54,24 @@ export interface EnrolmentsTable {
   since: number;
   ended_at: number | null;
   ended_by: string | null;
+  /** 1 if, as a teaching assistant, they only see their sections. Missing during the upgrade that adds it. */
+  limited?: 0 | 1 | null | undefined;
+}
+
+/** A part of the class, such as a Tuesday lab. */
+export interface SectionsTable {
+  id: string;
+  course_id: string;
+  name: string;
+  /** The normalized name, which must be unique in the course. */
+  name_key: string;
+}
+
+/** The students and staff of sections. A row outlasts the enrollment, so that restoring that restores this too. */
+export interface SectionMembersTable {
+  section_id: string;
+  person_id: string;
+  course_id: string;
 }
 
 /** A link that lets people join a course. */
@@ -62,6 +80,8 @@ export interface CourseLinksTable {
   course_id: string;
   label: string;
   role: LinkRole;
+  /** The section that people join with it. Missing during the upgrade that adds it. */
+  section_id?: string | null | undefined;
   /** The secret is derived from this and the master key. */
   secret_id: string;
   secret_hash: string;
@@ -229,6 +249,8 @@ export interface CoursesTables extends MemberImportTables {
   course_links: CourseLinksTable;
   courses: CoursesTable;
   enrolments: EnrolmentsTable;
+  sections: SectionsTable;
+  section_members: SectionMembersTable;
   announcements: AnnouncementsTable;
   announcement_reads: AnnouncementReadsTable;
   announcement_files: AnnouncementFilesTable;
@@ -248,6 +270,8 @@ export interface CoursesTables extends MemberImportTables {
 export const coursesTables: Readonly<Record<keyof CoursesTables, TableFacts>> = {
   courses: { personal: ["created_by", "updated_by", "archived_by", "trashed_by"] },
   enrolments: { personal: ["person_id", "ended_by"] },
+  sections: { personal: [] },
+  section_members: { personal: ["person_id"] },
   announcements: { personal: ["title", "body", "posted_by", "updated_by"] },
   announcement_reads: { personal: ["person_id", "read_at"] },
   announcement_files: { personal: ["added_by", "file_name"] },

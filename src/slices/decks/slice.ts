@@ -54,6 +54,7 @@ export const decksSlice = {
     downloadDeck,
   ],
   migrations: [decks],
+  withinSections: [{ reason: "Slides.", only: "all" }],
   tables: decksTables,
   jobs: [outlineJob, slidesJob, exportJob, purgeJob],
   things: decksThings,

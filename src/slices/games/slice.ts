@@ -50,6 +50,17 @@ export const gamesSlice = {
   rooms: [gameRoom],
   staysOpen: [{ reason: "The list of games, which only has titles.", only: [listGames] }],
   migrations: [games, confirmedWork],
+  withinSections: [
+    {
+      reason: "Hosting shows what the players see.",
+      only: [previewGame, createGame, listGames, getGame, updateGame, deleteGame, getGameImage, gameRoom],
+    },
+    {
+      reason: "Their own play.",
+      only: [startHomework, getHomework, answerHomework, continueHomework, listOwnMistakes],
+    },
+    { reason: "Filtered by `visibleStudents`.", only: [getGameReport] },
+  ],
   tables: gamesTables,
   course: gamesLife,
   person: gamesPerson,

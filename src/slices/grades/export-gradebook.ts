@@ -1,7 +1,14 @@
 import { z } from "zod";
 import { csvText } from "#kernel/csv/csv-text.ts";
 import { TextFile } from "#kernel/files/text-file.ts";
-import { courseIdField, courseName, studentsByName } from "#slices/courses/api.ts";
+import {
+  courseIdField,
+  courseName,
+  sectionFilterField,
+  sectionTexts,
+  studentsByName,
+  visibleStudents,
+} from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { loadBook, loadLines } from "./gradebook.ts";
 import { lineOf, titleLine } from "./grades-csv.ts";
@@ -24,6 +31,7 @@ export const exportGradebook = operation({
   returns: "text",
   input: z.strictObject({
     courseId: courseIdField,
+    sectionId: sectionFilterField,
     separator: z.enum(["comma", "semicolon", "tab"]).default("comma").meta({
       description: "Choose `semicolon` for Excel in languages with a decimal comma.",
     }),
@@ -35,16 +43,20 @@ export const exportGradebook = operation({
   }),
   output: TextFile,
   policy: keepsGradebook,
-  async handle({ input, db, now, slices }) {
+  async handle({ input, found, db, now, slices }) {
     const { courseId } = input;
     const decimal = input.decimal === "comma" ? "," : ".";
     const book = await loadBook(db, courseId, slices);
     const columns = book.columns.filter(({ hidesNames }) => !hidesNames);
     const separator = signs[input.separator];
-    const pieces = [csvText([titleLine(columns)], { separator, bom: input.bom })];
+    const among = await visibleStudents(db, found, input.sectionId);
+    const sections = await sectionTexts(db, courseId);
+    const pieces = [
+      csvText([titleLine(columns, { hasSections: sections !== null })], { separator, bom: input.bom }),
+    ];
     let cursor: string | undefined;
     do {
-      const page = await studentsByName(db, courseId, { cursor, limit: linesAtOnce });
+      const page = await studentsByName(db, courseId, { among, cursor, limit: linesAtOnce });
       const studentIds = page.items.map(({ personId }) => personId);
       const people = await peopleByIds(db, studentIds);
       const lines = await loadLines(db, book, { studentIds, reader: "staff", now });
@@ -63,7 +75,8 @@ export const exportGradebook = operation({
         });
         const { percent, letter } = line.total;
         const student = { studentId, name, email: people.get(studentId)?.email ?? "" };
-        return [lineOf({ ...student, cells, percent, letter }, { decimal, exportedAt: now })];
+        const section = sections === null ? undefined : (sections.get(studentId) ?? "");
+        return [lineOf({ ...student, section, cells, percent, letter }, { decimal, exportedAt: now })];
       });
       if (rows.length > 0) pieces.push(csvText(rows, { separator }));
       cursor = page.nextCursor ?? undefined;

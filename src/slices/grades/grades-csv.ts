@@ -16,6 +16,7 @@ export const titles = {
   id: "Student ID",
   name: "Name",
   email: "Email",
+  section: "Section",
   total: "Total %",
   letter: "Letter",
   base: "Lyceum (leave as it is)",
@@ -94,26 +95,30 @@ export interface StudentLine {
   readonly studentId: string;
   readonly name: string;
   readonly email: string;
+  /** Missing in a course without sections. */
+  readonly section?: string | undefined;
   /** In the order of the columns. */
   readonly cells: readonly (CellValue & { readonly columnId: string })[];
   readonly percent: number | null;
   readonly letter: string | null;
 }
 
-export function titleLine(columns: readonly ColumnName[]): string[] {
+export function titleLine(columns: readonly ColumnName[], { hasSections = false } = {}): string[] {
   return [
     ...[titles.id, titles.name, titles.email],
+    ...(hasSections ? [titles.section] : []),
     ...columns.map(columnTitle),
     ...[titles.total, titles.letter, titles.base],
   ];
 }
 
 export function lineOf(
-  { studentId, name, email, cells, percent, letter }: StudentLine,
+  { studentId, name, email, section, cells, percent, letter }: StudentLine,
   { decimal, exportedAt }: { readonly decimal: DecimalSign; readonly exportedAt: number },
 ): string[] {
   return [
     ...[studentId, name, email],
+    ...(section === undefined ? [] : [section]),
     ...cells.map((cell) => valueText(cell, decimal)),
     percent === null ? "" : String(percent).replace(".", decimal),
     letter ?? "",

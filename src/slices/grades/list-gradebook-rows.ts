@@ -1,6 +1,13 @@
 import { z } from "zod";
 import { pageFields, pageLimitMax, pageOf } from "#kernel/declare/paging.ts";
-import { courseIdField, membersInCourse, studentsByName } from "#slices/courses/api.ts";
+import {
+  courseIdField,
+  membersInCourse,
+  onlyAmong,
+  sectionFilterField,
+  studentsByName,
+  visibleStudents,
+} from "#slices/courses/api.ts";
 import { loadBook, loadLines } from "./gradebook.ts";
 import { keepsGradebook } from "./policy.ts";
 import { GradebookRow } from "./schema.ts";
@@ -13,6 +20,7 @@ export const listGradebookRows = operation({
   kind: "read",
   input: z.strictObject({
     courseId: courseIdField,
+    sectionId: sectionFilterField,
     search: z.string().max(100).default("").meta({ description: "Part of a name or email address." }),
     groupId: z.string().max(64).optional().meta({ description: "Return only members of this group." }),
     limit: z.int().min(1).max(pageLimitMax).default(pageLimitMax),
@@ -20,9 +28,10 @@ export const listGradebookRows = operation({
   }),
   output: pageOf(GradebookRow),
   policy: keepsGradebook,
-  async handle({ input, db, now, slices }) {
+  async handle({ input, found, db, now, slices }) {
     const { courseId, groupId } = input;
-    const among = groupId === undefined ? undefined : await membersInCourse(db, courseId, groupId);
+    const members = groupId === undefined ? undefined : await membersInCourse(db, courseId, groupId);
+    const among = onlyAmong(members, await visibleStudents(db, found, input.sectionId));
     const page = await studentsByName(db, courseId, { ...input, among });
     const book = await loadBook(db, courseId, slices);
     const studentIds = page.items.map(({ personId }) => personId);

@@ -6,7 +6,7 @@ import { observesStudentInCourse } from "#slices/observers/api.ts";
 import type { GradesTables } from "./tables.ts";
 
 /** Everyone who teaches the course. They can also change how totals are calculated, within the limits of `work-weights.ts`. */
-export const keepsGradebook: Policy<{ readonly courseId: string }> = teachesCourse;
+export const keepsGradebook = teachesCourse;
 
 interface GradesInput {
   readonly courseId: string;

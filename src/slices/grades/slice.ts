@@ -62,6 +62,14 @@ export const gradesSlice = {
   migrations: [grades, gradeImports],
   jobs: gradeImporter.jobs,
   schedules: [gradeImporter.forget],
+  withinSections: [
+    {
+      reason: "Columns, without grades.",
+      only: [getGradebook, addGradeColumn, updateGradeColumn, removeGradeColumn, updateGradingScheme],
+    },
+    { reason: "Filtered by `visibleStudents`.", only: [listGradebookRows, exportGradebook] },
+    { reason: "The input names the student.", only: [getStudentGrades, setGradeCells, listGradeChanges] },
+  ],
   tables: gradesTables,
   course: gradesLife,
   person: gradesPerson,

@@ -227,6 +227,7 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
       missingDemoCourses,
       trustedCredentials,
     ],
+    withinSections: [{ reason: "Their own account." }],
     tables: identityTables,
     things: identityThings,
     jobs: [

@@ -81,6 +81,7 @@ export const itemsSlice = {
     exportItemPackage,
   ],
   migrations: [bank, imports, generation],
+  withinSections: [{ reason: "Questions, without answers from students.", only: "all" }],
   tables: itemsTables,
   jobs: [...itemImporter.jobs, writeDrafts],
   schedules: [itemImporter.forget, dropUnusedImages, dropOldDrafts],

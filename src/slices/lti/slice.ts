@@ -110,6 +110,13 @@ export const ltiSlice = {
     { reason: "The list of tools, which only has titles.", only: [listToolLinks] },
   ],
   migrations: [lti],
+  withinSections: [
+    { reason: "Arriving from another LMS." },
+    {
+      reason: "Links only. A tool would show them the whole class.",
+      only: [listToolLinks, addToolLink, updateToolLink],
+    },
+  ],
   tables: ltiTables,
   subscribers: [onGrades],
   schedules: [sendScores, cleanUp],

@@ -145,6 +145,9 @@ export const materialsSlice = {
     },
   ],
   migrations: [materials, contents, documents, shownRevisions, hiddenNames, transcripts],
+  withinSections: [
+    { reason: "Content. The lists of readers are filtered by `visibleStudents`.", only: "all" },
+  ],
   tables: materialsTables,
   things: materialsThings,
   subscribers: [onAssignments, onModulesShown],

@@ -64,6 +64,7 @@ export const modelsSlice = {
   ],
   staysOpen: [{ reason: "Consent to hosted models, which applies to all courses." }],
   migrations: [models, tests, files],
+  withinSections: [{ reason: "Settings and their own consent.", only: "all" }],
   tables: modelsTables,
   jobs: [testJob],
   schedules: [trimRecords, keepTested],

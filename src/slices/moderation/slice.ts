@@ -26,6 +26,7 @@ export const moderationSlice = {
   migrations: [moderation, backlogAuthors],
   subscribers: [noteNewContent],
   schedules: [classifyBacklog],
+  withinSections: [{ reason: "Anyone who teaches can act on abuse in the forum and chat.", only: "all" }],
   tables: moderationTables,
   things: [caseNames],
   course: courseLifeFor<ModerationTables>()({

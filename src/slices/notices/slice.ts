@@ -43,6 +43,7 @@ export const noticesSlice = {
   schedules: [mailNotices, pushNotices, remindOfDueDates],
   staysOpen: [{ reason: "Notifications, without titles that a classmate could have written." }],
   migrations: [notices, push],
+  withinSections: [{ reason: "Each subject decides who sees it." }],
   tables: noticesTables,
   course: noticesLife,
   person: noticesPerson,

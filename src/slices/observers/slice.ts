@@ -26,6 +26,7 @@ export const observersSlice = {
   ],
   staysOpen: [{ reason: "Choosing their observers, which belongs to the account." }],
   migrations: [observers],
+  withinSections: [{ reason: "Their own family." }],
   tables: observersTables,
   person: observersPerson,
 } as const satisfies Slice;

@@ -68,6 +68,9 @@ export const practiceSlice = {
     },
   ],
   migrations: [practice, studyGuide],
+  withinSections: [
+    { reason: "Content and their own practice. The most missed questions are filtered.", only: "all" },
+  ],
   tables: practiceTables,
   course: practiceLife,
   person: practicePerson,

@@ -42,6 +42,7 @@ export const predictionsSlice = {
   ],
   staysOpen: [{ reason: "Consent to research, which applies to all courses." }],
   migrations: [predictions],
+  withinSections: [{ reason: "Their own consent." }],
   tables: predictionsTables,
   jobs: [checkJob, exportJob],
   schedules: [checkDaily, streamEvents, trackRuns, cleanUp],

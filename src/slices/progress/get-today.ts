@@ -45,7 +45,6 @@ export const getToday = operation({
     const courses = new Map(all.map((course) => [course.courseId, course]));
     const studied = all.filter(({ studies }) => studies).map(({ courseId }) => courseId);
     const taught = all.filter(({ teaches }) => teaches).map(({ courseId }) => courseId);
-    const managed = all.filter(({ manages }) => manages).map(({ courseId }) => courseId);
     const timeZone = (await timeZonesOf(db, [person.personId])).get(person.personId) ?? "UTC";
     const visit = await db
       .selectFrom("today_visits")
@@ -59,7 +58,7 @@ export const getToday = operation({
       limit: recentMax,
       now,
     });
-    const grading = await waitingWork(sources, { taught, managed, limit: waitingMax });
+    const grading = await waitingWork(sources, all, waitingMax);
     const queries = await waitingQuestions(sources, taught, waitingMax);
     return {
       studies: studied.length > 0,

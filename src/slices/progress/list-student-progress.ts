@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { foldText } from "#base/folding.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { courseIdField, membersInCourse } from "#slices/courses/api.ts";
+import { courseIdField, membersInCourse, sectionFilterField, visibleStudents } from "#slices/courses/api.ts";
 import { type AssessedStudent, loadClassProgress } from "./help/class-progress.ts";
 import { seesEverybodysProgress } from "./policy.ts";
 import { ProgressFilter, ProgressSort, StudentProgress } from "./schema.ts";
@@ -19,6 +19,7 @@ export const listStudentProgress = operation({
   cost: "heavy",
   input: z.strictObject({
     courseId: courseIdField,
+    sectionId: sectionFilterField,
     filter: ProgressFilter.default("all"),
     sort: ProgressSort.default("behind"),
     search: z.string().max(100).default("").meta({ description: "Part of a name." }),
@@ -33,9 +34,10 @@ export const listStudentProgress = operation({
       .meta({ description: "The number of assignments left out because they're graded anonymously." }),
   }),
   policy: seesEverybodysProgress,
-  async handle({ input, db, now, slices }) {
+  async handle({ input, found, db, now, slices }) {
     const { courseId, filter, sort, limit } = input;
-    const { students, unnamed } = await loadClassProgress({ db, slices }, courseId, now);
+    const among = await visibleStudents(db, found, input.sectionId);
+    const { students, unnamed } = await loadClassProgress({ db, slices }, courseId, now, among);
     const search = foldText(input.search.trim());
     const members = input.groupId === undefined ? null : await membersInCourse(db, courseId, input.groupId);
     const after = input.cursor === undefined ? null : decodeCursor(input.cursor, ["integer", "text", "text"]);

@@ -6,7 +6,7 @@ import { anyOf, type Policy } from "#kernel/declare/policy.ts";
 import { coursePolicy, decideResults, teachesCourse } from "#slices/courses/api.ts";
 import { observesStudentInCourse } from "#slices/observers/api.ts";
 
-export const seesEverybodysProgress: Policy<{ readonly courseId: string }> = teachesCourse;
+export const seesEverybodysProgress = teachesCourse;
 
 interface ProgressInput {
   readonly courseId: string;

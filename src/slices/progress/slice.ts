@@ -48,6 +48,18 @@ export const progressSlice = {
   migrations: [progress, interventions],
   things: [messageThings],
   course: progressLife,
+  withinSections: [
+    { reason: "Their own home page and family." },
+    {
+      reason: "Filtered by `visibleStudents`.",
+      only: [listStudentProgress, listDecisions, getDashboard, listStudentMastery],
+    },
+    { reason: "The input names the student.", only: [getCourseProgress, recordIntervention] },
+    {
+      reason: "Filtered by `visibleInterventions`.",
+      only: [listInterventions, getInterventionOutcome, removeIntervention, getMessage],
+    },
+  ],
   tables: progressTables,
   person: progressPerson,
   contributes: [

@@ -10,6 +10,7 @@ import {
   type GraderQuestion,
   gradebookFacts,
   gradedWork,
+  isLimited,
   liveNow,
   type NewGradesQuestion,
   type NewsQuestion,
@@ -21,6 +22,7 @@ import {
   type StudentWork,
   type TotalsQuestion,
   unansweredQuestions,
+  visibleStudents,
 } from "#slices/courses/api.ts";
 
 export interface Sources {
@@ -97,16 +99,33 @@ export async function waitingQuestions({ db, slices }: Sources, taught: readonly
 }
 
 /** What there is to grade or release, longest waiting first. */
-export async function waitingWork({ db, slices }: Sources, question: GraderQuestion) {
-  if (question.taught.length === 0) return [];
-  const all = await gather(await gradedWork.ready(db, slices), async ({ about, waiting, gradingPath }) =>
-    ((await waiting?.(db, question)) ?? []).map((work) => ({
-      ...work,
-      kind: about.kind,
-      path: gradingPath(work),
-    })),
+export async function waitingWork(
+  { db, slices }: Sources,
+  courses: readonly AttendedCourse[],
+  limit: number,
+) {
+  const taught = courses
+    .filter(({ teaches, access }) => teaches && !isLimited(access))
+    .map(({ courseId }) => courseId);
+  const managed = courses.filter(({ manages }) => manages).map(({ courseId }) => courseId);
+  const questions: GraderQuestion[] = taught.length === 0 ? [] : [{ taught, managed, limit }];
+  for (const course of courses.filter(({ access }) => isLimited(access)))
+    questions.push({
+      taught: [course.courseId],
+      managed: [],
+      among: await visibleStudents(db, course),
+      limit,
+    });
+  const all = await gather(questions, async (question) =>
+    gather(await gradedWork.ready(db, slices), async ({ about, waiting, gradingPath }) =>
+      ((await waiting?.(db, question)) ?? []).map((work) => ({
+        ...work,
+        kind: about.kind,
+        path: gradingPath(work),
+      })),
+    ),
   );
-  return all.sort((one, other) => one.waitingSince - other.waitingSince).slice(0, question.limit);
+  return all.sort((one, other) => one.waitingSince - other.waitingSince).slice(0, limit);
 }
 
 /** A student's new grades, latest first, without columns that students can't see. Includes anonymous work. */

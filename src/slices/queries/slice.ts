@@ -106,6 +106,7 @@ export const queriesSlice = {
   ],
   migrations: [queries, forTheClass, forum],
   schedules: [dropUnsent],
+  withinSections: [{ reason: "The forum is for the whole course.", only: "all" }],
   tables: queriesTables,
   things: queriesThings,
   course: queriesLife,

@@ -1,14 +1,16 @@
 /** Quizzes, attempts and results. */
 
 import type { Slice } from "#kernel/declare/slice.ts";
-import { copyChoice } from "#slices/courses/api.ts";
+import { copyChoice, type FoundRow } from "#slices/courses/api.ts";
 import { addTime, reopenJob } from "./accommodations/add-time.ts";
 import { listAccommodations } from "./accommodations/list-accommodations.ts";
 import { removeAccommodation } from "./accommodations/remove-accommodation.ts";
 import { setAccommodation } from "./accommodations/set-accommodation.ts";
+import { checkPreview } from "./attempts/check-preview.ts";
 import { submitOverdue } from "./attempts/finish.ts";
 import { getAnswerFile } from "./attempts/get-answer-file.ts";
 import { attemptOperations } from "./attempts/operations.ts";
+import { previewQuiz } from "./attempts/preview-quiz.ts";
 import { reviewAttempt } from "./attempts/review-attempt.ts";
 import { quizParts } from "./contributions/course-parts.ts";
 import { quizEvidence } from "./contributions/evidence.ts";
@@ -91,6 +93,30 @@ export const quizzesSlice = {
     },
   ],
   migrations: [quizzes, keyVersions, roomForAnswers, parts],
+  withinSections: [
+    {
+      reason: "The quiz itself.",
+      only: [createQuiz, updateQuiz, deleteQuiz, setQuizSections, getQuizSections, previewQuiz, checkPreview],
+    },
+    {
+      reason: "Filtered by `visibleStudents`.",
+      only: [
+        getQuiz,
+        listQuizzes,
+        listAccommodations,
+        listResults,
+        exportResults,
+        listAskedItems,
+        getAnswerToGrade,
+      ],
+    },
+    { reason: "The input names the student.", only: [setAccommodation] },
+    {
+      reason: "One student's work.",
+      only: [reviewAttempt, getAnswerFile, gradeAnswer, removeAccommodation],
+      students: ({ row }: FoundRow<{ student_id: string }>) => [row.student_id],
+    },
+  ],
   tables: quizzesTables,
   course: quizzesLife,
   person: quizzesPerson,

@@ -48,6 +48,7 @@ export const recommendationsSlice = {
   ],
   staysOpen: [{ reason: "The catalog, which only describes courses." }],
   migrations: [recommendations],
+  withinSections: [{ reason: "The catalog.", only: "all" }],
   tables: recommendationsTables,
   jobs: [countItemUse],
   course,

@@ -38,6 +38,29 @@ eachEngine("rosters", (engine) => {
     );
   });
 
+  test("the classes of a course can become its sections, and later rosters move students between them", async (t) => {
+    const { sync, idOf, members, must } = await openRosterSchool(t, engine);
+    const separate = schoolRows(["bo", "cy"]);
+    const rows = {
+      ...separate,
+      classes: separate.classes.map((each) => ({ ...each, courseSourcedId: "bio" })),
+    };
+    await sync(rows, "bulk", { combineClasses: true });
+    assert.deepEqual(await members("bio/fall"), ["bo Berg", "cy Berg", "tess Berg"]);
+    assert.deepEqual(await sync(rows), []);
+    const enrollments = rows.enrollments.map((each) =>
+      each.userSourcedId === "bo" ? { ...each, sourcedId: "bo-b", classSourcedId: "b" } : each,
+    );
+    assert.deepEqual(await sync({ ...rows, enrollments }), ["change bio/fall/bo"]);
+    const { items } = await must<{ items: JsonObject[] }>("courses.listSections", {
+      courseId: await idOf("course", "bio/fall"),
+    });
+    assert.deepEqual(
+      items.map(({ name, studentCount }) => `${name}: ${studentCount}`),
+      ["Biology a: 1", "Biology b: 1"],
+    );
+  });
+
   test("what a roster leaves out is removed and can come back, while changes by hand stay", async (t) => {
     const { sync, school, idOf, members, must } = await openRosterSchool(t, engine);
     await sync(schoolRows(["bo", "cy", "di"]));

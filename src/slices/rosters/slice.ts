@@ -7,6 +7,7 @@ import { rosterImporter } from "./imports/importer.ts";
 import { rosterOperations } from "./imports/operations.ts";
 import { listExternalIds } from "./list-external-ids.ts";
 import { rosters } from "./migrations/0001-rosters.ts";
+import { combinedClasses } from "./migrations/0002-combined-classes.ts";
 import { setExternalId } from "./set-external-id.ts";
 import { type RostersTables, rostersTables } from "./tables.ts";
 
@@ -35,7 +36,7 @@ export const rostersSlice = {
   grpcService: "RostersService",
   summary: "Keeps people, terms, courses and enrollments in step with the school's information system.",
   operations: [setExternalId, listExternalIds, ...rosterOperations],
-  migrations: [rosters],
+  migrations: [rosters, combinedClasses],
   tables: rostersTables,
   jobs: rosterImporter.jobs,
   schedules: [rosterImporter.forget],

@@ -35,6 +35,8 @@ export interface RosterSyncsTable extends ImportColumns {
   people_before: number;
   enrolments_before: number;
   by_mail: 0 | 1;
+  /** 1 if new classes of one course become its sections. Missing during the upgrade that adds it. */
+  combines_classes?: 1 | null;
 }
 
 export interface RosterSyncLinesTable extends ImportLineColumns {

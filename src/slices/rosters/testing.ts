@@ -36,16 +36,16 @@ export async function openRosterSchool(t: TestContext, engine: TestEngine) {
     const result = await kernel.call(admin.token, name, input);
     return "failure" in result ? result.failure.code : "done";
   };
-  async function preview(archive: Buffer): Promise<Import> {
+  async function preview(archive: Buffer, options: JsonObject = {}): Promise<Import> {
     kernel.clock.advance(1_000);
     const uploadId = await kernel.upload(`person:${admin.id}`, "roster.zip", archive);
-    const { importId } = await must<Import>("rosters.uploadOneRoster", { uploadId });
+    const { importId } = await must<Import>("rosters.uploadOneRoster", { uploadId, ...options });
     await kernel.kernel.settle();
     return must("rosters.getOneRoster", { importId });
   }
   /** Applies a roster, and returns its lines in short. */
-  async function sync(rows: RosterRows, mode?: "delta"): Promise<string[]> {
-    const { importId, removals, problem } = await preview(await rosterOf(rows, mode));
+  async function sync(rows: RosterRows, mode?: "bulk" | "delta", options?: JsonObject): Promise<string[]> {
+    const { importId, removals, problem } = await preview(await rosterOf(rows, mode), options);
     assert.equal(problem, null);
     kernel.clock.advance(1_000);
     await must("rosters.applyOneRoster", { importId, confirmRemovals: removals });

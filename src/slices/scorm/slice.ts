@@ -29,6 +29,12 @@ export const scormSlice = {
     saveScormAttempt,
   ],
   migrations: [packages, grading],
+  withinSections: [
+    {
+      reason: "Packages, and their own attempt.",
+      only: [getScormPackage, updateScormPackage, openScormPackage, getScormAttempt],
+    },
+  ],
   tables: scormTables,
   things: [packageThing],
   course: scormLife,

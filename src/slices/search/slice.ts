@@ -18,6 +18,7 @@ export const searchSlice = {
   operations: [search, readPassages, findSimilar, getCourseIndex, getIndexState, rebuildIndex],
   staysOpen: [{ reason: "Search in other courses." }],
   migrations: [],
+  withinSections: [{ reason: "Content and the forum.", only: "all" }],
   tables: {},
   subscribers: [indexEvents],
   nodeSchedules: [readFiles, readScans, embedPassages],

@@ -48,6 +48,23 @@ export const skillsSlice = {
   ],
   staysOpen: [{ reason: "The choice of personalization, which applies to all courses." }],
   migrations: [skills, topics],
+  withinSections: [
+    { reason: "Their own choices." },
+    {
+      reason: "The map of skills.",
+      only: [
+        getSkillMap,
+        createSkill,
+        updateSkill,
+        setSkillRemoved,
+        mergeSkill,
+        splitSkill,
+        listSkillTasks,
+        setTaskSkill,
+      ],
+    },
+    { reason: "The input names the student.", only: [getMastery, explainMastery] },
+  ],
   tables: skillsTables,
   course: skillsLife,
   person: skillsPerson,

@@ -42,6 +42,7 @@ export const ssoSlice = {
   endpoints: ssoEndpoints,
   staysOpen: [{ reason: "Single sign-on, to get back into an exam." }],
   migrations: [sso],
+  withinSections: [{ reason: "Signing in." }],
   tables: ssoTables,
   jobs: [mailLinkCode],
   schedules: [forgetAttempts],

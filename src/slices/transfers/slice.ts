@@ -31,6 +31,7 @@ export const transfersSlice = {
     exportCourse,
   ],
   migrations: [imports],
+  withinSections: [{ reason: "Content, without work from students.", only: "all" }],
   tables: transfersTables,
   jobs: [...courseImporter.jobs, undoJob],
   schedules: [courseImporter.forget],

@@ -86,6 +86,7 @@ export const tutorSlice = {
     },
   ],
   migrations: [conversations, teaching],
+  withinSections: [{ reason: "Their own conversations, and insights that name no one.", only: "all" }],
   tables: tutorTables,
   schedules: [forgetConversations],
   course: tutorLife,

@@ -41,6 +41,7 @@ export const websitesSlice = {
   ],
   staysOpen: [{ reason: "The school's library, for students who also teach." }],
   migrations: [websites],
+  withinSections: [{ reason: "Content.", only: "all" }],
   tables: websitesTables,
   things: websiteThings,
   jobs: [crawl, deleteWebsite],

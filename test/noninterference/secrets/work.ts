@@ -27,13 +27,13 @@ export const exam = (itemId: string | undefined) => ({
   reviewSolutions: "on_release",
 });
 
-async function take(student: Person, quizId: string | undefined, text: string) {
+export async function take(student: Person, quizId: string | undefined, text: string) {
   const { attemptId } = await student.does("quizzes.startAttempt", { quizId });
   await student.does("quizzes.saveAnswer", { attemptId, position: 0, sequence: 1, response: { text } });
   await student.does("quizzes.submitAttempt", { attemptId });
 }
 
-async function submit(student: Person, assignmentId: string | undefined, text = "My essay") {
+export async function submit(student: Person, assignmentId: string | undefined, text = "My essay") {
   const uploadId = await student.uploads(text);
   return (await student.does("assignments.submitAssignment", { assignmentId, uploadId })).submissionId;
 }

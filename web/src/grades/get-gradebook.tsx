@@ -9,6 +9,7 @@ import { lazyPart } from "../lazy-part.ts";
 import { useCourse } from "../shared/course/course-context.ts";
 import { everyGroup, GroupFilter } from "../shared/course/group-filter.tsx";
 import { IfOpen, useIsOpen } from "../shared/course/if-open.tsx";
+import { SectionFilter, useSectionFilter } from "../shared/course/section-filter.tsx";
 import { useMedia } from "../ui/media.ts";
 import "../progress/progress.css";
 import { Button } from "../ui/button.tsx";
@@ -96,9 +97,11 @@ function Lines({ book }: { readonly book: Book }) {
   const [group, setGroup] = useState(everyGroup);
   const [typed, setTyped] = useState("");
   const search = useDeferredValue(typed);
+  const section = useSectionFilter(courseId);
   const rows = usePages("grades.listGradebookRows", {
     courseId,
     search,
+    ...section,
     ...(group === everyGroup ? {} : { groupId: group }),
   });
   const saver = useCellSaver(courseId);
@@ -106,7 +109,7 @@ function Lines({ book }: { readonly book: Book }) {
   const isOpenCourse = useIsOpen();
   const [column, setColumn] = useState<Column | null>(null);
   const [open, setOpen] = useState<OpenCell | null>(null);
-  const isFiltered = search.trim() !== "" || group !== everyGroup;
+  const isFiltered = search.trim() !== "" || group !== everyGroup || section.sectionId !== undefined;
   function details(row: Row, of: Column) {
     const cell = row.cells.find(({ columnId }) => columnId === of.columnId);
     if (cell !== undefined) setOpen({ cell, column: of, student: row.student });
@@ -116,6 +119,7 @@ function Lines({ book }: { readonly book: Book }) {
     <>
       <div className="progress-filters">
         <TextField label={text("progress.search")} type="search" value={typed} onChange={setTyped} />
+        <SectionFilter courseId={courseId} />
         <GroupFilter courseId={courseId} value={group} onChange={setGroup} />
       </div>
       {saver.unsaved.map((unsaved) => (

@@ -6,6 +6,7 @@ import { usePages } from "../data.ts";
 import { Paged } from "../frame/loaded.tsx";
 import { RefreshButton } from "../frame/refresh-button.tsx";
 import { everyGroup, GroupFilter } from "../shared/course/group-filter.tsx";
+import { useSectionFilter } from "../shared/course/section-filter.tsx";
 import { percentText } from "../shared/numbers.ts";
 import { Select } from "../ui/forms/choices.tsx";
 import { TextField } from "../ui/forms/fields.tsx";
@@ -29,11 +30,13 @@ export function StudentsProgress({ courseId }: { readonly courseId: string }) {
   const [group, setGroup] = useState(everyGroup);
   const [typed, setTyped] = useState("");
   const search = useDeferredValue(typed);
+  const section = useSectionFilter(courseId);
   const rows = usePages("progress.listStudentProgress", {
     courseId,
     filter,
     sort,
     search,
+    ...section,
     ...(group === everyGroup ? {} : { groupId: group }),
   });
   const first = rows.data?.pages[0];

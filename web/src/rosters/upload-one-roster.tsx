@@ -1,8 +1,10 @@
 /** Where an import of a roster starts. */
 import { useNavigate } from "@tanstack/react-router";
+import { useState } from "react";
 import { command } from "../client.ts";
 import { usePages } from "../data.ts";
 import { EarlierImports, ImportUpload } from "../imports/start-import.tsx";
+import { Checkbox } from "../ui/forms/choices.tsx";
 import { useText } from "../ui/text.ts";
 import "./messages.ts";
 
@@ -10,8 +12,9 @@ export function RostersPage() {
   const text = useText();
   const navigate = useNavigate();
   const imports = usePages("rosters.listOneRosterImports", {});
+  const [combineClasses, setCombineClasses] = useState(false);
   async function start(uploadId: string, key: string) {
-    const { importId } = await command("rosters.uploadOneRoster", { uploadId }, key);
+    const { importId } = await command("rosters.uploadOneRoster", { uploadId, combineClasses }, key);
     await navigate({ to: "/integrations/rosters/$importId", params: { importId } });
   }
   return (
@@ -19,6 +22,9 @@ export function RostersPage() {
       <section className="section" aria-labelledby="roster">
         <h2 id="roster">{text("rosters.title")}</h2>
         <p className="soft prose">{text("rosters.lead")}</p>
+        <Checkbox isSelected={combineClasses} onChange={setCombineClasses}>
+          {text("rosters.combine")}
+        </Checkbox>
         <ImportUpload accept={[".zip"]} hint={text("rosters.dropHint")} onUploaded={start} />
       </section>
       <EarlierImports of={imports} pathOf={({ importId }) => `/integrations/rosters/${importId}`} />

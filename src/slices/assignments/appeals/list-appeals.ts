@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { isAmong, visibleStudents } from "#slices/courses/api.ts";
 import { Appeal } from "../grading/grading-schema.ts";
 import { teachesAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
@@ -18,9 +19,20 @@ export const listAppeals = operation({
   }),
   output: pageOf(Appeal),
   policy: teachesAssignment,
-  async handle({ input, db }) {
+  async handle({ input, found, db }) {
     let select = db.selectFrom("appeals").selectAll().where("assignment_id", "=", input.assignmentId);
     if (input.state !== undefined) select = select.where("state", "=", input.state);
+    const among = await visibleStudents(db, found);
+    if (among !== undefined)
+      select = select.where(
+        "submission_id",
+        "in",
+        db
+          .selectFrom("submissions")
+          .select("id")
+          .where("assignment_id", "=", input.assignmentId)
+          .where(isAmong("student_id", among)),
+      );
     const page = await pageById(select, input, "oldest first");
     return { items: await appealsForGraders(db, page.items), nextCursor: page.nextCursor };
   },

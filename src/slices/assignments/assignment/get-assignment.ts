@@ -24,7 +24,7 @@ export const getAssignment = operation({
     const states = studies(access)
       ? await ownStatesOf(db, [row], { courseId: row.course_id, actor, now })
       : null;
-    const counts = isTeacher ? await countsOf(db, row.course_id, [row], now) : null;
+    const counts = isTeacher ? await countsOf(db, { courseId: row.course_id, access }, [row], now) : null;
     return {
       ...assignmentOf(row, { now, timeZone, sight }),
       mine: states?.get(row.id) ?? null,

@@ -36,7 +36,7 @@ export const listAssignments = operation({
     const statesFor = async (rows: readonly AssignmentFacts[]) =>
       studies(access) ? ownStatesOf(db, rows, { courseId, actor, now }) : new Map<string, never>();
     const countsFor = async (rows: readonly AssignmentFacts[]) =>
-      isTeacher ? countsOf(db, courseId, rows, now) : new Map<string, never>();
+      isTeacher ? countsOf(db, { courseId, access }, rows, now) : new Map<string, never>();
     let fits = all;
     if (filter === "unpublished") fits = all.filter(({ published }) => published === 0);
     else if (filter === "to_grade") {

@@ -36,17 +36,3 @@ export async function peopleOfExtension(database: Database, extensionId: string)
   if (row === undefined || row.published === 0) return [];
   return row.groupSetId === null ? [row.ownerKey] : membersOfGroup(database, row.ownerKey);
 }
-
-/** The assignment of each submission, by the submission's id. */
-export async function assignmentsOfSubmissions(
-  database: Database,
-  submissionIds: readonly string[],
-): Promise<ReadonlyMap<string, string>> {
-  if (submissionIds.length === 0) return new Map();
-  const rows = await tablesOf<AssignmentsTables>(database)
-    .selectFrom("submissions")
-    .select(["id", "assignment_id"])
-    .where("id", "in", submissionIds)
-    .execute();
-  return new Map(rows.map((row) => [row.id, row.assignment_id]));
-}

@@ -1,10 +1,11 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { groupsByIds } from "#slices/courses/api.ts";
+import { groupsByIds, isAmong, visibleStudents } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { teachesAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
+import { ownerKeysAmong } from "../submissions/owners.ts";
 import {
   type AssignmentExtensionsTable,
   type AssignmentsTable,
@@ -22,11 +23,13 @@ export const listExtensions = operation({
   input: z.strictObject({ assignmentId: assignmentIdField, ...pageFields }),
   output: pageOf(Extension),
   policy: teachesAssignment,
-  async handle({ input, found: { row: assignment }, db }) {
+  async handle({ input, found: { row: assignment, courseId, access }, db }) {
+    const owners = await ownerKeysAmong(db, assignment, await visibleStudents(db, { courseId, access }));
     const select = db
       .selectFrom("assignment_extensions")
       .selectAll()
-      .where("assignment_id", "=", input.assignmentId);
+      .where("assignment_id", "=", input.assignmentId)
+      .where(isAmong("owner_key", owners));
     const page = await pageById(select, input, "oldest first");
     return { ...page, items: await extensionsAsSeen(db, assignment, page.items) };
   },

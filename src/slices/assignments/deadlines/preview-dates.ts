@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { PersonName } from "#slices/courses/api.ts";
+import { isAmong, PersonName, visibleStudents } from "#slices/courses/api.ts";
 import { dueAtField, namesInPreviewMax, untilAtField } from "../assignment/settings-schema.ts";
 import { nameView } from "../grading/pseudonyms.ts";
 import { teachesAssignment } from "../policy.ts";
@@ -39,7 +39,7 @@ export const previewDates = operation({
     })
     .meta({ id: "DatesPreview" }),
   policy: teachesAssignment,
-  async handle({ input, found: { row: assignment }, db }) {
+  async handle({ input, found: { row: assignment, courseId, access }, db }) {
     const { dueAt, untilAt } = input;
     requireConsistentDates({ availableFrom: assignment.available_from, dueAt, untilAt });
     const work = await db
@@ -56,6 +56,7 @@ export const previewDates = operation({
       ])
       .where("submissions.assignment_id", "=", assignment.id)
       .where("submissions.withdrawn_at", "is", null)
+      .where(isAmong("submissions.student_id", await visibleStudents(db, { courseId, access })))
       .orderBy("submissions.id")
       .execute();
     const extensions = await extensionsOf(db, [assignment.id], work.map(ownerKey));

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { isLookedAs } from "#kernel/access/view.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { courseIdField, idField, markKey, teaches } from "#slices/courses/api.ts";
+import { courseIdField, idField, isAmong, markKey, teaches, visibleStudents } from "#slices/courses/api.ts";
 import { gradeOf, gradeParts } from "../assignment/assignments.ts";
 import { takesPartInCourse } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
@@ -32,6 +32,7 @@ export const getGrades = operation({
       .selectAll("grades")
       .select(["assignments.title as title", "assignments.points_max_hundredths as hundredthsMax"])
       .where("grades.course_id", "=", courseId)
+      .where(isAmong("grades.student_id", await visibleStudents(db, { courseId, access })))
       .orderBy("grades.submission_id")
       .orderBy("grades.student_id");
     const isStaff = teaches(access);

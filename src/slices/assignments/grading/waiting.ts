@@ -5,6 +5,7 @@ import { dayMs } from "#base/time-units.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import {
   type GraderQuestion,
+  isAmong,
   markKey,
   type NewGrade,
   type NewGradesQuestion,
@@ -18,7 +19,7 @@ import { pseudonymKeys } from "./pseudonyms.ts";
 /** The assignments with something to do, longest waiting first. */
 export async function waitingWork(
   database: Database,
-  { taught, managed, limit }: GraderQuestion,
+  { taught, managed, among, limit }: GraderQuestion,
 ): Promise<WaitingWork[]> {
   const db = tablesOf<AssignmentsTables>(database);
   const rows = await db
@@ -43,6 +44,7 @@ export async function waitingWork(
     .where("assignments.course_id", "in", taught)
     .where("assignments.published", "=", 1)
     .where("submissions.withdrawn_at", "is", null)
+    .where(isAmong("submissions.student_id", among))
     .where("grades.released_at", "is", null)
     .where((each) =>
       each.or([

@@ -17,7 +17,7 @@ import {
 import { safeName, uniqueNames } from "./archive-names.ts";
 import { attemptKey, filesOfAttempts } from "./attempts.ts";
 import { submissionListFields } from "./list-submissions.ts";
-import { submissionListPage } from "./submission-list.ts";
+import { listedStudents, submissionListPage } from "./submission-list.ts";
 
 /** Submissions per query. */
 const perQuery = 500;
@@ -46,7 +46,7 @@ export const downloadSubmissions = operation({
   output: Archive,
   policy: teachesAssignment,
   refusals: { archive_too_long: "failed_precondition" },
-  async handle({ input, found: { row: assignment }, db, now }) {
+  async handle({ input, found: { row: assignment, courseId, access }, db, now }) {
     const key = await pseudonymKeyOf(db, assignment.id);
     const names = key === null ? openNames(new Map()) : hiddenNames(key);
     const { filter, sort, search } = input;
@@ -54,6 +54,7 @@ export const downloadSubmissions = operation({
       filter,
       sort,
       search,
+      among: await listedStudents(db, { courseId, access }, assignment.id, input.sectionId),
       after: null,
       limit: null,
       onlyWork: true,

@@ -16,7 +16,7 @@ import { currentRubric, levelReader, rubricOf } from "../rubrics/rubrics.ts";
 import { Assignment } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { submissionListFields } from "./list-submissions.ts";
-import { neighboursOf } from "./submission-list.ts";
+import { listedStudents, neighboursOf } from "./submission-list.ts";
 import { SubmittedWork, submissionIdField } from "./submission-schema.ts";
 import { workOf } from "./work.ts";
 
@@ -56,7 +56,7 @@ export const getSubmission = operation({
     })
     .meta({ id: "SubmissionToGrade" }),
   policy: gradesSubmission,
-  async handle({ input, found: { row }, actor, db, now }) {
+  async handle({ input, found: { row, courseId, access }, actor, db, now }) {
     const assignment = await assignmentRow(db, row.assignment_id);
     const settings = await gradingRow(db, assignment);
     const rubric = await currentRubric(db, assignment.id);
@@ -126,6 +126,7 @@ export const getSubmission = operation({
         filter: input.filter,
         sort: input.sort,
         search: input.search,
+        among: await listedStudents(db, { courseId, access }, assignment.id, input.sectionId),
       })),
     };
   },

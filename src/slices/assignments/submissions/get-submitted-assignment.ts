@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { pageById, pageFields } from "#kernel/declare/paging.ts";
-import { courseTimeZone } from "#slices/courses/api.ts";
+import { courseTimeZone, isAmong, visibleStudents } from "#slices/courses/api.ts";
 import { assignmentOf } from "../assignment/assignments.ts";
 import { teachesAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
@@ -17,12 +17,13 @@ export const getSubmittedAssignment = operation({
   input: z.strictObject({ assignmentId: assignmentIdField, ...pageFields }),
   output: SubmittedAssignment,
   policy: teachesAssignment,
-  async handle({ input, found: { row: assignment }, db, now }) {
+  async handle({ input, found: { row: assignment, courseId, access }, db, now }) {
     const select = db
       .selectFrom("submissions")
       .selectAll()
       .where("assignment_id", "=", input.assignmentId)
-      .where("withdrawn_at", "is", null);
+      .where("withdrawn_at", "is", null)
+      .where(isAmong("student_id", await visibleStudents(db, { courseId, access })));
     const page = await pageById(select, input, "oldest first");
     const timeZone = await courseTimeZone(db, assignment.course_id);
     const work = await workOf(db, assignment, page.items);

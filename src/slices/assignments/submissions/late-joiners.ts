@@ -12,8 +12,9 @@ export async function joinedTooLate(
   db: Kysely<AssignmentsTables>,
   courseId: string,
   assignments: readonly AssignmentFacts[],
+  among: ReadonlySet<string> | undefined,
 ): Promise<ReadonlyMap<string, number>> {
-  const students = await studentsSince(db, courseId);
+  const students = (await studentsSince(db, courseId)).filter(({ personId }) => among?.has(personId) ?? true);
   const late = assignments
     .filter(({ group_set_id }) => group_set_id === null)
     .flatMap((row) =>

@@ -1,13 +1,18 @@
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields } from "#kernel/declare/paging.ts";
-import { courseTimeZone } from "#slices/courses/api.ts";
+import { courseTimeZone, sectionFilterField } from "#slices/courses/api.ts";
 import { assignmentOf } from "../assignment/assignments.ts";
 import { searchLengthMax } from "../grading/grading-schema.ts";
 import { pseudonymKeyOf } from "../grading/pseudonyms.ts";
 import { teachesAssignment } from "../policy.ts";
 import { Assignment, assignmentIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { countMatching, submissionListCounts, submissionListPage } from "./submission-list.ts";
+import {
+  countMatching,
+  listedStudents,
+  submissionListCounts,
+  submissionListPage,
+} from "./submission-list.ts";
 import {
   SubmissionListCounts,
   SubmissionListFilter,
@@ -16,6 +21,7 @@ import {
 } from "./submission-list-schema.ts";
 
 export const submissionListFields = {
+  sectionId: sectionFilterField,
   filter: SubmissionListFilter.default("all"),
   sort: SubmissionListSort.default("name"),
   search: z
@@ -44,11 +50,12 @@ export const listSubmissions = operation({
     })
     .meta({ id: "SubmissionList" }),
   policy: teachesAssignment,
-  async handle({ input, found: { row: assignment }, db, now }) {
+  async handle({ input, found: { row: assignment, courseId, access }, db, now }) {
     const { filter, sort, search, limit } = input;
-    const options = { filter, sort, search };
+    const among = await listedStudents(db, { courseId, access }, assignment.id, input.sectionId);
+    const options = { filter, sort, search, among };
     const after = input.cursor === undefined ? null : decodeCursor(input.cursor, ["integer", "text", "text"]);
-    const { of, ...counts } = await submissionListCounts(db, assignment);
+    const { of, ...counts } = await submissionListCounts(db, assignment, among);
     const page = cutPage(
       await submissionListPage(db, assignment, { ...options, after, limit: limit + 1 }),
       limit,

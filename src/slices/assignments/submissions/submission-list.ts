@@ -2,7 +2,7 @@
 
 import { type Kysely, type SelectQueryBuilder, sql } from "kysely";
 import { foldText } from "#base/folding.ts";
-import { courseStudents } from "#slices/courses/api.ts";
+import { courseStudents, type InCourse, isAmong, visibleStudents } from "#slices/courses/api.ts";
 import { namesQuery } from "#slices/identity/api.ts";
 import { fromHundredths } from "../grading/points.ts";
 import { type NameView, nameView, pseudonymKeyOf, pseudonymOf } from "../grading/pseudonyms.ts";
@@ -23,6 +23,19 @@ export interface SubmissionListOptions {
   readonly filter: SubmissionListFilter;
   readonly sort: SubmissionListSort;
   readonly search: string;
+  /** From `listedStudents`. */
+  readonly among: ReadonlySet<string> | undefined;
+}
+
+/** Whose rows a grader gets. While names are hidden, no section can be chosen, because a small one would reveal them. */
+export async function listedStudents(
+  db: Db,
+  found: InCourse,
+  assignmentId: string,
+  sectionId: string | undefined,
+) {
+  const isChosen = sectionId !== undefined && (await pseudonymKeyOf(db, assignmentId)) === null;
+  return visibleStudents(db, found, isChosen ? sectionId : undefined);
 }
 
 /** The position of a row in the order. Pages and neighbors continue from here. */
@@ -69,6 +82,7 @@ function statesFor(
 export async function submissionListCounts(
   db: Db,
   assignment: AssignmentsTable,
+  among: ReadonlySet<string> | undefined,
 ): Promise<SubmissionListCounts & { readonly of: (filter: SubmissionListFilter) => number }> {
   const hidesNames = (await pseudonymKeyOf(db, assignment.id)) !== null;
   const rows = await db
@@ -79,6 +93,7 @@ export async function submissionListCounts(
       fn.sum<number>("isLate").as("late"),
       fn.sum<number>("hasAppeal").as("appeals"),
     ])
+    .where(isAmong("studentId", among))
     .groupBy("state")
     .execute();
   const sum = (of: "count" | "late" | "appeals", among: readonly SubmissionListState[] = states) =>
@@ -254,7 +269,8 @@ function pseudonymsQuery(db: Db, studentIds: readonly string[], key: string) {
     .select(["column1 as personId", "column2 as shownId", "column3 as nameKey", "column3 as searchKey"]);
 }
 
-function filtered(select: Lines, { filter, search }: SubmissionListOptions): Lines {
+function filtered(all: Lines, { filter, search, among }: SubmissionListOptions): Lines {
+  const select = all.where(isAmong("studentId", among));
   const found =
     search === ""
       ? select

@@ -5,11 +5,14 @@ import type { Actor } from "#kernel/declare/actor.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import {
   groupsOfPerson,
+  type InCourse,
+  isAmong,
   joinedAt,
   markKey,
   membersBySet,
   membersOfCourse,
   studentsQuery,
+  visibleStudents,
   type WorkState,
 } from "#slices/courses/api.ts";
 import { type AssignmentDates, isExpectedOf, isLate, windowAt } from "../deadlines/dates.ts";
@@ -19,6 +22,7 @@ import type { MyState, WorkCounts } from "../schema.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
 import { type CountedWork, workThatCounts } from "./belonging.ts";
 import { joinedTooLate } from "./late-joiners.ts";
+import { ownerKeysAmong } from "./owners.ts";
 
 type Db = Kysely<AssignmentsTables>;
 export type AssignmentFacts = Omit<AssignmentsTable, "instructions">;
@@ -209,17 +213,19 @@ async function releasedGrades(
 /** The counts of each of `assignments`, all of one course, by id. */
 export async function countsOf(
   db: Db,
-  courseId: string,
+  found: InCourse,
   assignments: readonly AssignmentFacts[],
   now: number,
 ): Promise<ReadonlyMap<string, WorkCounts>> {
   if (assignments.length === 0) return new Map();
   const ids = assignments.map(({ id }) => id);
-  const students = await studentsOf(db, courseId);
-  const groups = await groupsBySet(db, assignments);
-  const rows = await countRows(db, courseId, ids);
-  const waiting = await withTimeLeft(db, assignments, now);
-  const spared = await joinedTooLate(db, courseId, assignments);
+  const { courseId } = found;
+  const among = await visibleStudents(db, found);
+  const students = (await studentsOf(db, courseId)).filter((id) => among?.has(id) ?? true);
+  const groups = await groupsBySet(db, assignments, among);
+  const rows = await countRows(db, courseId, ids, among);
+  const waiting = await withTimeLeft(db, assignments, now, among);
+  const spared = await joinedTooLate(db, courseId, assignments, among);
   return new Map(
     assignments.map((assignment) => {
       const { group_set_id, due_at, until_at } = assignment;
@@ -268,10 +274,15 @@ export async function studentsOf(db: Db, courseId: string): Promise<readonly str
 async function groupsBySet(
   db: Db,
   assignments: readonly AssignmentFacts[],
+  among: ReadonlySet<string> | undefined,
 ): Promise<ReadonlyMap<string, number>> {
   const sets = new Set(assignments.flatMap(({ group_set_id }) => group_set_id ?? []));
   const counts = new Map<string, number>();
-  for (const set of sets) counts.set(set, (await membersBySet(db, set)).size);
+  for (const set of sets)
+    counts.set(
+      set,
+      ((await ownerKeysAmong(db, { group_set_id: set }, among)) ?? (await membersBySet(db, set))).size,
+    );
   return counts;
 }
 
@@ -279,7 +290,12 @@ async function groupsBySet(
  * Submissions of people who have left the course aren't counted, unless names are hidden. Then ending an enrollment
  * would show whether that student's work is among the graded ones.
  */
-async function countRows(db: Db, courseId: string, ids: readonly string[]) {
+async function countRows(
+  db: Db,
+  courseId: string,
+  ids: readonly string[],
+  among: ReadonlySet<string> | undefined,
+) {
   const students = db
     .selectFrom(studentsQuery(db, courseId).as("students"))
     .select("personId")
@@ -336,6 +352,7 @@ async function countRows(db: Db, courseId: string, ids: readonly string[]) {
     .where((each) =>
       each.or([isCurrent(each), each("submissions.assignment_id", "in", hiddenAssignments(db, courseId))]),
     )
+    .where(isAmong("submissions.student_id", among))
     .groupBy("submissions.assignment_id")
     .execute();
   return new Map(rows.map((row) => [row.id, row]));
@@ -346,6 +363,7 @@ async function withTimeLeft(
   db: Db,
   assignments: readonly AssignmentFacts[],
   now: number,
+  among: ReadonlySet<string> | undefined,
 ): Promise<ReadonlyMap<string, number>> {
   const byId = new Map(assignments.map((assignment) => [assignment.id, assignment]));
   const rows = await db
@@ -375,6 +393,7 @@ async function withTimeLeft(
   for (const row of rows) {
     const assignment = byId.get(row.assignment_id);
     if (assignment === undefined || windowAt(datesOf(assignment, row), now) !== "open") continue;
+    if ((await ownerKeysAmong(db, assignment, among))?.has(row.owner_key) === false) continue;
     counts.set(assignment.id, (counts.get(assignment.id) ?? 0) + 1);
   }
   return counts;

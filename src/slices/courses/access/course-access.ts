@@ -17,7 +17,8 @@ import type { CourseRole } from "../schema.ts";
 export type CourseAccess =
   /** `hasLeft`: used to be in the course, so we can say so. */
   | { readonly kind: "outsider"; readonly hasLeft?: true }
-  | { readonly kind: "member"; readonly role: CourseRole }
+  /** `limitedId`: their own id, if they're a teaching assistant who is limited to their sections. */
+  | { readonly kind: "member"; readonly role: CourseRole; readonly limitedId?: string }
   | { readonly kind: "administration"; readonly role: CourseRole | null };
 
 /**
@@ -43,6 +44,11 @@ export function teaches(access: CourseAccess): boolean {
     access.kind === "administration" ||
     (access.kind === "member" && (access.role === "instructor" || access.role === "teaching_assistant"))
   );
+}
+
+/** Whether someone is a teaching assistant who only sees the students of their own sections. */
+export function isLimited(access: CourseAccess): access is CourseAccess & { readonly limitedId: string } {
+  return access.kind === "member" && access.limitedId !== undefined;
 }
 
 /** Whether someone may change the course itself and its people. */

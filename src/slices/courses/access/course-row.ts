@@ -145,7 +145,7 @@ function policiesOf<
           ...(await rule({ ...rows, access }, question)),
         }),
       );
-      return decision.allowed ? { ...decision, found: { ...rows, ...decision.found } } : decision;
+      return decision.allowed ? { ...decision, noun, found: { ...rows, ...decision.found } } : decision;
     });
 }
 

@@ -12,9 +12,8 @@ import {
   limitByCourseState,
 } from "./course-access.ts";
 
+// Of the enrollment we select all columns, because `limited` is missing during the upgrade that adds it.
 const accessColumns = [
-  "enrolments.role as known_role",
-  "enrolments.ended_at as ended_at",
   "courses.published as published",
   "courses.staged as staged",
   "courses.archived_at as archivedAt",
@@ -28,6 +27,7 @@ const courseAndEnrolment = prepared<CoursesTables>()(
       .leftJoin("enrolments", (join) =>
         join.onRef("enrolments.course_id", "=", "courses.id").on("enrolments.person_id", "=", p("personId")),
       )
+      .selectAll("enrolments")
       .select(accessColumns)
       .where("courses.id", "=", p("courseId")),
 );
@@ -38,6 +38,7 @@ export interface CourseWithRole extends CourseLifeFacts {
   readonly role: CourseRole | null;
   /** Whether they used to have a role. */
   readonly hasLeft: boolean;
+  readonly isLimited: boolean;
 }
 
 /**
@@ -68,6 +69,7 @@ export async function loadAccessByCourse(
         .onRef("enrolments.course_id", "=", "courses.id")
         .on("enrolments.person_id", "=", personIdOf(actor)),
     )
+    .selectAll("enrolments")
     .select(accessColumns)
     .select("courses.id as courseId")
     .where("courses.id", "in", [...access.keys()].sort())
@@ -100,6 +102,8 @@ async function accessTo(
   if (previewsCourse(actor, courseId))
     return limitByCourseState(courseAccessOf(actor, "student"), { ...course, published: 1 });
   const access = courseAccessOf(actor, course.role);
+  if (access.kind === "member" && access.role === "teaching_assistant" && course.isLimited)
+    return limitByCourseState({ ...access, limitedId: personIdOf(actor) }, course);
   const known =
     access.kind === "outsider" && course.hasLeft ? ({ ...access, hasLeft: true } as const) : access;
   return limitByCourseState(known, course);
@@ -115,9 +119,10 @@ async function courseWithRole(
 }
 
 function withRole(row: Awaited<ReturnType<typeof courseAndEnrolment>>[number]): CourseWithRole {
-  const { known_role, ended_at, ...course } = row;
-  const hasLeft = known_role !== null && ended_at !== null;
-  return { ...course, role: hasLeft ? null : known_role, hasLeft };
+  const { role, ended_at, limited, published, staged, archivedAt, trashedAt } = row;
+  const hasLeft = role !== null && ended_at !== null;
+  const course = { published, staged, archivedAt, trashedAt };
+  return { ...course, role: hasLeft ? null : role, hasLeft, isLimited: limited === 1 };
 }
 
 /**

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { studentsByName } from "../members/students.ts";
+import { visibleStudents } from "../sections/sections-of-people.ts";
 import { operation } from "../tables.ts";
 import { changesAnnouncement } from "./announcement-policy.ts";
 import { AnnouncementReader, announcementIdField } from "./announcement-schema.ts";
@@ -13,8 +14,11 @@ export const listAnnouncementReaders = operation({
   input: z.strictObject({ announcementId: announcementIdField, ...pageFields }),
   output: pageOf(AnnouncementReader),
   policy: changesAnnouncement,
-  async handle({ input, found: { courseId }, db }) {
-    const page = await studentsByName(db, courseId, input);
+  async handle({ input, found, db }) {
+    const page = await studentsByName(db, found.courseId, {
+      ...input,
+      among: await visibleStudents(db, found),
+    });
     const reads = await db
       .selectFrom("announcement_reads")
       .select(["person_id", "read_at"])

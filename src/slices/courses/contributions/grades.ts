@@ -126,6 +126,8 @@ export interface GraderQuestion {
   readonly taught: readonly string[];
   /** The ones where the person can also release grades. */
   readonly managed: readonly string[];
+  /** For a limited assistant: only the work of these students counts. */
+  readonly among?: ReadonlySet<string> | undefined;
   readonly limit: number;
 }
 

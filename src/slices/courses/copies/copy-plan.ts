@@ -24,7 +24,9 @@ export async function planCopy(
   const wanted = copyChoice
     .of(source.slices)
     .filter(({ name }) => source.choices.includes(name))
-    .flatMap(({ name, needs = [] }) => [name, ...needs]);
+    .flatMap(({ name, needs = [] }) => [name, ...needs])
+    // Whatever is copied can be for some sections only.
+    .concat("sections");
   const planned: PlannedPart[] = [];
   for (const { course } of await migratedSlices(db, source.slices))
     for (const part of course?.parts ?? [])

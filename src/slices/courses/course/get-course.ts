@@ -1,6 +1,8 @@
 import { z } from "zod";
+import { isLimited, teaches } from "../access/course-access.ts";
 import { belongsToCourse } from "../policy.ts";
 import { Course, courseIdField } from "../schema.ts";
+import { sectionsOf } from "../sections/sections-of-people.ts";
 import { operation } from "../tables.ts";
 import { findCourse } from "./courses.ts";
 
@@ -12,5 +14,9 @@ export const getCourse = operation({
   input: z.strictObject({ courseId: courseIdField }),
   output: Course,
   policy: belongsToCourse,
-  handle: ({ input, actor, db }) => findCourse(db, actor, input.courseId),
+  handle: async ({ found: { courseId, access }, actor, db }) => ({
+    ...(await findCourse(db, actor, courseId)),
+    ...(teaches(access) && (await sectionsOf(db, courseId)).length > 0 && { hasSections: true }),
+    ...(isLimited(access) && { isLimited: true }),
+  }),
 });

@@ -1,4 +1,6 @@
 /** Applies the lines of an import of members. A line that would now differ from the preview is skipped and reported. */
+
+import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { Applier } from "#kernel/imports/spec.ts";
 import { inviteNewcomer, unlessAllowed } from "#slices/identity/api.ts";
@@ -10,8 +12,10 @@ import { insertGroups } from "../groups/groups.ts";
 import { endNow, enrol, findEnrolment, memberCount } from "../members/enrolments.ts";
 import { managesCourseOfImport } from "../members/member-policy.ts";
 import { enrolmentsMax } from "../schema.ts";
+import { ensureSections, sectionNamesIn } from "../sections/named-sections.ts";
+import { setSections } from "../sections/section-members.ts";
 import type { CoursesTables } from "../tables.ts";
-import { decideMember } from "./decisions.ts";
+import { decideMember, settleSections } from "./decisions.ts";
 import { type KnownMember, membersByEmail } from "./known-members.ts";
 import type { MemberImportRowsTable, MemberImportsTable } from "./tables.ts";
 
@@ -82,7 +86,13 @@ async function applyLine(
     case "same":
       break;
   }
-  const wanted = { email: line.email, name: null, role: line.said_role, group: line.said_group };
+  const wanted = {
+    email: line.email,
+    name: null,
+    role: line.said_role,
+    group: line.said_group,
+    sections: line.sections ?? undefined,
+  };
   const decision = member && decideMember(wanted, member.present, member.base);
   const isAsShown =
     decision?.outcome === line.outcome &&
@@ -90,10 +100,12 @@ async function applyLine(
     foldKey(decision.group ?? "") === foldKey(line.group_name ?? "");
   if (member === undefined || !isAsShown) return changedMeanwhile;
   if (line.outcome === "same") return remember(step, row, line, member.personId);
-  return bringIn(step, row, line, member.personId);
+  const keepsSections =
+    line.outcome === "change" && settleSections(wanted, member.present, member.base).isKept;
+  return bringIn(step, row, keepsSections ? { ...line, sections: null } : line, member.personId);
 }
 
-/** Enrolls someone or changes their role, with their group. */
+/** Enrolls someone or changes their role, with their sections and group. */
 async function bringIn(
   step: ImportStep,
   row: MemberImportsTable,
@@ -106,6 +118,14 @@ async function bringIn(
   const role = line.role ?? "student";
   const by = row.applied_by ?? row.made_by;
   await enrol(step, { courseId, personId, role, origin: "import", originId: row.id, by });
+  if (line.sections != null)
+    try {
+      const ids = await ensureSections(step, courseId, sectionNamesIn(line.sections));
+      await setSections(step, courseId, new Map([[personId, ids]]));
+    } catch (error) {
+      if (error instanceof Refusal) return skip(error.message);
+      throw error;
+    }
   const problem = line.group_name === null ? null : await place(step, row, line.group_name, personId);
   await remember(step, row, line, personId);
   return problem === null ? applied : skip(problem);
@@ -196,6 +216,7 @@ async function remember(
     import_id: row.id,
     role: line.said_role ?? line.role ?? "student",
     group_name: line.said_group,
+    ...(line.sections != null && { sections: line.sections }),
     removed: 0,
   } as const;
   await tx

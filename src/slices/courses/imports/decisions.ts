@@ -17,15 +17,18 @@ import {
 import { foldKey } from "../course/keys.ts";
 import { groupNameLengthMax } from "../groups/group-schema.ts";
 import type { CourseRole } from "../schema.ts";
+import { sectionNamesIn, sectionsText } from "../sections/named-sections.ts";
+import { sectionNameField } from "../sections/section-schema.ts";
 import type { MemberImportOutcome } from "./schema.ts";
 
-/** Column titles. A section of a class becomes a group. */
+/** Column titles. */
 export const memberColumns = {
   ...personColumns,
   role: ["courserole", "enrollmentrole", "enrolmentrole", ...roleColumn],
-  group: [
-    ...["group", "groupname", "groups", "section", "sections", "class", "gruppe", "gruppen", "klasse"],
-    ...["abschnitt", "groupe", "groupes", "classe", "grupo", "grupos", "seccion", "clase", "secao", "turma"],
+  group: ["group", "groupname", "groups", "gruppe", "gruppen", "groupe", "groupes", "grupo", "grupos"],
+  section: [
+    ...["section", "sections", "sectionname", "class", "klasse", "abschnitt", "kursgruppe"],
+    ...["classe", "seccion", "clase", "secao", "turma"],
   ],
 } as const;
 export type MemberColumn = keyof typeof memberColumns;
@@ -38,6 +41,8 @@ export interface Wanted {
   /** Null if the file doesn't say. */
   readonly role: CourseRole | null;
   readonly group: string | null;
+  /** As `sectionsText` writes them. Missing if the file doesn't say. */
+  readonly sections?: string | undefined;
 }
 
 /** What the course knows about the person. */
@@ -46,6 +51,7 @@ export interface Present {
   readonly hasAccount: boolean;
   /** Null if they were never in the course. */
   readonly enrolment: { readonly role: CourseRole; readonly ended: boolean } | null;
+  readonly sections?: string | undefined;
   /** Their group in the set that the import is for. */
   readonly group: string | null;
 }
@@ -54,6 +60,7 @@ export interface Present {
 export interface Base {
   readonly role: CourseRole;
   readonly group: string | null;
+  readonly sections?: string | undefined;
   /** Whether an import removed them because they weren't in its file. */
   readonly removed: boolean;
 }
@@ -117,12 +124,16 @@ export function readMemberRow({
   const group = cleanLine(cells.group);
   if (group.length > groupNameLengthMax)
     return wrong(`The name of a group can have at most ${groupNameLengthMax} characters.`);
+  const sections = sectionNamesIn(cells.section);
+  if (!sections.every((each) => sectionNameField.safeParse(each).success))
+    return wrong("The name of a section is too long, or contains control characters.");
   return {
     wanted: {
       email: foldEmail(email.data),
       name: name === null ? null : cleanLine(name.data),
       role,
       group: group === "" ? null : group,
+      ...(sections.length > 0 && { sections: sectionsText(sections) }),
     },
   };
 }
@@ -158,12 +169,12 @@ export function decideMember(wanted: Wanted, present: Present | null, base: Base
     const reason = enrolment === null ? null : "Was in the course before.";
     return { outcome: "add", role: added, group: groupOf(added, group), reason };
   }
-  return decideEnrolled(wanted, { role: enrolment.role, group: present.group }, base);
+  return decideEnrolled(wanted, { ...present, role: enrolment.role }, base);
 }
 
 function decideEnrolled(
   wanted: Wanted,
-  here: { readonly role: CourseRole; readonly group: string | null },
+  here: Present & { readonly role: CourseRole },
   base: Base | null,
 ): Decision {
   const role = settle(wanted.role ?? here.role, here.role, base?.role ?? null);
@@ -174,20 +185,31 @@ function decideEnrolled(
     wantedGroup === null
       ? { takes: false, isKept: false }
       : settle(foldKey(wantedGroup), keyOf(here.group), base === null ? null : keyOf(base.group));
+  const sections = settleSections(wanted, here, base);
   const changes = [
     ...(finalRole === here.role ? [] : [`role: ${words(here.role)} → ${words(finalRole)}`]),
     ...(group.takes ? [`group: ${here.group ?? "none"} → ${wantedGroup}`] : []),
+    ...(sections.takes ? [`section: ${here.sections ?? "none"} → ${wanted.sections}`] : []),
   ];
   const settled = { role: finalRole, group: group.takes ? wantedGroup : here.group };
   if (changes.length > 0) return { outcome: "change", ...settled, reason: changes.join("; ") };
   if (demotes) return { outcome: "kept", ...settled, reason: "An import can't remove the instructor role." };
-  if (role.isKept || group.isKept)
+  if (role.isKept || group.isKept || sections.isKept)
     return {
       outcome: "kept",
       ...settled,
       reason: "Changed in Lyceum since the last import. The file hasn't changed, so Lyceum's version stays.",
     };
   return { outcome: "same", ...settled, reason: null };
+}
+
+/** Whether the file's sections replace those of someone in the course. An empty cell changes nothing. */
+export function settleSections({ sections }: Wanted, here: Present, base: Base | null) {
+  return settle(
+    foldKey(sections ?? here.sections ?? ""),
+    foldKey(here.sections ?? ""),
+    foldKey(base?.sections ?? ""),
+  );
 }
 
 /** Only students are in groups. */

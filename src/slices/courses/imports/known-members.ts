@@ -1,6 +1,7 @@
 /** What the course and the last import know about people, in a fixed number of queries. */
 import type { Kysely } from "kysely";
 import { peopleByEmails } from "#slices/identity/api.ts";
+import { sectionTexts } from "../sections/named-sections.ts";
 import type { CoursesTables } from "../tables.ts";
 import type { Base, Present } from "./decisions.ts";
 import type { MemberImportsTable } from "./tables.ts";
@@ -45,6 +46,7 @@ export async function membersByEmail(
           .where("group_members.group_set_id", "=", groupSetId)
           .where("group_members.person_id", "in", ids)
           .execute();
+  const sections = await sectionTexts(db, courseId, ids);
   const enrolmentOf = new Map(enrolments.map((row) => [row.person_id, row]));
   const baseOf = new Map(bases.map((row) => [row.person_id, row]));
   const groupOf = new Map(groups.map(({ personId, name }) => [personId, name]));
@@ -62,11 +64,17 @@ export async function membersByEmail(
             enrolment:
               enrolment === undefined ? null : { role: enrolment.role, ended: enrolment.ended_at !== null },
             group: groupOf.get(id) ?? null,
+            sections: sections?.get(id),
           },
           base:
             base === undefined
               ? null
-              : { role: base.role, group: base.group_name, removed: base.removed === 1 },
+              : {
+                  role: base.role,
+                  group: base.group_name,
+                  sections: base.sections ?? undefined,
+                  removed: base.removed === 1,
+                },
         },
       ];
     }),

@@ -37,6 +37,7 @@ function rowOf(row: MemberImportRowsTable): z.output<typeof MemberImportRow> {
     email: row.email,
     role: row.role,
     group: row.group_name,
+    sections: row.sections ?? null,
     reason: row.reason,
     skipped: row.skipped,
   };

@@ -5,6 +5,7 @@ import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { tokenOf } from "#kernel/testing.ts";
 import { type BuiltCourse, buildBareCourse, type Persona } from "../fixtures.ts";
 import type { Course, Enrolment } from "../schema.ts";
+import { sectionTexts } from "../sections/named-sections.ts";
 import { eachCourse } from "../testing.ts";
 import type { MemberImport } from "./schema.ts";
 
@@ -60,6 +61,28 @@ async function openMemberImport({ test, people }: BuiltCourse, code: string) {
 }
 
 eachCourse("imports of a course's members", [], (built) => {
+  test("a section column creates sections, the next file moves students, and a move by hand stays", async () => {
+    const {
+      people: { student, classmate },
+      test: school,
+    } = built();
+    const { courseId, preview, apply, as } = await openMemberImport(built(), "SECTIONS");
+    async function sync(first: string, second: string) {
+      await apply(
+        (await preview(`Email,Section\n${student.email},"${first}"\n${classmate.email},${second}`)).importId,
+      );
+      const { value } = await school.kernel.store.read((db) => sectionTexts(db, courseId));
+      return [value?.get(student.id), value?.get(classmate.id)];
+    }
+    assert.deepEqual(await sync("Lecture;Lab 1", "lab 1"), ["Lab 1; Lecture", "Lab 1"]);
+    await school.must(as("instructor"), "courses.setSectionsOfPeople", {
+      courseId,
+      people: [{ personId: classmate.id, sectionIds: [] }],
+    });
+    assert.deepEqual(await sync("Lab 2", "Lab 1"), ["Lab 2", undefined]);
+    assert.deepEqual(await sync("", "Lab 2"), ["Lab 2", "Lab 2"]);
+  });
+
   test("a preview changes nothing; applied, each line does what it showed", async () => {
     const { people, test: kernel } = built();
     const { courseId, preview, apply, lines, members, as } = await openMemberImport(built(), "ROSTER-1");
@@ -69,7 +92,7 @@ eachCourse("imports of a course's members", [], (built) => {
       { courseId, name: "Labs", groupCount: 1 },
     );
     const file = [
-      "E-Mail;Role;Section;Shoe size",
+      "E-Mail;Role;Group;Shoe size",
       `${people.student.email.toUpperCase()};;group 1;40`,
       `${people.classmate.email};student;Äpfel 🍏;41`,
       `${people.assistant.email};TA;Group 1;42`,

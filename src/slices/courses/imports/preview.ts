@@ -120,6 +120,7 @@ async function compare(db: Db, rows: readonly TableRow<MemberColumn>[], reading:
       reason: decision.reason,
       said_role: wanted.role ?? decision.role,
       said_group: wanted.group,
+      sections: wanted.sections,
     };
   });
 }

@@ -70,6 +70,7 @@ export const MemberImportRow = z
     email: z.string(),
     role: CourseRole.nullable(),
     group: z.string().nullable(),
+    sections: z.string().nullable().meta({ description: "The sections that the file names." }),
     reason: serverText
       .nullable()
       .meta({ description: "What changes, what is wrong, or why nothing changes." }),

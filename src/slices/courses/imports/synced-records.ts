@@ -9,6 +9,8 @@ import { foldKey } from "../course/keys.ts";
 import { changeCourse } from "../course/update-course.ts";
 import { endNow, enrol, findEnrolment, requireOtherInstructor } from "../members/enrolments.ts";
 import type { CourseRole } from "../schema.ts";
+import { ensureSections, sectionNamesIn, sectionTexts } from "../sections/named-sections.ts";
+import { setSections } from "../sections/section-members.ts";
 import type { CoursesTables } from "../tables.ts";
 import { addTerm } from "../terms/create-term.ts";
 import { changeTerm } from "../terms/update-term.ts";
@@ -83,12 +85,23 @@ export type EnrolmentFields = {
   readonly personId: string;
   readonly role: CourseRole;
   readonly status: "active" | "removed";
+  /** As `sectionsText` writes them. Missing for none. */
+  readonly sections?: string;
 };
 
-async function saveEnrolment(given: SyncStep, { status, ...who }: EnrolmentFields): Promise<string> {
+async function saveEnrolment(
+  given: SyncStep,
+  { status, sections, ...who }: EnrolmentFields,
+): Promise<string> {
   const step = ownStep(given);
   await requireOpenCourse(step.tx, who.courseId);
-  if (status === "active") return (await enrol(step, { ...who, origin: "import", by: step.by })).id;
+  if (status === "active") {
+    const ids =
+      sections === undefined ? null : await ensureSections(step, who.courseId, sectionNamesIn(sections));
+    const { id } = await enrol(step, { ...who, origin: "import", by: step.by });
+    if (ids !== null) await setSections(step, who.courseId, new Map([[who.personId, ids]]));
+    return id;
+  }
   const row = present(await findEnrolment(step.tx, who.courseId, who.personId), "the caller has loaded it");
   if (row.ended_at !== null) return row.id;
   if (row.role === "instructor") await requireOtherInstructor(step.tx, row);
@@ -102,12 +115,23 @@ export const syncedEnrolments: SyncedRecord<EnrolmentFields> = {
       .select(["id", "course_id as courseId", "person_id as personId", "role", "ended_at"])
       .where("id", "in", ids)
       .execute();
-    return new Map(
-      rows.map(({ id, ended_at, ...fields }) => [
-        id,
-        { ...fields, status: ended_at === null ? "active" : "removed" },
-      ]),
-    );
+    const loaded = new Map<string, EnrolmentFields>();
+    for (const [courseId, members] of Map.groupBy(rows, (row) => row.courseId)) {
+      const texts = await sectionTexts(
+        database,
+        courseId,
+        members.map(({ personId }) => personId),
+      );
+      for (const { id, ended_at, ...fields } of members) {
+        const sections = texts?.get(fields.personId);
+        loaded.set(id, {
+          ...fields,
+          ...(sections && { sections }),
+          status: ended_at === null ? "active" : "removed",
+        });
+      }
+    }
+    return loaded;
   },
   match: async (database, { courseId, personId }) =>
     (await findEnrolment(own(database), courseId, personId))?.id ?? null,

@@ -40,6 +40,8 @@ export interface MemberImportRowsTable extends ImportLineColumns {
   /** What the file said, to compare it with the next one. */
   said_role: CourseRole | null;
   said_group: string | null;
+  /** Their names. Missing during the upgrade that adds it. */
+  sections?: string | null | undefined;
   reason: string | null;
 }
 
@@ -50,6 +52,8 @@ export interface ImportedMembersTable {
   import_id: string;
   role: CourseRole;
   group_name: string | null;
+  /** Their names. Missing during the upgrade that adds it. */
+  sections?: string | null | undefined;
   /** 1 if an import removed the person. */
   removed: 0 | 1;
 }

@@ -10,7 +10,7 @@ import {
   studies,
   teaches,
 } from "../access/course-access.ts";
-import { loadCourseAccess } from "../access/load-course-access.ts";
+import { loadAccessByCourse, loadCourseAccess } from "../access/load-course-access.ts";
 import { withTimeZone } from "../course/courses.ts";
 import type { CourseRole } from "../schema.ts";
 import type { CoursesTables } from "../tables.ts";
@@ -44,7 +44,11 @@ export async function attendedCourses(
     return (await withTimeZone(db, [row])).map((course) => attendedOf(course, access));
   }
   if (actor.kind !== "person") return [];
-  return enrolledCourses(database, actor.personId, (role) => courseAccessOf(actor, role));
+  const courses = await enrolledCourses(database, actor.personId, (role) => courseAccessOf(actor, role));
+  // An assistant's role doesn't say whether they're limited to their sections.
+  const assisted = courses.filter((each) => each.teaches && !each.manages).map((each) => each.courseId);
+  const exact = await loadAccessByCourse(database, actor, assisted);
+  return courses.map((each) => ({ ...each, access: exact.get(each.courseId) ?? each.access }));
 }
 
 /** The courses that someone currently takes, whatever their session allows. */

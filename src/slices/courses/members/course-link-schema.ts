@@ -38,6 +38,7 @@ export const CourseLink = z
     courseId: z.string(),
     label: z.string(),
     role: LinkRole,
+    sectionId: z.string().nullable().meta({ description: "The section that people join with it." }),
     state: CourseLinkState,
     uses: z.int().meta({ description: "The number of people who joined with the link." }),
     usesMax: z

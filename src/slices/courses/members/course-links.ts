@@ -112,6 +112,7 @@ export async function linksOf(db: Db, rows: readonly CourseLinksTable[], now: nu
     courseId: row.course_id,
     label: row.label,
     role: row.role,
+    sectionId: row.section_id ?? null,
     state: stateOfLink(row, now),
     uses: row.uses,
     usesMax: row.uses_max,

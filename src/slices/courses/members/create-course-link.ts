@@ -5,7 +5,8 @@ import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { courseLinkCreated } from "../events.ts";
 import { managesCourse } from "../policy.ts";
-import { courseIdField } from "../schema.ts";
+import { courseIdField, idField } from "../schema.ts";
+import { requireSections } from "../sections/section-members.ts";
 import { operation } from "../tables.ts";
 import { changedBy } from "../versions.ts";
 import {
@@ -28,6 +29,7 @@ export const createCourseLink = operation({
     courseId: courseIdField,
     label: linkLabelField,
     role: LinkRole.default("student"),
+    sectionId: idField("a section that people join with it").optional(),
     expiresAt: instantField("end", "At most a year from now. Default: in two weeks.").optional(),
     usesMax: z
       .int()
@@ -56,6 +58,8 @@ export const createCourseLink = operation({
     if (expiresAt <= now) throw invalidField("expiresAt", "Choose a time in the future.");
     if (expiresAt > now + linkMsMax)
       throw invalidField("expiresAt", "A link can be valid for at most a year.");
+    if (input.sectionId !== undefined)
+      await requireSections(tx, input.courseId, "sectionId", [input.sectionId]);
     const { count } = await tx
       .selectFrom("course_links")
       .select((each) => each.fn.countAll<number>().as("count"))
@@ -73,6 +77,7 @@ export const createCourseLink = operation({
       course_id: input.courseId,
       label: cleanLine(input.label),
       role: input.role,
+      section_id: input.sectionId,
       secret_id: facts.secretId,
       secret_hash: facts.secretHash,
       uses: 0,

@@ -7,6 +7,7 @@ import { type Person, peopleByIds, personById } from "#slices/identity/api.ts";
 import { enrolmentEnded, enrolmentRoleChanged, enrolmentStarted } from "../events.ts";
 import { leaveGroupsOfCourse, type Writing } from "../groups/group-members.ts";
 import { type CourseRole, type Enrolment, type EnrolmentOrigin, enrolmentsMax } from "../schema.ts";
+import { sectionIdsByPerson } from "../sections/sections-of-people.ts";
 import type { CoursesTables, EnrolmentsTable } from "../tables.ts";
 
 type Db = Kysely<CoursesTables>;
@@ -19,7 +20,7 @@ const enrolmentIn = prepared<CoursesTables>()((db, p: Parameter<{ courseId: stri
     .where("course_id", "=", p("courseId")),
 );
 
-const saveEnrolment = preparedForRow<CoursesTables, EnrolmentsTable>()(
+const saveEnrolment = preparedForRow<CoursesTables, Omit<EnrolmentsTable, "limited">>()(
   (db, { id, course_id, person_id, ...fresh }) =>
     db
       .insertInto("enrolments")
@@ -153,15 +154,21 @@ export async function requireOtherInstructor(db: Db, leaving: EnrolmentsTable): 
     throw new Refusal("last_instructor", "This is the course's only instructor. Enroll another one first.");
 }
 
-/** The enrollments for the API, with all names in one query. */
+/** Enrollments of one course for the API, with all names in one query. */
 export async function enrolmentsOf(db: Db, rows: readonly EnrolmentsTable[]): Promise<Enrolment[]> {
   const people = await peopleByIds(
     db,
     rows.map((row) => row.person_id),
   );
   const labels = await originLabels(db, rows);
+  const sections = await sectionIdsByPerson(
+    db,
+    [...new Set(rows.map((row) => row.course_id))],
+    [...people.keys()],
+  );
   return rows.map((row) => ({
     ...enrolmentOf(row, people.get(row.person_id)),
+    sectionIds: [...(sections.get(row.person_id) ?? [])],
     originLabel: labels.get(row.origin_id ?? "") ?? null,
   }));
 }
@@ -190,7 +197,10 @@ async function originLabels(db: Db, rows: readonly EnrolmentsTable[]): Promise<R
   return labels;
 }
 
-function enrolmentOf(row: EnrolmentsTable, person: Person | undefined): Omit<Enrolment, "originLabel"> {
+function enrolmentOf(
+  row: EnrolmentsTable,
+  person: Person | undefined,
+): Omit<Enrolment, "originLabel" | "sectionIds"> {
   return {
     enrolmentId: row.id,
     courseId: row.course_id,
@@ -198,6 +208,7 @@ function enrolmentOf(row: EnrolmentsTable, person: Person | undefined): Omit<Enr
     name: person?.name ?? "",
     email: person?.email ?? "",
     role: row.role,
+    isLimited: row.role === "teaching_assistant" && row.limited === 1,
     origin: row.origin,
     active: person?.active ?? false,
     hasJoined: person?.hasJoined ?? false,

@@ -5,6 +5,8 @@ import { cutPage, decodeCursor, encodeCursor, pageFields, pageOf } from "#kernel
 import { peoplePageOf } from "#slices/identity/api.ts";
 import { teachesCourse } from "../policy.ts";
 import { CourseRole, courseIdField, Enrolment, EnrolmentOrigin, searchLengthMax } from "../schema.ts";
+import { sectionFilterField } from "../sections/section-schema.ts";
+import { isAmong, visibleStudents } from "../sections/sections-of-people.ts";
 import { type CoursesTables, operation } from "../tables.ts";
 import { enrolmentsOf } from "./enrolments.ts";
 
@@ -12,6 +14,8 @@ const input = z.strictObject({
   courseId: courseIdField,
   role: CourseRole.optional(),
   origin: EnrolmentOrigin.optional(),
+  sectionId: sectionFilterField,
+  withoutSection: z.boolean().optional().meta({ description: "Return only people who are in no section." }),
   linkId: z
     .string()
     .min(1)
@@ -37,7 +41,7 @@ const input = z.strictObject({
     .meta({ description: "Return the people who have left the course instead." }),
   ...pageFields,
 });
-type Input = z.output<typeof input>;
+type Input = z.output<typeof input> & { readonly among: ReadonlySet<string> | undefined };
 
 /** Lists who is in a course, for instructors. */
 export const listEnrolments = operation({
@@ -47,17 +51,28 @@ export const listEnrolments = operation({
   input,
   output: pageOf(Enrolment),
   policy: teachesCourse,
-  async handle({ input, db }) {
+  async handle({ input, found, db }) {
+    const options = { ...input, among: await visibleStudents(db, found, input.sectionId) };
     const isAboutPeople = input.order === "name" || input.search !== undefined || input.active !== undefined;
-    return isAboutPeople ? pageByName(db, input) : pageBySince(db, input);
+    return isAboutPeople ? pageByName(db, options) : pageBySince(db, options);
   },
 });
 
-function enrolmentsWhere(db: Kysely<CoursesTables>, { courseId, role, origin, linkId, ended }: Input) {
+function enrolmentsWhere(
+  db: Kysely<CoursesTables>,
+  { courseId, role, origin, linkId, ended, among, withoutSection }: Input,
+) {
   let select = db
     .selectFrom("enrolments")
     .where("course_id", "=", courseId)
-    .where("ended_at", ended ? "is not" : "is", null);
+    .where("ended_at", ended ? "is not" : "is", null)
+    .where(isAmong("person_id", among));
+  if (withoutSection)
+    select = select.where(
+      "person_id",
+      "not in",
+      db.selectFrom("section_members").select("person_id").where("course_id", "=", courseId),
+    );
   if (role !== undefined) select = select.where("role", "=", role);
   if (origin !== undefined) select = select.where("origin", "=", origin);
   if (linkId !== undefined) select = select.where("origin_id", "=", linkId);

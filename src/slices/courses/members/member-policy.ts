@@ -29,3 +29,8 @@ const importRows = courseRow<CoursesTables>()({
 
 /** People who manage the course of the import. */
 export const managesCourseOfImport = importRows.policy("manages the course of the import", onlyManagers);
+
+const sectionRows = courseRow<CoursesTables>()({ table: "sections", noun: "section", idField: "sectionId" });
+
+/** People who manage the course of the section. */
+export const managesCourseOfSection = sectionRows.policy("manages the course of the section", onlyManagers);

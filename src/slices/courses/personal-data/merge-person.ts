@@ -43,10 +43,11 @@ async function uniteEnrolments(
   const { tx, emit } = step;
   const { course_id: courseId, person_id: personId } = into;
   const { role, origin, ended_at, ended_by } = betterEnrolment(into, from);
+  const limited = from.limited || into.limited;
   await tx.deleteFrom("enrolments").where("id", "=", from.id).execute();
   await tx
     .updateTable("enrolments")
-    .set({ role, origin, ended_at, ended_by, since: Math.min(from.since, into.since) })
+    .set({ role, origin, ended_at, ended_by, limited, since: Math.min(from.since, into.since) })
     .where("id", "=", into.id)
     .execute();
   if (role !== "student")

@@ -1,6 +1,8 @@
 /** Deletes someone's enrollments with their account. What they created for others stays, without their name. */
 import { personLifeFor } from "#kernel/declare/person-life.ts";
 import { eraseMemberImportRow } from "../imports/erase-line.ts";
+import { sections } from "../migrations/0013-sections.ts";
+import { exportedSections } from "../sections/section-life.ts";
 import type { CoursesTables } from "../tables.ts";
 import { enrolmentsSection, groupsSection } from "./export-person.ts";
 import { conflictsInCourses, mergeInCourses } from "./merge-person.ts";
@@ -16,6 +18,13 @@ export const coursesPerson = personLifeFor<CoursesTables>()({
       authored: ["ended_by"],
       shown: { by: enrolmentsSection.name },
       unique: [["person_id", "course_id"]],
+    },
+    sections: "nobody",
+    section_members: {
+      key: ["section_id", "person_id"],
+      theirs: ["person_id"],
+      shown: { by: exportedSections.name },
+      addedBy: sections.name,
     },
     announcements: { key: ["id"], authored: ["posted_by", "updated_by"] },
     announcement_reads: {
@@ -58,5 +67,5 @@ export const coursesPerson = personLifeFor<CoursesTables>()({
       shown: "Last import",
     },
   },
-  sections: [enrolmentsSection, groupsSection],
+  sections: [enrolmentsSection, groupsSection, exportedSections],
 });

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { isAmong, visibleStudents } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import { staffKeys } from "#slices/items/api.ts";
 import { frozenQuestions } from "../game/games.ts";
@@ -57,11 +58,13 @@ export const getGameReport = operation({
       frozenQuestions(row).slice(0, row.question_count),
       staffKeys(inCourse),
     );
+    const among = await visibleStudents(db, inCourse);
     const rows = await db
       .selectFrom("game_players")
       .selectAll()
       .where("game_id", "=", row.id)
       .where("removed", "=", 0)
+      .where(isAmong("person_id", among))
       .orderBy("id")
       .execute();
     const all = await db.selectFrom("game_answers").selectAll().where("game_id", "=", row.id).execute();
@@ -70,7 +73,7 @@ export const getGameReport = operation({
       rows.flatMap(({ id }) => byPlayer.get(id) ?? []),
       (answer) => answer.number,
     );
-    const missed = await loadMissed(db, row.id);
+    const missed = await loadMissed(db, row.id, among);
     const nameOf = await namesOf(
       db,
       rows.flatMap(({ person_id }) => person_id ?? []),

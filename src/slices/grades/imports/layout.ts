@@ -21,6 +21,7 @@ export interface Layout {
 const studentColumns = {
   id: [foldTitle(titles.id), "personid"],
   ...personColumns,
+  section: [foldTitle(titles.section)],
   base: [foldTitle(titles.base)],
   total: [foldTitle(titles.total)],
   letter: [foldTitle(titles.letter)],

@@ -2,7 +2,14 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { courseIdField, studentIdsOf, studentsByName, teachesCourse } from "#slices/courses/api.ts";
+import {
+  courseIdField,
+  onlyAmong,
+  studentIdsOf,
+  studentsByName,
+  teachesCourse,
+  visibleStudents,
+} from "#slices/courses/api.ts";
 import { changesMaterial } from "../policy.ts";
 import { materialIdField, ReaderProgress } from "../schema.ts";
 import { type MaterialsTables, operation } from "../tables.ts";
@@ -21,15 +28,16 @@ export const listReaders = operation({
     studentCount: z.int(),
   }),
   policy: changesMaterial,
-  async handle({ input, found: { courseId }, db }) {
-    const students = await studentsByName(db, courseId, input);
+  async handle({ input, found: { courseId, access }, db }) {
+    const among = await visibleStudents(db, { courseId, access });
+    const students = await studentsByName(db, courseId, { ...input, among });
     const readings = await db
       .selectFrom("material_readings")
       .selectAll()
       .where("material_id", "=", input.materialId)
       .execute();
     const byPerson = new Map(readings.map((row) => [row.person_id, row]));
-    const enrolled = await studentIdsOf(db, courseId);
+    const enrolled = onlyAmong(await studentIdsOf(db, courseId), among);
     const isEnrolled = (row: { readonly person_id: string }) => enrolled.has(row.person_id);
     return {
       items: students.items.map(({ personId, name }) => {
@@ -73,9 +81,12 @@ export const listStudentReading = operation({
     materialCount: z.int().meta({ description: "The number of published materials in the course." }),
   }),
   policy: teachesCourse,
-  async handle({ input, db, now }) {
+  async handle({ input, found, db, now }) {
     const { courseId } = input;
-    const students = await studentsByName(db, courseId, input);
+    const students = await studentsByName(db, courseId, {
+      ...input,
+      among: await visibleStudents(db, found),
+    });
     const ids = students.items.map(({ personId }) => personId);
     const counts = ids.length === 0 ? [] : await countsByPerson(db, courseId, ids, now);
     const byPerson = new Map(counts.map((row) => [row.person_id, row]));
@@ -120,7 +131,7 @@ export const listMaterialReaders = operation({
   input: z.strictObject({ courseId: courseIdField, ...pageFields }),
   output: pageOf(MaterialReaders).extend({ studentCount: z.int() }),
   policy: teachesCourse,
-  async handle({ input, db, now }) {
+  async handle({ input, found, db, now }) {
     const { courseId, cursor, limit } = input;
     let select = db
       .selectFrom("materials")
@@ -134,7 +145,7 @@ export const listMaterialReaders = operation({
       select = select.where("id", ">", after);
     }
     const rows = await select.limit(limit + 1).execute();
-    const students = await studentIdsOf(db, courseId);
+    const students = onlyAmong(await studentIdsOf(db, courseId), await visibleStudents(db, found));
     const readings =
       rows.length === 0
         ? []

@@ -1,6 +1,13 @@
 import { z } from "zod";
 import { batchesOf } from "#base/batches.ts";
-import { courseIdField, studentIdsOf, teachesCourse } from "#slices/courses/api.ts";
+import {
+  courseIdField,
+  onlyAmong,
+  sectionFilterField,
+  studentIdsOf,
+  teachesCourse,
+  visibleStudents,
+} from "#slices/courses/api.ts";
 import { listedItems } from "#slices/items/api.ts";
 import { shownEvidence } from "#slices/skills/api.ts";
 import { operation } from "../tables.ts";
@@ -24,12 +31,13 @@ export const listMostMissed = operation({
   summary: "Lists the questions that most students missed in a course's quizzes and games.",
   kind: "read",
   cost: "heavy",
-  input: z.strictObject({ courseId: courseIdField }),
+  input: z.strictObject({ courseId: courseIdField, sectionId: sectionFilterField }),
   output: z.object({ items: z.array(MissedQuestion).describe(`Up to ${listedMax}, the most missed first.`) }),
   policy: teachesCourse,
-  async handle({ input: { courseId }, db, slices, now }) {
+  async handle({ input: { courseId, sectionId }, found, db, slices, now }) {
+    const ids = onlyAmong(await studentIdsOf(db, courseId), await visibleStudents(db, found, sectionId));
     const counts = new Map<string, { answered: number; missed: number }>();
-    for (const studentIds of batchesOf([...(await studentIdsOf(db, courseId))], studentsAtOnce)) {
+    for (const studentIds of batchesOf([...ids], studentsAtOnce)) {
       const students = await shownEvidence(db, { slices, courseId, studentIds, now }, askingKinds);
       for (const { evidence } of students.values()) {
         const firstAnswers = new Map(evidence.toReversed().map((answer) => [answer.taskId, answer]));

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { courseIdField, courseTimeZone } from "#slices/courses/api.ts";
+import { courseIdField, courseTimeZone, sectionFilterField, visibleStudents } from "#slices/courses/api.ts";
 import { classMastery, type MasteryLevel } from "#slices/skills/api.ts";
 import { loadClass } from "../help/class-record.ts";
 import { seesEverybodysProgress } from "../policy.ts";
@@ -13,7 +13,7 @@ export const getDashboard = operation({
   summary: "Returns how many students were active each week, and how far the class is in each skill.",
   kind: "read",
   cost: "heavy",
-  input: z.strictObject({ courseId: courseIdField }),
+  input: z.strictObject({ courseId: courseIdField, sectionId: sectionFilterField }),
   output: z
     .object({
       students: z.int().meta({ description: "The number of students in the course." }),
@@ -24,12 +24,14 @@ export const getDashboard = operation({
     })
     .meta({ id: "ClassDashboard" }),
   policy: seesEverybodysProgress,
-  async handle({ input: { courseId }, db, now, slices }) {
+  async handle({ input: { courseId, sectionId }, found, db, now, slices }) {
+    const among = await visibleStudents(db, found, sectionId);
     const activity = await loadActivity(db, courseId, await loadClass({ db, slices }, courseId, now));
-    const { skills, students } = await classMastery(db, courseId);
+    const { skills, students } = await classMastery(db, courseId, among);
+    const shown = [...activity].filter(([id]) => among?.has(id) ?? true).map(([, days]) => days);
     return {
       students: students.size,
-      weeks: weeksOfActivity([...activity.values()], { now, timeZone: await courseTimeZone(db, courseId) }),
+      weeks: weeksOfActivity(shown, { now, timeZone: await courseTimeZone(db, courseId) }),
       skills: skills.map(({ skillId, title, moduleId, moduleTitle }) => {
         const levels = [...students.values()].map((own) => own.get(skillId)?.level ?? "not_started");
         const atLevel = (level: MasteryLevel) => levels.filter((each) => each === level).length;

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { courseIdField } from "#slices/courses/api.ts";
+import { courseIdField, sectionFilterField, visibleStudents } from "#slices/courses/api.ts";
 import { classMastery } from "#slices/skills/api.ts";
 import { loadClassProgress } from "../help/class-progress.ts";
 import { loadHandled } from "../interventions/interventions.ts";
@@ -16,12 +16,13 @@ export const listDecisions = operation({
     "Lists where you could help a class now: students who may need help, missing work, unopened modules and weak skills.",
   kind: "read",
   cost: "heavy",
-  input: z.strictObject({ courseId: courseIdField }),
+  input: z.strictObject({ courseId: courseIdField, sectionId: sectionFilterField }),
   output: z.object({ items: z.array(Decision).meta({ description: "The most urgent first." }) }),
   policy: seesEverybodysProgress,
-  async handle({ input: { courseId }, db, now, slices }) {
+  async handle({ input: { courseId, sectionId }, found, db, now, slices }) {
+    const among = await visibleStudents(db, found, sectionId);
     const sources = { db, slices };
-    const { students, record } = await loadClassProgress(sources, courseId, now);
+    const { students, record } = await loadClassProgress(sources, courseId, now, among);
     const studentIds = students.map(({ progress }) => progress.student.personId);
     const items = decisionsFor({
       now,
@@ -35,7 +36,7 @@ export const listDecisions = operation({
       workTitles: await subjectTitles(sources, courseId, "missing_work"),
       moduleTitles: await subjectTitles(sources, courseId, "unopened_module"),
       openings: await moduleOpenings(sources, { courseId, studentIds, now }),
-      mastery: await classMastery(db, courseId),
+      mastery: await classMastery(db, courseId, among),
       isHandled: await loadHandled(db, courseId, now),
     });
     return { items };

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { foldText } from "#base/folding.ts";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
-import { courseIdField } from "#slices/courses/api.ts";
+import { courseIdField, sectionFilterField, visibleStudents } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import { classMastery, type MasteryLevel } from "#slices/skills/api.ts";
 import { seesEverybodysProgress } from "../policy.ts";
@@ -17,6 +17,7 @@ export const listStudentMastery = operation({
   cost: "heavy",
   input: z.strictObject({
     courseId: courseIdField,
+    sectionId: sectionFilterField,
     moduleId: z
       .string()
       .max(64)
@@ -31,8 +32,9 @@ export const listStudentMastery = operation({
     }),
   }),
   policy: seesEverybodysProgress,
-  async handle({ input, db }) {
-    const { skills: all, students } = await classMastery(db, input.courseId);
+  async handle({ input, found, db }) {
+    const among = await visibleStudents(db, found, input.sectionId);
+    const { skills: all, students } = await classMastery(db, input.courseId, among);
     const started = new Set([...students.values()].flatMap((own) => [...own.keys()]));
     const skills = all
       .filter(({ skillId, moduleId }) => started.has(skillId) && (input.moduleId ?? moduleId) === moduleId)

@@ -33,6 +33,7 @@ export async function loadClassProgress(
   sources: Sources,
   courseId: string,
   now: number,
+  among?: ReadonlySet<string>,
 ): Promise<ClassProgress> {
   const record = await loadClass(sources, courseId, now);
   const { facts, unnamed } = await factsOfStudents(sources, courseId, record, now);
@@ -49,7 +50,9 @@ export async function loadClassProgress(
     medianShare: medianShare(facts),
     medianFall: medianFall(facts),
   };
-  const students = facts.map((student): AssessedStudent => {
+  // Students are compared with the whole class, so that a filter never changes who may need help.
+  const shown = facts.filter(({ personId }) => among?.has(personId) ?? true);
+  const students = shown.map((student): AssessedStudent => {
     const { personId, count, late, missing, lastActiveAt, standing } = student;
     const warnings = warningsOf(student, ofClass);
     // Without personalization there is no forecast. The fixed rules only repeat what instructors see anyway.

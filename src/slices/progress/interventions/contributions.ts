@@ -12,7 +12,7 @@ async function interventionsWith(database: Database, ids: readonly string[]) {
   if (!(await hasInterventions(database))) return [];
   return tablesOf<ProgressTables>(database)
     .selectFrom("interventions")
-    .select(["id", "action", "title", "course_id as courseId"])
+    .select(["id", "action", "title", "course_id", "course_id as courseId"])
     .where("id", "in", ids)
     .execute();
 }

@@ -3,7 +3,14 @@ import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { hasMigration } from "#kernel/declare/has-migration.ts";
-import { belongs, type CourseAccess, courseRow, teaches } from "#slices/courses/api.ts";
+import {
+  belongs,
+  type CourseAccess,
+  courseRow,
+  type InCourse,
+  teaches,
+  visibleStudents,
+} from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import type { ClassSituation } from "../dashboard/decisions.ts";
 import { subjectTitles } from "../dashboard/subjects.ts";
@@ -36,10 +43,11 @@ export async function contactedIn(database: Database, interventionId: string): P
 export async function seesMessage(
   database: Database,
   { actor, access }: { readonly actor: Actor; readonly access: CourseAccess },
-  row: Pick<InterventionsTable, "id" | "action">,
+  row: Pick<InterventionsTable, "id" | "course_id" | "action">,
 ): Promise<boolean> {
   if (row.action !== "message" || !belongs(access)) return false;
-  if (teaches(access)) return true;
+  if (teaches(access))
+    return (await visibleInterventions(database, { courseId: row.course_id, access }))?.has(row.id) ?? true;
   const own = await tablesOf<ProgressTables>(database)
     .selectFrom("intervention_students")
     .select("student_id")
@@ -101,4 +109,21 @@ export async function describeInterventions(
 export async function deleteIntervention(tx: Kysely<ProgressTables>, interventionId: string): Promise<void> {
   await tx.deleteFrom("intervention_students").where("intervention_id", "=", interventionId).execute();
   await tx.deleteFrom("interventions").where("id", "=", interventionId).execute();
+}
+
+/** The ids of the interventions that a limited assistant sees: those only for their students. Undefined for other staff. */
+export async function visibleInterventions(
+  database: Database,
+  found: InCourse,
+): Promise<ReadonlySet<string> | undefined> {
+  const among = await visibleStudents(database, found);
+  if (among === undefined) return undefined;
+  const rows = await tablesOf<ProgressTables>(database)
+    .selectFrom("interventions")
+    .innerJoin("intervention_students", "intervention_id", "interventions.id")
+    .select(["id", "student_id"])
+    .where("course_id", "=", found.courseId)
+    .execute();
+  const hidden = rows.filter((row) => !among.has(row.student_id));
+  return new Set(rows.map(({ id }) => id)).difference(new Set(hidden.map(({ id }) => id)));
 }

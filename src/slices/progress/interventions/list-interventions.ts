@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { courseIdField } from "#slices/courses/api.ts";
+import { courseIdField, isAmong } from "#slices/courses/api.ts";
 import { seesEverybodysProgress } from "../policy.ts";
 import { operation } from "../tables.ts";
-import { describeInterventions } from "./interventions.ts";
+import { describeInterventions, visibleInterventions } from "./interventions.ts";
 import { Intervention } from "./schema.ts";
 
 /** Lists the interventions of a course, newest first. `getInterventionOutcome` says what changed. */
@@ -14,8 +14,12 @@ export const listInterventions = operation({
   input: z.strictObject({ courseId: courseIdField, ...pageFields }),
   output: pageOf(Intervention),
   policy: seesEverybodysProgress,
-  async handle({ input, db, slices }) {
-    const select = db.selectFrom("interventions").selectAll().where("course_id", "=", input.courseId);
+  async handle({ input, found, db, slices }) {
+    const select = db
+      .selectFrom("interventions")
+      .selectAll()
+      .where("course_id", "=", input.courseId)
+      .where(isAmong("id", await visibleInterventions(db, found)));
     const page = await pageById(select, input, "newest first");
     return { ...page, items: await describeInterventions({ db, slices }, page.items) };
   },

@@ -1,11 +1,14 @@
 /** Who may see an intervention. Students can't tell one that isn't a message to them from an unknown id. */
 import { allow, denyNotFound } from "#kernel/declare/policy.ts";
 import { teaches } from "#slices/courses/api.ts";
-import { interventionRows, seesMessage } from "./interventions.ts";
+import { interventionRows, seesMessage, visibleInterventions } from "./interventions.ts";
 
 export const teachesCourseOfIntervention = interventionRows.policy(
   "teaches the intervention's course",
-  ({ access }) => (teaches(access) ? allow : denyNotFound("intervention")),
+  async (found, { database }) =>
+    teaches(found.access) && ((await visibleInterventions(database, found))?.has(found.row.id) ?? true)
+      ? allow
+      : denyNotFound("intervention"),
 );
 
 export const readsMessage = interventionRows.policy(

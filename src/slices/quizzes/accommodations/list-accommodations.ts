@@ -2,7 +2,7 @@ import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { fromHundredths } from "#slices/assignments/api.ts";
-import { courseIdField, idField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, idField, isAmong, teachesCourse, visibleStudents } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { operation } from "../tables.ts";
@@ -31,11 +31,12 @@ export const listAccommodations = operation({
   }),
   output: pageOf(Accommodation),
   policy: teachesCourse,
-  async handle({ input: { courseId, quizId, studentId, ...page }, db }) {
+  async handle({ input: { courseId, quizId, studentId, ...page }, found, db }) {
     const select = db
       .selectFrom("quiz_accommodations")
       .selectAll()
       .where("course_id", "=", courseId)
+      .where(isAmong("student_id", await visibleStudents(db, found)))
       .where("scope_id", "in", [courseId, quizId ?? courseId])
       .$if(studentId !== undefined, (query) => query.where("student_id", "=", studentId ?? ""));
     const { items, nextCursor } = await pageById(select, page, "newest first");

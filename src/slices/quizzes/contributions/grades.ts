@@ -1,7 +1,7 @@
 /** Quizzes as graded work. Practice quizzes have no column. */
 
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { gradedWork, markKey, type StudentMark } from "#slices/courses/api.ts";
+import { gradedWork, isAmong, markKey, type StudentMark } from "#slices/courses/api.ts";
 import { visibleToStudents } from "#slices/materials/api.ts";
 import { loadClassRules } from "../accommodations/rules.ts";
 import { coursesWithExams, isExam, openQuizzes } from "../attempts/open-work.ts";
@@ -70,7 +70,7 @@ export const quizColumns = gradedWork({
     return marks;
   },
 
-  async waiting(database, { taught, managed, limit }) {
+  async waiting(database, { taught, managed, among, limit }) {
     const db = tablesOf<QuizzesTables>(database);
     const rows = await db
       .selectFrom("quiz_attempts")
@@ -82,6 +82,7 @@ export const quizColumns = gradedWork({
         fn.min("submitted_at").as("since"),
       ])
       .where("course_id", "in", taught)
+      .where(isAmong("student_id", among))
       .where("submitted_at", "is not", null)
       .groupBy("quiz_id")
       .execute();

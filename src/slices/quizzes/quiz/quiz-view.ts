@@ -3,7 +3,16 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { type Actor, changedBy } from "#kernel/declare/actor.ts";
 import { fromHundredths } from "#slices/assignments/api.ts";
-import { type InCourse, studentIdsOf, studies, teaches, WorkState } from "#slices/courses/api.ts";
+import {
+  type InCourse,
+  isAmong,
+  onlyAmong,
+  studentIdsOf,
+  studies,
+  teaches,
+  visibleStudents,
+  WorkState,
+} from "#slices/courses/api.ts";
 import { QuizRules, rulesFor } from "../accommodations/rules.ts";
 import { pointsOf } from "../results/grade.ts";
 import { loadStudentResults } from "../results/student-results.ts";
@@ -49,7 +58,7 @@ export async function summariesOf(
   if (quizzes.length === 0) return [];
   const personId = changedBy(actor);
   const resultOf = studies(found.access) ? await loadStudentResults(db, quizzes, [personId], now) : null;
-  const countsOf = teaches(found.access) ? await loadCounts(db, found.courseId, quizzes) : null;
+  const countsOf = teaches(found.access) ? await loadCounts(db, found, quizzes) : null;
   return quizzes.map((quiz) => {
     const own = resultOf?.(quiz, personId);
     return {
@@ -70,11 +79,13 @@ export async function summariesOf(
   });
 }
 
-async function loadCounts(db: Kysely<QuizzesTables>, courseId: string, quizzes: readonly QuizzesTable[]) {
-  const students = await studentIdsOf(db, courseId);
+async function loadCounts(db: Kysely<QuizzesTables>, found: InCourse, quizzes: readonly QuizzesTable[]) {
+  const among = await visibleStudents(db, found);
+  const students = onlyAmong(await studentIdsOf(db, found.courseId), among);
   const rows = await db
     .selectFrom("quiz_attempts")
     .select(["quiz_id", "student_id", "submitted_at", "ungraded"])
+    .where(isAmong("student_id", among))
     .where(
       "quiz_id",
       "in",

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { csvText } from "#kernel/csv/csv-text.ts";
 import { TextFile } from "#kernel/files/text-file.ts";
-import { studentsByName } from "#slices/courses/api.ts";
+import { sectionFilterField, studentsByName, visibleStudents } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { variantOf } from "#slices/items/api.ts";
 import { responseOf } from "../attempts/attempts.ts";
@@ -24,10 +24,10 @@ export const exportResults = operation({
   kind: "read",
   cost: "heavy",
   returns: "text",
-  input: z.strictObject({ quizId: quizIdField }),
+  input: z.strictObject({ quizId: quizIdField, sectionId: sectionFilterField }),
   output: TextFile,
   policy: teachesQuiz,
-  async handle({ found: { row: quiz }, db, now }) {
+  async handle({ input, found: { row: quiz, courseId, access }, db, now }) {
     const titleOf = new Map((await askedItems(db, quiz)).map(({ itemId, title }) => [itemId, title]));
     // A column for each item of a pool would make thousands, nearly all empty.
     const places = partsOf(quiz)
@@ -38,9 +38,10 @@ export const exportResults = operation({
       return [...own, "Points"].map((title) => `${at + 1}. ${title}`);
     });
     const pieces = [csvText([[...titles, ...itemTitles]], { bom: true })];
+    const among = await visibleStudents(db, { courseId, access }, input.sectionId);
     let cursor: string | undefined;
     do {
-      const page = await studentsByName(db, quiz.course_id, { cursor, limit: studentsAtOnce });
+      const page = await studentsByName(db, quiz.course_id, { among, cursor, limit: studentsAtOnce });
       const studentIds = page.items.map(({ personId }) => personId);
       if (studentIds.length === 0) break;
       const people = await peopleByIds(db, studentIds);

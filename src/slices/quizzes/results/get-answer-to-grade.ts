@@ -3,7 +3,7 @@ import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { ChosenLevel, fromHundredths, RubricCriterion } from "#slices/assignments/api.ts";
-import { idField } from "#slices/courses/api.ts";
+import { idField, isAmong, sectionFilterField, visibleStudents } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import {
   criteriaOf,
@@ -70,18 +70,23 @@ export const getAnswerToGrade = operation({
   kind: "read",
   input: z.strictObject({
     quizId: quizIdField,
+    sectionId: sectionFilterField,
     itemId: itemIdField,
     answerId: idField("the answer, by default the first that needs a grade").optional(),
   }),
   output: AnswerToGrade,
   policy: teachesQuiz,
-  async handle({ input: { quizId, itemId, answerId }, found: { row: quiz, ...inCourse }, db }) {
+  async handle({ input: { quizId, itemId, answerId, sectionId }, found: { row: quiz, ...inCourse }, db }) {
     const newest = await requireAsked(db, quiz, itemId);
-    const all = await submittedAnswers(db, quizId)
-      .select(["id", "points_hundredths"])
+    const visible = await submittedAnswers(db, quizId)
+      .where(isAmong("student_id", await visibleStudents(db, inCourse)))
+      .select(["id", "student_id", "points_hundredths"])
       .where("item_id", "=", itemId)
       .orderBy("id")
       .execute();
+    const chosen = await visibleStudents(db, inCourse, sectionId);
+    // A link to an answer works whichever section is chosen.
+    const all = visible.filter((row) => row.id === answerId || (chosen?.has(row.student_id) ?? true));
     const ids = all.map(({ id }) => id);
     const ungraded = all.filter((row) => row.points_hundredths === null).map(({ id }) => id);
     const id = answerId ?? ungraded[0] ?? ids[0] ?? "";

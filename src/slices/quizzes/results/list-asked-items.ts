@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
+import { isAmong, sectionFilterField, visibleStudents } from "#slices/courses/api.ts";
 import { ItemType, listedItems } from "#slices/items/api.ts";
 import { teachesQuiz } from "../policy.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
@@ -26,11 +27,12 @@ export const listAskedItems = operation({
   name: "quizzes.listAskedItems",
   summary: "Lists the questions that students got in a quiz, with what there is to grade or regrade.",
   kind: "read",
-  input: z.strictObject({ quizId: quizIdField, ...pageFields }),
+  input: z.strictObject({ quizId: quizIdField, sectionId: sectionFilterField, ...pageFields }),
   output: pageOf(AskedItem).extend({ job: jobField }),
   policy: teachesQuiz,
-  async handle({ input, found: { row: quiz }, db }) {
+  async handle({ input, found: { row: quiz, courseId, access }, db }) {
     const rows = await submittedAnswers(db, quiz.id)
+      .where(isAmong("student_id", await visibleStudents(db, { courseId, access }, input.sectionId)))
       .select(({ fn }) => [
         "item_id",
         fn.countAll().as("answers"),

@@ -1,7 +1,14 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { studentIdsOf, studentsByName, WorkState } from "#slices/courses/api.ts";
+import {
+  onlyAmong,
+  sectionFilterField,
+  studentIdsOf,
+  studentsByName,
+  visibleStudents,
+  WorkState,
+} from "#slices/courses/api.ts";
 import { deadlineOf, QuizRules } from "../accommodations/rules.ts";
 import { teachesQuiz } from "../policy.ts";
 import { quizIdField } from "../schema.ts";
@@ -40,14 +47,18 @@ export const listResults = operation({
   kind: "read",
   input: z.strictObject({
     quizId: quizIdField,
+    sectionId: sectionFilterField,
     filter: Filter.default("all"),
     search: z.string().max(100).optional().meta({ description: "Part of a name or email address." }),
     ...pageFields,
   }),
   output: pageOf(QuizResult),
   policy: teachesQuiz,
-  async handle({ input, found: { row: quiz }, db, now }) {
-    const among = await studentsWith(db, quiz, input.filter);
+  async handle({ input, found: { row: quiz, courseId, access }, db, now }) {
+    const among = onlyAmong(
+      await studentsWith(db, quiz, input.filter),
+      await visibleStudents(db, { courseId, access }, input.sectionId),
+    );
     const page = await studentsByName(db, quiz.course_id, { ...input, among });
     const studentIds = page.items.map(({ personId }) => personId);
     const resultOf = await loadStudentResults(db, [quiz], studentIds, now);

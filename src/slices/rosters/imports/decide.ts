@@ -41,7 +41,7 @@ export function decide(file: Fields, here: Fields | null, base: Fields | null): 
     return { outcome: "remove", after: { ...here, status: "removed" }, reason: null };
   if (taken.length > 0) {
     const changes = taken.map(({ name, value }) =>
-      name === "status" ? "back in the roster" : `${inWords(name)}: ${here[name]} → ${value}`,
+      name === "status" ? "back in the roster" : `${inWords(name)}: ${here[name] ?? "none"} → ${value}`,
     );
     const after = { ...here, ...Object.fromEntries(taken.map(({ name, value }) => [name, value])) };
     return { outcome: "change", after, reason: changes.join("; ") };

@@ -23,7 +23,12 @@ const uploadOneRoster = operation({
   summary: "Uploads a OneRoster 1.2 or 1.1 CSV archive and prepares a preview of the changes.",
   kind: "command",
   accepts: "blob",
-  input: z.strictObject({ uploadId: uploadIdField }),
+  input: z.strictObject({
+    uploadId: uploadIdField,
+    combineClasses: z.boolean().optional().meta({
+      description: "Whether new classes of the same course and term become the sections of one course.",
+    }),
+  }),
   output: RosterImport,
   policy,
   refusals: fileRefusals,
@@ -41,6 +46,7 @@ const uploadOneRoster = operation({
       people_before: 0,
       enrolments_before: 0,
       by_mail: 0,
+      ...(context.input.combineClasses && { combines_classes: 1 as const }),
     }),
 });
 

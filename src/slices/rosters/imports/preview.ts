@@ -6,6 +6,7 @@ import { loadRecords, recordIdOf, selectExternalIds } from "../external-ids.ts";
 import type { Kind } from "../schema.ts";
 import type { ExternalIdsTable, RosterSyncLinesTable, RosterSyncsTable, RostersTables } from "../tables.ts";
 import { openRoster } from "./archive.ts";
+import { CombinedClasses } from "./combined-classes.ts";
 import { Comparison, type Known, type Line, type Plan } from "./compare.ts";
 import { CourseCodes } from "./course-codes.ts";
 import { type FileRecord, readCourses, readEnrolments, readPeople, readTerms } from "./read-records.ts";
@@ -60,9 +61,13 @@ export async function previewRoster(context: Context): Promise<readonly string[]
   }
 
   const codes = new CourseCodes();
-  for await (const rows of allExternalIds(context, "course")) codes.remember(rows);
+  const combined = new CombinedClasses(context.row.combines_classes === 1);
+  for await (const rows of allExternalIds(context, "course")) {
+    codes.remember(rows);
+    for (const row of rows) combined.knownIds.add(row.external_id);
+  }
   const classEnds = new Map<string, string>();
-  const classFile = await readCourses(roster, inChunks, (classId, usualCode, sessionIds) => {
+  const classFile = await readCourses(roster, inChunks, combined, (classId, usualCode, sessionIds) => {
     const span = sessions.spanOf(sessionIds);
     if (span === undefined) return null;
     classEnds.set(classId, span.lastDay);
@@ -89,7 +94,7 @@ export async function previewRoster(context: Context): Promise<readonly string[]
     return isEarly ? { ...record, fields: { ...fields, status: "removed" } } : record;
   }
   const enrolmentFile = await readEnrolments(roster, inChunks);
-  await compareAll(enrolmentFile.chunks, async (db, some) => {
+  await compareAll(combined.enrolments(enrolmentFile, endedIfDropped), async (db, some) => {
     const complete = await withParents(db, some, { course: courses, person: people });
     return enrolments.compare(db, complete.map(endedIfDropped));
   });

@@ -7,6 +7,7 @@ import { emailField, foldEmail, nameField } from "#slices/identity/api.ts";
 import type { Fields } from "../external-ids.ts";
 import { externalIdField } from "../schema.ts";
 import type { Roster } from "./archive.ts";
+import type { CombinedClasses } from "./combined-classes.ts";
 
 /** A row of a file. */
 export interface FileRecord {
@@ -63,7 +64,7 @@ const printable = (text: string) => text.replace(/\p{Cc}/gu, "").slice(0, 255);
 
 /** Rows for which `read` returns null aren't for Lyceum. */
 async function* chunksOf<Column extends string>(
-  rows: AsyncIterable<TableRow<Column>[]>,
+  rows: AsyncIterable<TableRow<Column>[]> | TableRow<Column>[][],
   read: (row: TableRow<Column>) => FileRecord | null,
 ): AsyncGenerator<FileRecord[]> {
   for await (const chunk of rows) yield chunk.flatMap((row) => read(row) ?? []);
@@ -101,26 +102,41 @@ const Course = z.object({ title: titleField, term: termField, code: codeField })
 export async function readCourses(
   roster: Roster,
   inChunks: InChunks,
+  combined: CombinedClasses,
   place: (
     classId: string,
     usualCode: string,
     sessionIds: readonly string[],
   ) => { term: string; code: string } | null,
 ): Promise<FileRecords> {
-  const courseCodes = new Map<string, string>();
-  const catalog = await roster("courses", { required: ["sourcedId"], optional: ["courseCode"] });
+  const courses = new Map<string, { courseCode: string; title: string }>();
+  const catalog = await roster("courses", { required: ["sourcedId"], optional: ["courseCode", "title"] });
   for await (const chunk of inChunks(catalog.rows))
-    for (const { cells } of chunk) courseCodes.set(cells.sourcedId, cells.courseCode);
+    for (const { cells } of chunk) courses.set(cells.sourcedId, cells);
 
   const file = await roster("classes", {
     required: ["sourcedId", "title", "termSourcedIds"],
     optional: ["status", "classCode", "courseSourcedId"],
   });
-  const chunks = chunksOf(inChunks(file.rows), (row) => {
-    const { sourcedId, title, classCode, courseSourcedId, termSourcedIds } = row.cells;
-    const code = classCode || courseCodes.get(courseSourcedId) || sourcedId;
+  const classes = await Array.fromAsync(inChunks(file.rows));
+  combined.choose(classes.flat().flatMap((row) => (isDeleted(row) ? [] : row.cells)));
+  const chunks = chunksOf(classes, (row) => {
+    const course = courses.get(row.cells.courseSourcedId);
+    const section = combined.sections.get(row.cells.sourcedId);
+    if (section !== undefined && !(section.isFirst && file.isBulk)) return null;
+    const cells =
+      section === undefined
+        ? row.cells
+        : {
+            ...row.cells,
+            sourcedId: section.course,
+            title: course?.title || row.cells.title,
+            classCode: course?.courseCode || row.cells.courseSourcedId,
+          };
+    const { sourcedId, title, classCode, termSourcedIds } = cells;
+    const code = classCode || course?.courseCode || sourcedId;
     const sessionIds = termSourcedIds.split(",").map((id) => id.trim());
-    return recordOf(row, title, Course, { title, code, ...place(sourcedId, code, sessionIds) });
+    return recordOf({ ...row, cells }, title, Course, { title, code, ...place(sourcedId, code, sessionIds) });
   });
   return { isBulk: file.isBulk, chunks };
 }

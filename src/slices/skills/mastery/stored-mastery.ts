@@ -39,9 +39,14 @@ export interface ClassMastery {
 }
 
 /** For people who teach the course. A class of 1,000 takes about 50 ms, so read it in a heavy read or a job. */
-export async function classMastery(database: Database, courseId: string): Promise<ClassMastery> {
+export async function classMastery(
+  database: Database,
+  courseId: string,
+  among?: ReadonlySet<string>,
+): Promise<ClassMastery> {
   const students = new Map<string, Map<string, SkillMastery>>();
   for (const [studentId, json] of await storedColumn(database, courseId, "skills")) {
+    if (among?.has(studentId) === false) continue;
     const stored = Object.entries(JSON.parse(json ?? "{}") as Record<string, StoredSkill>);
     students.set(studentId, new Map(stored.map(([skillId, skill]) => [skillId, unpacked(skill)])));
   }

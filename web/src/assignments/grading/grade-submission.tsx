@@ -6,6 +6,7 @@ import type { SubmissionToGrade, SubmittedWork } from "../../contract.ts";
 import { useRead } from "../../data.ts";
 import { useMe } from "../../frame/me.ts";
 import { useIsOpen } from "../../shared/course/if-open.tsx";
+import { useSectionFilter } from "../../shared/course/section-filter.tsx";
 import { dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { IconButton } from "../../ui/button.tsx";
@@ -29,9 +30,10 @@ import "../../shared/grading/grading.css";
 export function GradePage() {
   const { courseId = "", assignmentId = "" } = useParams({ strict: false });
   const { submission } = useSearch({ strict: false });
+  const section = useSectionFilter(courseId);
   const first = useRead(
     "assignments.listSubmissions",
-    { assignmentId, filter: "work", limit: 1 },
+    { assignmentId, filter: "work", limit: 1, ...section },
     { enabled: submission === undefined, live: false },
   );
   const submissionId = submission ?? first.data?.items[0]?.submissionId ?? null;
@@ -44,7 +46,8 @@ export function GradePage() {
 
 function OneSubmission({ submissionId }: { readonly submissionId: string }) {
   const { courseId = "", assignmentId = "" } = useParams({ strict: false });
-  const found = useRead("assignments.getSubmission", { submissionId, filter: "work" });
+  const section = useSectionFilter(courseId);
+  const found = useRead("assignments.getSubmission", { submissionId, filter: "work", ...section });
   const { data } = found;
   const isElsewhere =
     isNotFound(found.error) || (data !== undefined && data.assignment.assignmentId !== assignmentId);

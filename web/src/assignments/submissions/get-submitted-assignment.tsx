@@ -8,6 +8,8 @@ import { usePages, useRead } from "../../data.ts";
 import { atNode } from "../../nodes.ts";
 import { GradeWithAi } from "../../proposals/task/open-task.tsx";
 import { isOpen } from "../../shared/course/course-context.ts";
+import { UnlessLimited } from "../../shared/course/if-open.tsx";
+import { SectionFilter, useSectionFilter } from "../../shared/course/section-filter.tsx";
 import { pointsText } from "../../shared/grading/points-text.ts";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
@@ -54,8 +56,12 @@ export function SubmissionsPage() {
   const [open, setOpen] = useState<"release" | "names" | "settings" | null>(null);
   const [chosenIds, setChosen] = useState<ReadonlySet<string>>(new Set());
   const course = useRead("courses.getCourse", { courseId });
-  const list = usePages("assignments.listSubmissions", { assignmentId, filter, sort, search });
-  const toGrade = useRead("assignments.listSubmissions", { assignmentId, filter: "to_grade", limit: 1 });
+  const section = useSectionFilter(courseId);
+  const list = usePages("assignments.listSubmissions", { assignmentId, filter, sort, search, ...section });
+  const first = { assignmentId, filter: "to_grade", limit: 1 } as const;
+  const toGrade = useRead("assignments.listSubmissions", { ...first, ...section });
+  // Releasing covers all sections, so its dialog counts them all.
+  const allCounts = useRead("assignments.listSubmissions", first).data?.counts;
   const pages = list.data?.pages ?? [];
   const head = pages.at(-1);
   const lines = pages.flatMap(({ items }) => items);
@@ -66,7 +72,7 @@ export function SubmissionsPage() {
   const next = toGrade.data?.items[0]?.submissionId;
 
   const download = () =>
-    void read("assignments.downloadSubmissions", { assignmentId, filter, search }).then(
+    void read("assignments.downloadSubmissions", { assignmentId, filter, search, ...section }).then(
       ({ url }) => location.assign(atNode(url)),
       (error: Error) => toast(text("downloadFailed", { reason: error.message })),
     );
@@ -117,9 +123,15 @@ export function SubmissionsPage() {
             )}
           </Notice>
         )}
-        {course.data !== undefined && isOpen(course.data) && <LateDeductions assignmentId={assignmentId} />}
+        {course.data !== undefined && isOpen(course.data) && (
+          <UnlessLimited>
+            <LateDeductions assignmentId={assignmentId} />
+          </UnlessLimited>
+        )}
         <UnsentNotes />
-        <ReleaseProgress assignmentId={assignmentId} mayManage={mayManage} />
+        <UnlessLimited>
+          <ReleaseProgress assignmentId={assignmentId} mayManage={mayManage} />
+        </UnlessLimited>
         {head !== undefined && (
           <dl className="figures">
             <Figure
@@ -135,6 +147,7 @@ export function SubmissionsPage() {
           </dl>
         )}
         <div className="row grading-bar">
+          {!head?.hidesNames && <SectionFilter courseId={courseId} />}
           <Select
             label={text("show")}
             value={filter}
@@ -180,7 +193,11 @@ export function SubmissionsPage() {
         )}
       </div>
       {open === "release" && head !== undefined && (
-        <ReleaseGradesDialog assignmentId={assignmentId} counts={head.counts} onClose={() => setOpen(null)} />
+        <ReleaseGradesDialog
+          assignmentId={assignmentId}
+          counts={allCounts ?? head.counts}
+          onClose={() => setOpen(null)}
+        />
       )}
       {open === "settings" && (
         <GradingDialog courseId={courseId} assignmentId={assignmentId} onClose={() => setOpen(null)} />

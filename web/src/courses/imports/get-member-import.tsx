@@ -92,13 +92,18 @@ function View({ one }: { readonly one: MemberImport }) {
 function Preview({ one }: { readonly one: MemberImport }) {
   const text = useText();
   const sendsMail = useRead("identity.getSchool", {}).data?.sendsMail === true;
-  const [inviteUnknown, setInviteUnknown] = useState(false);
   const { importId, adds, changes, removals, unknown, invalid } = one;
+  const onlyInvites = unknown > 0 && adds + changes + removals === 0;
+  // In a new school, hardly anyone has an account. Elsewhere, a few unknown addresses may be typos.
+  const areMostUnknown = unknown > adds + changes + one.same + one.kept;
+  const [inviteUnknown, setInviteUnknown] = useState(one.mayInvite && areMostUnknown);
   const byMail = inviteUnknown && sendsMail;
   return (
     <ImportPreview
       apply={["courses.applyRoster", { importId, inviteUnknown, byMail, confirmRemovals: removals }]}
       cancel={["courses.cancelRoster", { importId }]}
+      {...(inviteUnknown &&
+        onlyInvites && { applyLabel: text("memberImport.applyInvite", { count: unknown }) })}
       canApply={adds + changes + removals + one.same > 0 || inviteUnknown}
       confirm={
         one.mustConfirm && { title: text("memberImport.brakeTitle", { count: removals }), count: removals }
@@ -138,6 +143,7 @@ function Rows({ one }: { readonly one: MemberImport }) {
     ...(outcome === "all" ? {} : { outcome }),
   });
   const { unknown, invalid, kept, same, groupSet } = one;
+  const hasSections = rows.data?.pages.some(({ items }) => items.some((row) => row.sections !== null));
   return (
     <PersonLines<Row>
       rows={rows}
@@ -146,6 +152,7 @@ function Rows({ one }: { readonly one: MemberImport }) {
       onOutcome={setOutcome}
       more={[
         { title: text("role"), cell: (row) => (row.role === null ? "–" : text(`courseRole.${row.role}`)) },
+        ...(hasSections ? [{ title: text("sections.title"), cell: (row: Row) => row.sections ?? "–" }] : []),
         ...(groupSet === null ? [] : [{ title: groupSet.name, cell: (row: Row) => row.group ?? "–" }]),
       ]}
     />

@@ -9,6 +9,7 @@ import { useCommand, usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { useCourse } from "../../shared/course/course-context.ts";
+import { useSections } from "../../shared/course/section-filter.tsx";
 import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
 import { instantOf } from "../../shared/dates/course-time.ts";
 import { Button } from "../../ui/button.tsx";
@@ -132,6 +133,7 @@ interface LinkTableProps {
 
 function LinkTable({ courseId, links, onShow, onRevoke, onWho }: LinkTableProps) {
   const text = useText();
+  const sections = useSections(courseId);
   const columns: readonly Column<CourseLink>[] = [
     {
       title: text("name"),
@@ -154,7 +156,14 @@ function LinkTable({ courseId, links, onShow, onRevoke, onWho }: LinkTableProps)
         </span>
       ),
     },
-    { title: text("role"), cell: ({ role }) => text(`courseRole.${role}`) },
+    {
+      title: text("role"),
+      cell: ({ role, sectionId }) =>
+        [
+          text(`courseRole.${role}`),
+          ...sections.flatMap((each) => (each.sectionId === sectionId ? each.name : [])),
+        ].join(" · "),
+    },
     {
       title: text("status"),
       cell: ({ state }) => (
@@ -202,6 +211,8 @@ function LinkForm({ courseId, onClose, onMade }: LinkFormProps) {
   const text = useText();
   const { run } = useCommand("courses.createCourseLink");
   const [role, setRole] = useState<(typeof roles)[number]>("student");
+  const sections = useSections(courseId).map((each) => ({ value: each.sectionId, label: each.name }));
+  const [sectionId, setSectionId] = useState("none");
 
   async function make(fields: Readonly<Record<string, string>>, key: string) {
     const expiresAt = instantOf(fields.expiresAt ?? "", timeZone);
@@ -209,6 +220,7 @@ function LinkForm({ courseId, onClose, onMade }: LinkFormProps) {
       {
         courseId,
         role,
+        ...(sectionId === "none" ? {} : { sectionId }),
         label: fields.label ?? "",
         ...(expiresAt === null ? {} : { expiresAt }),
         usesMax: fields.usesMax === undefined || fields.usesMax === "" ? null : numberIn(fields.usesMax),
@@ -238,6 +250,15 @@ function LinkForm({ courseId, onClose, onMade }: LinkFormProps) {
             onChange={setRole}
           />
           <p className="faint">{text(`people.may.${role}`)}</p>
+          {sections.length > 0 && (
+            <Select
+              label={text("sections.section")}
+              name="sectionId"
+              options={[{ value: "none", label: text("sections.none") }, ...sections]}
+              value={sectionId}
+              onChange={setSectionId}
+            />
+          )}
           <CourseDateField
             label={text("links.expires")}
             name="expiresAt"

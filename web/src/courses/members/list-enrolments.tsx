@@ -6,6 +6,7 @@ import { useCommand, usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
 import { isOpen, useCourse } from "../../shared/course/course-context.ts";
 import { IfOpen } from "../../shared/course/if-open.tsx";
+import { SectionFilter, useSectionFilter } from "../../shared/course/section-filter.tsx";
 import { ViewAsDialog } from "../../shared/people/view-as.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
@@ -15,6 +16,7 @@ import { EmptyState } from "../../ui/pieces.tsx";
 import { useSettled } from "../../ui/settled.ts";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
+import { SectionDialog, SectionList } from "../sections/list-sections.tsx";
 import { CourseLinks } from "./course-links.tsx";
 import { EnrolPersonDialog } from "./enrol-person.tsx";
 import { EnrolmentTable } from "./enrolment-table.tsx";
@@ -23,12 +25,12 @@ import "../course-pages.css";
 import "../messages.ts";
 
 type Open =
-  | { readonly kind: "add" }
+  | { readonly kind: "add" | "section" }
   | { readonly kind: "role" | "end" | "view"; readonly enrolment: Enrolment }
   | null;
 
 const roles = ["all", "student", "teaching_assistant", "instructor", "observer"] as const;
-const states = ["here", "off", "ended"] as const;
+const states = ["here", "unplaced", "off", "ended"] as const;
 type State = (typeof states)[number];
 
 export function CoursePeoplePage() {
@@ -45,12 +47,14 @@ function PeopleTab({ course: found }: { readonly course: Course }) {
   const [state, setState] = useState<State>("here");
   const [link, setLink] = useState<{ readonly linkId: string; readonly label: string } | null>(null);
   const asked = useSettled(search.trim());
+  const section = useSectionFilter(courseId);
   const list = usePages("courses.listEnrolments", {
     courseId,
     order: "name" as const,
     ended: state === "ended",
     ...(asked === "" ? {} : { search: asked }),
     ...(role === "all" ? {} : { role }),
+    ...(state === "unplaced" ? { withoutSection: true } : section),
     ...(state === "off" ? { active: false } : {}),
     ...(link === null ? {} : { linkId: link.linkId }),
   });
@@ -61,7 +65,8 @@ function PeopleTab({ course: found }: { readonly course: Course }) {
   const close = () => setOpen(null);
   const ending = open?.kind === "end" ? open.enrolment : null;
   const viewed = open?.kind === "view" ? open.enrolment : null;
-  const isNarrowed = asked !== "" || role !== "all" || state !== "here" || link !== null;
+  const isNarrowed =
+    asked !== "" || role !== "all" || state !== "here" || link !== null || section.sectionId !== undefined;
   const shown = list.data?.pages.flatMap((page) => page.items).length;
 
   function bringBack({ enrolmentId, name }: Enrolment) {
@@ -83,6 +88,7 @@ function PeopleTab({ course: found }: { readonly course: Course }) {
               document.getElementById("people")?.scrollIntoView({ block: "start" });
             }}
           />
+          <SectionList courseId={courseId} />
         </>
       )}
       <section className="section">
@@ -99,6 +105,7 @@ function PeopleTab({ course: found }: { readonly course: Course }) {
                 {text(isOpen(found) ? "memberImport.title" : "memberImport.earlier")}
               </Link>
               <IfOpen>
+                <Button onPress={() => setOpen({ kind: "section" })}>{text("sections.add")}</Button>
                 <Button icon="plus" onPress={() => setOpen({ kind: "add" })}>
                   {text("people.add")}
                 </Button>
@@ -106,6 +113,7 @@ function PeopleTab({ course: found }: { readonly course: Course }) {
             </div>
           )}
         </div>
+        {course.isLimited && <p className="soft">{text("sections.youAreLimited")}</p>}
         <search className="course-people-filter">
           <TextField
             label={text("people.search")}
@@ -125,10 +133,13 @@ function PeopleTab({ course: found }: { readonly course: Course }) {
           />
           <Select
             label={text("show")}
-            options={states.map((value) => ({ value, label: text(`people.state.${value}`) }))}
+            options={states
+              .filter((value) => value !== "unplaced" || (course.hasSections && !course.isLimited))
+              .map((value) => ({ value, label: text(`people.state.${value}`) }))}
             value={state}
             onChange={setState}
           />
+          {state !== "unplaced" && <SectionFilter courseId={courseId} />}
         </search>
         {link !== null && (
           <p className="row">
@@ -177,6 +188,7 @@ function PeopleTab({ course: found }: { readonly course: Course }) {
       />
       {course.mayManage && (
         <>
+          {open?.kind === "section" && <SectionDialog courseId={courseId} onClose={close} />}
           <EnrolPersonDialog
             course={course}
             person={open?.kind === "role" ? open.enrolment : null}

@@ -4,7 +4,7 @@ import { useState } from "react";
 import { command, read } from "../../client.ts";
 import { usePages } from "../../data.ts";
 import { csvTypes, EarlierImports, ImportUpload } from "../../imports/start-import.tsx";
-import { IfOpen, useIsOpen } from "../../shared/course/if-open.tsx";
+import { IfOpen, UnlessLimited, useIsOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { saveCsv } from "../../ui/csv-pieces.ts";
 import { Dialog } from "../../ui/dialog.tsx";
@@ -28,6 +28,18 @@ export function CsvDialog({
   readonly onClose: () => void;
 }) {
   const text = useText();
+  return (
+    <Dialog title={text("csv.title")} isOpen={true} onClose={onClose}>
+      <Export courseId={courseId} />
+      <UnlessLimited>
+        <Import courseId={courseId} />
+      </UnlessLimited>
+    </Dialog>
+  );
+}
+
+function Import({ courseId }: { readonly courseId: string }) {
+  const text = useText();
   const navigate = useNavigate();
   async function start(uploadId: string, key: string) {
     const { importId } = await command("grades.uploadGradeImport", { courseId, uploadId }, key);
@@ -35,8 +47,7 @@ export function CsvDialog({
   }
   const imports = usePages("grades.listGradeImports", { courseId });
   return (
-    <Dialog title={text("csv.title")} isOpen={true} onClose={onClose}>
-      <Export courseId={courseId} />
+    <>
       <IfOpen>
         <section className="section" aria-labelledby="csv-in">
           <h3 id="csv-in">{text("csv.in")}</h3>
@@ -49,7 +60,7 @@ export function CsvDialog({
         heading="h3"
         pathOf={({ importId }) => `/courses/${courseId}/grades/imports/${importId}`}
       />
-    </Dialog>
+    </>
   );
 }
 

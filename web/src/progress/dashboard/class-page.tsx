@@ -4,6 +4,7 @@ import { useNavigate, useSearch } from "@tanstack/react-router";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { RefreshButton } from "../../frame/refresh-button.tsx";
+import { SectionFilter, useSectionFilter } from "../../shared/course/section-filter.tsx";
 import { EmptyState } from "../../ui/pieces.tsx";
 import { Segments } from "../../ui/segments.tsx";
 import { useText } from "../../ui/text.ts";
@@ -26,7 +27,7 @@ export function ClassPage({ courseId }: { readonly courseId: string }) {
   const view = views.find((each) => each === search.view) ?? "overview";
   return (
     <div className="stack-wide dashboard">
-      <div>
+      <div className="row row-apart">
         <Segments
           label={text("dashboard.views")}
           options={views.map((value) => ({ value, label: text(`dashboard.view.${value}`) }))}
@@ -39,6 +40,7 @@ export function ClassPage({ courseId }: { readonly courseId: string }) {
             })
           }
         />
+        <SectionFilter courseId={courseId} />
       </div>
       {view === "overview" && <Overview courseId={courseId} />}
       {view === "students" && <StudentsProgress courseId={courseId} />}
@@ -49,9 +51,10 @@ export function ClassPage({ courseId }: { readonly courseId: string }) {
 
 function Overview({ courseId }: { readonly courseId: string }) {
   const text = useText();
-  const decisions = useRead("progress.listDecisions", { courseId });
-  const dashboard = useRead("progress.getDashboard", { courseId });
-  const missed = useRead("practice.listMostMissed", { courseId });
+  const input = { courseId, ...useSectionFilter(courseId) };
+  const decisions = useRead("progress.listDecisions", input);
+  const dashboard = useRead("progress.getDashboard", input);
+  const missed = useRead("practice.listMostMissed", input);
   if (dashboard.data?.students === 0)
     return <EmptyState icon="people" title={text("noStudents")} hint={text("noStudentsHint")} />;
   const all = {

@@ -5,6 +5,7 @@ import type { ReadOutput } from "../../contract.ts";
 import { usePages, useRead } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
 import { RefreshButton } from "../../frame/refresh-button.tsx";
+import { useSectionFilter } from "../../shared/course/section-filter.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { EmptyState } from "../../ui/pieces.tsx";
@@ -25,8 +26,9 @@ export function StudentMastery({ courseId }: { readonly courseId: string }) {
   const [typed, setTyped] = useState("");
   const search = useDeferredValue(typed);
   const ofModule = module === everyModule ? {} : { moduleId: module === general ? "" : module };
-  const rows = usePages("progress.listStudentMastery", { courseId, search, ...ofModule });
-  const allSkills = useRead("progress.getDashboard", { courseId }).data?.skills ?? [];
+  const section = useSectionFilter(courseId);
+  const rows = usePages("progress.listStudentMastery", { courseId, search, ...ofModule, ...section });
+  const allSkills = useRead("progress.getDashboard", { courseId, ...section }).data?.skills ?? [];
   const modules = new Map(
     allSkills.map(({ moduleId, moduleTitle }) => [
       moduleId || general,

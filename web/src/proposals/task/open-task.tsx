@@ -2,7 +2,7 @@
 import { useRouter } from "@tanstack/react-router";
 import type { CommandInput } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
-import { IfOpen } from "../../shared/course/if-open.tsx";
+import { IfOpen, UnlessLimited } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
@@ -20,9 +20,11 @@ export function GradeWithAi(work: CommandInput<"proposals.openTask">) {
     );
   return (
     <IfOpen>
-      <Button isPending={isPending} onPress={() => void open()}>
-        {text("ai.title")}
-      </Button>
+      <UnlessLimited>
+        <Button isPending={isPending} onPress={() => void open()}>
+          {text("ai.title")}
+        </Button>
+      </UnlessLimited>
     </IfOpen>
   );
 }

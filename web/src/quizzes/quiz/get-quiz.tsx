@@ -56,16 +56,18 @@ export function QuizPage() {
               <>
                 <HiddenByModule courseId={courseId} id={quizId} />
                 <nav className="tabs quiz-tabs" aria-label={text("quiz.tabs")}>
-                  {tabs.map((tab) => (
-                    <Link
-                      key={tab}
-                      to={quizPath(quiz) + (tab === "questions" ? "" : `/${tab}`)}
-                      className="tab"
-                      activeOptions={{ exact: true }}
-                    >
-                      {text(`quiz.tab.${tab}`)}
-                    </Link>
-                  ))}
+                  {tabs
+                    .filter((tab) => tab !== "statistics" || !course?.isLimited)
+                    .map((tab) => (
+                      <Link
+                        key={tab}
+                        to={quizPath(quiz) + (tab === "questions" ? "" : `/${tab}`)}
+                        className="tab"
+                        activeOptions={{ exact: true }}
+                      >
+                        {text(`quiz.tab.${tab}`)}
+                      </Link>
+                    ))}
                 </nav>
                 <Outlet />
               </>

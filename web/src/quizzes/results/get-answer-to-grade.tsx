@@ -10,6 +10,7 @@ import { ItemInput } from "../../items/inputs/item-input.tsx";
 import { ItemTitle } from "../../items/item-title.tsx";
 import { atNode } from "../../nodes.ts";
 import { GradeWithAi } from "../../proposals/task/open-task.tsx";
+import { useSectionFilter } from "../../shared/course/section-filter.tsx";
 import { kindOf } from "../../shared/files/file-kind.ts";
 import { PatientImage } from "../../shared/files/patient-image.tsx";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
@@ -34,7 +35,13 @@ export function GraderPage() {
   const { history } = useRouter();
   const [hidesNames, setHidesNames] = useState(false);
   const quiz = useRead("quizzes.getQuiz", { quizId }).data;
-  const found = useRead("quizzes.getAnswerToGrade", { quizId, itemId, ...(answerId && { answerId }) });
+  const section = useSectionFilter(courseId);
+  const found = useRead("quizzes.getAnswerToGrade", {
+    quizId,
+    itemId,
+    ...section,
+    ...(answerId && { answerId }),
+  });
   const path = quizPath({ courseId, quizId });
   const address = `${path}/grade/${itemId}?answer=`;
   const { previousId, nextId } = found.data ?? {};

@@ -4,6 +4,7 @@ import { usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
 import { ItemTitle } from "../../items/item-title.tsx";
 import { JobProgress } from "../../job.tsx";
+import { SectionFilter, useSectionFilter } from "../../shared/course/section-filter.tsx";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { quizPath } from "../../shared/links/quiz-path.ts";
 import { Badge, EmptyState } from "../../ui/pieces.tsx";
@@ -16,10 +17,14 @@ import "./messages.ts";
 export function GradingPage() {
   const text = useText();
   const quiz = useQuiz();
-  const list = usePages("quizzes.listAskedItems", { quizId: quiz.quizId });
+  const list = usePages("quizzes.listAskedItems", {
+    quizId: quiz.quizId,
+    ...useSectionFilter(quiz.courseId),
+  });
   const job = list.data?.pages[0]?.job ?? null;
   return (
     <div className="stack">
+      <SectionFilter courseId={quiz.courseId} />
       {job !== null && <JobProgress job={job} label={text("regrade.running")} />}
       <Paged of={list}>
         {(items) =>

@@ -4,7 +4,8 @@ import { read } from "../../client.ts";
 import type { ReadOutput } from "../../contract.ts";
 import { usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
-import { IfOpen } from "../../shared/course/if-open.tsx";
+import { IfOpen, UnlessLimited } from "../../shared/course/if-open.tsx";
+import { SectionFilter, useSectionFilter } from "../../shared/course/section-filter.tsx";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { quizPath } from "../../shared/links/quiz-path.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
@@ -30,10 +31,11 @@ const filters = ["all", "in_progress", "submitted", "not_started"] as const;
 export function ResultsPage() {
   const text = useText();
   const quiz = useQuiz();
-  const { quizId } = quiz;
+  const { quizId, courseId } = quiz;
   const [filter, setFilter] = useState<(typeof filters)[number]>("all");
   const [typed, setTyped] = useState("");
-  const list = usePages("quizzes.listResults", { quizId, filter, search: useSettled(typed) });
+  const section = useSectionFilter(courseId);
+  const list = usePages("quizzes.listResults", { quizId, filter, search: useSettled(typed), ...section });
   const [accommodated, accommodate] = useState<Result | null>(null);
   const [isExporting, setExporting] = useState(false);
   const [error, setError] = useState<unknown>(null);
@@ -41,7 +43,7 @@ export function ResultsPage() {
   function download() {
     setExporting(true);
     setError(null);
-    read("quizzes.exportResults", { quizId })
+    read("quizzes.exportResults", { quizId, ...section })
       .then((file) => saveCsv(file.fileName, file.text), setError)
       .finally(() => setExporting(false));
   }
@@ -99,6 +101,7 @@ export function ResultsPage() {
       <Release />
       <div className="row grading-bar">
         <TextField label={text("quiz.findStudent")} type="search" value={typed} onChange={setTyped} />
+        <SectionFilter courseId={courseId} />
         <Select
           label={text("show")}
           value={filter}
@@ -106,7 +109,9 @@ export function ResultsPage() {
           options={filters.map((value) => ({ value, label: text(`results.filter.${value}`) }))}
         />
         <IfOpen>
-          <AddTime />
+          <UnlessLimited>
+            <AddTime />
+          </UnlessLimited>
         </IfOpen>
         <Button icon="download" isPending={isExporting} onPress={download}>
           {text("results.export")}

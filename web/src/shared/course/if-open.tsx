@@ -21,6 +21,12 @@ export function IfOpen({ children }: { readonly children: ReactNode }) {
   return useIsOpen() ? children : null;
 }
 
+/** Hides what covers the whole course from an assistant who is limited to their sections. */
+export function UnlessLimited({ children }: { readonly children: ReactNode }) {
+  const course = useCourseOfAddress();
+  return course === undefined || course.isLimited ? null : children;
+}
+
 /** Explains why an archived course can't be changed, with a link to reopen it. */
 export function ArchivedBanner() {
   const text = useText();

@@ -1,0 +1,32 @@
+import { z } from "zod";
+import { isLimited } from "../access/course-access.ts";
+import { studentIdsOf } from "../members/students.ts";
+import { teachesCourse } from "../policy.ts";
+import { courseIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { SectionName } from "./section-schema.ts";
+import { sectionIdsByPerson, sectionsOf } from "./sections-of-people.ts";
+
+const Section = SectionName.extend({ studentCount: z.int() }).meta({ id: "Section" });
+
+/** Lists the sections of a course by name. A limited assistant only gets their own. */
+export const listSections = operation({
+  name: "courses.listSections",
+  summary: "Lists the sections of a course.",
+  kind: "read",
+  input: z.strictObject({ courseId: courseIdField }),
+  output: z.object({ items: z.array(Section) }),
+  policy: teachesCourse,
+  async handle({ found: { courseId, access }, db }) {
+    const sections = await sectionsOf(db, courseId);
+    if (sections.length === 0) return { items: [] };
+    const byPerson = await sectionIdsByPerson(db, [courseId]);
+    const seats = [...(await studentIdsOf(db, courseId))].flatMap((id) => byPerson.get(id) ?? []);
+    const seatsBySection = Map.groupBy(seats, (id) => id);
+    return {
+      items: sections
+        .filter(({ sectionId }) => !isLimited(access) || byPerson.get(access.limitedId)?.includes(sectionId))
+        .map((section) => ({ ...section, studentCount: seatsBySection.get(section.sectionId)?.length ?? 0 })),
+    };
+  },
+});

@@ -1,0 +1,53 @@
+/** A teaching assistant who is limited to their sections is refused everything that isn't listed in `withinSections`. */
+import { accessGuards } from "#kernel/access/guards.ts";
+import { both, denyForbidden, denyNotFound, isAdministration } from "#kernel/declare/policy.ts";
+import { isLimited } from "../access/course-access.ts";
+import { permittedCourses } from "../access/decide-in-course.ts";
+import { loadCourseAccess } from "../access/load-course-access.ts";
+import { attendedCourses } from "../members/attended.ts";
+import { courseStaff } from "../members/people-of-course.ts";
+import { visibleStudents } from "./sections-of-people.ts";
+
+const wholeCourse = {
+  ...denyForbidden("This covers the whole course, and you're limited to your sections. Ask an instructor."),
+  code: "limited_to_sections",
+};
+
+export const sectionGuard = accessGuards(async (decision, question, name) => {
+  const { actor, database, slices, input } = question;
+  if (!decision.allowed || actor.kind !== "person" || isAdministration(actor)) return decision;
+  const isThis = (each: { readonly name: string }) => each.name === name;
+  const hasNoCourse = decision.courseIds.length === 0;
+  const rule = slices
+    .find((slice) => name.startsWith(`${slice.name}.`))
+    ?.withinSections?.find(
+      ({ only, except }) => (only === "all" || (only?.some(isThis) ?? hasNoCourse)) && !except?.some(isThis),
+    );
+  if (rule === undefined) {
+    // What checks no course could show any of them.
+    const isRefused = hasNoCourse
+      ? (await attendedCourses(database, actor)).some(({ access }) => isLimited(access))
+      : (await permittedCourses(decision, question, isLimited)).length > 0;
+    return isRefused ? both(decision, wholeCourse) : decision;
+  }
+  const named = peopleNamedIn(input);
+  if (named.length === 0 && rule.students === undefined) return decision;
+  for (const courseId of await permittedCourses(decision, question, isLimited)) {
+    const access = await loadCourseAccess(database, actor, courseId);
+    const visible = new Set(await visibleStudents(database, { courseId, access }));
+    const owners = await rule.students?.(decision.found, question);
+    if (owners !== undefined && !owners.some((id) => visible.has(id)))
+      return both(decision, denyNotFound(decision.noun ?? "student"));
+    const others = new Set(named).difference(visible);
+    if (others.size > 0 && !others.isSubsetOf(new Set(await courseStaff(database, courseId))))
+      return both(decision, denyNotFound("student"));
+  }
+  return decision;
+});
+
+/** The values of `studentId`, `personId` and their plurals, at any depth. */
+function peopleNamedIn(value: unknown, field = ""): string[] {
+  if (typeof value === "string") return /^(?:student|person)Ids?$/.test(field) ? [value] : [];
+  if (Array.isArray(value)) return value.flatMap((each) => peopleNamedIn(each, field));
+  return Object.entries(value ?? {}).flatMap(([key, each]) => peopleNamedIn(each, key));
+}

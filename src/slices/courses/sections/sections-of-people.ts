@@ -1,0 +1,77 @@
+/** Who is in which section, and which students a member of the staff may see. */
+
+import { type Expression, expressionBuilder, type SqlBool } from "kysely";
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { hasMigration } from "#kernel/declare/has-migration.ts";
+import { isLimited } from "../access/course-access.ts";
+import type { InCourse } from "../access/decide-in-course.ts";
+import { sections as migration } from "../migrations/0013-sections.ts";
+import type { CoursesTables } from "../tables.ts";
+import type { SectionName } from "./section-schema.ts";
+
+/** Puts "Lab 2" before "Lab 10". */
+const naturalOrder = new Intl.Collator("en", { numeric: true });
+
+/** False during the upgrade that adds sections. */
+export const hasSectionTables = (database: Database) => hasMigration(database, migration.name);
+
+/** The sections of a course, by name. */
+export async function sectionsOf(database: Database, courseId: string): Promise<SectionName[]> {
+  if (!(await hasSectionTables(database))) return [];
+  const rows = await tablesOf<CoursesTables>(database)
+    .selectFrom("sections")
+    .select(["id as sectionId", "name"])
+    .where("course_id", "=", courseId)
+    .execute();
+  return rows.toSorted((a, b) => naturalOrder.compare(a.name, b.name));
+}
+
+/** The ids of each person's sections in these courses. Includes staff, and people who have left. */
+export async function sectionIdsByPerson(
+  database: Database,
+  courseIds: readonly string[],
+  personIds?: readonly string[],
+): Promise<ReadonlyMap<string, readonly string[]>> {
+  const byPerson = new Map<string, string[]>();
+  if (courseIds.length === 0 || personIds?.length === 0 || !(await hasSectionTables(database)))
+    return byPerson;
+  const all = tablesOf<CoursesTables>(database)
+    .selectFrom("section_members")
+    .select(["person_id", "section_id"])
+    .where("course_id", "in", courseIds)
+    .orderBy("section_id");
+  for (const row of await (personIds === undefined ? all : all.where("person_id", "in", personIds)).execute())
+    byPerson.set(row.person_id, [...(byPerson.get(row.person_id) ?? []), row.section_id]);
+  return byPerson;
+}
+
+/**
+ * The people whose work someone may see, narrowed to one section if they ask for it. Undefined means everyone, and
+ * costs no query. Use it to filter a list of students, because it also has the sections' staff and former students.
+ */
+export async function visibleStudents(
+  database: Database,
+  { courseId, access }: InCourse,
+  sectionId?: string,
+): Promise<ReadonlySet<string> | undefined> {
+  if (sectionId === undefined && !isLimited(access)) return undefined;
+  const byPerson = await sectionIdsByPerson(database, [courseId]);
+  const ownIds = isLimited(access) ? (byPerson.get(access.limitedId) ?? []) : undefined;
+  const isShown = (id: string) => (sectionId ?? id) === id && (ownIds?.includes(id) ?? true);
+  return new Set([...byPerson].flatMap(([personId, ids]) => (ids.some(isShown) ? [personId] : [])));
+}
+
+/** Those of `ids` that are in `among`, as `visibleStudents` returns it. */
+export function onlyAmong<Ids extends ReadonlySet<string> | undefined>(
+  ids: Ids,
+  among: ReadonlySet<string> | undefined,
+): Ids | ReadonlySet<string> {
+  return among === undefined ? ids : (ids?.intersection(among) ?? among);
+}
+
+/** The same as a condition for queries. */
+export function isAmong(column: string, among: ReadonlySet<string> | undefined): Expression<SqlBool> {
+  const each = expressionBuilder<Record<string, Record<string, string>>, string>();
+  // A list in SQL can't be empty.
+  return among === undefined ? each.and([]) : each(column, "in", ["", ...among]);
+}

@@ -1,0 +1,183 @@
+/** Sections across slices. `test/noninterference` checks that a limited assistant's reads leak nothing. */
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import type { JsonObject } from "#base/json.ts";
+import { openTestKernel } from "#kernel/testing.ts";
+import { type BuiltCourse, buildCourse, type Persona } from "#slices/courses/fixtures.ts";
+import { slices } from "../../src/app/slices.ts";
+
+type Ids = Record<
+  `${"section" | "enrolment" | "assignment" | "submission" | "column"}Id` | "address" | "text",
+  string
+>;
+
+let built: BuiltCourse;
+let courseId: string,
+  tuesday: string,
+  friday: string,
+  enrolmentId: string,
+  assignmentId: string,
+  own: string,
+  other: string;
+
+const must = (who: Persona, name: string, input: JsonObject) =>
+  built.test.must<Ids & { items: JsonObject[] }>(built.people[who].token, name, input);
+const count = async (who: Persona, name: string, input: JsonObject) =>
+  (await must(who, name, input)).items.length;
+async function outcome(who: Persona, name: string, input: JsonObject) {
+  const result = await built.test.call(built.people[who].token, name, input);
+  return "failure" in result ? result.failure.code : "done";
+}
+const placing = (who: Persona, ...sectionIds: string[]) => ({
+  courseId,
+  people: [{ personId: built.people[who].id, sectionIds }],
+});
+const place = (who: Persona, ...sectionIds: string[]) =>
+  must("instructor", "courses.setSectionsOfPeople", placing(who, ...sectionIds));
+async function submit(who: Persona) {
+  const uploadId = await built.test.upload(`person:${built.people[who].id}`, "lab.txt", Buffer.from(who));
+  await must(who, "assignments.submitAssignment", { assignmentId, uploadId });
+  const { items } = await must("instructor", "assignments.listSubmissions", {
+    assignmentId,
+    search: built.people[who].name,
+  });
+  return String(items[0]?.submissionId);
+}
+const essay = { title: "Lab report", pointsMax: 10, published: true };
+
+before(async () => {
+  built = await buildCourse(await openTestKernel({ slices }));
+  ({ courseId } = built.course);
+  tuesday = (await must("instructor", "courses.createSection", { courseId, name: "Tuesday" })).sectionId;
+  friday = (await must("instructor", "courses.createSection", { courseId, name: "Friday" })).sectionId;
+  await place("assistant", tuesday);
+  await place("student", tuesday);
+  await place("classmate", friday);
+  ({ enrolmentId } = await must("instructor", "courses.enrolPerson", {
+    courseId,
+    email: built.people.assistant.email,
+    role: "teaching_assistant",
+  }));
+  await must("instructor", "courses.limitAssistant", { enrolmentId, isLimited: true });
+  ({ assignmentId } = await must("instructor", "assignments.createAssignment", { courseId, ...essay }));
+  [own, other] = [await submit("student"), await submit("classmate")];
+});
+after(() => built.test.close());
+
+test("lists filter by section, and a limited assistant only gets their own", async () => {
+  for (const [name, input] of [
+    ["grades.listGradebookRows", { courseId }],
+    ["progress.listStudentProgress", { courseId }],
+    ["assignments.listSubmissions", { assignmentId }],
+  ] as const) {
+    const counts = [];
+    for (const who of ["instructor", "assistant"] as const)
+      counts.push(await count(who, name, input), await count(who, name, { ...input, sectionId: friday }));
+    assert.deepEqual(counts, [2, 1, 1, 0], name);
+  }
+  assert.match(
+    (await must("instructor", "grades.exportGradebook", { courseId })).text,
+    /,Section,.*,Friday,/s,
+  );
+});
+
+test("a section can't narrow down anonymous work", async () => {
+  const hidden = await must("instructor", "assignments.createAssignment", {
+    courseId,
+    ...essay,
+    isAnonymous: true,
+  });
+  assert.equal(
+    await count("instructor", "assignments.listSubmissions", {
+      assignmentId: hidden.assignmentId,
+      sectionId: friday,
+    }),
+    2,
+  );
+});
+
+test("a limited assistant grades and helps only their own students", async () => {
+  const { columnId } = await must("instructor", "grades.addGradeColumn", {
+    courseId,
+    title: "Oral",
+    pointsMax: 10,
+  });
+  for (const [who, submissionId, expected] of [
+    ["student", own, "done"],
+    ["classmate", other, "not_found"],
+  ] as const) {
+    const studentId = built.people[who].id;
+    for (const [name, input] of Object.entries<JsonObject>({
+      "assignments.gradeSubmission": { submissionId, version: 1, points: 7 },
+      "assignments.grantExtension": { assignmentId, studentId, extraAttempts: 1 },
+      "grades.setGradeCells": {
+        courseId,
+        cells: [{ columnId, studentId, version: 1, points: 8, excused: false }],
+      },
+      "progress.recordIntervention": {
+        courseId,
+        action: "message",
+        studentIds: [studentId],
+        title: "Hello",
+        body: "Come by.",
+      },
+    }))
+      assert.equal(await outcome("assistant", name, input), expected, name);
+  }
+});
+
+test("a limited assistant is refused what no slice has listed, and can't lift the limit", async () => {
+  assert.equal(
+    await outcome("assistant", "proposals.openTask", { courseId, workId: assignmentId }),
+    "limited_to_sections",
+  );
+  assert.equal(
+    await outcome("assistant", "courses.limitAssistant", { enrolmentId, isLimited: false }),
+    "forbidden",
+  );
+  assert.equal(
+    await outcome("assistant", "courses.setSectionsOfPeople", placing("assistant", friday)),
+    "forbidden",
+  );
+});
+
+test("a link gives a section to people who have none, and moves no one", async () => {
+  const { address } = await must("instructor", "courses.createCourseLink", {
+    courseId,
+    label: "Friday",
+    sectionId: friday,
+  });
+  await place("classmate");
+  for (const who of ["outsider", "classmate", "student", "assistant"] as const)
+    await must(who, "courses.joinByLink", { linkToken: address });
+  const { items } = await must("instructor", "courses.listEnrolments", { courseId, sectionId: friday });
+  assert.deepEqual(
+    items.map(({ personId }) => personId),
+    [built.people.classmate.id, built.people.outsider.id],
+  );
+});
+
+test("a copy has the sections without their people, and they can't be used in the original", async () => {
+  await must("instructor", "courses.copyCourse", {
+    courseId,
+    code: "COPY",
+    term: "Spring 2027",
+    title: "Copy",
+  });
+  await built.test.kernel.settle();
+  const [copy] = (await must("instructor", "courses.listCourses", { term: "Spring 2027" })).items;
+  const { items } = await must("instructor", "courses.listSections", { courseId: String(copy?.courseId) });
+  assert.deepEqual(
+    items.map(({ name, studentCount }) => `${name} ${studentCount}`),
+    ["Friday 0", "Tuesday 0"],
+  );
+  await assert.rejects(place("student", String(items[0]?.sectionId)), /doesn't have this section/);
+});
+
+test("work follows a student into a second section, and deleting a section lifts no limit", async () => {
+  await place("classmate", friday, tuesday);
+  assert.equal(await outcome("assistant", "assignments.getSubmission", { submissionId: other }), "done");
+  await must("instructor", "courses.deleteSection", { sectionId: tuesday });
+  assert.equal(await count("assistant", "grades.listGradebookRows", { courseId }), 0);
+  assert.equal(await count("instructor", "assignments.listSubmissions", { assignmentId, filter: "work" }), 2);
+});
