@@ -55,7 +55,7 @@ test("a guest's token is refused by every operation, and everywhere else that a 
 test("who enters which room, and as what", async () => {
   assert.deepEqual(
     kernel.kernel.registry.slices.flatMap(({ rooms = [] }) => rooms.map(({ name }) => name)),
-    [room, "chat.presence", "classes.class"],
+    ["quizzes.presence", room, "chat.presence", "classes.class"],
     "Add the new room to this test.",
   );
   const closed = await createGame({ allowsGuests: false });

@@ -12,7 +12,7 @@ export async function quizPagesOf(demo: Demo, courseId: string) {
     { name: "quiz-list", who: "ines", path: list },
     { name: "quiz-student", who: "mira", path },
     { name: "quiz-builder", who: "ines", path },
-    ...["settings", "accommodations", "results", "grading", "statistics"].map(
+    ...["settings", "accommodations", "monitor", "results", "grading", "statistics"].map(
       (tab) => ({ name: `quiz-${tab}`, who: "ines", path: `${path}/${tab}` }) as const,
     ),
     { name: "quiz-preview", who: "ines", path: `${path}/preview` },

@@ -4,7 +4,8 @@ import type { JsonValue } from "#base/json.ts";
 import { anonymous } from "#kernel/declare/actor.ts";
 import type { EndpointRequest } from "#kernel/declare/endpoint.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { originOf, type RouteParts } from "./routes.ts";
+import { originOf } from "./origin.ts";
+import type { RouteParts } from "./routes.ts";
 
 const bodyBytesDefault = 64 * 1024;
 

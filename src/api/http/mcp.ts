@@ -4,7 +4,7 @@ import { Refusal, toFailure } from "#kernel/declare/errors.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import type { InputLimits } from "#kernel/run/input-limits.ts";
 import type { ToolServerParts } from "../mcp/tool-server.ts";
-import { originOf } from "./routes.ts";
+import { originOf } from "./origin.ts";
 import { clientLeft } from "./send-stream.ts";
 import type { SessionCookies } from "./session-cookie.ts";
 

@@ -8,7 +8,6 @@ import { counter, histogram } from "#engines/telemetry/measurements.ts";
 import { idempotencyKeyLengthMax } from "#kernel/audit/idempotency-records.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import type { Log } from "#kernel/declare/log.ts";
-import type { Origin } from "#kernel/declare/operation.ts";
 import { systemOnly } from "#kernel/declare/policy.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import type { TextFile } from "#kernel/files/text-file.ts";
@@ -22,6 +21,7 @@ import { wantsStrong } from "./consistency.ts";
 import { archiveUrl } from "./files/archives.ts";
 import { contentDisposition } from "./files/content-disposition.ts";
 import { translatedFor } from "./language.ts";
+import { originOf } from "./origin.ts";
 import type { PositionCookies } from "./position.ts";
 import { queryReader } from "./query-input.ts";
 import { clientLeft, sendStream } from "./send-stream.ts";
@@ -321,12 +321,6 @@ function keyOf(request: FastifyRequest): string | null {
       `This header must have 1 to ${idempotencyKeyLengthMax} visible ASCII characters, such as a UUID.`,
     );
   return key;
-}
-
-/** The command line identifies itself, so that the audit trail can tell it from the app and other programs. */
-export function originOf(request: FastifyRequest): Origin {
-  const agent = request.headers["user-agent"]?.slice(0, 200) ?? null;
-  return { door: agent?.startsWith("lyceum-cli/") ? "cli" : "http", address: request.ip, agent };
 }
 
 function endedSession(error: unknown): boolean {

@@ -28,6 +28,7 @@ import { addUploads, uploadsPath } from "./files/uploads.ts";
 import { addLive } from "./live/routes.ts";
 import { addMcp, mcpPath } from "./mcp.ts";
 import type { Figures, MetricsPage } from "./metrics.ts";
+import { originOf as senderOf } from "./origin.ts";
 import { takeRequestsInTurn } from "./pipelining.ts";
 import { positionCookies } from "./position.ts";
 import { HttpRefusal, sendProblem } from "./problem.ts";
@@ -37,7 +38,7 @@ import { addDocs } from "./reference/docs-page.ts";
 import { openApiDocument } from "./reference/openapi.ts";
 import { createRequestCounts, type RequestCounts } from "./request-counts.ts";
 import { addRequestSpans } from "./request-spans.ts";
-import { addOperationRoutes, publicOperations, type RouteParts, originOf as senderOf } from "./routes.ts";
+import { addOperationRoutes, publicOperations, type RouteParts } from "./routes.ts";
 import { type Headers, securityHeaders } from "./security-headers.ts";
 import { type SessionOperations, sessionCookies } from "./session-cookie.ts";
 import { addSisterNodes, connectingTo, sisterNodes } from "./sister-nodes.ts";
@@ -137,6 +138,7 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
     mediaServerUrl: kernel.services.mediaServer?.url ?? null,
   });
   const app = openFastify(options, headers.data);
+  app.decorate("publicUrl", () => publicUrl());
   const silent = silentConnections(app.server, clock);
   for (const event of ["request", "upgrade"])
     app.server.on(event, ({ socket }: IncomingMessage) => silent.heard(socket));

@@ -5,7 +5,7 @@
  * this school.
  */
 import type { FastifyReply, FastifyRequest } from "fastify";
-import { signOutCookieName } from "#base/sign-out-cookie.ts";
+import { signOutCookieName } from "#base/browser/sign-out-cookie.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { HttpRefusal } from "./problem.ts";
 

@@ -1,5 +1,7 @@
 /** The settings for a node's folder, how people reach the node, and which networks it may call. */
+
 import { isIP } from "node:net";
+import { isNetwork } from "#base/network.ts";
 import { nonEmpty, port, setting, webOrigin } from "./setting.ts";
 
 export const servingSettings = {
@@ -113,11 +115,4 @@ export const servingSettings = {
 function networks(text: string): readonly string[] | null {
   const parts = text.split(",").map((part) => part.trim());
   return parts.every(isNetwork) ? parts : null;
-}
-
-function isNetwork(text: string): boolean {
-  const [address = "", bits, ...rest] = text.split("/");
-  const version = isIP(address);
-  if (version === 0 || rest.length > 0) return false;
-  return bits === undefined || (/^\d{1,3}$/.test(bits) && Number(bits) <= (version === 4 ? 32 : 128));
 }

@@ -16,7 +16,8 @@ export function addressRules(networks: readonly string[], privateNetworks: reado
   return { isListed, isAllowed: (text) => (isPublic(text) && !isPrivate(text)) || isListed(text) };
 }
 
-function inNetworks(networks: readonly string[]): (text: string) => boolean {
+/** Returns a test of whether a valid IP address is among these addresses or CIDR ranges. */
+export function inNetworks(networks: readonly string[]): (text: string) => boolean {
   const ranges = networks.map((network) => {
     if (network.includes("/")) return ipaddr.parseCIDR(network);
     const address = ipaddr.parse(network);

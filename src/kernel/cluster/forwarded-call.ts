@@ -42,6 +42,14 @@ const Call = z.object({
     door: z.enum(["http", "grpc", "cli", "internal"]),
     address: z.string().nullable(),
     agent: z.string().nullable(),
+    examBrowser: z
+      .object({
+        publicUrl: z.string(),
+        path: z.string(),
+        header: z.string().nullable(),
+        cookie: z.string().nullable(),
+      })
+      .optional(),
   }),
   upload: z
     .union([

@@ -11,7 +11,7 @@ import type { Services } from "./services.ts";
 export interface Endpoint {
   /** With `:name` for each parameter: `/sso/:providerId/acs`. */
   readonly path: string;
-  readonly methods: readonly ("GET" | "POST" | "PUT" | "DELETE")[];
+  readonly methods: readonly ("GET" | "HEAD" | "POST" | "PUT" | "DELETE")[];
   /** Default: 64 KiB. */
   readonly bodyBytesMax?: number;
   /** An error that it throws is sent as a problem document. */

@@ -21,13 +21,24 @@ import type { Slice } from "./slice.ts";
 import type { Step } from "./step.ts";
 import { type PieceSchema, type PieceSchemas, pieceSchema, type StreamSpec } from "./stream.ts";
 
-/** Where a call came from, for the audit trail and the limits on guessing. */
+/** Where a call came from, for the audit trail, the limits on guessing, and exams in a room. */
 export interface Origin {
   readonly door: "http" | "grpc" | "cli" | "internal";
   /** The caller's address, as reported by trusted proxies. Null for internal calls. */
   readonly address: string | null;
   /** The client's own name, up to 200 characters. */
   readonly agent: string | null;
+  /** What a client sent to show that it's Safe Exam Browser. Doors don't check it. */
+  readonly examBrowser?: ExamBrowserClaim | undefined;
+}
+
+interface ExamBrowserClaim {
+  readonly publicUrl: string;
+  /** The request's path and query, exactly as sent. */
+  readonly path: string;
+  /** The values of `configKeyHeader` and `examCookieName`. */
+  readonly header: string | null;
+  readonly cookie: string | null;
 }
 
 export interface CommonContext<Input, Found> {

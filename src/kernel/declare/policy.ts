@@ -8,6 +8,7 @@ import { type Reasons, withPersonFact, withReasons, withSchoolRoles } from "../a
 import type { Contributors } from "../contributions/point.ts";
 import type { Actor, Person, SchoolRole } from "./actor.ts";
 import { Refusal } from "./errors.ts";
+import type { Origin } from "./operation.ts";
 
 interface Decided extends Reasons {
   /** The activity that the row is, or is part of, for the guards. Missing for people who teach its course. */
@@ -47,6 +48,8 @@ export interface Question<Input> {
   readonly database: Database;
   /** Milliseconds UTC. */
   readonly now: number;
+  /** Missing if no request asks, as for a notification. A rule that needs it then refuses. */
+  readonly origin?: Origin;
   /** Whether to spend queries on facts that only explain, such as how someone was enrolled. */
   readonly inDetail?: boolean;
   /** All slices. The kernel always passes them, so a policy that needs them asserts that it has them. */

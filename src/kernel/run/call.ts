@@ -136,7 +136,15 @@ export async function callAs(
       return command(kernel, parts, { request, system: actor.name, upload: null });
     const input = inputOf(operation, request);
     const now = parts.clock.now();
-    return answer(parts, { operation, request, input, claims: null, internalActor: actor, now });
+    return answer(parts, {
+      operation,
+      request,
+      input,
+      claims: null,
+      internalActor: actor,
+      now,
+      origin: request.origin,
+    });
   });
 }
 
@@ -160,13 +168,12 @@ export async function ticketedRead(
 export async function demandStillGiven(
   kernel: Kernel,
   parts: CallParts,
-  { read, sha256, knownAt }: GivenFile,
+  { read, sha256, knownAt, origin }: GivenFile,
 ): Promise<StillGiven> {
   const { claims, input, atLeast } = read;
   const operation = operationOf(kernel, read);
-  const asked = { claims, input, internalActor: null, now: parts.clock.now() };
+  const asked = { claims, input, internalActor: null, now: parts.clock.now(), origin };
   demandSession(read, asked.now);
-  const origin = { door: "http", address: null, agent: null } as const;
   const check = async (options: Pick<ReadOptions, "strong">) => {
     const seen = { ...(atLeast === null ? {} : { atLeast }), ...options };
     const { position, value } = await parts.store.read(
@@ -175,7 +182,7 @@ export async function demandStillGiven(
     );
     // On PostgreSQL, two different snapshots can have the same position, and some providers only give 0.
     if (position === knownAt && parts.store.engine === "sqlite") return { actor: value.actor, position };
-    const planned = { ...asked, operation: operation.name, atLeast: position, origin };
+    const planned = { ...asked, operation: operation.name, atLeast: position };
     const answer = await answerRead(parts, operation, planned);
     if (!JSON.stringify(answer.output).includes(sha256)) throw linkExpired();
     return { actor: value.actor, position: answer.position };
@@ -196,7 +203,15 @@ export async function redeem(
   demandSession({ claims }, now);
   const operation = operationOf(kernel, read);
   const request = { ...read, token: null, idempotencyKey: null, ...asked };
-  const one = { operation, request, input: read.input, claims, internalActor: null, now };
+  const one = {
+    operation,
+    request,
+    input: read.input,
+    claims,
+    internalActor: null,
+    now,
+    origin: asked.origin,
+  };
   return asCaller(await callerOf(parts, claims, asked), async () => ({
     ...(await answer(parts, one)),
     actor: (await admitted(parts, one)).actor,

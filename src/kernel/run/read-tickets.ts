@@ -8,6 +8,7 @@ import type { Store } from "#engines/store/port.ts";
 import type { SessionClaims } from "../access/authenticator.ts";
 import type { Actor } from "../declare/actor.ts";
 import { Refusal } from "../declare/errors.ts";
+import type { Origin } from "../declare/operation.ts";
 import type { TokenSealer } from "../declare/services.ts";
 import { positionOf, positionText } from "./position.ts";
 
@@ -29,6 +30,8 @@ export interface TicketedRead {
 export interface GivenFile {
   readonly read: TicketedRead;
   readonly sha256: string;
+  /** Where the download comes from. */
+  readonly origin: Origin;
   /** The position at which the read last returned it, if known. */
   readonly knownAt: number | null;
 }

@@ -30,6 +30,7 @@ export interface Asker {
   readonly claims: SessionClaims | null;
   readonly internalActor: Actor | null;
   readonly now: number;
+  readonly origin: Origin;
 }
 
 /** A read that is ready to be answered. It's all JSON and has no token. */
@@ -41,7 +42,6 @@ export interface PlannedRead extends Asker {
   readonly atLeast: number | null;
   /** Whether a read replica may answer (see `ReadOptions`). */
   readonly mayUseReplica?: boolean;
-  readonly origin: Origin;
 }
 
 /** Answers reads in another process. Stops when `signal` is aborted. */
@@ -184,8 +184,11 @@ export async function admit(
   const actor = await identify(authenticator, snapshot, asked);
   const database = databaseFor(actor, snapshot, slices, operation);
   restoredCopy?.demandOpen(operation, actor);
-  const { input, now } = asked;
-  return { actor, found: (await authorize(operation, { actor, input, database, now, slices })).found };
+  const { input, now, origin } = asked;
+  return {
+    actor,
+    found: (await authorize(operation, { actor, input, database, now, origin, slices })).found,
+  };
 }
 
 /** Throws if the policy says no, or if the operation would change something that is closed. */

@@ -226,7 +226,7 @@ async function runHandler(
   try {
     const output = await tx.attempt(async () => {
       if (prepared.refusal !== null) throw prepared.refusal;
-      const question = { actor, input, database, now, slices: parts.slices };
+      const question = { actor, input, database, now, origin: one.origin, slices: parts.slices };
       const permission = await authorize(operation, question);
       await admitPost(operation.audience, question, permission, prepared.countPost);
       const checks = await gather(changeGuards.of(parts.slices), (guard) =>
@@ -271,11 +271,11 @@ function idempotencyHolder(actor: Actor): string {
 async function mayMintAgain(
   { slices }: CallParts,
   { database }: WriteTransaction,
-  { operation, input, now }: Call,
+  { operation, input, now, origin }: Call,
   actor: Actor,
 ): Promise<void> {
   if (Object.keys(operation.secrets).length === 0) return;
-  const decision = await decideOperation(operation, { actor, input, database, now, slices });
+  const decision = await decideOperation(operation, { actor, input, database, now, origin, slices });
   if (!decision.allowed) throw refusalOfDecision(decision);
 }
 

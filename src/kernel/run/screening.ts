@@ -61,7 +61,14 @@ export async function screen(
   if (system !== null) {
     const input = parseInput(operation.input, request.input) as JsonObject;
     const internalActor = { kind: "system", name: system } as const;
-    return { claims: null, internalActor, now: parts.clock.now(), caller: currentCaller(), input };
+    return {
+      claims: null,
+      internalActor,
+      now: parts.clock.now(),
+      origin: request.origin,
+      caller: currentCaller(),
+      input,
+    };
   }
   const sender = await authenticate(parts, operation, request);
   if (request.origin.door !== "internal")
@@ -108,7 +115,7 @@ export async function authenticate(
 ): Promise<Asker & { readonly caller: string }> {
   const now = parts.clock.now();
   const claims = request.token === null ? null : await parts.authenticator.verify(request.token, now);
-  const asker = { claims, internalActor: null, now };
+  const asker = { claims, internalActor: null, now, origin: request.origin };
   if (claims !== null && checksSession) parts.knownCallers.delete(claims.sessionId);
   const caller = await callerOf(parts, claims, request);
   if (claims === null && operation.policy !== anyone)

@@ -57,6 +57,7 @@ export { signedInThemselves } from "./policy.ts";
 export type { Person, TaughtCourse } from "./schema.ts";
 export { credentialFields, emailField, nameField, roleField, SignedIn, tokenField } from "./schema.ts";
 export { markAsDemo, setMissingDemoCourses } from "./school/demo.ts";
+export { comesFrom, schoolNetworks } from "./school/networks.ts";
 export { actorOfPerson, actorOfSession, createAuthenticator } from "./sessions/authenticator.ts";
 export { signInSecrets } from "./sessions/finish-sign-in.ts";
 export { tooManyAttempts } from "./sessions/guessing.ts";

@@ -148,6 +148,8 @@ export const matrixInputs = {
     email: "somebody@else.example",
     password: fixturePassword,
   }),
+  "identity.getSchoolNetworks": () => ({}),
+  "identity.setSchoolNetworks": () => ({ networks: ["192.0.2.0/24"] }),
   "identity.updateSchool": () => ({ version: 1, name: "Lindenhof" }),
   "identity.signIn": (school) => ({ email: school.student.email, password: fixturePassword }),
   "identity.studentLogin": (school) => ({ email: school.student.email, password: fixturePassword }),

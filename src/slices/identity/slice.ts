@@ -41,6 +41,7 @@ import { externalIdentities } from "./migrations/0016-external-identities.ts";
 import { languages } from "./migrations/0017-languages.ts";
 import { missingDemoCourses } from "./migrations/0018-missing-demo-courses.ts";
 import { trustedCredentials } from "./migrations/0019-trusted-credentials.ts";
+import { networks } from "./migrations/0022-networks.ts";
 import { authorizeCli } from "./oauth/authorize-cli.ts";
 import { oauthEndpoints } from "./oauth/endpoints.ts";
 import { issueClientToken } from "./oauth/issue-client-token.ts";
@@ -82,7 +83,9 @@ import { previewErasure } from "./personal-data/preview-erasure.ts";
 import { previewMerge } from "./personal-data/preview-merge.ts";
 import { demoReady } from "./school/demo.ts";
 import { getSchool } from "./school/get-school.ts";
+import { getSchoolNetworks } from "./school/get-school-networks.ts";
 import { rotateKeys } from "./school/rotate-keys.ts";
+import { setSchoolNetworks } from "./school/set-school-networks.ts";
 import { setUpSchool } from "./school/set-up-school.ts";
 import { updateSchool } from "./school/update-school.ts";
 import { completeSignInWith } from "./sessions/complete-sign-in.ts";
@@ -124,6 +127,8 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
       getSchool,
       setUpSchool,
       updateSchool,
+      getSchoolNetworks,
+      setSchoolNetworks,
       signInWith(coursesTaughtBy),
       studentLoginWith(coursesTaughtBy),
       facultyLoginWith(coursesTaughtBy),
@@ -226,6 +231,7 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
       languages,
       missingDemoCourses,
       trustedCredentials,
+      networks,
     ],
     withinSections: [{ reason: "Their own account." }],
     tables: identityTables,

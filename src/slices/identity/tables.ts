@@ -10,6 +10,8 @@ import type { ImportOutcome } from "./imports/decisions.ts";
 import type { ErasureState } from "./personal-data/erasures.ts";
 
 export interface SchoolTable {
+  /** JSON: the IP addresses and CIDR ranges on campus. Null until an admin sets them. */
+  networks: string | null;
   /** Always `school`, because each installation is one school. */
   id: string;
   name: string;

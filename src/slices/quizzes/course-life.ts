@@ -3,6 +3,7 @@ import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { dropRowsOfCourse, largeRowsAtOnce } from "#kernel/declare/drop-rows.ts";
 import { withHiddenModules } from "#slices/materials/api.ts";
 import { answerFiles } from "./attempts/answer-files.ts";
+import { newQuitPassword } from "./exams/exam-browser.ts";
 import { partsOf } from "./quiz/quizzes.ts";
 import type { QuizzesTables } from "./tables.ts";
 
@@ -20,7 +21,7 @@ const quizRows = coursePartFor<QuizzesTables>()({
     Object.entries({ available_from: opens_at, until_at: closes_at }).flatMap(([field, at]) =>
       at === null ? [] : { title, field, at },
     ),
-  async write({ tx, now, courseId, by, newIdOf, newIdIfCopied, shift, relinked }, rows) {
+  async write({ tx, now, random, courseId, by, newIdOf, newIdIfCopied, shift, relinked }, rows) {
     for (const { hiddenModuleId, ...row } of rows) {
       const parts = partsOf(row).map((part) => ({
         ...part,
@@ -39,6 +40,7 @@ const quizRows = coursePartFor<QuizzesTables>()({
           opens_at: shift(row.opens_at),
           closes_at: shift(row.closes_at),
           parts: JSON.stringify(parts),
+          quit_password: row.quit_password && newQuitPassword(random),
           corrections: "{}",
           released_at: null,
           version: 1,

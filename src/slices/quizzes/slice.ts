@@ -2,6 +2,7 @@
 
 import type { Slice } from "#kernel/declare/slice.ts";
 import { copyChoice, type FoundRow } from "#slices/courses/api.ts";
+import { addStudentTime } from "./accommodations/add-student-time.ts";
 import { addTime, reopenJob } from "./accommodations/add-time.ts";
 import { listAccommodations } from "./accommodations/list-accommodations.ts";
 import { removeAccommodation } from "./accommodations/remove-accommodation.ts";
@@ -29,10 +30,15 @@ import { quizActs, quizThing } from "./contributions/things.ts";
 import { quizWebhooks } from "./contributions/webhooks.ts";
 import { dueQuizzes, lastAttempts } from "./contributions/work.ts";
 import { quizzesLife } from "./course-life.ts";
+import { examEndpoints, getExamConfig } from "./exams/endpoints.ts";
+import { monitorExam } from "./exams/monitor-exam.ts";
+import { presenceRoom } from "./exams/presence.ts";
+import { examBrowserGuard } from "./exams/requirements.ts";
 import { quizzes } from "./migrations/0001-quizzes.ts";
 import { keyVersions } from "./migrations/0002-key-versions.ts";
 import { roomForAnswers } from "./migrations/0003-room-for-answers.ts";
 import { parts } from "./migrations/0004-parts.ts";
+import { exams } from "./migrations/0005-exams.ts";
 import { quizzesPerson } from "./person-life.ts";
 import { createQuiz } from "./quiz/create-quiz.ts";
 import { deleteQuiz } from "./quiz/delete-quiz.ts";
@@ -69,6 +75,9 @@ export const quizzesSlice = {
     removeAccommodation,
     listAccommodations,
     addTime,
+    addStudentTime,
+    monitorExam,
+    getExamConfig,
     ...attemptOperations,
     listResults,
     exportResults,
@@ -81,6 +90,7 @@ export const quizzesSlice = {
     getQuizStatistics,
   ],
   staysOpen: [
+    { reason: "Showing the proctor that they are online.", only: [presenceRoom] },
     {
       reason: "The list of quizzes, and the files of their own answers.",
       only: [listQuizzes, getAnswerFile],
@@ -92,7 +102,7 @@ export const quizzesSlice = {
       when: ({ row, parent = row }: Record<string, QuizzesTable>) => parent?.graded === 1,
     },
   ],
-  migrations: [quizzes, keyVersions, roomForAnswers, parts],
+  migrations: [quizzes, keyVersions, roomForAnswers, parts, exams],
   withinSections: [
     {
       reason: "The quiz itself.",
@@ -121,6 +131,8 @@ export const quizzesSlice = {
   course: quizzesLife,
   person: quizzesPerson,
   things: [quizThing],
+  rooms: [presenceRoom],
+  endpoints: examEndpoints,
   schedules: [submitOverdue],
   jobs: [regradeJob, reopenJob],
   contributes: [
@@ -128,6 +140,7 @@ export const quizzesSlice = {
     quizParts,
     ...quizNotifications,
     quizActs,
+    examBrowserGuard,
     indexedQuizzes,
     datedQuizzes,
     quizzesInContents,

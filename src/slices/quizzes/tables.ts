@@ -20,6 +20,10 @@ export interface QuizzesTable extends Versioned {
   grade_method: QuizSettings["gradeMethod"];
   /** Not hashed, because instructors read it out in the room, like a join code. */
   password: string | null;
+  requires_exam_browser: 0 | 1;
+  requires_school_network: 0 | 1;
+  /** What a proctor types to quit Safe Exam Browser during an attempt. Null unless the quiz requires it. */
+  quit_password: string | null;
   shuffle_options: 0 | 1;
   feedback_mode: QuizSettings["feedback"];
   tries_max: number;

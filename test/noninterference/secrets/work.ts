@@ -44,6 +44,18 @@ export const workSecrets = [
     const { quizId } = await teacher.does("quizzes.createQuiz", exam(itemId));
     await take(student, quizId, "xylem");
   }),
+  secret("the school's networks", ["admin"], ({ admin, either }) =>
+    admin.does("identity.setSchoolNetworks", { networks: [either("198.18.0.0/16", "2001:db8::/32")] }),
+  ),
+  secret("who got more time in an exam", family, async ({ teacher, student, friend, either }) => {
+    const settings = { ...exam(await question(teacher)), timeLimitMinutes: 30 };
+    const { quizId } = await teacher.does("quizzes.createQuiz", settings);
+    await teacher.does("quizzes.addStudentTime", {
+      quizId,
+      studentId: either(student, friend).id,
+      minutes: 5,
+    });
+  }),
   secret("the key of a live game before the reveal", staff, async ({ teacher, student, friend, either }) => {
     const itemIds = [await question(teacher, either("xylem", "phloem"))];
     const settings = { seconds: null, countdownSeconds: 0 };

@@ -7,6 +7,7 @@ import { zipStream } from "#engines/blobs/zip-stream.ts";
 import type { Archive } from "#kernel/files/archive.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import { sealTicket, type TicketedRead, type TicketParts } from "#kernel/run/read-tickets.ts";
+import { originOf } from "../origin.ts";
 import { contentDisposition } from "./content-disposition.ts";
 import { countReply } from "./count-reply.ts";
 
@@ -21,10 +22,9 @@ export function addArchives(app: FastifyInstance, kernel: Kernel): void {
     url: "/archives/:ticket",
     compress: false,
     handler: async (request, reply) => {
-      const agent = request.headers["user-agent"]?.slice(0, 200) ?? null;
       const { output, actor } = await kernel.redeem(request.params.ticket, {
         requestId: request.id,
-        origin: { door: "http", address: request.ip, agent },
+        origin: originOf(request),
       });
       countReply(kernel, reply, "archive", actor);
       const { fileName, entries } = output as unknown as Archive;

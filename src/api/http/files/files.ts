@@ -22,6 +22,7 @@ import {
   type TicketedRead,
   type TicketParts,
 } from "#kernel/run/read-tickets.ts";
+import { originOf } from "../origin.ts";
 import { HttpRefusal } from "../problem.ts";
 import { type ByteRange, rangeOf } from "./byte-range.ts";
 import { contentDisposition } from "./content-disposition.ts";
@@ -79,7 +80,12 @@ export function addFiles(
     handler: async (request, reply) => {
       const { token } = request.params;
       const { read, ...file } = await openToken(parts, token, parts.clock.now());
-      const given = { read, sha256: file.sha256, knownAt: knownAt.get(token) ?? null };
+      const given = {
+        read,
+        sha256: file.sha256,
+        knownAt: knownAt.get(token) ?? null,
+        origin: originOf(request),
+      };
       const { actor, position } = await demandGiven(parts, given);
       knownAt.set(token, position);
       const stat = await parts.blobs.stat(file.sha256);

@@ -73,23 +73,28 @@ export const reopenJob = job({
   },
 });
 
-async function reopenSome({ tx, now, emit }: Step<QuizzesTables>, quizId: string): Promise<boolean> {
-  const [quiz] = await quizzesByIds(tx, [quizId]);
+async function reopenSome(step: Step<QuizzesTables>, quizId: string): Promise<boolean> {
+  const [quiz] = await quizzesByIds(step.tx, [quizId]);
   if (quiz === undefined) return false;
-  const attempts = await attemptsToReopen(tx, quiz, now);
+  const attempts = await attemptsToReopen(step.tx, quiz, step.now);
   for (const { id, student_id: studentId } of attempts.slice(0, reopenedTogether)) {
-    await tx
-      .updateTable("quiz_attempts")
-      .set({ submitted_at: null, submitted_by: null, points_hundredths: null, ungraded: 0 })
-      .where("id", "=", id)
-      .execute();
-    emit(accommodationGranted, { quizId, courseId: quiz.course_id, studentId });
+    await reopenAttempt(step.tx, id);
+    step.emit(accommodationGranted, { quizId, courseId: quiz.course_id, studentId });
   }
   return attempts.length > reopenedTogether;
 }
 
+/** Only for one of `attemptsToReopen`. */
+export async function reopenAttempt(tx: Kysely<QuizzesTables>, id: string): Promise<void> {
+  await tx
+    .updateTable("quiz_attempts")
+    .set({ submitted_at: null, submitted_by: null, points_hundredths: null, ungraded: 0 })
+    .where("id", "=", id)
+    .execute();
+}
+
 /** Only a student's latest attempt, so that they never have two open. A person's grade must keep its answer. */
-async function attemptsToReopen(db: Kysely<QuizzesTables>, quiz: QuizzesTable, now: number) {
+export async function attemptsToReopen(db: Kysely<QuizzesTables>, quiz: QuizzesTable, now: number) {
   const attempts = await db
     .selectFrom("quiz_attempts")
     .select(["id", "student_id", "started_at", "submitted_by"])

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { deadlineOf, QuizRules } from "../accommodations/rules.ts";
+import { isMonitored } from "../exams/presence.ts";
 import { operation } from "../tables.ts";
 import { attemptStates, isInSession, loadAttemptState } from "./holder.ts";
 import { ownsAttempt } from "./policy.ts";
@@ -16,6 +17,7 @@ export const getAttemptStatus = operation({
     title: z.string(),
     state: z.enum(attemptStates).meta({ id: "AttemptState" }),
     needsPassword: z.boolean().describe("Whether moving it here takes the quiz's password."),
+    isMonitored: z.boolean().describe("Whether the people who teach see if you're online."),
     rules: QuizRules,
     endsAt: endsAtField,
     now: nowField,
@@ -31,6 +33,14 @@ export const getAttemptStatus = operation({
     } = context;
     const { state, rules } = await loadAttemptState(db, context);
     const needsPassword = quiz.password !== null && !isInSession(row, actor);
-    return { title: quiz.title, state, needsPassword, rules, endsAt: deadlineOf(rules, row.started_at), now };
+    return {
+      title: quiz.title,
+      state,
+      needsPassword,
+      isMonitored: isMonitored(quiz),
+      rules,
+      endsAt: deadlineOf(rules, row.started_at),
+      now,
+    };
   },
 });

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { personOf } from "#kernel/declare/policy.ts";
 import { msUntilNext } from "#kernel/declare/recheck.ts";
 import { loadRules, QuizRules } from "../accommodations/rules.ts";
+import { ExamRequirement, unmetRequirement } from "../exams/requirements.ts";
 import { takesQuiz } from "../policy.ts";
 import { loadReview } from "../quiz/review.ts";
 import { quizIdField } from "../schema.ts";
@@ -20,6 +21,9 @@ export const getMyAttempts = operation({
   output: z.object({
     attempts: z.array(AttemptSummary),
     obstacle: Obstacle.nullable().describe("Why you can't start another, or null."),
+    unmet: ExamRequirement.nullable().describe(
+      "What you need before you can start or continue here, or null.",
+    ),
     needsPassword: z.boolean(),
     rules: QuizRules,
     now: nowField,
@@ -28,7 +32,7 @@ export const getMyAttempts = operation({
   // A class that waits for an exam gets the button on time.
   recheckMs: ({ rules, now }) => msUntilNext([rules.opensAt, rules.closesAt], now),
   policy: takesQuiz,
-  async handle({ found: { row: quiz }, actor, db, now }) {
+  async handle({ found: { row: quiz }, actor, db, now, origin }) {
     const { personId } = personOf(actor);
     const rules = await loadRules(db, quiz, personId);
     const rows = await attemptsOf(db, quiz.id, personId);
@@ -36,6 +40,7 @@ export const getMyAttempts = operation({
     return {
       attempts: rows.map((row) => summaryOf(quiz, row, grade)),
       obstacle: obstacleOf(rules, rows.length, now),
+      unmet: await unmetRequirement(quiz, { database: db, origin }),
       needsPassword: quiz.password !== null,
       rules,
       now,

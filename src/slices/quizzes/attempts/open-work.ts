@@ -21,6 +21,7 @@ export async function coursesWithExams({ database, actor }: Viewing, courseIds: 
     .selectFrom("quiz_attempts")
     .innerJoin("quizzes", "quizzes.id", "quiz_id")
     .select(["quizzes.course_id", "graded", "time_limit_minutes", "password", "review_grade"])
+    .select(["requires_exam_browser", "requires_school_network"])
     .distinct()
     .where("student_id", "=", personOf(actor).personId)
     .where("quiz_attempts.course_id", "in", courseIds)
@@ -62,10 +63,22 @@ export async function openQuizzes({ database, actor, now }: Viewing, courseId: s
 
 /** A quiz doesn't store the preset that it was created with, so its settings decide. */
 export function isExam(
-  quiz: Pick<QuizzesTable, "graded" | "time_limit_minutes" | "password" | "review_grade">,
+  quiz: Pick<
+    QuizzesTable,
+    | "graded"
+    | "time_limit_minutes"
+    | "password"
+    | "review_grade"
+    | "requires_exam_browser"
+    | "requires_school_network"
+  >,
 ): boolean {
   const isGuarded =
-    quiz.time_limit_minutes !== null || quiz.password !== null || quiz.review_grade === "on_release";
+    quiz.time_limit_minutes !== null ||
+    quiz.password !== null ||
+    quiz.review_grade === "on_release" ||
+    quiz.requires_exam_browser === 1 ||
+    quiz.requires_school_network === 1;
   return quiz.graded === 1 && isGuarded;
 }
 

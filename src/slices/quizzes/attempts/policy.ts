@@ -3,13 +3,15 @@ import { withFact } from "#kernel/access/explain-policy.ts";
 import {
   allow,
   allowIf,
+  both,
   type Decision,
   denyNotFound,
   isPerson,
   type SignedInQuestion,
 } from "#kernel/declare/policy.ts";
 import { courseRow, type FoundRow, studies, teaches } from "#slices/courses/api.ts";
-import { quizRows } from "../policy.ts";
+import { meetsRequirements } from "../exams/requirements.ts";
+import { quizRows, takesQuiz } from "../policy.ts";
 import type { QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 
 /** An attempt as `row`, and its quiz as `parent`. */
@@ -23,8 +25,10 @@ const attemptRows = quizRows.child({
 });
 
 function attemptRule({ allowsStaff }: { readonly allowsStaff: boolean }) {
-  return ({ row, parent, access }: FoundAttempt, { actor }: SignedInQuestion): Decision => {
-    const own = isPerson(actor, row.student_id) && studies(access);
+  return async ({ row, parent, access }: FoundAttempt, question: SignedInQuestion): Promise<Decision> => {
+    const own = isPerson(question.actor, row.student_id) && studies(access);
+    if (own && row.submitted_at === null)
+      return withFact(await meetsRequirements(parent, question), "quiz", parent.id, { own });
     const decision =
       own || teaches(access)
         ? allowIf(own || allowsStaff, "Only the student can work on their attempt.")
@@ -32,6 +36,17 @@ function attemptRule({ allowsStaff }: { readonly allowsStaff: boolean }) {
     return withFact(decision, "quiz", parent.id, { own });
   };
 }
+
+/** A student who is where the quiz can be taken. */
+export const startsAttempt: typeof takesQuiz = {
+  claim: takesQuiz.claim,
+  async decide(question) {
+    const decision = await takesQuiz.decide(question);
+    return decision.allowed
+      ? both(decision, await meetsRequirements(decision.found.row, question))
+      : decision;
+  },
+};
 
 /** The student, while they're in the course. */
 export const ownsAttempt = attemptRows.policy(
@@ -50,6 +65,9 @@ export const seesAnswerFile = courseRow<QuizzesTables>()({
   table: "quiz_answer_files",
   noun: "file",
   idField: "fileId",
-}).policy("uploaded the file, or teaches its course", ({ row, access }, { actor }) =>
-  teaches(access) || (studies(access) && isPerson(actor, row.student_id)) ? allow : denyNotFound("file"),
-);
+}).policy("uploaded the file, or teaches its course", async ({ row, access }, question) => {
+  if (teaches(access)) return allow;
+  const decision = await ownsAttempt.decide({ ...question, input: { attemptId: row.attempt_id } });
+  if (decision.allowed) return allow;
+  return decision.kind === "not_found" ? denyNotFound("file") : decision;
+});

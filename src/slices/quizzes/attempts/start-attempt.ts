@@ -4,7 +4,6 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { keyRefusals, requireKeys } from "#slices/items/api.ts";
 import { loadRules, type QuizRules, windowAt } from "../accommodations/rules.ts";
-import { takesQuiz } from "../policy.ts";
 import { settingsOf } from "../quiz/quizzes.ts";
 import { attemptsMax } from "../quiz/settings-schema.ts";
 import { quizIdField } from "../schema.ts";
@@ -14,6 +13,7 @@ import { drawItems, drawRefusals } from "./draw.ts";
 import { finishAttempt } from "./finish.ts";
 import { holderOf, isRunning } from "./holder.ts";
 import { limitGuesses, passwordRefusals, requirePassword } from "./password.ts";
+import { startsAttempt } from "./policy.ts";
 import { attemptIdField, Marking, passwordField, tabField } from "./schema.ts";
 
 export const Obstacle = z
@@ -35,7 +35,7 @@ export const startAttempt = operation({
   queue: "attempts",
   input: z.strictObject({ quizId: quizIdField, tab: tabField, password: passwordField }),
   output: z.object({ attemptId: attemptIdField }),
-  policy: takesQuiz,
+  policy: startsAttempt,
   refusals: {
     ...passwordRefusals,
     ...drawRefusals,

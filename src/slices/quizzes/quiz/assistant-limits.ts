@@ -51,6 +51,8 @@ function whyInstructorOnly(
     columns.some((column) => before.quiz[column] !== after.quiz[column]);
   if (changes("review_grade", "review_answers", "review_solutions"))
     return "Students have started this quiz, so only an instructor can change when they see their results.";
+  if (changes("requires_exam_browser", "requires_school_network"))
+    return "Students have started this quiz, so only an instructor can change where it can be taken.";
   if (changes("grade_method"))
     return "Students have started this quiz, so only an instructor can change how it counts in the gradebook.";
   const shownFrom = partsShownFrom(before.quiz, before.rules);

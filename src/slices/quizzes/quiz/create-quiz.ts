@@ -4,6 +4,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { changedBy, courseIdField, teachesCourse } from "#slices/courses/api.ts";
 import { quizCreated, quizPublished } from "../events.ts";
+import { newQuitPassword } from "../exams/exam-browser.ts";
 import { publishedField, quizzesMax, SavedQuiz } from "../schema.ts";
 import { operation, type QuizzesTable, type QuizzesTables } from "../tables.ts";
 import { type Changes, changedSettings } from "./changes.ts";
@@ -51,7 +52,7 @@ interface NewQuiz extends Changes {
 
 /** The row of a new draft. Refuses if the course is full, or the questions aren't in its bank. */
 export async function newQuizRow(
-  { actor, tx, now }: Step<QuizzesTables> & { readonly actor: Actor },
+  { actor, tx, now, random }: Step<QuizzesTables> & { readonly actor: Actor },
   id: string,
   { courseId, sections: parts, ...settings }: NewQuiz,
 ): Promise<QuizzesTable> {
@@ -63,6 +64,7 @@ export async function newQuizRow(
     course_id: courseId,
     ...columnsOfSettings(changedSettings({ ...defaultSettings, title: settings.title }, settings)),
     ...(await columnsOfParts(tx, courseId, parts)),
+    quit_password: settings.requiresExamBrowser ? newQuitPassword(random) : null,
     corrections: "{}",
     published: 0,
     released_at: null,

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { courseTimeZone, teaches } from "#slices/courses/api.ts";
 import { windowAt } from "../accommodations/rules.ts";
+import { isMonitored } from "../exams/presence.ts";
 import { seesQuiz } from "../policy.ts";
 import { quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -17,6 +18,9 @@ const Quiz = QuizSummary.extend({
     .meta({ description: "What students can see of submitted attempts now." }),
   isReleased: z.boolean().meta({ description: "Whether an instructor has released the results." }),
   opensInMs: z.int().nullable().meta({ description: "Null once it has opened." }),
+  isMonitored: z
+    .boolean()
+    .describe("Whether it's an exam, for which the people who teach see who is online."),
   timeZone: z.string(),
   version: z.int(),
 }).meta({ id: "Quiz" });
@@ -44,6 +48,7 @@ export const getQuiz = operation({
       review: await loadReview(db, row, now),
       isReleased: row.released_at !== null,
       opensInMs: isUpcoming ? (summary.rules.opensAt ?? now) - now : null,
+      isMonitored: isMonitored(row),
       timeZone: await courseTimeZone(db, row.course_id),
       version: row.version,
     };

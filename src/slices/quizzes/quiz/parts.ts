@@ -4,6 +4,7 @@ import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { toHundredths } from "#slices/assignments/api.ts";
 import { fitTogether, itemsInPools, listedItems, type PoolItems } from "#slices/items/api.ts";
 import { distinctChoices } from "../attempts/draw.ts";
+import { whyUnreachable } from "../exams/requirements.ts";
 import type { QuizzesTable } from "../tables.ts";
 import { itemsMax, type QuizPart, type QuizPartInput } from "./part-schema.ts";
 import { partsOf } from "./quizzes.ts";
@@ -82,7 +83,8 @@ export async function readinessOf(database: Database, quiz: QuizzesTable): Promi
     Array.from({ length: count }, () => pools[at]?.slice(0, quiz.item_count) ?? []),
   );
   const drawn = distinctChoices(wishes);
-  const problems = [];
+  const unreachable = await whyUnreachable(database, quiz);
+  const problems = unreachable === null ? [] : [unreachable];
   if (quiz.item_count === 0) problems.push("The quiz needs at least one question.");
   else if (quiz.graded === 1 && quiz.points_max_hundredths === 0)
     problems.push("The quiz has no points. Add some, or make it a practice quiz.");

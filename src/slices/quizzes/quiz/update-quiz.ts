@@ -1,7 +1,10 @@
 import { z } from "zod";
 import { translatable } from "#base/languages.ts";
+import { invalidField } from "#kernel/declare/errors.ts";
 import { versionField } from "#slices/courses/api.ts";
 import { quizPublished, quizUnpublished, quizUpdated } from "../events.ts";
+import { newQuitPassword } from "../exams/exam-browser.ts";
+import { whyUnreachable } from "../exams/requirements.ts";
 import { quizRows, teachesQuiz } from "../policy.ts";
 import { publishedField, quizIdField, SavedQuiz } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -30,7 +33,7 @@ export const updateQuiz = operation({
     quiz_not_ready: "failed_precondition",
     quiz_has_attempts: "failed_precondition",
   },
-  async handle({ input, found, actor, tx, now, emit, slices }) {
+  async handle({ input, found, actor, tx, now, emit, slices, random }) {
     const { row, courseId } = found;
     const { quizId, version, published = row.published === 1, ...changes } = input;
     await quizRows.requireVersion(tx, row, version);
@@ -40,9 +43,12 @@ export const updateQuiz = operation({
     const saved = await withinAssistantLimits({ tx, now, found }, () =>
       quizRows.update({ tx, actor, now }, row, {
         ...columnsOfSettings(after),
+        quit_password: after.requiresExamBrowser ? (row.quit_password ?? newQuitPassword(random)) : null,
         published: published ? 1 : 0,
       }),
     );
+    const unreachable = before.requiresSchoolNetwork ? null : await whyUnreachable(tx, saved);
+    if (unreachable !== null) throw invalidField("requiresSchoolNetwork", unreachable);
     emit(quizUpdated, { quizId, courseId });
     const readiness = await readinessOf(tx, saved);
     // A draw that has run short must not keep anyone from moving a date.

@@ -24,6 +24,7 @@ import "../../courses/messages.ts";
 import "../messages.ts";
 import "../two-step/second-step-messages.ts";
 import { KeysSection } from "./rotate-keys.tsx";
+import { SchoolNetworks } from "./set-school-networks.tsx";
 
 const adminPages = [
   { to: "/integrations", title: "nav.integrations", hint: "school.integrationsHint" },
@@ -53,6 +54,7 @@ export function SchoolPage() {
             {(data) => <Settings school={data} onReload={() => school.refetch()} />}
           </Loaded>
           {school.data && <BrandingSection school={school.data} />}
+          <SchoolNetworks />
           <KeysSection />
         </div>
         <section className="section" aria-labelledby="behind">

@@ -5,6 +5,7 @@ import { useLayoutEffect, useMemo, useState, useSyncExternalStore } from "react"
 import type { ReadOutput } from "../../contract.ts";
 import { readQuery, useCommand } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { useRoom } from "../../rooms/use-room.ts";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Form } from "../../ui/forms/form.tsx";
@@ -37,7 +38,7 @@ export function AttemptPage() {
     return <Navigate to="/courses/$courseId/quizzes/$quizId/attempts/$attemptId" params={params} replace />;
   return (
     <Loaded of={status}>
-      {({ title, state, rules, needsPassword }) => (
+      {({ title, state, rules, needsPassword, isMonitored }) => (
         <>
           <PageHead
             key={state}
@@ -50,10 +51,18 @@ export function AttemptPage() {
           ) : (
             <Elsewhere attemptId={attemptId} needsPassword={needsPassword} />
           )}
+          {state === "open" && isMonitored && <Presence quizId={params.quizId} />}
         </>
       )}
     </Loaded>
   );
+}
+
+/** Shows the proctor that the student is online, and tells the student so. */
+function Presence({ quizId }: { readonly quizId: string }) {
+  const text = useText();
+  useRoom("quizzes.presence", { id: quizId });
+  return <p className="faint">{text("take.monitored")}</p>;
 }
 
 function Elsewhere({

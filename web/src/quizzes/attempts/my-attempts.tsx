@@ -10,10 +10,11 @@ import { Dialog } from "../../ui/dialog.tsx";
 import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
-import { ErrorNotice } from "../../ui/notice.tsx";
+import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { DateTime, dateTimeText } from "../../ui/pieces.tsx";
 import { text, useText } from "../../ui/text.ts";
 import { timeLimitText } from "../accommodations/rules-text.ts";
+import { OpenExamBrowser, QuitExamBrowser } from "../exams/exam-browser.tsx";
 import { tab } from "./this-tab.ts";
 import "./messages.ts";
 
@@ -35,15 +36,18 @@ export function MyAttempts(place: QuizAddress) {
 function Attempts({ place, mine }: { readonly place: QuizAddress; readonly mine: Mine }) {
   const text = useText();
   const [isStarting, setStarting] = useState(false);
-  const { attempts, obstacle } = mine;
+  const { attempts, obstacle, unmet } = mine;
   const open = attempts.find(({ submittedAt }) => submittedAt === null);
   const { start, isPending, error } = useStartAttempt(place);
+  const isOver = !open && obstacle !== null && obstacle !== "quiz_not_open";
   // Only a clock or a password needs a step of its own.
   const asksFirst = mine.rules.timeLimitMinutes !== null || mine.needsPassword;
   return (
     <div className="stack">
+      {!isOver && unmet === "school_network" && <Notice tone="warm">{text("take.needsNetwork")}</Notice>}
+      {!isOver && unmet === "exam_browser" && <OpenExamBrowser quizId={place.quizId} />}
       <div>
-        {open && (
+        {open && unmet === null && (
           <Link
             to={takePath}
             params={{ ...place, attemptId: open.attemptId }}
@@ -54,7 +58,7 @@ function Attempts({ place, mine }: { readonly place: QuizAddress; readonly mine:
           </Link>
         )}
         {!open && obstacle !== null && <p className="soft">{text(`take.${obstacle}`)}</p>}
-        {!open && obstacle === null && (
+        {!open && obstacle === null && unmet === null && (
           <Button
             look="primary"
             isPending={isPending}
@@ -86,6 +90,7 @@ function Attempts({ place, mine }: { readonly place: QuizAddress; readonly mine:
           ))}
         </ul>
       )}
+      <QuitExamBrowser quizId={place.quizId} />
       {isStarting && <StartDialog place={place} mine={mine} onClose={() => setStarting(false)} />}
     </div>
   );

@@ -17,6 +17,7 @@ import { MistakeHelp } from "../../tutor/chat/mistake-help.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Badge, DateTime, dateTimeText, PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
+import { QuitExamBrowser } from "../exams/exam-browser.tsx";
 import { AnswerFileList } from "./answer-files.tsx";
 import { outcomeText } from "./my-attempts.tsx";
 import { BackToQuiz, Feedback, QuestionCard } from "./pieces.tsx";
@@ -58,6 +59,7 @@ export function ReviewPage() {
               <Notice tone="warm" title={text("take.unconfirmed", { numbers })} />
             )}
             <Receipt review={review} />
+            <QuitExamBrowser quizId={params.quizId} />
             {review.canContinue && (
               <div>
                 <PlaceLink look="primary" href={`${quizPath(params)}/take/${attemptId}`}>

@@ -41,6 +41,7 @@ function createQueue(attemptId: string): AnswerQueue {
     isPassing: (error) =>
       !(error instanceof CallError) ||
       error.code === "unknown" ||
+      error.code === "attempt_needs_school_network" ||
       [0, 401, 429].includes(error.status) ||
       error.status >= 500,
     kept: (position) => draftOf(draft)[position] as Answer | undefined,

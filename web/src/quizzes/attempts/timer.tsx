@@ -1,9 +1,10 @@
 /** The time left by the server's clock. Screen readers only hear the thresholds, even if it's hidden. */
-import { useEffect, useEffectEvent, useState } from "react";
+import { useEffect, useEffectEvent, useRef, useState } from "react";
 import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { dateTimeText } from "../../ui/pieces.tsx";
 import { text } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";
 
 /** In seconds. */
@@ -31,6 +32,11 @@ export function Timer({ clock, endsAt }: { readonly clock: AttemptClock; readonl
     const ticking = setInterval(() => tick(), 250);
     return () => clearInterval(ticking);
   }, []);
+  const known = useRef(endsAt);
+  useEffect(() => {
+    if (endsAt > known.current) toast(text("take.moreTime"));
+    known.current = endsAt;
+  }, [endsAt]);
   function toggle() {
     setHidden(!isHidden);
     sessionStorage.setItem(hiddenKey, String(!isHidden));

@@ -20,7 +20,15 @@ import { type Quiz, QuizContext } from "./quiz-context.ts";
 import { factsText, QuizBadges, sizeText } from "./quiz-facts.tsx";
 import { reviewTimesOf } from "./review-times.ts";
 
-const tabs = ["questions", "settings", "accommodations", "results", "grading", "statistics"] as const;
+const tabs = [
+  "questions",
+  "settings",
+  "accommodations",
+  "monitor",
+  "results",
+  "grading",
+  "statistics",
+] as const;
 
 export function QuizPage() {
   const { courseId = "", quizId = "" } = useParams({ strict: false });
@@ -58,6 +66,7 @@ export function QuizPage() {
                 <nav className="tabs quiz-tabs" aria-label={text("quiz.tabs")}>
                   {tabs
                     .filter((tab) => tab !== "statistics" || !course?.isLimited)
+                    .filter((tab) => tab !== "monitor" || quiz.isMonitored)
                     .map((tab) => (
                       <Link
                         key={tab}

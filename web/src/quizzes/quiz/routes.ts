@@ -43,6 +43,11 @@ export const quizRoutes = [
   }),
   createRoute({
     getParentRoute: () => quiz,
+    path: "monitor",
+    component: lazyRouteComponent(() => import("../exams/monitor-exam.tsx"), "MonitorPage"),
+  }),
+  createRoute({
+    getParentRoute: () => quiz,
     path: "results",
     component: lazyRouteComponent(() => import("../results/list-results.tsx"), "ResultsPage"),
   }),

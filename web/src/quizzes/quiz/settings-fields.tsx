@@ -44,6 +44,8 @@ export function settingsIn(
     timeLimitMinutes: number("timeLimitMinutes"),
     attemptsMax: number("attemptsMax"),
     password: fields.password?.trim() || null,
+    requiresExamBrowser: "requiresExamBrowser" in fields,
+    requiresSchoolNetwork: "requiresSchoolNetwork" in fields,
     shuffleOptions: "shuffleOptions" in fields,
     triesMax: number("triesMax") ?? begun.triesMax,
     tryPenaltyPercent: number("tryPenaltyPercent") ?? begun.tryPenaltyPercent,
@@ -67,7 +69,9 @@ export function SettingsFields({ settings }: { readonly settings: Settings }) {
       options={choices[name].map((value) => ({ value, label: text(`quiz.choice.${value}`) }))}
     />
   );
-  const checkbox = (name: "isGraded" | "shuffleOptions" | "asksCertainty") => (
+  const checkbox = (
+    name: "isGraded" | "shuffleOptions" | "asksCertainty" | "requiresExamBrowser" | "requiresSchoolNetwork",
+  ) => (
     <Checkbox name={name} defaultSelected={settings[name]}>
       {text(`quiz.field.${name}`)}
     </Checkbox>
@@ -118,6 +122,12 @@ export function SettingsFields({ settings }: { readonly settings: Settings }) {
             <p className="field-hint">{text("quiz.hint.certainty")}</p>
           </div>
         </fieldset>
+      </div>
+      <div className="stack">
+        <h2>{text("quiz.group.room")}</h2>
+        {checkbox("requiresExamBrowser")}
+        {checkbox("requiresSchoolNetwork")}
+        <p className="field-hint">{text("quiz.hint.room")}</p>
       </div>
       <div className="stack">
         <h2>{text("quiz.group.after")}</h2>

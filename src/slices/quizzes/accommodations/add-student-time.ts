@@ -1,0 +1,81 @@
+import { z } from "zod";
+import { minuteMs } from "#base/time-units.ts";
+import { changedBy } from "#kernel/declare/actor.ts";
+import { invalidField } from "#kernel/declare/errors.ts";
+import { roleOf } from "#slices/courses/api.ts";
+import { attemptsOf } from "../attempts/attempts.ts";
+import { isRunning } from "../attempts/holder.ts";
+import { accommodationGranted } from "../events.ts";
+import { teachesQuiz } from "../policy.ts";
+import { withinAssistantLimits } from "../quiz/assistant-limits.ts";
+import { minutesMax } from "../quiz/settings-schema.ts";
+import { quizIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { accommodationFields } from "./accommodation-schema.ts";
+import { attemptsToReopen, reopenAttempt } from "./add-time.ts";
+import { noDeadline } from "./no-effect.ts";
+import { deadlineOf, loadRules, windowAt } from "./rules.ts";
+
+/** Adds to the student's accommodation for the quiz, so that a proctor can't overwrite what they already have. */
+export const addStudentTime = operation({
+  name: "quizzes.addStudentTime",
+  summary: "Gives one student more minutes for a quiz, and reopens their attempt if its time had run out.",
+  kind: "command",
+  priority: "high",
+  input: z.strictObject({
+    quizId: quizIdField,
+    studentId: accommodationFields.studentId,
+    minutes: z.int().min(1).max(minutesMax),
+  }),
+  output: z.object({}),
+  policy: teachesQuiz,
+  async handle(context) {
+    const {
+      input: { quizId, studentId, minutes },
+      found: { row: quiz, courseId },
+      actor,
+      tx,
+      now,
+      newId,
+      emit,
+    } = context;
+    if ((await roleOf(tx, courseId, studentId)) !== "student")
+      throw invalidField("studentId", "This course doesn't have this student.");
+    const before = await loadRules(tx, quiz, studentId);
+    if (deadlineOf(before, now) === null) throw invalidField("minutes", noDeadline);
+    if (before.extraMinutes + minutes > minutesMax)
+      throw invalidField("minutes", `A time limit can be at most ${minutesMax} minutes. Add fewer.`);
+    await withinAssistantLimits(context, async (reopens) => {
+      const author = { updated_by: changedBy(actor), updated_at: now };
+      const scope = { course_id: courseId, scope_id: quizId, student_id: studentId };
+      await tx
+        .insertInto("quiz_accommodations")
+        .values({ id: newId(), ...scope, ...author, extra_minutes: minutes, extra_attempts: 0 })
+        .onConflict((conflict) =>
+          conflict.columns(["student_id", "scope_id"]).doUpdateSet((each) => ({
+            ...author,
+            extra_minutes: each("quiz_accommodations.extra_minutes", "+", minutes),
+            closes_at: each("quiz_accommodations.closes_at", "+", minutes * minuteMs),
+          })),
+        )
+        .execute();
+      const rules = await loadRules(tx, quiz, studentId);
+      const attempts = await attemptsOf(tx, quizId, studentId);
+      const hasTime =
+        attempts.length === 0
+          ? windowAt(rules, now) !== "closed"
+          : attempts.some((row) => isRunning(row, rules, now));
+      if (hasTime) return;
+      const ended = (await attemptsToReopen(tx, quiz, now)).find((row) => row.student_id === studentId);
+      if (ended === undefined)
+        throw invalidField(
+          "minutes",
+          "The student still couldn't continue. Add more minutes, or allow another attempt under Accommodations.",
+        );
+      await reopenAttempt(tx, ended.id);
+      reopens(quizId);
+    });
+    emit(accommodationGranted, { quizId, courseId, studentId });
+    return {};
+  },
+});

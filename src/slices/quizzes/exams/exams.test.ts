@@ -1,0 +1,113 @@
+/** Safe Exam Browser's key, who is online, and more time. `test/all-slices/exam-doors.test.ts` tries the doors. */
+import assert from "node:assert/strict";
+import { hash } from "node:crypto";
+import { test } from "node:test";
+import type { z } from "zod";
+import { minuteMs } from "#base/time-units.ts";
+import { connectMember } from "#kernel/rooms/testing/members.ts";
+import { codeOf } from "#kernel/testing.ts";
+import { eachCourse } from "../../courses/testing.ts";
+import { itemsSlice } from "../../items/slice.ts";
+import { materialsSlice } from "../../materials/slice.ts";
+import { buildAttempt, buildItem, buildQuiz } from "../fixtures.ts";
+import { quizzesSlice } from "../slice.ts";
+import { configKeyOf } from "./exam-browser.ts";
+import type { monitorExam } from "./monitor-exam.ts";
+
+// The values are from mod/quiz/accessrule/seb/tests/quiz_settings_test.php in moodle/moodle, commit 1093256560a5.
+test("the Config Key matches the examples in Moodle's tests", () => {
+  const config = {
+    showTaskBar: true,
+    allowWlan: false,
+    showReloadButton: true,
+    showTime: false,
+    showInputLanguage: true,
+    allowQuit: true,
+    quitURLConfirm: true,
+    audioControlEnabled: true,
+    audioMute: false,
+    allowSpellCheck: false,
+    browserWindowAllowReload: true,
+    URLFilterEnable: true,
+    URLFilterEnableContentFilter: false,
+    hashedQuitPassword: hash("sha256", "test"),
+    URLFilterRules: [{ action: 1, active: true, expression: "test.com", regex: false }],
+    startURL: "https://www.example.com/moodle/mod/quiz/view.php?id=1",
+    sendBrowserExamKey: true,
+    browserWindowWebView: 3,
+    examSessionClearCookiesOnStart: false,
+    allowPreferencesWindow: false,
+  };
+  assert.equal(configKeyOf(config), "65ff7a3b8aec80e58fbe2e7968826c33cbf0ac444a748055ebe665829cbf4201");
+  assert.equal(
+    configKeyOf({ ...config, URLFilterEnableContentFilter: true }),
+    "d975b8a2ec4472495a8be7c64d7c8cc960dbb62472d5e88a8847ac0e5d77e533",
+  );
+});
+
+eachCourse("the monitor of an exam", [materialsSlice, itemsSlice, quizzesSlice], (built) => {
+  async function begin() {
+    const { itemId } = await buildItem(built(), {
+      type: "short_text",
+      text: "Which planet is red?",
+      answers: [{ text: "Mars" }],
+    });
+    const quizId = await buildQuiz(built(), [{ itemId }], { timeLimitMinutes: 10 });
+    return { quizId, attemptId: await buildAttempt(built(), quizId, { isOpen: true }) };
+  }
+
+  test("only proctors see who is online, and coming and going writes nothing", async () => {
+    const {
+      test: { kernel },
+      people,
+    } = built();
+    const { quizId } = await begin();
+    const join = (who: keyof typeof people) =>
+      connectMember<unknown, { onlineIds: string[] }>(
+        kernel,
+        { room: "quizzes.presence", id: quizId },
+        people[who].token,
+      );
+    const proctor = await join("instructor");
+    await kernel.settle();
+    const { position } = kernel.store.status();
+    const student = await join("student");
+    await proctor.until(() => proctor.me.onlineIds.length > 0);
+    assert.deepEqual([proctor.me.onlineIds, student.me ?? null], [[people.student.id], null]);
+    assert.equal((await join("classmate")).ended?.code, "forbidden");
+    student.close();
+    await proctor.until(() => proctor.me.onlineIds.length === 0);
+    assert.equal(kernel.store.status().position, position);
+    proctor.close();
+  });
+
+  test("minutes add up, reopen an attempt that ran out of time, and are refused if they wouldn't help", async () => {
+    const {
+      test: school,
+      people: { instructor, student },
+      course: { courseId },
+    } = built();
+    const { quizId, attemptId } = await begin();
+    const target = { quizId, studentId: student.id };
+    const add = async (minutes: number) =>
+      codeOf(await school.call(instructor.token, "quizzes.addStudentTime", { ...target, minutes }));
+    async function shown() {
+      const { students, now } = await school.must<z.output<typeof monitorExam.output>>(
+        instructor.token,
+        "quizzes.monitorExam",
+        { quizId },
+      );
+      const row = students.find(({ studentId }) => studentId === student.id);
+      return [row?.state, ((row?.endsAt ?? 0) - now) / minuteMs];
+    }
+    await school.must(instructor.token, "quizzes.setAccommodation", { ...target, courseId, timeFactor: 1.5 });
+    assert.deepEqual([await add(2), await add(3), await shown()], ["done", "done", ["started", 20]]);
+    school.clock.advance(25 * minuteMs);
+    await school.call(student.token, "quizzes.submitAttempt", { attemptId });
+    await school.kernel.settle();
+    assert.deepEqual([await add(5), await shown()], ["invalid_input", ["time_up", -5]]);
+    assert.deepEqual([await add(9), await shown()], ["done", ["started", 4]]);
+    await school.must(student.token, "quizzes.submitAttempt", { attemptId });
+    assert.equal(await add(5), "invalid_input");
+  });
+});

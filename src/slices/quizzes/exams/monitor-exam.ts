@@ -1,0 +1,65 @@
+import { z } from "zod";
+import { studentsByName } from "#slices/courses/api.ts";
+import { deadlineOf, loadClassRules } from "../accommodations/rules.ts";
+import { nowField } from "../attempts/schema.ts";
+import { teachesQuiz } from "../policy.ts";
+import { quizIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+
+/** There are no pages, because a proctor must see everyone who is offline. */
+const studentsMax = 2_000;
+
+const MonitoredStudent = z
+  .object({
+    studentId: z.string(),
+    name: z.string(),
+    state: z.enum(["not_started", "started", "time_up", "submitted"]).meta({ id: "MonitoredState" }),
+    endsAt: z.int().nullable().describe("When the time of their latest attempt is up. Milliseconds UTC."),
+    extraMinutes: z.int(),
+  })
+  .meta({ id: "MonitoredStudent" });
+
+const states = { open: "started", deadline: "time_up", student: "submitted" } as const;
+
+/** It reads no answers, so saving one never repeats it. The room `quizzes.presence` says who is online. */
+export const monitorExam = operation({
+  name: "quizzes.monitorExam",
+  summary: "Shows who has started a quiz, and how much time each student has left.",
+  kind: "read",
+  input: z.strictObject({ quizId: quizIdField }),
+  output: z.object({
+    students: z.array(MonitoredStudent),
+    hasMore: z.boolean().describe(`Whether there are more than ${studentsMax}.`),
+    quitPassword: z
+      .string()
+      .nullable()
+      .describe("Quits Safe Exam Browser. Null if the quiz doesn't require it."),
+    now: nowField,
+  }),
+  clockFields: ["now"],
+  policy: teachesQuiz,
+  async handle({ found: { row: quiz, courseId }, db, now }) {
+    const page = await studentsByName(db, courseId, { limit: studentsMax });
+    const classRules = await loadClassRules(db, [courseId]);
+    const attempts = await db
+      .selectFrom("quiz_attempts")
+      .select(["student_id", "started_at", "submitted_by"])
+      .where("quiz_id", "=", quiz.id)
+      .orderBy("id")
+      .execute();
+    const byStudent = Map.groupBy(attempts, (row) => row.student_id);
+    const students = page.items.map(({ personId: studentId, name }): z.output<typeof MonitoredStudent> => {
+      const rules = classRules.of(quiz, studentId);
+      const own = byStudent.get(studentId) ?? [];
+      const attempt = own.find((row) => row.submitted_by === null) ?? own.at(-1);
+      return {
+        studentId,
+        name,
+        state: attempt === undefined ? "not_started" : states[attempt.submitted_by ?? "open"],
+        endsAt: attempt === undefined ? null : deadlineOf(rules, attempt.started_at),
+        extraMinutes: rules.extraMinutes,
+      };
+    });
+    return { students, hasMore: page.nextCursor !== null, quitPassword: quiz.quit_password, now };
+  },
+});

@@ -1,0 +1,85 @@
+/** An exam in a room, in a browser that imitates the JavaScript API of Safe Exam Browser for macOS and iOS. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { openExamLink } from "#slices/quizzes/exams/testing.ts";
+import { people } from "../../../src/app/demo/school.ts";
+import { say } from "../app-text.ts";
+import { findings } from "../axe.ts";
+import { demoPassword, openDemo } from "../demo.ts";
+
+test("a student signs in inside Safe Exam Browser, gets more time from the proctor, and quits", async (t) => {
+  const demo = await openDemo();
+  t.after(() => demo.close());
+  const { courseId } = demo;
+  const content = { type: "short_text", text: "Which planet is red?", answers: [{ text: "Mars" }] };
+  const { itemId } = await demo.call<{ itemId: string }>("ines", "items.createItem", { courseId, content });
+  const quiz = {
+    courseId,
+    title: "Midterm",
+    published: true,
+    timeLimitMinutes: 30,
+    sections: [{ slots: [{ itemId }] }],
+  };
+  const { quizId } = await demo.call<{ quizId: string }>("ines", "quizzes.createQuiz", quiz);
+  const path = `/courses/${courseId}/quizzes/${quizId}`;
+
+  const admin = await demo.openAs("rowan", "/school");
+  await admin.getByLabel(say("networks.field")).fill("127.0.0.0/8\n::1");
+  await admin.getByRole("button", { name: say("networks.save") }).click();
+  await admin.getByText(say("school.saved")).waitFor();
+  const proctor = await demo.openAs("ines", `${path}/settings`);
+  await proctor.getByText(say("quiz.field.requiresExamBrowser")).click();
+  await proctor.getByText(say("quiz.field.requiresSchoolNetwork")).click();
+  await proctor.getByRole("button", { name: say("quiz.save") }).click();
+  const usual = await demo.openAs("mira", path);
+  const link =
+    (await usual.getByRole("link", { name: say("take.examBrowser.open") }).getAttribute("href")) ?? "";
+  assert.match(link, /^seb:\/\//);
+  await proctor.getByRole("link", { name: say("quiz.tab.monitor") }).click();
+
+  const { startUrl, quitUrl, hashOf } = await openExamLink(link);
+  const locked = await (await demo.profileOf(null)).newPage();
+  await locked.addInitScript(`window.SafeExamBrowser = { security: { configKey: "", updateKeys({ name }) {
+    setTimeout(() => { this.configKey = "${hashOf(startUrl)}"; window[name](); });
+  } } };`);
+  await locked.goto(startUrl, { waitUntil: "commit" });
+  await locked.locator("[name=email]").fill(people.mira.email);
+  await locked.locator("[name=password]").fill(demoPassword);
+  await locked.keyboard.press("Enter");
+  await locked.getByRole("button", { name: say("take.start") }).click();
+  await locked
+    .getByRole("dialog")
+    .getByRole("button", { name: say("take.start") })
+    .click();
+  await locked.getByRole("textbox").fill("Mars");
+
+  const row = proctor.getByRole("row").filter({ hasText: people.mira.name });
+  await row.getByText(say("monitor.started")).waitFor();
+  await row.getByRole("button").click();
+  await proctor
+    .getByRole("dialog")
+    .getByRole("button", { name: say("addTime.go") })
+    .click();
+  await locked.getByText(say("take.moreTime")).waitFor();
+  // Mira already had double time.
+  await locked
+    .getByRole("timer")
+    .getByText(/^01:0[1-4]:/)
+    .waitFor();
+  await locked.goBack();
+  await row.getByText(say("monitor.offline")).waitFor();
+  assert.deepEqual(await findings(proctor), []);
+
+  const quit = locked.getByRole("link", { name: say("take.examBrowser.quit") });
+  const resume = locked.getByRole("link", { name: say("take.continue") });
+  await resume.waitFor();
+  assert.equal(await quit.count(), 0);
+  await resume.click();
+  await locked.getByRole("button", { name: say("take.submit") }).click();
+  await locked
+    .locator("[role$=dialog]")
+    .getByRole("button", { name: say("take.submit") })
+    .click();
+  assert.equal(demo.url + (await quit.getAttribute("href")), quitUrl);
+  await row.getByText(say("monitor.submitted")).waitFor();
+});
