@@ -314,6 +314,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       countUnreadAnnouncements: { courseId },
       listFilledParts: { courseId },
       listAnnouncementReaders: { announcementId },
+      getAssignTo: { courseId, activityId: announcementId },
       addAnnouncementFile: { courseId, uploadId: "any" },
       getAnnouncementFile: { fileId },
       addCourseImage: { courseId, uploadId: "any" },

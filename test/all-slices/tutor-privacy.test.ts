@@ -350,7 +350,7 @@ test("an address from a roster locks them too, even after it is changed back", a
   const steps = stepsOf<never>({ store: school.kernel.store, clock: school.clock, random });
   const sync = (email: string) =>
     steps.write((step) =>
-      syncedPeople.update({ ...step, by: "system" }, student.id, {
+      syncedPeople.update({ ...step, slices, by: "system" }, student.id, {
         name: "Omar",
         email,
         role: "student",

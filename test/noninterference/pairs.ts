@@ -1,5 +1,6 @@
 /** Who tries to find out what. */
 import type { Pair } from "./pair.ts";
+import { assignedSecrets } from "./secrets/assigned.ts";
 import { examSecrets } from "./secrets/exam.ts";
 import { fileSecrets } from "./secrets/files.ts";
 import { personalSecrets } from "./secrets/personal.ts";
@@ -9,7 +10,14 @@ import { teachingSecrets } from "./secrets/teaching.ts";
 import { workSecrets } from "./secrets/work.ts";
 
 const all = {
-  secrets: [...talkSecrets, ...workSecrets, ...teachingSecrets, ...personalSecrets, ...sectionSecrets],
+  secrets: [
+    ...talkSecrets,
+    ...workSecrets,
+    ...teachingSecrets,
+    ...personalSecrets,
+    ...assignedSecrets,
+    ...sectionSecrets,
+  ],
   variesTexts: true,
 };
 const withFiles = { ...all, secrets: [...all.secrets, ...fileSecrets] };

@@ -51,6 +51,7 @@ export function targetsOf(
     part: [0],
     wait: [],
     "access.explainAccess.personId": [people.student.id],
+    "courses.getAssignTo.activityId": cells("id", "assigned_activities"),
     "calendar.readFeed.token": feedTokens,
     "practice.listMistakes.subjectId": work,
     "chat.getChatFile.attachmentId": cells("id", "chat_files"),

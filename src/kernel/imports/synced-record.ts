@@ -1,9 +1,14 @@
 /** How a slice lets a school's information system keep its people, terms, courses or enrollments up to date. */
 import type { Database } from "#engines/store/port.ts";
+import type { Contributors } from "../contributions/point.ts";
 import type { Step } from "../declare/step.ts";
 
 /** `by` is who applies the import, as stored in rows. */
-export type SyncStep = Omit<Step<never>, "tx"> & { readonly tx: Database; readonly by: string };
+export type SyncStep = Omit<Step<never>, "tx"> & {
+  readonly tx: Database;
+  readonly by: string;
+  readonly slices: Contributors;
+};
 
 /**
  * `Fields` are plain texts, so that one rule can compare them all. A change that isn't possible throws a `Refusal`

@@ -1,6 +1,6 @@
 /** What other slices may use from assignments. Everything else in this folder is private. */
 
-export { assignmentsSeenBy, hiddenAssignmentIds } from "./assignment/seen-assignments.ts";
+export { assignmentsSeenBy, hiddenTaskIds } from "./assignment/seen-assignments.ts";
 export { dueAtField, pointsMaxField } from "./assignment/settings-schema.ts";
 export {
   createTextAssignment,

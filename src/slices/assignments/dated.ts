@@ -1,9 +1,15 @@
 /** The dates of assignments in a period, as they apply to one person. For calendars. */
 import { tablesOf } from "#engines/store/port.ts";
-import { type CalendarQuestion, type DatedThing, groupsOfPersonAnywhere } from "#slices/courses/api.ts";
+import {
+  type CalendarQuestion,
+  type DatedThing,
+  groupsOfPersonAnywhere,
+  loadCalendarDates,
+} from "#slices/courses/api.ts";
 import { loadVisibility } from "#slices/materials/api.ts";
-import { datesOf, extensionKey, extensionsOf } from "./deadlines/extensions.ts";
+import { datesOf, loadDeadlines } from "./deadlines/extensions.ts";
 import { decideSee } from "./policy.ts";
+import { factColumns } from "./submissions/work-states.ts";
 import type { AssignmentsTables } from "./tables.ts";
 
 /** Assignments with a date between `from` and `to`, given the extensions of the person and their groups. */
@@ -19,45 +25,16 @@ export async function datedAssignments({
   const groupIds = await groupsOfPersonAnywhere(database, personId);
   const db = tablesOf<AssignmentsTables>(database);
   const ownerKeys = [personId, ...groupIds.values()];
-  const granted = await db
-    .selectFrom("assignment_extensions")
-    .select("assignment_id")
-    .where("owner_key", "in", ownerKeys)
-    .where((each) =>
-      each.or([
-        each.and([each("due_at", ">=", from), each("due_at", "<", to)]),
-        each.and([each("until_at", ">=", from), each("until_at", "<", to)]),
-      ]),
-    )
-    .limit(limit)
-    .execute();
   const rows = await db
     .selectFrom("assignments")
-    .selectAll()
+    .select(factColumns)
     .where(
       "course_id",
       "in",
       courses.map(({ courseId }) => courseId),
     )
-    .where((each) =>
-      each.or([
-        each.and([each("due_at", ">=", from), each("due_at", "<", to)]),
-        each.and([each("until_at", ">=", from), each("until_at", "<", to)]),
-        each.and([each("available_from", ">=", from), each("available_from", "<", to)]),
-        ...(granted.length === 0
-          ? []
-          : [
-              each(
-                "id",
-                "in",
-                granted.map(({ assignment_id }) => assignment_id),
-              ),
-            ]),
-      ]),
-    )
     .orderBy("due_key")
     .orderBy("id")
-    .limit(limit)
     .execute();
   const attending = new Map(courses.map((course) => [course.courseId, course]));
   const isVisible = await loadVisibility(database, rows);
@@ -65,27 +42,27 @@ export async function datedAssignments({
     const access = attending.get(row.course_id)?.access ?? { kind: "outsider" };
     return decideSee(access, { published: isVisible(row) }).allowed;
   });
-  const extensions = await extensionsOf(
-    db,
-    seen.map(({ id }) => id),
-    ownerKeys,
-  );
-  return seen.map((row) => {
-    const owner = row.group_set_id === null ? personId : groupIds.get(row.group_set_id);
-    const extension =
-      owner === undefined || attending.get(row.course_id)?.teaches === true
-        ? undefined
-        : extensions.get(extensionKey(row.id, owner));
-    const { availableFrom, dueAt, untilAt } = datesOf(row, extension);
-    return {
-      id: row.id,
-      courseId: row.course_id,
-      title: row.title,
-      isDraft: row.published === 0,
-      // The closing date only gets its own item if it isn't the due date.
-      dates: { available: availableFrom, due: dueAt, until: untilAt === dueAt ? null : untilAt },
-      version: row.version,
-      updatedAt: Math.max(row.updated_at, extension?.updated_at ?? 0),
-    };
-  });
+  const deadlineOf = await loadDeadlines(db, seen, ownerKeys);
+  const assignedOf = await loadCalendarDates({ database, actor, courses });
+  return seen
+    .map((row) => {
+      const owner = row.group_set_id === null ? personId : groupIds.get(row.group_set_id);
+      const extension =
+        owner === undefined || attending.get(row.course_id)?.teaches === true
+          ? undefined
+          : deadlineOf(row, owner).extension;
+      const { availableFrom, dueAt, untilAt } = datesOf(row, assignedOf(row, row.due_at), extension);
+      return {
+        id: row.id,
+        courseId: row.course_id,
+        title: row.title,
+        isDraft: row.published === 0,
+        // The closing date only gets its own item if it isn't the due date.
+        dates: { available: availableFrom, due: dueAt, until: untilAt === dueAt ? null : untilAt },
+        version: row.version,
+        updatedAt: Math.max(row.updated_at, extension?.updated_at ?? 0),
+      };
+    })
+    .filter(({ dates }) => Object.values(dates).some((at) => at !== null && at >= from && at < to))
+    .slice(0, limit);
 }

@@ -40,3 +40,7 @@ export const submissionMarked = eventType<AssignmentFacts & { submissionId: stri
 export const rubricChanged = eventType<AssignmentFacts>("rubric.changed");
 export const appealOpened = eventType<GradeFacts & { appealId: string }>("appeal.opened");
 export const appealAnswered = eventType<GradeFacts & { appealId: string }>("appeal.answered");
+/** A published assignment is now for more students. */
+export const assignmentAssigned = eventType<{ assignmentId: string; courseId: string }>(
+  "assignment.assigned",
+);

@@ -7,6 +7,7 @@ import { dueFor } from "./deadlines/due-for.ts";
 import {
   appealAnswered,
   appealOpened,
+  assignmentAssigned,
   assignmentPublished,
   extensionGranted,
   gradeChanged,
@@ -19,7 +20,7 @@ export const assignmentsNotifications = [
   notification({
     kind: "assignment_published",
     about: assignmentSubject,
-    when: on([assignmentPublished], ({ courseId, assignmentId: id }) => ({
+    when: on([assignmentPublished, assignmentAssigned], ({ courseId, assignmentId: id }) => ({
       courseId,
       id,
       to: { roles: ["student"] },

@@ -8,6 +8,7 @@ import {
   calendarDates,
   type DatedThing,
   dateKinds,
+  onlyAssigned,
   type Subject,
 } from "#slices/courses/api.ts";
 import type { CalendarItem } from "./schema.ts";
@@ -47,7 +48,9 @@ export async function gatherItems(
     ...(await eventItems(db, courses, more)),
     ...(await gather(await calendarDates.ready(db, slices), async ({ about, between }) => {
       const things = await between({ database: db, actor, courses, ...more });
-      return things.flatMap((thing) => itemsOf(about, thing, stretch));
+      return (await onlyAssigned({ database: db, actor }, things)).flatMap((thing) =>
+        itemsOf(about, thing, stretch),
+      );
     })),
   ].sort((a, b) => a.startsAt - b.startsAt || (a.subjectId < b.subjectId ? -1 : 1));
   return { courses, items: found.slice(0, stretch.limit), isComplete: found.length <= stretch.limit };

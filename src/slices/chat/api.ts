@@ -12,12 +12,25 @@ export { removeRoom } from "./rooms/delete-room.ts";
 export { setRoomClosed } from "./rooms/update-room.ts";
 export { mutedAmong } from "./rooms/writing.ts";
 
-/** Creates a room for everyone who takes or teaches the course, or for one group and the staff. Returns its id. */
+/**
+ * Creates a room for everyone who takes or teaches the course, or for one group and the staff. Returns its id.
+ * With the `id` of an activity, it's only for the students that the activity is for.
+ */
 export async function createEmbeddedRoom(
   step: Pick<AnyStep, "tx" | "now" | "newId">,
-  { courseId, name, groupId = null }: { courseId: string; name: string; groupId?: string | null },
+  {
+    courseId,
+    name,
+    groupId = null,
+    id = step.newId(),
+  }: { id?: string; courseId: string; name: string; groupId?: string | null },
 ): Promise<string> {
-  return (await insertRoom(step, { course_id: courseId, kind: "embedded", name, group_id: groupId })).id;
+  return (
+    await insertRoom(
+      { ...step, newId: () => id },
+      { course_id: courseId, kind: "embedded", name, group_id: groupId },
+    )
+  ).id;
 }
 
 /** Keeps someone out of an embedded room, or lets them back in. Their open pages stop getting its messages. */

@@ -19,6 +19,7 @@ import {
   type FoundRow,
   groupsOfPerson,
   loadAccessByCourse,
+  notAssignedTo,
   only,
   takesPart,
   teaches,
@@ -51,8 +52,10 @@ export async function roomsOpenTo(
   const direct = new Set(needsDirect ? await directRoomIdsOf(database, courseId, personId) : []);
   const embedded = rooms.filter(({ kind }) => kind === "embedded").map(({ id }) => id);
   const own = await memberRows(database, { courseId, personId, roomIds: embedded });
+  const hidden = embedded.length === 0 ? [] : await notAssignedTo({ database, actor }, [courseId]);
   return rooms.filter((room) => {
-    if (room.removed_at !== null || own.get(room.id)?.is_banned === 1) return false;
+    if (room.removed_at !== null || hidden.includes(room.id) || own.get(room.id)?.is_banned === 1)
+      return false;
     if (room.kind === "direct") return direct.has(room.id);
     return isStaff || room.group_id === null || groups.some(({ groupId }) => groupId === room.group_id);
   });

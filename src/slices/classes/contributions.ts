@@ -11,6 +11,7 @@ import {
   liveNow,
   loadAccessByCourse,
   notification,
+  onlyAssigned,
   type Subject,
   takesPart,
   type Viewing,
@@ -25,7 +26,7 @@ import type { ClassesTables, ClassRow } from "./tables.ts";
 const kind = "live_class";
 
 async function seenClasses({ database, actor }: Viewing, ids: readonly string[]): Promise<ClassRow[]> {
-  const rows = await classesByIds(database, ids);
+  const rows = await onlyAssigned({ database, actor }, await classesByIds(database, ids));
   const courseIds = rows.map((row) => row.course_id);
   const accessByCourse = await loadAccessByCourse(database, actor, courseIds);
   return rows.filter((row) => takesPart(accessByCourse.get(row.course_id) ?? { kind: "outsider" }));

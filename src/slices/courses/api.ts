@@ -22,6 +22,23 @@ export {
   optionalCoursePolicy,
 } from "./access/decide-in-course.ts";
 export { loadAccessByCourse, loadCourseAccess } from "./access/load-course-access.ts";
+export { type Assigned, everyoneElse, loadAssigned } from "./assign/assigned.ts";
+export { type Dates, decideDates } from "./assign/dates.ts";
+export {
+  assignedDeadlines,
+  assignedStudents,
+  loadCalendarDates,
+  notAssignedTo,
+  onlyAssigned,
+} from "./assign/look-ups.ts";
+export {
+  dropAssignTo,
+  insertAssignTo,
+  postponeClosing,
+  saveAssignTo,
+  splitByTime,
+} from "./assign/save-assign-to.ts";
+export { AssignTo } from "./assign/schema.ts";
 export { type ApprovedAnswer, approvedAnswers } from "./contributions/approved-answers.ts";
 export {
   type CalendarQuestion,
@@ -246,6 +263,7 @@ export { type ClosedBook, closedAmong, closedBooks } from "./work/closed-book.ts
 export {
   type Asking,
   type DeclaredWork,
+  dueWorkOf,
   hiddenByModules,
   workInCourse,
   workInGradebook,

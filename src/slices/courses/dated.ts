@@ -1,6 +1,7 @@
 /** Announcements by date, for calendars and the home page. */
 import { tablesOf } from "#engines/store/port.ts";
 import { decideAnnouncement } from "./announcements/announcement-policy.ts";
+import { notAssignedTo } from "./assign/look-ups.ts";
 import type { CalendarQuestion, DatedThing } from "./contributions/calendar.ts";
 import type { NewsQuestion, NewThing } from "./contributions/news.ts";
 import type { CoursesTables } from "./tables.ts";
@@ -10,17 +11,20 @@ import type { CoursesTables } from "./tables.ts";
  */
 export async function announcementsBetween({
   database,
+  actor,
   courses,
   from,
   to,
   limit,
 }: CalendarQuestion): Promise<DatedThing[]> {
   const accessByCourse = new Map(courses.map(({ courseId, access }) => [courseId, access]));
+  const hidden = await notAssignedTo({ database, actor }, [...accessByCourse.keys()]);
   const rows = await tablesOf<CoursesTables>(database)
     .selectFrom("announcements")
     .select(["id", "course_id as courseId", "title", "posted_at as postedAt", "posted"])
     .where("course_id", "in", [...accessByCourse.keys()])
     .where("removed_at", "is", null)
+    .$if(hidden.length > 0, (all) => all.where("id", "not in", hidden))
     .where("posted_at", ">=", from)
     .where("posted_at", "<", to)
     .orderBy("posted_at")

@@ -34,6 +34,10 @@ export const enrolmentStarted = eventType<
 export const enrolmentRoleChanged = eventType<EnrolmentFacts & { role: string }>("enrolment.role_changed");
 type AnnouncementFacts = { announcementId: string; courseId: string };
 export const announcementPosted = eventType<AnnouncementFacts & { postedBy: string }>("announcement.posted");
+/** The same for one that is only for some students. The course's topic must not carry it. */
+export const announcementPostedToSome = eventType<AnnouncementFacts & { postedBy: string }>(
+  "announcement.posted_to_some",
+);
 /** Scheduled for later. Only instructors can see it. */
 export const announcementScheduled = eventType<AnnouncementFacts>("announcement.scheduled");
 /** Its text, files, position or time has changed. */

@@ -10,6 +10,7 @@ import {
 } from "#kernel/declare/indexed-source.ts";
 import {
   announcementPosted,
+  announcementPostedToSome,
   announcementRemoved,
   announcementRestored,
   announcementScheduled,
@@ -52,6 +53,7 @@ export const indexedAnnouncements = searchable({
   changed: on(
     [
       announcementPosted,
+      announcementPostedToSome,
       announcementScheduled,
       announcementUpdated,
       announcementRemoved,

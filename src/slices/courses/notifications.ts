@@ -2,7 +2,7 @@
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import { notification, type Occasion } from "./contributions/notifications.ts";
-import { announcementPosted, coursePublished, enrolmentStarted } from "./events.ts";
+import { announcementPosted, announcementPostedToSome, coursePublished, enrolmentStarted } from "./events.ts";
 import { CourseRole } from "./schema.ts";
 import { announcementSubject, courseSubject } from "./subjects.ts";
 import type { CoursesTables } from "./tables.ts";
@@ -14,11 +14,14 @@ export const coursesNotifications = [
   notification({
     kind: "announcement_posted",
     about: announcementSubject,
-    when: on([announcementPosted], ({ courseId, announcementId: id, postedBy }) => ({
-      courseId,
-      id,
-      to: { roles: CourseRole.options, except: postedBy },
-    })),
+    when: on(
+      [announcementPosted, announcementPostedToSome],
+      ({ courseId, announcementId: id, postedBy }) => ({
+        courseId,
+        id,
+        to: { roles: CourseRole.options, except: postedBy },
+      }),
+    ),
     mail: "at_once",
     line: (title) => `Announcement: ${title}`,
     because: "you're in the course",

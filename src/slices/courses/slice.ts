@@ -15,6 +15,7 @@ import { postAnnouncement } from "./announcements/post-announcement.ts";
 import { postScheduled } from "./announcements/post-scheduled.ts";
 import { removeAnnouncement } from "./announcements/remove-announcement.ts";
 import { updateAnnouncement } from "./announcements/update-announcement.ts";
+import { getAssignTo } from "./assign/get-assign-to.ts";
 import { calendarDates } from "./contributions/calendar.ts";
 import { copyChoice } from "./contributions/course-setup.ts";
 import { news } from "./contributions/news.ts";
@@ -90,6 +91,7 @@ import { images } from "./migrations/0010-images.ts";
 import { language } from "./migrations/0011-language.ts";
 import { headings } from "./migrations/0012-headings.ts";
 import { sections } from "./migrations/0013-sections.ts";
+import { assignTo } from "./migrations/0014-assign-to.ts";
 import { coursesNotifications } from "./notifications.ts";
 import { createHeading } from "./outline/create-heading.ts";
 import { createModule } from "./outline/create-module.ts";
@@ -124,7 +126,7 @@ import { announcementsTopic } from "./topics.ts";
 import { coursesWebhooks } from "./webhooks.ts";
 import { assistantGuard } from "./work/assistant-limits.ts";
 import { closedBookGuard } from "./work/closed-book.ts";
-import { hiddenModuleGuard } from "./work/course-work.ts";
+import { hiddenActivityGuard } from "./work/course-work.ts";
 
 export const coursesSlice = {
   name: "courses",
@@ -151,6 +153,7 @@ export const coursesSlice = {
     listAnnouncementReaders,
     addAnnouncementFile,
     getAnnouncementFile,
+    getAssignTo,
     createHeading,
     updateHeading,
     moveHeading,
@@ -251,6 +254,7 @@ export const coursesSlice = {
     language,
     headings,
     sections,
+    assignTo,
   ],
   withinSections: [
     { reason: "Listing, joining and creating other courses." },
@@ -301,7 +305,10 @@ export const coursesSlice = {
         setGroupOfPerson,
       ],
     },
-    { reason: "Only their own sections.", only: [listSections, listEnrolments, listAnnouncementReaders] },
+    {
+      reason: "Only their own sections.",
+      only: [getAssignTo, listSections, listEnrolments, listAnnouncementReaders],
+    },
   ],
   tables: coursesTables,
   things: coursesThings,
@@ -311,7 +318,7 @@ export const coursesSlice = {
   timeZone: timeZoneFor,
   person: coursesPerson,
   contributes: [
-    hiddenModuleGuard,
+    hiddenActivityGuard,
     closedBookGuard,
     assistantGuard,
     sectionGuard,

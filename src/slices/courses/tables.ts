@@ -4,6 +4,7 @@ import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import type { TextAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import type { TableFacts } from "#kernel/declare/slice.ts";
+import { type AssignTables, assignTables } from "./assign/tables.ts";
 import { type MemberImportTables, memberImportTables } from "./imports/tables.ts";
 import type { LinkRole } from "./members/course-link-schema.ts";
 import type { CopyState, CourseRole, EnrolmentOrigin } from "./schema.ts";
@@ -245,7 +246,7 @@ export interface CourseDefaultsTable {
   storage_bytes_max: number;
 }
 
-export interface CoursesTables extends MemberImportTables {
+export interface CoursesTables extends AssignTables, MemberImportTables {
   course_links: CourseLinksTable;
   courses: CoursesTable;
   enrolments: EnrolmentsTable;
@@ -286,6 +287,7 @@ export const coursesTables: Readonly<Record<keyof CoursesTables, TableFacts>> = 
   course_defaults: { personal: [] },
   course_copies: { personal: ["asked_by"] },
   course_links: { personal: ["made_by", "revoked_by"] },
+  ...assignTables,
   ...memberImportTables,
 };
 

@@ -3,9 +3,16 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { courseIdField, courseName, loadCourseAccess, PersonName, teaches } from "#slices/courses/api.ts";
+import {
+  courseIdField,
+  courseName,
+  loadCourseAccess,
+  markKey,
+  PersonName,
+  teaches,
+} from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
-import { loadBook, loadLines } from "./gradebook.ts";
+import { gradesIn, loadBook, loadLines } from "./gradebook.ts";
 import { seesGrades } from "./policy.ts";
 import { Gradebook, GradeCell, GradeTotal, studentIdField } from "./schema.ts";
 import { requireStudent } from "./students.ts";
@@ -61,10 +68,18 @@ export async function gradesOfStudent(
 ) {
   const db = tablesOf<GradesTables>(database);
   const book = await loadBook(db, courseId, slices);
-  const line = (await loadLines(db, book, { studentIds: [studentId], reader, now })).get(studentId);
+  const question = { studentIds: [studentId], reader, now };
+  const marks = await gradesIn(db, book, question);
+  const line = (await loadLines(db, book, question, marks)).get(studentId);
+  const shown = new Set(line?.cells.map(({ columnId }) => columnId));
   return {
     scheme: book.scheme,
-    columns: book.columns.filter(({ posted }) => posted),
+    columns: book.columns
+      .filter(({ columnId }) => shown.has(columnId))
+      .map((column) => ({
+        ...column,
+        dueAt: marks.get(markKey(column.columnId, studentId))?.ownDueAt ?? column.dueAt,
+      })),
     cells: [...(line?.cells ?? [])],
     total: book.scheme.showsTotal ? (line?.total ?? null) : null,
   };

@@ -80,7 +80,7 @@ export async function totalsOfStudents(
     for (const [studentId, { total, cells }] of lines) {
       const work = book.columns.flatMap((column, at): WorkRecord[] => {
         const cell = cells[at];
-        if (cell === undefined || cell.isExcused || column.hidesNames) return [];
+        if (cell === undefined || cell.isExcused || cell.isUnassigned || column.hidesNames) return [];
         const { columnId, pointsMax } = column;
         const key = markKey(columnId, studentId);
         const mark = marks.get(key) ?? unmarked;

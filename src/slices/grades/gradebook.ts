@@ -2,7 +2,13 @@
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
-import { type GradeSource, markKey, type StudentMark, workInGradebook } from "#slices/courses/api.ts";
+import {
+  type GradeSource,
+  loadAssigned,
+  markKey,
+  type StudentMark,
+  workInGradebook,
+} from "#slices/courses/api.ts";
 import type { GradeCell, GradeColumn, GradeTotal, GradingScheme } from "./schema.ts";
 import type { GradeCellsTable, GradeColumnsTable, GradesTables, GradingSchemesTable } from "./tables.ts";
 import { type Cell, letterOf, type Rules, totalOf } from "./total.ts";
@@ -143,21 +149,24 @@ export async function loadLines(
           .where("student_id", "in", studentIds)
           .execute();
   const marks = loadedMarks ?? (await gradesIn(db, book, { studentIds, now }));
+  const assigned = await loadAssigned(db, [courseId], studentIds);
   const setOf = new Map(set.map((cell) => [markKey(cell.column_id, cell.student_id), cell]));
   return new Map(
     studentIds.map((studentId) => {
       const columns = book.columns.filter(({ posted }) => reader === "staff" || posted);
-      const cells = columns.map((column) => {
+      const cells = columns.flatMap((column) => {
         const key = markKey(column.columnId, studentId);
         // Graders don't see anonymous assignments next to a name.
         const isHidden = reader !== "own" && column.hidesNames;
-        return cellOf(column, {
+        const cell = cellOf(column, {
           set: setOf.get(key),
           mark: isHidden ? undefined : marks.get(key),
           reader,
           missingAfter: isHidden ? null : (book.missingAfter.get(column.columnId) ?? null),
           now,
         });
+        if (cell.points !== null || assigned.isFor(column.columnId, studentId)) return cell;
+        return reader === "staff" ? { ...cell, isMissing: false, isUnassigned: true } : [];
       });
       return [studentId, withTotal(book, columns, cells)];
     }),
@@ -218,7 +227,7 @@ function withTotal({ scheme }: Book, columns: readonly GradeColumn[], cells: rea
   };
   const counting = cells.flatMap((cell): Cell[] => {
     const column = present(columnOf.get(cell.columnId), "a cell is in a column");
-    if (!column.counts) return [];
+    if (!column.counts || cell.isUnassigned) return [];
     return [
       {
         columnId: cell.columnId,

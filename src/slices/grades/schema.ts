@@ -122,6 +122,10 @@ export const GradeCell = z
     isReleased: z.boolean().meta({ description: "Whether the student can see it." }),
     isMissing: z.boolean(),
     isExcused: z.boolean(),
+    isUnassigned: z
+      .boolean()
+      .optional()
+      .describe("True if the work is for other students, and has no grade."),
     fate: CellFate,
     version: z
       .int()

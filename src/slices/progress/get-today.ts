@@ -65,7 +65,7 @@ export const getToday = operation({
       teaches: taught.length > 0,
       timeZone,
       now,
-      live: (await liveThings(sources, all)).map(({ courseId, title, path }) => ({
+      live: (await liveThings(sources, actor, all)).map(({ courseId, title, path }) => ({
         title,
         path,
         ...markOf(courses, courseId),

@@ -1,12 +1,14 @@
 /** Collects work, reading, grades, questions and news from the slices that contribute them. */
 import type { Database } from "#engines/store/port.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
 import {
   type AttendedCourse,
   activityPositions,
   type ClassQuestion,
   courseReading,
   dueWork,
+  dueWorkOf,
   type GraderQuestion,
   gradebookFacts,
   gradedWork,
@@ -15,6 +17,7 @@ import {
   type NewGradesQuestion,
   type NewsQuestion,
   news,
+  onlyAssigned,
   type PersonQuestion,
   type ReaderQuestion,
   type StartedQuestion,
@@ -33,16 +36,8 @@ export interface Sources {
 export type Work = Awaited<ReturnType<typeof workOfPerson>>[number];
 
 /** A student's work of all kinds. */
-export async function workOfPerson({ db, slices }: Sources, question: PersonQuestion) {
-  if (question.courseIds.length === 0) return [];
-  return gather(await dueWork.ready(db, slices), async ({ about, ofPerson, progress }) =>
-    (await ofPerson(db, question)).map((work) => ({
-      ...work,
-      kind: about.kind,
-      path: about.path(work),
-      isProgress: progress !== undefined,
-    })),
-  );
+export function workOfPerson({ db, slices }: Sources, question: PersonQuestion) {
+  return dueWorkOf({ database: db, slices }, question);
 }
 
 /** The work of a class that counts as progress. `of` has a student's figures, one entry for each kind. */
@@ -164,10 +159,13 @@ export async function totalsOf({ db, slices }: Sources, question: Omit<TotalsQue
 }
 
 /** What someone with these courses can join right now. */
-export async function liveThings({ db, slices }: Sources, courses: readonly AttendedCourse[]) {
+export async function liveThings({ db, slices }: Sources, actor: Actor, courses: readonly AttendedCourse[]) {
   if (courses.length === 0) return [];
   return gather(await liveNow.ready(db, slices), async ({ about, inCourses }) =>
-    (await inCourses(db, courses)).map((thing) => ({ ...thing, path: about.path(thing) })),
+    (await onlyAssigned({ database: db, actor }, await inCourses(db, courses))).map((thing) => ({
+      ...thing,
+      path: about.path(thing),
+    })),
   );
 }
 
@@ -175,6 +173,10 @@ export async function liveThings({ db, slices }: Sources, courses: readonly Atte
 export async function newThings(slices: Contributors, question: NewsQuestion) {
   if (question.courses.length === 0) return [];
   return gather(await news.ready(question.database, slices), async ({ kind, about, since }) =>
-    (await since(question)).map((thing) => ({ ...thing, kind, path: about.path(thing) })),
+    (await onlyAssigned(question, await since(question))).map((thing) => ({
+      ...thing,
+      kind,
+      path: about.path(thing),
+    })),
   );
 }

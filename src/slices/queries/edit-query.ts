@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
-import { Refusal } from "#kernel/declare/errors.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { replaceTask } from "#slices/assignments/api.ts";
-import { teaches, versionField } from "#slices/courses/api.ts";
+import { AssignTo, saveAssignTo, teaches, versionField } from "#slices/courses/api.ts";
 import { editRefusals, keepRevision, requireEditable, requireNotHidden } from "./edits.ts";
 import { queryChanged } from "./events.ts";
 import { asksOn, gradedAs } from "./policy.ts";
@@ -21,12 +21,15 @@ export const editQuery = operation({
     version: versionField("the query"),
     title: titleField.optional(),
     body: bodyField.optional(),
+    assignTo: AssignTo.optional(),
   }),
   output: QueryThread,
   policy: asksOn,
   audience: ({ found }) => found.row.visibility,
   refusals: { ...editRefusals, answered_already: "failed_precondition" },
-  async handle({ input, found: { row, access }, actor, tx, now, newId, emit }) {
+  async handle(context) {
+    const { input, actor, tx, now, newId, emit } = context;
+    const { row, access, courseId } = context.found;
     requireEditable(row.version, input.version);
     requireNotHidden(row.visibility_before_hiding != null);
     if (row.kind !== "discussion" && (row.answer_count > 0 || row.merged_into !== null))
@@ -51,6 +54,14 @@ export const editQuery = operation({
     const assignmentId = gradedAs(row);
     if (assignmentId !== null && teaches(access))
       await replaceTask({ tx, actor, now, emit }, assignmentId, { before: row.body, after: changes.body });
+    if (input.assignTo !== undefined) {
+      if (row.kind !== "discussion" || assignmentId !== null)
+        throw invalidField(
+          "assignTo",
+          "This only works for ungraded discussions. For a graded one, edit its assignment.",
+        );
+      await saveAssignTo(context, { courseId, id: row.id }, input.assignTo);
+    }
     emit(queryChanged, { queryId: row.id, courseId: row.course_id });
     await notifyMentioned({ tx, emit }, row, {
       id: row.id,

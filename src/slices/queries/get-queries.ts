@@ -2,7 +2,7 @@ import type { Kysely, Selectable, SelectQueryBuilder } from "kysely";
 import { z } from "zod";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { assignmentIdField, hiddenAssignmentIds } from "#slices/assignments/api.ts";
+import { assignmentIdField, hiddenTaskIds } from "#slices/assignments/api.ts";
 import { closedAmong, courseIdField, coursesOf, loadCourseAccess, teaches } from "#slices/courses/api.ts";
 import { materialIdField } from "#slices/materials/api.ts";
 import { hasForum } from "./migrations/0003-forum.ts";
@@ -85,15 +85,17 @@ export const getQueries = operation({
     if (input.state !== undefined) select = select.where("state", "=", input.state);
     if (await hasForum(db)) {
       if (input.state === "open") select = select.where("visibility_before_hiding", "is", null);
-      const hidden = await hiddenAssignmentIds(db, studied, now);
+      const hidden = await hiddenTaskIds({ database: db, actor, now }, studied);
       if (hidden.length > 0)
-        select = select.where((each) =>
-          each.or([
-            each("kind", "is", null),
-            each("assignment_id", "is", null),
-            each("assignment_id", "not in", hidden),
-          ]),
-        );
+        select = select
+          .where("id", "not in", hidden)
+          .where((each) =>
+            each.or([
+              each("kind", "is", null),
+              each("assignment_id", "is", null),
+              each("assignment_id", "not in", hidden),
+            ]),
+          );
       if (input.kind !== undefined)
         select = select.where("kind", input.kind === "question" ? "is" : "is not", null);
       if (input.categoryId !== undefined) select = select.where("category_id", "=", input.categoryId);

@@ -5,7 +5,7 @@
 
 import { withFact } from "#kernel/access/explain-policy.ts";
 import { allow, type Decision, denyForbidden, denyNotFound, isPerson } from "#kernel/declare/policy.ts";
-import { hiddenAssignmentIds } from "#slices/assignments/api.ts";
+import { hiddenTaskIds } from "#slices/assignments/api.ts";
 import {
   type CourseAccess,
   coursePolicy,
@@ -98,16 +98,11 @@ export const listsQueries = optionalCoursePolicy(
 /** The assignment that grades a thread, or null. The thread is hidden whenever its task is. */
 export const gradedAs = (row: QueriesTable) => (row.kind === "discussion" ? row.assignment_id : null);
 
-async function isHiddenWork(
-  { database, now }: Viewing,
-  row: QueriesTable,
-  access: CourseAccess,
-): Promise<boolean> {
-  const id = gradedAs(row);
+async function isHiddenWork(viewing: Viewing, row: QueriesTable, access: CourseAccess): Promise<boolean> {
   return (
-    id !== null &&
+    row.kind === "discussion" &&
     !teaches(access) &&
-    (await hiddenAssignmentIds(database, [row.course_id], now)).includes(id)
+    (await hiddenTaskIds(viewing, [row.course_id])).includes(gradedAs(row) ?? row.id)
   );
 }
 

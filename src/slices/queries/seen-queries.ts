@@ -2,7 +2,7 @@
 
 import { tablesOf } from "#engines/store/port.ts";
 import { editionOf } from "#kernel/declare/indexed-source.ts";
-import { hiddenAssignmentIds } from "#slices/assignments/api.ts";
+import { hiddenTaskIds } from "#slices/assignments/api.ts";
 import type { Viewing } from "#slices/courses/api.ts";
 import { gradedAs } from "./policy.ts";
 import { viewerIn } from "./queries.ts";
@@ -30,15 +30,14 @@ export async function queriesSeenBy(
     actor,
     rows.map((row) => row.course_id),
   );
-  const graded = rows.filter((row) => gradedAs(row) !== null && !viewer.teaches(row.course_id));
-  const hidden = await hiddenAssignmentIds(
-    db,
-    graded.map((row) => row.course_id),
-    now,
+  const discussions = rows.filter((row) => row.kind === "discussion" && !viewer.teaches(row.course_id));
+  const hidden = await hiddenTaskIds(
+    { database, actor, now },
+    discussions.map((row) => row.course_id),
   );
   return new Map(
     rows
-      .filter((row) => viewer.sees(row) && !hidden.includes(gradedAs(row) ?? ""))
+      .filter((row) => viewer.sees(row) && !hidden.includes(gradedAs(row) ?? row.id))
       .map((row) => [
         row.id,
         {

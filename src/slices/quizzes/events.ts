@@ -21,3 +21,5 @@ export const attemptSubmitted = eventType<StudentFacts & { attemptId: string }>(
 export const quizGraded = eventType<StudentFacts>("quiz.graded");
 /** An answer was graded or regraded, whether the student can see that or not. */
 export const attemptRescored = eventType<StudentFacts>("attempt.rescored");
+/** A published quiz is now for more students. */
+export const quizAssigned = eventType<{ quizId: string; courseId: string }>("quiz.assigned");

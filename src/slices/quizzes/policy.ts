@@ -1,6 +1,5 @@
 /** Who may see, take and change quizzes. For students, drafts and quizzes in a hidden module don't exist. Observers of a course see no quizzes. */
 
-import type { Database } from "#engines/store/port.ts";
 import { withFact } from "#kernel/access/explain-policy.ts";
 import { allowIf, type Decision, denyNotFound } from "#kernel/declare/policy.ts";
 import {
@@ -10,9 +9,11 @@ import {
   type FoundRow,
   manages,
   only,
+  onlyAssigned,
   studies,
   takesPart,
   teaches,
+  type Viewing,
 } from "#slices/courses/api.ts";
 import { loadVisibility } from "#slices/materials/api.ts";
 import type { QuizzesTable, QuizzesTables } from "./tables.ts";
@@ -28,12 +29,14 @@ const knowsOf = (access: CourseAccess, isVisible: boolean) =>
 
 /** The quizzes that someone may know of, given their access to each course. Everything that lists quizzes asks here. */
 export async function knownQuizzes(
-  database: Database,
+  reader: Omit<Viewing, "now">,
   quizzes: readonly QuizzesTable[],
   accessTo: (courseId: string) => CourseAccess | undefined,
 ): Promise<QuizzesTable[]> {
-  const isVisible = await loadVisibility(database, quizzes);
-  return quizzes.filter((quiz) => knowsOf(accessTo(quiz.course_id) ?? { kind: "outsider" }, isVisible(quiz)));
+  const isVisible = await loadVisibility(reader.database, quizzes);
+  return (await onlyAssigned(reader, quizzes)).filter((quiz) =>
+    knowsOf(accessTo(quiz.course_id) ?? { kind: "outsider" }, isVisible(quiz)),
+  );
 }
 
 function quizRule(claim: (access: CourseAccess, isVisible: boolean) => boolean, otherwise: string) {

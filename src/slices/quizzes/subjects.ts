@@ -14,7 +14,7 @@ export const quizSubject = {
       actor,
       rows.map((row) => row.course_id),
     );
-    const seen = await knownQuizzes(database, rows, (courseId) => accessByCourse.get(courseId));
+    const seen = await knownQuizzes({ database, actor }, rows, (courseId) => accessByCourse.get(courseId));
     return new Map(seen.map((row) => [row.id, { courseId: row.course_id, title: row.title }]));
   },
 } satisfies Subject;

@@ -225,6 +225,7 @@ export function wordsOf(
   if (cell === undefined) return "";
   return [
     cell.points === null ? "" : pointsText(cell.points),
+    cell.isUnassigned ? text("gradebook.unassigned") : "",
     cell.isExcused ? text("gradebook.excused") : "",
     cell.points === null && cell.isMissing && !cell.isExcused ? text("gradebook.missing") : "",
   ]

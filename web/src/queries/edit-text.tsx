@@ -1,6 +1,6 @@
 /** Lets people edit their own question or answer in place. */
 
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
 import { RichTextField } from "../shared/editor/rich-text-field.tsx";
 import { Button } from "../ui/button.tsx";
 import { TextField } from "../ui/forms/fields.tsx";
@@ -18,18 +18,25 @@ export interface EditTextProps {
   readonly onSave: (
     changed: { readonly version: number; readonly title?: string; readonly body: string },
     key: string,
+    fields: Readonly<Record<string, string>>,
   ) => Promise<unknown>;
   readonly onClose: () => void;
+  /** More fields. */
+  readonly children?: ReactNode;
 }
 
-export function EditText({ id, version: opened, title, body, onSave, onClose }: EditTextProps) {
+export function EditText({ id, version: opened, title, body, onSave, onClose, children }: EditTextProps) {
   const text = useText();
   // With the version that people saw, the server refuses to overwrite newer changes.
   const [version] = useState(opened);
   const [newTitle, setTitle] = useState(title ?? "");
   const [newBody, setBody] = useState(body);
-  async function save(_fields: unknown, key: string) {
-    await onSave({ version, body: newBody, ...(title === undefined ? {} : { title: newTitle }) }, key);
+  async function save(fields: Readonly<Record<string, string>>, key: string) {
+    await onSave(
+      { version, body: newBody, ...(title === undefined ? {} : { title: newTitle }) },
+      key,
+      fields,
+    );
     onClose();
   }
   return (
@@ -56,6 +63,7 @@ export function EditText({ id, version: opened, title, body, onSave, onClose }: 
             maxLength={10_000}
             isRequired
           />
+          {children}
           <div className="row">
             <Button type="submit" look="primary" isPending={isPending}>
               {text("save")}

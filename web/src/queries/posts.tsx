@@ -3,6 +3,8 @@ import { Link } from "@tanstack/react-router";
 import { type ReactNode, useState } from "react";
 import type { Course, QueryThread } from "../contract.ts";
 import { useCommand } from "../data.ts";
+import { AssignToField, assignToIn } from "../shared/assign/assign-to.tsx";
+import { AssignedTo } from "../shared/assign/assigned-to.tsx";
 import { isOpen } from "../shared/course/course-context.ts";
 import { Markdown } from "../shared/markdown/markdown.tsx";
 import { Button } from "../ui/button.tsx";
@@ -41,9 +43,13 @@ export function FirstPost({ course, thread }: ThreadProps) {
         version={version}
         title={query.title}
         body={query.body}
-        onSave={(changed, key) => run({ queryId, ...changed }, key)}
+        onSave={(changed, key, fields) => run({ queryId, ...changed, ...assignToIn(fields) }, key)}
         onClose={() => setEditing(false)}
-      />
+      >
+        {isDiscussion && query.assignmentId === null && (
+          <AssignToField courseId={course.courseId} activityId={queryId} />
+        )}
+      </EditText>
     );
   return (
     <Post
@@ -59,6 +65,7 @@ export function FirstPost({ course, thread }: ThreadProps) {
       }
     >
       <Markdown source={query.body} />
+      {isDiscussion && <AssignedTo courseId={course.courseId} id={query.assignmentId ?? queryId} />}
       {poll !== null && (
         <Poll queryId={queryId} poll={poll} isClosed={query.state === "closed" || !isOpen(course)} />
       )}

@@ -2,7 +2,14 @@ import { z } from "zod";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { changedBy, courseIdField, courseTimeZone, teachesCourse } from "#slices/courses/api.ts";
+import {
+  AssignTo,
+  changedBy,
+  courseIdField,
+  courseTimeZone,
+  saveAssignTo,
+  teachesCourse,
+} from "#slices/courses/api.ts";
 import { placeInModule } from "#slices/materials/api.ts";
 import { assignmentCreated, assignmentPublished } from "../events.ts";
 import { hideNames } from "../grading/grading-settings.ts";
@@ -11,7 +18,7 @@ import { Assignment, assignmentsMax } from "../schema.ts";
 import { requireGroupSet } from "../submissions/group-work.ts";
 import { type AssignmentsTable, type AssignmentsTables, operation } from "../tables.ts";
 import { assignmentOf } from "./assignments.ts";
-import { columnsOf } from "./settings.ts";
+import { activityOf, columnsOf } from "./settings.ts";
 import { newSettingsFields, publishedField, type SettingsInput } from "./settings-schema.ts";
 
 /** Adds an assignment to a course. It is a draft unless you publish it. */
@@ -21,6 +28,7 @@ export const createAssignment = operation({
   kind: "command",
   input: z.strictObject({
     courseId: courseIdField,
+    assignTo: AssignTo.optional(),
     ...newSettingsFields,
     published: publishedField.default(false),
     rubric: rubricField,
@@ -46,6 +54,7 @@ export const createAssignment = operation({
         { tx, slices, courseId: input.courseId },
         { id: row.id, moduleId: moduleId || null },
       );
+    await saveAssignTo(context, activityOf(row), input.assignTo);
     return assignmentOf(row, {
       now,
       timeZone: await courseTimeZone(tx, input.courseId),

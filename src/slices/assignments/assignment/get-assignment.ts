@@ -3,10 +3,11 @@ import { courseTimeZone, studies, teaches } from "#slices/courses/api.ts";
 import { attachmentsOf } from "../attachments/attachments.ts";
 import { seesAssignment } from "../policy.ts";
 import { Assignment, assignmentIdField } from "../schema.ts";
-import { countsOf, ownStatesOf } from "../submissions/work-states.ts";
+import { countsOf } from "../submissions/work-counts.ts";
+import { ownStatesOf } from "../submissions/work-states.ts";
 import { operation } from "../tables.ts";
 import { assignmentOf, msUntilNextWindow } from "./assignments.ts";
-import { sightOfRow } from "./seen-assignments.ts";
+import { asAssignedTo, sightOfRow } from "./seen-assignments.ts";
 
 /** Returns an assignment with its instructions. */
 export const getAssignment = operation({
@@ -17,7 +18,9 @@ export const getAssignment = operation({
   output: Assignment,
   recheckMs: (assignment, now) => msUntilNextWindow([assignment], now),
   policy: seesAssignment,
-  async handle({ found: { row, access }, actor, db, now }) {
+  async handle({ found, actor, db, now }) {
+    const { access } = found;
+    const row = (await asAssignedTo({ database: db, actor }, found))(found.row);
     const timeZone = await courseTimeZone(db, row.course_id);
     const isTeacher = teaches(access);
     const sight = sightOfRow(access, row, now);

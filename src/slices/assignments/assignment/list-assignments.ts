@@ -1,14 +1,22 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { courseIdField, courseTimeZone, studies, teaches, type WorkState } from "#slices/courses/api.ts";
+import {
+  courseIdField,
+  courseTimeZone,
+  onlyAssigned,
+  studies,
+  teaches,
+  type WorkState,
+} from "#slices/courses/api.ts";
 import { visibleToStudents } from "#slices/materials/api.ts";
 import { takesPartInCourse } from "../policy.ts";
 import { Assignment, AssignmentFilter, AssignmentSort } from "../schema.ts";
-import { type AssignmentFacts, countsOf, factColumns, ownStatesOf } from "../submissions/work-states.ts";
+import { countsOf } from "../submissions/work-counts.ts";
+import { type AssignmentFacts, factColumns, ownStatesOf } from "../submissions/work-states.ts";
 import { type AssignmentsTables, operation } from "../tables.ts";
 import { assignmentOf, msUntilNextWindow } from "./assignments.ts";
-import { sightOfRow } from "./seen-assignments.ts";
+import { asAssignedTo, sightOfRow } from "./seen-assignments.ts";
 
 /**
  * Lists a course's assignments: for instructors all of them with counts, for students the published ones with their
@@ -32,7 +40,10 @@ export const listAssignments = operation({
     const { courseId, filter } = input;
     const isTeacher = teaches(access);
     const timeZone = await courseTimeZone(db, courseId);
-    const all = await factsOf(db, courseId, isTeacher);
+    const reader = { database: db, actor };
+    const all = (await onlyAssigned(reader, await factsOf(db, courseId, isTeacher))).map(
+      await asAssignedTo(reader, { courseId, access }),
+    );
     const statesFor = async (rows: readonly AssignmentFacts[]) =>
       studies(access) ? ownStatesOf(db, rows, { courseId, actor, now }) : new Map<string, never>();
     const countsFor = async (rows: readonly AssignmentFacts[]) =>

@@ -1,9 +1,19 @@
 /** How much someone may read of assignments from any courses, given their ids. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
-import { type CourseAccess, loadAccessByCourse } from "#slices/courses/api.ts";
+import {
+  type CourseAccess,
+  changedBy,
+  type InCourse,
+  loadAccessByCourse,
+  loadAssigned,
+  teaches,
+  type Viewing,
+} from "#slices/courses/api.ts";
 import { loadVisibility } from "#slices/materials/api.ts";
+import { datedColumns, datesOf } from "../deadlines/extensions.ts";
 import { type Sight, sightOf } from "../policy.ts";
+import type { AssignmentFacts } from "../submissions/work-states.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
 
 export interface SeenAssignment {
@@ -21,7 +31,7 @@ export async function assignmentsSeenBy(
   if (assignmentIds.length === 0) return new Map();
   const rows = await tablesOf<AssignmentsTables>(database)
     .selectFrom("assignments")
-    .select(["id", "course_id", "title", "published", "available_from"])
+    .select([...datedColumns, "title", "published"])
     .where("id", "in", assignmentIds)
     .execute();
   const accessByCourse = await loadAccessByCourse(
@@ -30,32 +40,62 @@ export async function assignmentsSeenBy(
     rows.map((row) => row.course_id),
   );
   const isVisible = await loadVisibility(database, rows);
+  const personId = changedBy(actor);
+  const assigned = await loadAssigned(database, [...accessByCourse.keys()], [personId]);
   return new Map(
     rows.flatMap((row) => {
       const access = accessByCourse.get(row.course_id) ?? { kind: "outsider" };
-      const sight = sightOf(access, { published: isVisible(row), availableFrom: row.available_from }, now);
+      const own = assigned.of(row.id, personId);
+      const sight = sightOf(
+        access,
+        { ...datesOf(row, own), published: isVisible(row) && own.length > 0 },
+        now,
+      );
       return sight === "nothing" ? [] : [[row.id, { courseId: row.course_id, title: row.title, sight }]];
     }),
   );
 }
 
-/** The assignments of these courses whose task students can't read, or can't read yet. */
-export async function hiddenAssignmentIds(
-  database: Database,
+/** What a student can't read in these courses: tasks that are hidden or not open yet, and any activity that is for others. */
+export async function hiddenTaskIds(
+  { database, actor, now }: Viewing,
   courseIds: readonly string[],
-  now: number,
 ): Promise<string[]> {
   if (courseIds.length === 0) return [];
   const rows = await tablesOf<AssignmentsTables>(database)
     .selectFrom("assignments")
-    .select(["id", "course_id", "published", "available_from"])
+    .select([...datedColumns, "published"])
     .where("course_id", "in", courseIds)
     .execute();
   const isVisible = await loadVisibility(database, rows);
-  return rows.filter((row) => !isVisible(row) || now < (row.available_from ?? 0)).map(({ id }) => id);
+  const personId = changedBy(actor);
+  const assigned = await loadAssigned(database, courseIds, [personId]);
+  const unread = rows.filter(
+    (row) => !isVisible(row) || now < (datesOf(row, assigned.of(row.id, personId)).availableFrom ?? 0),
+  );
+  return [...unread.map(({ id }) => id), ...assigned.hiddenFrom(personId)];
 }
 
-/** How much someone may read of an assignment that a policy or `visibleToStudents` has already let through. */
+/** Returns a function that gives a course's assignments the dates that the actor was assigned. Staff see the assignments' own. */
+export async function asAssignedTo(
+  { database, actor }: Omit<Viewing, "now">,
+  { courseId, access }: InCourse,
+) {
+  const personId = changedBy(actor);
+  const assigned = await loadAssigned(database, teaches(access) ? [] : [courseId], [personId]);
+  return <Row extends AssignmentFacts>(row: Row): Row => {
+    const { availableFrom, dueAt, untilAt } = datesOf(row, assigned.of(row.id, personId));
+    return {
+      ...row,
+      available_from: availableFrom,
+      due_at: dueAt,
+      due_key: dueAt ?? row.due_key,
+      until_at: untilAt,
+    };
+  };
+}
+
+/** How much someone may read of an assignment that `asAssignedTo` returned. */
 export function sightOfRow(
   access: CourseAccess,
   row: Pick<AssignmentsTable, "published" | "available_from">,

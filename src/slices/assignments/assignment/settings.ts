@@ -106,3 +106,9 @@ function requireSensible(settings: SettingsInput): void {
   if (problems.length > 0)
     throw new Refusal("invalid_input", problems.map(({ message }) => message).join(" "), { problems });
 }
+
+/** The assignment for `saveAssignTo`. */
+export function activityOf(row: AssignmentsTable) {
+  const dates = { opensAt: row.available_from, dueAt: row.due_at, closesAt: row.until_at };
+  return { courseId: row.course_id, id: row.id, dates, groupSetId: row.group_set_id };
+}

@@ -1,8 +1,9 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { changedBy, courseTimeZone, versionField } from "#slices/courses/api.ts";
+import { AssignTo, changedBy, courseTimeZone, saveAssignTo, versionField } from "#slices/courses/api.ts";
 import {
+  assignmentAssigned,
   assignmentDueChanged,
   assignmentPublished,
   assignmentUnpublished,
@@ -18,7 +19,7 @@ import { Assignment, assignmentIdField } from "../schema.ts";
 import { requireNoWorkOfOthers } from "../submissions/group-work.ts";
 import { type AssignmentsTable, type AssignmentsTables, operation } from "../tables.ts";
 import { assignmentOf } from "./assignments.ts";
-import { columnsOf, settingsOf, withChanges } from "./settings.ts";
+import { activityOf, columnsOf, settingsOf, withChanges } from "./settings.ts";
 import { changedSettingsFields, publishedField } from "./settings-schema.ts";
 
 /**
@@ -32,6 +33,7 @@ export const updateAssignment = operation({
   input: z.strictObject({
     assignmentId: assignmentIdField,
     version: versionField("the assignment"),
+    assignTo: AssignTo.optional(),
     ...changedSettingsFields,
     published: publishedField.optional(),
     rubric: rubricField,
@@ -48,7 +50,7 @@ export const updateAssignment = operation({
   },
   async handle(context) {
     const { input, found, actor, tx, now, random, emit } = context;
-    const { assignmentId, version, published, rubric, ...changed } = input;
+    const { assignmentId, version, published, rubric, assignTo, ...changed } = input;
     await assignmentRows.requireVersion(tx, found.row, version);
     const row = await withRubric(context, found.row, rubric);
     const isPublished = published ?? row.published === 1;
@@ -75,8 +77,11 @@ export const updateAssignment = operation({
     });
     const facts = { assignmentId: row.id, courseId: row.course_id };
     emit(assignmentUpdated, facts);
+    const isForMore = await saveAssignTo(context, activityOf(updated), assignTo);
+    if (isForMore && row.published === 1) emit(assignmentAssigned, facts);
     // No one relied on the dates of a draft.
-    if (row.published === 1 && hasMoved(row, updated)) emit(assignmentDueChanged, facts);
+    if (row.published === 1 && (hasMoved(row, updated) || assignTo !== undefined))
+      emit(assignmentDueChanged, facts);
     if (updated.published !== row.published)
       emit(isPublished ? assignmentPublished : assignmentUnpublished, facts);
     const timeZone = await courseTimeZone(tx, row.course_id);

@@ -1,7 +1,7 @@
 /** Who may see and change the files of an assignment's description. */
 import { allow, both, denyNotFound } from "#kernel/declare/policy.ts";
 import { idField, teaches } from "#slices/courses/api.ts";
-import { sightOfRow } from "../assignment/seen-assignments.ts";
+import { asAssignedTo, sightOfRow } from "../assignment/seen-assignments.ts";
 import { assignmentRows, mayChangeAssignment, maySeeAssignment } from "../policy.ts";
 
 export const attachmentIdField = idField("the description's file");
@@ -21,11 +21,12 @@ export const teachesAttachment = attachmentRows.policy("teaches the course of th
 /** Anyone who sees the assignment, once it is open. Only instructors can see removed files. */
 export const seesAttachment = attachmentRows.policy(
   "can see the assignment once it is open, or teaches its course",
-  (found, question) => {
+  async (found, question) => {
     const { row, parent, access } = found;
     const seen = maySeeAssignment({ ...found, row: parent });
     if (!seen.allowed || teaches(access)) return seen;
-    const isWhole = sightOfRow(access, parent, question.now) === "everything";
+    const asOwn = await asAssignedTo(question, found);
+    const isWhole = sightOfRow(access, asOwn(parent), question.now) === "everything";
     return both(seen, isWhole && row.removed_at === null ? allow : denyNotFound("file"));
   },
 );

@@ -3,6 +3,7 @@
  * so that no one is told one date and graded by another.
  */
 import { type Problem, Refusal } from "#kernel/declare/errors.ts";
+import { type Dates, decideDates } from "#slices/courses/api.ts";
 
 /** The dates for everyone. Milliseconds UTC, or null if not set. */
 export interface AssignmentDates {
@@ -21,24 +22,19 @@ export interface Extension {
   readonly extraAttempts: number;
 }
 
-/**
- * The dates that apply to a student. An extension only adds time: if the date for everyone moves past it, that date
- * applies. A due date after the closing date moves the closing date too, because the extra time would be useless
- * otherwise.
- */
-export function effectiveDates(dates: AssignmentDates, extension: Extension | null): AssignmentDates {
-  if (extension === null) return dates;
-  return {
-    availableFrom: dates.availableFrom,
-    dueAt: laterOf(dates.dueAt, extension.dueAt),
-    untilAt: laterOf(laterOf(dates.untilAt, extension.untilAt), extension.dueAt),
-    attemptsMax: dates.attemptsMax === null ? null : dates.attemptsMax + extension.extraAttempts,
-  };
-}
-
-/** The later of the two dates. If there is no date for everyone, there is no limit to extend. */
-function laterOf(everybodys: number | null, own: number | null): number | null {
-  return everybodys === null || own === null ? everybodys : Math.max(everybodys, own);
+/** `decideDates` in the terms of assignments, with attempts. */
+export function effectiveDates(
+  dates: AssignmentDates,
+  extension: Extension | null,
+  assigned: readonly Dates[] = [],
+): AssignmentDates {
+  const { opensAt, dueAt, closesAt } = decideDates(
+    { opensAt: dates.availableFrom, dueAt: dates.dueAt, closesAt: dates.untilAt },
+    assigned,
+    extension === null ? {} : { dueAt: extension.dueAt, closesAt: extension.untilAt },
+  );
+  const attemptsMax = dates.attemptsMax === null ? null : dates.attemptsMax + (extension?.extraAttempts ?? 0);
+  return { availableFrom: opensAt, dueAt, untilAt: closesAt, attemptsMax };
 }
 
 /** What an extension still adds to the current dates. Null for each date that gains no time. */
@@ -80,26 +76,6 @@ export function isLate(dueAt: number | null, receivedAt: number): boolean {
 /** The moment from which missing work counts as missing, or null for never. */
 export function missingAfter({ dueAt, untilAt }: Pick<AssignmentDates, "dueAt" | "untilAt">): number | null {
   return dueAt ?? untilAt;
-}
-
-/** What decides whether work was for a student. */
-export interface Membership {
-  /** When they joined the course. */
-  readonly since: number;
-  /** Whether groups submit and they are in none. */
-  readonly lacksGroup: boolean;
-}
-
-/**
- * Whether a student could have submitted in time. Work that they couldn't submit is never missing: what was due before
- * they joined the course, and group work while they have no group.
- */
-export function isExpectedOf(
-  { since, lacksGroup }: Membership,
-  dates: Pick<AssignmentDates, "dueAt" | "untilAt">,
-): boolean {
-  const after = missingAfter(dates);
-  return !lacksGroup && (after === null || since <= after);
 }
 
 /** Refuses dates that contradict each other, and names each field that would have to change. */

@@ -2,7 +2,7 @@
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { courseTimeZone, groupsOfPersonAnywhere } from "#slices/courses/api.ts";
 import type { AssignmentsTables } from "../tables.ts";
-import { datesOf, extensionKey, extensionsOf } from "./extensions.ts";
+import { loadDeadlines } from "./extensions.ts";
 
 export interface DueFor {
   /** Milliseconds UTC. */
@@ -21,14 +21,14 @@ export async function dueFor(
   const db = tablesOf<AssignmentsTables>(database);
   const rows = await db.selectFrom("assignments").selectAll().where("id", "in", assignmentIds).execute();
   const groups = await groupsOfPersonAnywhere(database, personId);
-  const extensions = await extensionsOf(db, assignmentIds, [personId, ...groups.values()]);
+  const deadlineOf = await loadDeadlines(db, rows, [personId, ...groups.values()]);
   const zones = new Map<string, string>();
   for (const { course_id } of rows)
     if (!zones.has(course_id)) zones.set(course_id, await courseTimeZone(database, course_id));
   return new Map(
     rows.flatMap((row) => {
       const owner = row.group_set_id === null ? personId : groups.get(row.group_set_id);
-      const { dueAt } = datesOf(row, extensions.get(extensionKey(row.id, owner ?? "")));
+      const { dueAt } = deadlineOf(row, owner ?? personId).dates;
       return dueAt === null ? [] : [[row.id, { at: dueAt, timeZone: zones.get(row.course_id) ?? "UTC" }]];
     }),
   );

@@ -1,14 +1,14 @@
 /** Upcoming due dates, for reminders. */
 
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { type DueDate, markKey, unmarked } from "#slices/courses/api.ts";
+import { assignedDeadlines, type DueDate, markKey, unmarked } from "#slices/courses/api.ts";
 import { isVisibleToStudents } from "#slices/materials/api.ts";
 import { marksOfStudents } from "../grading/marks.ts";
 import type { AssignmentsTables } from "../tables.ts";
 
 /**
- * Due dates of published assignments after `from` and up to `to`, for everyone or from an extension. Earliest first, at
- * most `limit` of each kind.
+ * Due dates of published assignments after `from` and up to `to`, for everyone, an assignee or an extension. Earliest
+ * first, at most `limit` of each kind.
  */
 export async function datesDueBetween(
   database: Database,
@@ -34,14 +34,29 @@ export async function datesDueBetween(
     ])
     .distinct()
     .where("assignments.published", "=", 1)
-    // An extension that ends before the date for everyone has no effect.
-    .whereRef("assignment_extensions.due_at", ">", "assignments.due_at")
     .where("assignment_extensions.due_at", ">", from)
     .where("assignment_extensions.due_at", "<=", to)
     .orderBy("assignment_extensions.due_at")
     .limit(limit)
     .execute();
-  return [...common, ...own].flatMap(({ dueAt, ...rest }) => (dueAt === null ? [] : [{ ...rest, dueAt }]));
+  const ofAssignees = await assignedDeadlines(db, "due_at", { from, to });
+  const drafts =
+    ofAssignees.length === 0
+      ? []
+      : await db
+          .selectFrom("assignments")
+          .select("id")
+          .where(
+            "id",
+            "in",
+            ofAssignees.map(({ id }) => id),
+          )
+          .where("published", "=", 0)
+          .execute();
+  const assigned = ofAssignees.filter(({ id }) => !drafts.some((draft) => draft.id === id)).slice(0, limit);
+  return [...common, ...assigned, ...own].flatMap(({ dueAt, ...rest }) =>
+    dueAt === null ? [] : [{ ...rest, dueAt }],
+  );
 }
 
 /** The students with this due date who have no current submission. */

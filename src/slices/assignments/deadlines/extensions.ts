@@ -1,86 +1,146 @@
-/** The dates that apply to a student or group, including extensions. */
+/** Loads the dates that apply to students and groups: those that they were assigned, with their extensions. */
 import { type Kysely, sql } from "kysely";
+import { type Dates, loadAssigned, markKey } from "#slices/courses/api.ts";
 import type {
   AssignmentExtensionsTable,
   AssignmentsTable,
   AssignmentsTables,
   SubmissionsTable,
 } from "../tables.ts";
-import { type AssignmentDates, effectiveDates } from "./dates.ts";
+import { type AssignmentDates, effectiveDates, missingAfter } from "./dates.ts";
 
+type Db = Kysely<AssignmentsTables>;
+
+export const datedColumns = [
+  "id",
+  "course_id",
+  "available_from",
+  "due_at",
+  "until_at",
+  "attempts_max",
+] as const;
+export type DatedRow = Pick<AssignmentsTable, (typeof datedColumns)[number]>;
+
+/** One assignment, for one student or group. */
+export interface Deadline {
+  readonly isAssigned: boolean;
+  /** When a change of sections gave it to them, or 0. */
+  readonly assignedAt: number;
+  readonly dates: AssignmentDates;
+  /** Their dates without the extension. */
+  readonly assignedDates: AssignmentDates;
+  readonly extension: AssignmentExtensionsTable | undefined;
+}
+
+export interface Deadlines {
+  (row: DatedRow, ownerKey: string): Deadline;
+  /** The students and groups whose dates may differ from the assignment's. */
+  readonly ownerKeys: () => string[];
+}
+
+/** The dates for a student with these assigned dates and this extension. By default, the assignment's own. */
 export function datesOf(
-  row: Pick<AssignmentsTable, "available_from" | "due_at" | "until_at" | "attempts_max">,
-  extension: Pick<AssignmentExtensionsTable, "due_at" | "until_at" | "extra_attempts"> | undefined,
+  row: DatedRow,
+  assigned: readonly Dates[] = [],
+  extension?: AssignmentExtensionsTable,
 ): AssignmentDates {
-  const dates = {
-    availableFrom: row.available_from,
-    dueAt: row.due_at,
-    untilAt: row.until_at,
-    attemptsMax: row.attempts_max,
-  };
   return effectiveDates(
-    dates,
+    {
+      availableFrom: row.available_from,
+      dueAt: row.due_at,
+      untilAt: row.until_at,
+      attemptsMax: row.attempts_max,
+    },
     extension === undefined
       ? null
-      : {
-          dueAt: extension.due_at,
-          untilAt: extension.until_at,
-          extraAttempts: extension.extra_attempts,
-        },
+      : { dueAt: extension.due_at, untilAt: extension.until_at, extraAttempts: extension.extra_attempts },
+    assigned,
   );
 }
 
-/**
- * When work is due for its owner, for queries that count or sort late work: `effectiveDates` in SQL. Takes the names
- * under which the query joins the two tables.
- */
-export function dueAtInQuery(tables: { readonly assignment: string; readonly extension: string }) {
-  const everybodys = sql.ref<number | null>(`${tables.assignment}.due_at`);
-  const own = sql.ref<number | null>(`${tables.extension}.due_at`);
-  return sql<number | null>`case when ${own} > ${everybodys} then ${own} else ${everybodys} end`;
-}
-
-/** The extension of this student or group for an assignment, if any. */
-export function extensionOf(
-  db: Kysely<AssignmentsTables>,
-  assignmentId: string,
-  ownerKey: string,
-): Promise<AssignmentExtensionsTable | undefined> {
-  return db
+/** Loads the deadlines of these students and groups, or of everyone, in a fixed number of queries. */
+export async function loadDeadlines(
+  db: Db,
+  rows: readonly DatedRow[],
+  ownerKeys?: readonly string[],
+): Promise<Deadlines> {
+  const assigned = await loadAssigned(
+    db,
+    rows.map((row) => row.course_id),
+    ownerKeys,
+  );
+  let select = db
     .selectFrom("assignment_extensions")
     .selectAll()
-    .where("assignment_id", "=", assignmentId)
-    .where("owner_key", "=", ownerKey)
-    .executeTakeFirst();
+    .where(
+      "assignment_id",
+      "in",
+      rows.map(({ id }) => id),
+    );
+  if (ownerKeys !== undefined) select = select.where("owner_key", "in", ownerKeys);
+  const granted = rows.length === 0 || ownerKeys?.length === 0 ? [] : await select.execute();
+  const extensions = new Map(granted.map((row) => [markKey(row.assignment_id, row.owner_key), row]));
+  // Reports ask for every student and assignment, and most have the same dates.
+  const common = new Map(rows.filter(({ id }) => !assigned.ids.has(id)).map((row) => [row, datesOf(row)]));
+  function deadlineOf(row: DatedRow, ownerKey: string): Deadline {
+    const own = assigned.of(row.id, ownerKey);
+    const assignedDates = common.get(row) ?? datesOf(row, own);
+    const extension = extensions.get(markKey(row.id, ownerKey));
+    return {
+      isAssigned: own.length > 0,
+      assignedAt: assigned.since(row.id, ownerKey),
+      dates: extension === undefined ? assignedDates : datesOf(row, own, extension),
+      assignedDates,
+      extension,
+    };
+  }
+  return Object.assign(deadlineOf, {
+    ownerKeys: () => [...new Set([...assigned.ownerIds(), ...granted.map((row) => row.owner_key)])],
+  });
+}
+
+/** The same for one assignment and one student or group. */
+export async function loadDeadline(db: Db, row: DatedRow, ownerKey: string): Promise<Deadline> {
+  return (await loadDeadlines(db, [row], [ownerKey]))(row, ownerKey);
 }
 
 /**
  * The dates that apply to a submission: those of the student or group that submitted it, even if the group has changed.
  */
 export async function datesOfWork(
-  db: Kysely<AssignmentsTables>,
+  db: Db,
   assignment: AssignmentsTable,
   work: Pick<SubmissionsTable, "group_id" | "student_id">,
 ): Promise<AssignmentDates> {
-  return datesOf(assignment, await extensionOf(db, assignment.id, work.group_id ?? work.student_id));
+  return (await loadDeadline(db, assignment, work.group_id ?? work.student_id)).dates;
 }
 
-/** The extensions of these owners in these assignments, by `extensionKey`. */
-export async function extensionsOf(
-  db: Kysely<AssignmentsTables>,
-  assignmentIds: readonly string[],
-  ownerKeys: readonly string[],
-): Promise<ReadonlyMap<string, AssignmentExtensionsTable>> {
-  if (assignmentIds.length === 0 || ownerKeys.length === 0) return new Map();
-  const rows = await db
-    .selectFrom("assignment_extensions")
-    .selectAll()
-    .where("assignment_id", "in", assignmentIds)
-    .where("owner_key", "in", ownerKeys)
-    .execute();
-  return new Map(rows.map((row) => [extensionKey(row.assignment_id, row.owner_key), row]));
+/** Whether an extension gives them more time. */
+export function isExtended({ dates, assignedDates }: Deadline): boolean {
+  return dates.dueAt !== assignedDates.dueAt || dates.untilAt !== assignedDates.untilAt;
 }
 
-export function extensionKey(assignmentId: string, ownerKey: string): string {
-  return `${assignmentId} ${ownerKey}`;
+/**
+ * Whether a student could have submitted in time. Work that they couldn't submit is never missing: what is for others,
+ * what was due before they joined the course or section, and group work while they have no group.
+ */
+export function isExpectedOf(
+  { since, lacksGroup }: { readonly since: number; readonly lacksGroup: boolean },
+  { isAssigned, assignedAt, dates }: Deadline,
+): boolean {
+  return isAssigned && !lacksGroup && Math.max(since, assignedAt) <= (missingAfter(dates) ?? Infinity);
+}
+
+/** The due date of the submission that a query calls `work`, to filter and sort late work. */
+export function dueAtInQuery(row: DatedRow, deadlineOf: Deadlines) {
+  const instant = (at: number | null) => sql<number | null>`cast(${at} as bigint)`;
+  const cases = [...Map.groupBy(deadlineOf.ownerKeys(), (key) => deadlineOf(row, key).dates.dueAt)]
+    .filter(([dueAt]) => dueAt !== row.due_at)
+    .map(
+      ([dueAt, keys]) =>
+        sql`when coalesce("work"."group_id", "work"."student_id") in (${sql.join(keys)}) then ${instant(dueAt)}`,
+    );
+  return cases.length === 0
+    ? instant(row.due_at)
+    : sql<number | null>`case ${sql.join(cases, sql` `)} else ${instant(row.due_at)} end`;
 }

@@ -11,7 +11,7 @@ import { studentsOf } from "../submissions/work-states.ts";
 import { type AssignmentsTable, type AssignmentsTables, operation } from "../tables.ts";
 import { type AssignmentDates, datesGained } from "./dates.ts";
 import { Extension, extensionReasonField, extraAttemptsMax } from "./extension-schema.ts";
-import { datesOf, extensionOf } from "./extensions.ts";
+import { loadDeadline } from "./extensions.ts";
 import { extensionsAsSeen } from "./list-extensions.ts";
 
 /**
@@ -43,12 +43,11 @@ export const grantExtension = operation({
   refusals: { stale_version: "conflict" },
   async handle({ input, found: { row: assignment }, actor, tx, now, newId, emit }) {
     const ownerKey = await requireOwner(tx, assignment, input);
-    const everybodys = datesOf(assignment, undefined);
-    requireNotEarlier(everybodys, input);
-    const given = { ...datesGained(everybodys, input), extraAttempts: input.extraAttempts };
+    const { assignedDates, extension: before } = await loadDeadline(tx, assignment, ownerKey);
+    requireNotEarlier(assignedDates, input);
+    const given = { ...datesGained(assignedDates, input), extraAttempts: input.extraAttempts };
     if (given.dueAt === null && given.untilAt === null && given.extraAttempts === 0)
       throw invalidField("dueAt", "This extension changes nothing. Choose a later date or more attempts.");
-    const before = await extensionOf(tx, assignment.id, ownerKey);
     if ((before?.version ?? 0) !== input.version)
       throw new Refusal(
         "stale_version",

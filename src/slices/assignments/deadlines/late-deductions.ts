@@ -7,7 +7,7 @@ import { courseTimeZone } from "#slices/courses/api.ts";
 import { afterLateness } from "../grading/grade-writer.ts";
 import { pseudonymKeyOf } from "../grading/pseudonyms.ts";
 import type { AssignmentsTable, AssignmentsTables, GradesTable } from "../tables.ts";
-import { datesOf } from "./extensions.ts";
+import { loadDeadlines } from "./extensions.ts";
 import { latePolicyOf, reductionPercent } from "./late-policy.ts";
 
 export interface OutdatedDeduction {
@@ -36,32 +36,17 @@ export async function outdatedDeductions(
         .onRef("submission_attempts.submission_id", "=", "grades.submission_id")
         .onRef("submission_attempts.attempt", "=", "grades.attempt"),
     )
-    .leftJoin("assignment_extensions", (join) =>
-      join
-        .onRef("assignment_extensions.assignment_id", "=", "grades.assignment_id")
-        .on((each) =>
-          each(
-            "assignment_extensions.owner_key",
-            "=",
-            each.fn.coalesce("submissions.group_id", "submissions.student_id"),
-          ),
-        ),
-    )
     .selectAll("grades")
-    .select([
-      "submission_attempts.received_at as receivedAt",
-      "assignment_extensions.due_at as ownDueAt",
-      "assignment_extensions.until_at as ownUntilAt",
-    ])
+    .select(["submission_attempts.received_at as receivedAt", "submissions.group_id as groupId"])
     .where("grades.assignment_id", "=", assignment.id)
     .orderBy("grades.submission_id")
     .orderBy("grades.student_id")
     .execute();
   const policy = latePolicyOf(assignment);
   const timeZone = await courseTimeZone(db, assignment.course_id);
-  return rows.flatMap(({ receivedAt, ownDueAt, ownUntilAt, ...grade }) => {
-    const own = { due_at: ownDueAt, until_at: ownUntilAt, extra_attempts: 0 };
-    const { dueAt } = datesOf(assignment, own);
+  const deadlineOf = await loadDeadlines(db, [assignment]);
+  return rows.flatMap(({ receivedAt, groupId, ...grade }) => {
+    const { dueAt } = deadlineOf(assignment, groupId ?? grade.student_id).dates;
     const percent = reductionPercent(policy, { dueAt, receivedAt, timeZone });
     if (percent === grade.late_percent || isWaived(grade, percent)) return [];
     const hundredths = afterLateness(grade.raw_hundredths ?? grade.points_hundredths, percent);

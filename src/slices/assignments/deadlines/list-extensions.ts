@@ -14,6 +14,7 @@ import {
 } from "../tables.ts";
 import { datesGained } from "./dates.ts";
 import { Extension } from "./extension-schema.ts";
+import { loadDeadlines } from "./extensions.ts";
 
 /** Lists the extensions of an assignment, in the order in which they were first granted. */
 export const listExtensions = operation({
@@ -41,12 +42,12 @@ export const listExtensions = operation({
  */
 export async function extensionsAsSeen(
   db: Kysely<AssignmentsTables>,
-  assignment: Pick<AssignmentsTable, "group_set_id" | "due_at" | "until_at">,
+  assignment: AssignmentsTable,
   rows: readonly AssignmentExtensionsTable[],
 ): Promise<Extension[]> {
   const isOfGroups = assignment.group_set_id !== null;
-  const everybodys = { dueAt: assignment.due_at, untilAt: assignment.until_at };
   const owners = rows.map(({ owner_key }) => owner_key);
+  const deadlineOf = await loadDeadlines(db, [assignment], owners);
   const groups = await groupsByIds(db, isOfGroups ? owners : []);
   const people = await peopleByIds(db, [
     ...(isOfGroups ? [] : owners),
@@ -60,7 +61,10 @@ export async function extensionsAsSeen(
       studentId: isOfGroups ? null : row.owner_key,
       groupId: isOfGroups ? row.owner_key : null,
       name: names.get(row.owner_key)?.name ?? "",
-      ...datesGained(everybodys, { dueAt: row.due_at, untilAt: row.until_at }),
+      ...datesGained(deadlineOf(assignment, row.owner_key).assignedDates, {
+        dueAt: row.due_at,
+        untilAt: row.until_at,
+      }),
       extraAttempts: row.extra_attempts,
       reason: row.reason,
       version: row.version,

@@ -6,8 +6,8 @@ import { teachesAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { ownerKey } from "../submissions/work.ts";
 import { operation } from "../tables.ts";
-import { datesGained, isLate, requireConsistentDates } from "./dates.ts";
-import { datesOf, extensionKey, extensionsOf } from "./extensions.ts";
+import { isLate, requireConsistentDates } from "./dates.ts";
+import { loadDeadlines } from "./extensions.ts";
 
 const Moved = z
   .object({
@@ -35,7 +35,7 @@ export const previewDates = operation({
       handedIn: z.int().meta({ description: "The number of submissions." }),
       unmoved: z
         .int()
-        .meta({ description: "The number of students or groups who keep a later due date of their own." }),
+        .meta({ description: "The number of students or groups who keep a due date of their own." }),
     })
     .meta({ id: "DatesPreview" }),
   policy: teachesAssignment,
@@ -59,14 +59,13 @@ export const previewDates = operation({
       .where(isAmong("submissions.student_id", await visibleStudents(db, { courseId, access })))
       .orderBy("submissions.id")
       .execute();
-    const extensions = await extensionsOf(db, [assignment.id], work.map(ownerKey));
+    const deadlineOf = await loadDeadlines(db, [assignment], work.map(ownerKey));
     const moved = { ...assignment, due_at: dueAt, until_at: untilAt };
     const late: string[] = [];
     const onTime: string[] = [];
     for (const row of work) {
-      const extension = extensions.get(extensionKey(assignment.id, ownerKey(row)));
-      const before = isLate(datesOf(assignment, extension).dueAt, row.receivedAt);
-      const after = isLate(datesOf(moved, extension).dueAt, row.receivedAt);
+      const before = isLate(deadlineOf(assignment, ownerKey(row)).dates.dueAt, row.receivedAt);
+      const after = isLate(deadlineOf(moved, ownerKey(row)).dates.dueAt, row.receivedAt);
       if (before !== after) (after ? late : onTime).push(row.student_id);
     }
     const names = await nameView(db, assignment.id, [
@@ -83,9 +82,7 @@ export const previewDates = operation({
       becomeLate: movedOf(late),
       becomeOnTime: movedOf(onTime),
       handedIn: work.length,
-      unmoved: [...extensions.values()].filter(
-        (row) => datesGained(input, { dueAt: row.due_at, untilAt: row.until_at }).dueAt !== null,
-      ).length,
+      unmoved: work.filter((row) => deadlineOf(moved, ownerKey(row)).dates.dueAt !== dueAt).length,
     };
   },
 });

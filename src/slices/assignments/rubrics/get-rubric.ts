@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import { teaches } from "#slices/courses/api.ts";
-import { sightOfRow } from "../assignment/seen-assignments.ts";
+import { asAssignedTo, sightOfRow } from "../assignment/seen-assignments.ts";
 import { Rubric } from "../grading/grading-schema.ts";
 import { seesAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
@@ -28,7 +28,9 @@ export const getRubric = operation({
     })
     .meta({ id: "RubricAnswer" }),
   policy: seesAssignment,
-  async handle({ input, found: { row: assignment, access }, db, now }) {
+  async handle({ input, found, actor, db, now }) {
+    const { access } = found;
+    const assignment = (await asAssignedTo({ database: db, actor }, found))(found.row);
     if (sightOfRow(access, assignment, now) !== "everything")
       return { rubric: null, proposal: null, version: 0, job: null };
     const { current, next } = await rubricsInForce(db, input.assignmentId);

@@ -8,7 +8,7 @@ import { type Person, peopleByIds } from "#slices/identity/api.ts";
 import { appealsForStudent, mayAppeal } from "../appeals/appeal.ts";
 import { gradeOf, gradeParts } from "../assignment/assignments.ts";
 import { isLate, windowAt, windowStarts } from "../deadlines/dates.ts";
-import { datesOfWork } from "../deadlines/extensions.ts";
+import { datesOfWork, isExtended } from "../deadlines/extensions.ts";
 import { latePercentAt } from "../deadlines/late-now.ts";
 import { draftOf } from "../drafts/drafts.ts";
 import { gradingRow } from "../grading/grading-settings.ts";
@@ -171,10 +171,9 @@ async function termsOf(
   });
   const isOfOthers = row !== undefined && row.withdrawn_at === null && row.id !== countedId;
   const people = await peopleByIds(db, [...owner.memberIds]);
-  const { dueAt, untilAt } = dates;
   return {
     ...dates,
-    isOwnDate: dueAt !== assignment.due_at || untilAt !== assignment.until_at,
+    isOwnDate: isExtended(submitter),
     attemptsUsed: allowance.used,
     window: windowAt(dates, now),
     latePercentNow: (await latePercentAt(db, submitter, now)) ?? 0,

@@ -2,16 +2,17 @@
 
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { gradedWork, groupsOfPerson } from "#slices/courses/api.ts";
+import { gradedWork, groupsOfPerson, markKey } from "#slices/courses/api.ts";
 import { missingAfter, windowAt } from "../deadlines/dates.ts";
-import { datesOf, extensionKey, extensionsOf } from "../deadlines/extensions.ts";
+import { datesOf, loadDeadlines } from "../deadlines/extensions.ts";
 import { marksOfStudents } from "../grading/marks.ts";
 import { hiddenAssignments } from "../grading/pseudonyms.ts";
 import { gradesReleasedSince, waitingWork } from "../grading/waiting.ts";
 import { assignmentSubject } from "../subjects.ts";
 import type { AssignmentsTables } from "../tables.ts";
+import { groupsOfStudents } from "./group-work.ts";
 import { mayFollowGrade } from "./submitting.ts";
-import { factColumns, ownStatesOf } from "./work-states.ts";
+import { draftsOf, factColumns, ownStatesOf } from "./work-states.ts";
 
 export const gradedAssignments = gradedWork({
   about: assignmentSubject,
@@ -35,9 +36,24 @@ export const gradedAssignments = gradedWork({
       opensAt: row.available_from,
       dueAt: row.due_at,
       closesAt: row.until_at,
-      missingAfter: missingAfter(datesOf(row, undefined)),
+      missingAfter: missingAfter(datesOf(row)),
       isStarted: async () => (await submitted.where("assignment_id", "=", row.id).execute()).length > 0,
     }));
+  },
+  async started(database, { courseId, studentIds }) {
+    const db = tablesOf<AssignmentsTables>(database);
+    const rows = await assignmentsIn(db, courseId).execute();
+    const groupOf = await groupsOfStudents(db, rows);
+    const drafts = await draftsOf(
+      db,
+      rows.map(({ id }) => id),
+      [...studentIds, ...new Set(groupOf.values())],
+    );
+    return rows.flatMap(({ id, group_set_id }) =>
+      studentIds
+        .filter((each) => drafts.has(markKey(id, groupOf.get(`${group_set_id} ${each}`) ?? each)))
+        .map((each) => markKey(id, each)),
+    );
   },
   /** Submitting doesn't end it, because students can withdraw their work or pass a solution on. A final grade does. */
   async openTo({ database, actor, now }, courseId) {
@@ -45,13 +61,11 @@ export const gradedAssignments = gradedWork({
     const { personId } = personOf(actor);
     const rows = await assignmentsIn(db, courseId).select("instructions").execute();
     const groups = await groupsOfPerson(db, courseId, personId);
-    const ids = rows.map(({ id }) => id);
-    const extensions = await extensionsOf(db, ids, [personId, ...groups.map(({ groupId }) => groupId)]);
+    const deadlineOf = await loadDeadlines(db, rows, [personId, ...groups.map(({ groupId }) => groupId)]);
     const states = await ownStatesOf(db, rows, { courseId, actor, now });
     return rows.flatMap((row) => {
       const owner = groups.find(({ groupSetId }) => groupSetId === row.group_set_id)?.groupId ?? personId;
-      const extension = extensions.get(extensionKey(row.id, owner));
-      const dates = datesOf(row, extension);
+      const { dates, extension } = deadlineOf(row, owner);
       const isFinal = states.get(row.id)?.state === "graded" && !mayFollowGrade(row, extension);
       const isOpen = ["open", "late"].includes(windowAt(dates, now)) && !isFinal;
       return isOpen

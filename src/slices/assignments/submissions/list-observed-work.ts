@@ -2,7 +2,7 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { courseIdField, idField, loadCourseAccess, teaches } from "#slices/courses/api.ts";
+import { courseIdField, idField, loadAssigned, loadCourseAccess, teaches } from "#slices/courses/api.ts";
 import { hiddenActivities } from "#slices/materials/api.ts";
 import { observesStudentInCourse } from "#slices/observers/api.ts";
 import { gradeOf, gradeParts } from "../assignment/assignments.ts";
@@ -35,8 +35,9 @@ export const listObservedWork = operation({
       .select(factColumns)
       .where("course_id", "=", courseId)
       .where("published", "=", 1);
-    const inHiddenModules = [...(await hiddenActivities(db, [courseId])).keys()];
-    if (inHiddenModules.length > 0) select = select.where("id", "not in", inHiddenModules);
+    const assigned = await loadAssigned(db, [courseId], [studentId]);
+    const hidden = [...(await hiddenActivities(db, [courseId])).keys(), ...assigned.hiddenFrom(studentId)];
+    if (hidden.length > 0) select = select.where("id", "not in", hidden);
     if (isStaff) select = select.where("id", "not in", hiddenAssignments(db, courseId));
     if (input.cursor !== undefined) {
       const [key, id] = decodeCursor(input.cursor, ["integer", "text"]);

@@ -4,8 +4,8 @@
  * the school.
  */
 import { type Kysely, type RawBuilder, sql } from "kysely";
-import { studentsQuery } from "#slices/courses/api.ts";
-import { dueAtInQuery } from "../deadlines/extensions.ts";
+import { everyoneElse, studentsQuery } from "#slices/courses/api.ts";
+import { type Deadlines, dueAtInQuery, loadDeadlines } from "../deadlines/extensions.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
 import type { SubmissionListState } from "./submission-list-schema.ts";
 
@@ -39,13 +39,18 @@ export interface StatedRow extends SubmissionListRow {
  * All rows with their state, as a query to build on. While names are hidden it contains no times, lateness or
  * departures, so that neither a row nor the order reveals whose work it is.
  */
-export function submissionListLines(
+export async function submissionListLines(
   db: Db,
   assignment: AssignmentsTable,
   { hidesNames }: { readonly hidesNames: boolean },
 ) {
+  const deadlineOf = await loadDeadlines(db, [assignment]);
   return db
-    .selectFrom(workLines(db, assignment, hidesNames).unionAll(missingLines(db, assignment)).as("line"))
+    .selectFrom(
+      workLines(db, assignment, hidesNames, deadlineOf)
+        .unionAll(missingLines(db, assignment, deadlineOf))
+        .as("line"),
+    )
     .selectAll("line")
     .select((each) =>
       each
@@ -73,23 +78,17 @@ export function submissionListLines(
 }
 
 /** Submitted or withdrawn work. */
-function workLines(db: Db, assignment: AssignmentsTable, hidesNames: boolean) {
+function workLines(db: Db, assignment: AssignmentsTable, hidesNames: boolean, deadlineOf: Deadlines) {
   const unlessHidden = <Value>(value: RawBuilder<Value>, hidden: RawBuilder<Value>) =>
     hidesNames ? hidden : value;
   const students = studentsQuery(db, assignment.course_id).as("students");
   return db
     .selectFrom("submissions as work")
-    .innerJoin("assignments", "assignments.id", "work.assignment_id")
     .innerJoin("submission_attempts as latest", (join) =>
       join.onRef("latest.submission_id", "=", "work.id").onRef("latest.attempt", "=", "work.attempt"),
     )
     .leftJoin("grades as grade", (join) =>
       join.onRef("grade.submission_id", "=", "work.id").onRef("grade.student_id", "=", "work.student_id"),
-    )
-    .leftJoin("assignment_extensions as extension", (join) =>
-      join
-        .onRef("extension.assignment_id", "=", "work.assignment_id")
-        .on((each) => each("extension.owner_key", "=", each.fn.coalesce("work.group_id", "work.student_id"))),
     )
     .leftJoin(students, "students.personId", "work.student_id")
     .where("work.assignment_id", "=", assignment.id)
@@ -103,7 +102,7 @@ function workLines(db: Db, assignment: AssignmentsTable, hidesNames: boolean) {
       unlessHidden(
         sql<Flag>`case
           when "work"."withdrawn_at" is null
-            and "latest"."received_at" > ${dueAtInQuery({ assignment: "assignments", extension: "extension" })} then 1
+            and "latest"."received_at" > ${dueAtInQuery(assignment, deadlineOf)} then 1
           else 0 end`,
         sql`0`,
       ).as("isLate"),
@@ -164,12 +163,17 @@ function workLines(db: Db, assignment: AssignmentsTable, hidesNames: boolean) {
 }
 
 /** Current students without a submission that counts, as defined in `belonging.ts`. */
-function missingLines(db: Db, assignment: AssignmentsTable) {
+function missingLines(db: Db, assignment: AssignmentsTable, deadlineOf: Deadlines) {
+  const { isAssigned } = deadlineOf(assignment, everyoneElse);
+  const assignedKeys = isAssigned
+    ? []
+    : deadlineOf.ownerKeys().filter((key) => deadlineOf(assignment, key).isAssigned);
   const students = studentsQuery(db, assignment.course_id).as("students");
   return (
     db
       .selectFrom(students)
       .where("students.isEnrolled", "=", 1)
+      .$if(!isAssigned, (all) => all.where("students.personId", "in", [everyoneElse, ...assignedKeys]))
       // One query for all, not one for each.
       .where("students.personId", "not in", (each) =>
         each

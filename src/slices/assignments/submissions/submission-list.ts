@@ -86,7 +86,7 @@ export async function submissionListCounts(
 ): Promise<SubmissionListCounts & { readonly of: (filter: SubmissionListFilter) => number }> {
   const hidesNames = (await pseudonymKeyOf(db, assignment.id)) !== null;
   const rows = await db
-    .selectFrom(submissionListLines(db, assignment, { hidesNames }).as("lines"))
+    .selectFrom((await submissionListLines(db, assignment, { hidesNames })).as("lines"))
     .select(({ fn }) => [
       "state",
       fn.countAll<number>().as("count"),
@@ -215,7 +215,7 @@ async function namedLines(db: Db, assignment: AssignmentsTable, sort: Submission
   const key = await pseudonymKeyOf(db, assignment.id);
   const names = key === null ? namesQuery(db) : pseudonymsQuery(db, await everybodysIds(db, assignment), key);
   const named = db
-    .selectFrom(submissionListLines(db, assignment, { hidesNames: key !== null }).as("stated"))
+    .selectFrom((await submissionListLines(db, assignment, { hidesNames: key !== null })).as("stated"))
     .leftJoin(names.as("names"), "names.personId", "stated.studentId")
     .selectAll("stated")
     .select([

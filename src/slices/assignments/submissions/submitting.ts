@@ -10,7 +10,7 @@ import { hasMigration } from "#kernel/declare/has-migration.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
 import type { HeldBlobs } from "#kernel/files/held-blobs.ts";
 import { type AssignmentDates, isLate, windowAt } from "../deadlines/dates.ts";
-import { datesOf, extensionOf } from "../deadlines/extensions.ts";
+import { type Deadline, loadDeadline } from "../deadlines/extensions.ts";
 import { submissionReceived } from "../events.ts";
 import { pseudonymKeyOf } from "../grading/pseudonyms.ts";
 import { queuedAttempts } from "../migrations/0007-queued-attempts.ts";
@@ -51,11 +51,9 @@ type Context = Pick<
 };
 
 /** The state of one student or group in an assignment. */
-export interface SubmissionContext {
+export interface SubmissionContext extends Deadline {
   readonly assignment: AssignmentsTable;
   readonly owner: Owner;
-  readonly extension: AssignmentExtensionsTable | undefined;
-  readonly dates: AssignmentDates;
 }
 
 /** Who the person submits as, and which dates apply to them. */
@@ -65,8 +63,7 @@ export async function loadSubmissionContext(
   personId: string,
 ): Promise<SubmissionContext> {
   const owner = await ownerOf(tx, assignment, personId);
-  const extension = await extensionOf(tx, assignment.id, owner.key);
-  return { assignment, owner, extension, dates: datesOf(assignment, extension) };
+  return { assignment, owner, ...(await loadDeadline(tx, assignment, owner.key)) };
 }
 
 /** Refuses work before the assignment opens, after it closes for this student, and from students without a group. */

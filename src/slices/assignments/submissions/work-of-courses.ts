@@ -14,8 +14,8 @@ import {
   type PersonQuestion,
 } from "#slices/courses/api.ts";
 import { visibleToStudents } from "#slices/materials/api.ts";
-import { isExpectedOf, isLate, windowAt } from "../deadlines/dates.ts";
-import { datesOf, extensionKey } from "../deadlines/extensions.ts";
+import { isLate, missingAfter } from "../deadlines/dates.ts";
+import { isExpectedOf, loadDeadlines } from "../deadlines/extensions.ts";
 import { hiddenAssignments } from "../grading/pseudonyms.ts";
 import type { MyState } from "../schema.ts";
 import type { AssignmentsTables } from "../tables.ts";
@@ -81,10 +81,9 @@ export async function workOfCourse(
   const all = await visibleToStudents(db, published);
   const assignments = all.filter(({ id }) => !hidden.has(id));
   const counted = await workThatCounts(db, { assignments: assignments.map(({ id }) => id) });
-  const extensions = await extensionsOfCourse(db, courseId);
+  const deadlineOf = await loadDeadlines(db, assignments);
   const groupOf = await groupsOfStudents(db, assignments);
   const since = await joinedAt(db, { courseIds: [courseId], personIds: studentIds });
-  const over = new Map(assignments.map((row) => [row.id, isOver(row, undefined, now)]));
   return {
     unnamed: all.length - assignments.length,
     students: new Map(
@@ -93,26 +92,25 @@ export async function workOfCourse(
         for (const row of assignments) {
           const owner =
             row.group_set_id === null ? studentId : groupOf.get(`${row.group_set_id} ${studentId}`);
-          const extension = extensions.get(extensionKey(row.id, owner ?? studentId));
+          const deadline = deadlineOf(row, owner ?? studentId);
           const own = counted.get(markKey(row.id, studentId));
           const receivedAt = own?.isWithdrawn === false ? own.receivedAt : undefined;
-          const isPast = extension === undefined ? over.get(row.id) === true : isOver(row, extension, now);
+          const isPast = isLate(missingAfter(deadline.dates), now);
           if (receivedAt !== undefined) work.lastHandedInAt = Math.max(work.lastHandedInAt, receivedAt);
-          if (excused.has(markKey(row.id, studentId))) continue;
+          if (!deadline.isAssigned || excused.has(markKey(row.id, studentId))) continue;
           work.expected++;
           const membership = {
             since: since(courseId, studentId),
             lacksGroup: row.group_set_id !== null && owner === undefined,
           };
-          const isDue =
-            isPast && (receivedAt !== undefined || isExpectedOf(membership, datesOf(row, extension)));
+          const isDue = isPast && (receivedAt !== undefined || isExpectedOf(membership, deadline));
           if (receivedAt === undefined) {
             if (isDue) work.missing++;
             continue;
           }
           work.handedIn++;
           // The group that submitted it. The student may be in another one now.
-          const dates = datesOf(row, extensions.get(extensionKey(row.id, own?.groupId ?? studentId)));
+          const { dates } = deadlineOf(row, own?.groupId ?? studentId);
           if (isLate(dates.dueAt, receivedAt)) work.late++;
         }
         return [
@@ -122,21 +120,4 @@ export async function workOfCourse(
       }),
     ),
   };
-}
-
-type Extension = AssignmentsTables["assignment_extensions"];
-
-function isOver(row: AssignmentFacts, extension: Extension | undefined, now: number): boolean {
-  return ["late", "closed"].includes(windowAt(datesOf(row, extension), now));
-}
-
-async function extensionsOfCourse(db: Db, courseId: string): Promise<ReadonlyMap<string, Extension>> {
-  const rows = await db
-    .selectFrom("assignment_extensions")
-    .selectAll()
-    .where("assignment_id", "in", (each) =>
-      each.selectFrom("assignments").select("assignments.id").where("assignments.course_id", "=", courseId),
-    )
-    .execute();
-  return new Map(rows.map((row) => [extensionKey(row.assignment_id, row.owner_key), row]));
 }

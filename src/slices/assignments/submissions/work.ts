@@ -3,7 +3,7 @@ import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
 import { gradeOf, gradeParts } from "../assignment/assignments.ts";
 import { isLate } from "../deadlines/dates.ts";
-import { datesOf, extensionKey, extensionsOf } from "../deadlines/extensions.ts";
+import { loadDeadlines } from "../deadlines/extensions.ts";
 import { nameView } from "../grading/pseudonyms.ts";
 import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "../tables.ts";
 import { attemptKey, filesOfAttempts } from "./attempts.ts";
@@ -30,7 +30,7 @@ export async function workOf(
   const grades = await db.selectFrom("grades").selectAll().where("submission_id", "in", ids).execute();
   const files = await filesOfAttempts(db, attempts);
   const attemptBy = new Map(attempts.map((attempt) => [attempt.submission_id, attempt]));
-  const extensions = await extensionsOf(db, [assignment.id], rows.map(ownerKey));
+  const deadlineOf = await loadDeadlines(db, [assignment], rows.map(ownerKey));
   const members = await membersOf(db, rows);
   const gradeBy = new Map(grades.map((grade) => [gradeKey(grade.submission_id, grade.student_id), grade]));
   const names = await nameView(db, assignment.id, [
@@ -44,7 +44,7 @@ export async function workOf(
       ...file,
       fileName: names.fileNameOf(row.student_id, file.fileName, at + 1),
     }));
-    const { dueAt } = datesOf(assignment, extensions.get(extensionKey(assignment.id, ownerKey(row))));
+    const { dueAt } = deadlineOf(assignment, ownerKey(row)).dates;
     const grade = gradeBy.get(gradeKey(row.id, row.student_id));
     const name = (personId: string) => ({ personId: names.idOf(personId), name: names.nameOf(personId) });
     return {

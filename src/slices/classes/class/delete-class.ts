@@ -3,6 +3,7 @@ import { z } from "zod";
 import { largeRowsAtOnce } from "#kernel/declare/drop-rows.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { removeRoom } from "#slices/chat/api.ts";
+import { dropAssignTo } from "#slices/courses/api.ts";
 import { classDeleted } from "../events.ts";
 import { classRoom } from "../live/room.ts";
 import { hostsClass } from "../policy.ts";
@@ -27,6 +28,7 @@ export const deleteClass = operation({
     const { row, courseId } = context.found;
     requireNotLive(row);
     await dropClass(context, row.id);
+    await dropAssignTo(context.tx, row.id);
     if (row.chat_room_id !== null) {
       await removeRoom(context, row.chat_room_id);
       await enqueue(dropActivityJob, { classId: row.id });

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { courseIdField, coursePolicy } from "#slices/courses/api.ts";
+import { courseIdField, coursePolicy, notAssignedTo } from "#slices/courses/api.ts";
 import { onlyParticipants } from "../policy.ts";
 import { LiveClass } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -16,10 +16,12 @@ export const listClasses = operation({
     schoolHasVideo: z.boolean().meta({ description: "Whether the school has set up audio and video." }),
   }),
   policy: coursePolicy("studies or teaches in the course", onlyParticipants),
-  async handle({ input: { courseId, isPast, limit, cursor }, db, now, hasMediaServer }) {
+  async handle({ input: { courseId, isPast, limit, cursor }, actor, db, now, hasMediaServer }) {
     const [direction, beyond] = isPast ? (["desc", "<"] as const) : (["asc", ">"] as const);
+    const hidden = await notAssignedTo({ database: db, actor }, [courseId]);
     let classes = selectClasses(db)
       .where("course_id", "=", courseId)
+      .$if(hidden.length > 0, (all) => all.where("id", "not in", hidden))
       .where((row) => {
         const isAhead = row("ended_at", "is", null).and("ends_at", ">", now);
         const isCurrent = row("live_since", "is not", null).or(isAhead);

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { createEmbeddedRoom, setRoomClosed } from "#slices/chat/api.ts";
-import { studentIdsOf } from "#slices/courses/api.ts";
+import { assignedStudents } from "#slices/courses/api.ts";
 import { classStarted } from "../events.ts";
 import { classRoom } from "../live/room.ts";
 import { hostsClass } from "../policy.ts";
@@ -25,7 +25,8 @@ export const startClass = operation({
     const { row, courseId } = context.found;
     if (row.live_since !== null) return shownClass(row);
     if (row.chat_room_id !== null) await setRoomClosed(context, row.chat_room_id, false);
-    const chatRoomId = row.chat_room_id ?? (await createEmbeddedRoom(context, { courseId, name: row.title }));
+    const chatRoomId =
+      row.chat_room_id ?? (await createEmbeddedRoom(context, { id: row.id, courseId, name: row.title }));
     const columns = { live_since: now, ended_at: null, chat_room_id: chatRoomId };
     await tx.updateTable("classes").set(columns).where("id", "=", row.id).execute();
     await tx
@@ -38,7 +39,7 @@ export const startClass = operation({
         board_revision: 0,
         game_id: null,
         game_code: null,
-        students_speak: (await studentIdsOf(tx, courseId)).size <= seminarStudentsMax ? 1 : 0,
+        students_speak: (await assignedStudents(tx, courseId, row.id)).size <= seminarStudentsMax ? 1 : 0,
         students_draw: 0,
         media_round: 1,
       })

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { instantField } from "#kernel/declare/instant-field.ts";
-import { versionField } from "#slices/courses/api.ts";
+import { AssignTo, saveAssignTo, versionField } from "#slices/courses/api.ts";
 import { classUpdated } from "../events.ts";
 import { classRows, hostsClass } from "../policy.ts";
 import { classIdField, descriptionField, LiveClass, meetingUrlField, titleField } from "../schema.ts";
@@ -20,6 +20,7 @@ export const updateClass = operation({
     meetingUrl: meetingUrlField.optional(),
     startsAt: instantField("start", "The start.").optional(),
     endsAt: instantField("end", "The end.").optional(),
+    assignTo: AssignTo.optional(),
   }),
   output: LiveClass,
   policy: hostsClass,
@@ -39,6 +40,7 @@ export const updateClass = operation({
       ends_at: endsAt,
       ended_at: isRescheduled ? null : row.ended_at,
     });
+    await saveAssignTo(context, { courseId: row.course_id, id: row.id }, input.assignTo);
     emit(classUpdated, { classId: row.id, courseId: row.course_id });
     return shownClass(updated);
   },

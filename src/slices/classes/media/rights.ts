@@ -3,7 +3,7 @@
 import type { Kysely } from "kysely";
 import type { MediaSource } from "#engines/media-server/port.ts";
 import { mutedAmong } from "#slices/chat/api.ts";
-import { draftCourseIds, rolesIn, staffRoles } from "#slices/courses/api.ts";
+import { draftCourseIds, loadAssigned, rolesIn, staffRoles } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { stageOfClass } from "../class/classes.ts";
 import { seesClass } from "../policy.ts";
@@ -48,6 +48,7 @@ export async function mediaRights(
     .where("class_id", "=", classId)
     .where("person_id", "in", personIds)
     .execute();
+  const assigned = await loadAssigned(db, [courseId], personIds);
   const muted = await mutedAmong(db, courseId, personIds);
   const sources = new Map<string, readonly MediaSource[]>();
   for (const { person_id: id, removed, invited } of attendance) {
@@ -55,7 +56,7 @@ export async function mediaRights(
     const role = roles.get(id);
     if (person?.active !== true) continue;
     const isHost = person.roles.includes("admin") || staffRoles.some((each) => each === role);
-    if (!isHost && (role !== "student" || isDraft || removed === 1)) continue;
+    if (!isHost && (role !== "student" || isDraft || removed === 1 || !assigned.isFor(classId, id))) continue;
     if (isHost || invited === 1) sources.set(id, ["microphone", "camera", "screen"]);
     else sources.set(id, stage.students_speak === 1 && !muted.includes(id) ? ["microphone", "camera"] : []);
   }

@@ -4,6 +4,7 @@ import { hourMs } from "#base/time-units.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { textAttachments, unsentFilesMax } from "#kernel/attachments/text-attachments.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
+import type { Step } from "#kernel/declare/step.ts";
 import type { HeldBlobs } from "#kernel/files/held-blobs.ts";
 import type { AnnouncementFilesTable, CoursesTables } from "../tables.ts";
 import type { AnnouncementFile } from "./announcement-schema.ts";
@@ -51,4 +52,10 @@ export async function setFiles(
   const added = fileIds.filter((fileId) => !before.some(({ id }) => id === fileId));
   await announcementFiles.remove({ tx, blobs }, removed);
   await announcementFiles.send(tx, added, { courseId, personId, to });
+}
+
+/** Gives another announcement the same files. */
+export async function copyFiles(step: Step<CoursesTables>, fromId: string, toId: string): Promise<void> {
+  for (const file of await announcementFiles.list(step.tx, { announcement_id: fromId }))
+    await announcementFiles.insert(step, { ...file, id: step.newId(), announcement_id: toId });
 }

@@ -60,7 +60,12 @@ export const readsInCourse = coursePolicy(
 /** Everyone for all of their own courses. For one course, its members. */
 export const countsAnnouncements = optionalCoursePolicy(onlyMembers);
 
-const fileRows = courseRow<CoursesTables>()({ table: "announcement_files", noun: "file", idField: "fileId" });
+const fileRows = courseRow<CoursesTables>()({
+  table: "announcement_files",
+  noun: "file",
+  idField: "fileId",
+  partOf: (row) => row.announcement_id,
+});
 
 /** Anyone who sees the announcement. Before it is posted, the person who added the file. */
 export const seesAnnouncementFile = fileRows.policy(

@@ -2,9 +2,14 @@
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
+import type { Step } from "#kernel/declare/step.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { teaches } from "../access/course-access.ts";
 import { loadCourseAccess } from "../access/load-course-access.ts";
+import { loadAssigned } from "../assign/assigned.ts";
+import { assignToOf } from "../assign/save-assign-to.ts";
+import { announcementPosted, announcementPostedToSome } from "../events.ts";
+import { studentIdsOf } from "../members/students.ts";
 import type { AnnouncementsTable, CoursesTables } from "../tables.ts";
 import { announcementFileOf, announcementFiles } from "./announcement-files.ts";
 import type { Announcement, AnnouncementState, ReadCount } from "./announcement-schema.ts";
@@ -96,5 +101,26 @@ async function readCounts(
     .groupBy("announcement_id")
     .execute();
   const read = new Map(rows.map((row) => [row.announcement_id, Number(row.read)]));
-  return new Map(ids.map((id) => [id, { read: read.get(id) ?? 0, students: Number(students) }]));
+  const counts = new Map(ids.map((id) => [id, { read: read.get(id) ?? 0, students: Number(students) }]));
+  const assigned = await loadAssigned(db, [courseId]);
+  for (const id of ids.filter((each) => assigned.ids.has(each))) {
+    const meant = new Set([...(await studentIdsOf(db, courseId))].filter((each) => assigned.isFor(id, each)));
+    const readers = await db
+      .selectFrom("announcement_reads")
+      .select("person_id")
+      .where("announcement_id", "=", id)
+      .execute();
+    counts.set(id, { read: readers.filter((row) => meant.has(row.person_id)).length, students: meant.size });
+  }
+  return counts;
+}
+
+/** Sends the event for an announcement that has just been posted. */
+export async function emitPosted(
+  { tx, emit }: Pick<Step<CoursesTables>, "tx" | "emit">,
+  row: Pick<AnnouncementsTable, "id" | "course_id" | "posted_by">,
+): Promise<void> {
+  const facts = { announcementId: row.id, courseId: row.course_id, postedBy: row.posted_by };
+  if ((await assignToOf(tx, row.course_id, row.id)).everyoneElse) emit(announcementPosted, facts);
+  else emit(announcementPostedToSome, facts);
 }

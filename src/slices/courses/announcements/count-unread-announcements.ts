@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { coursesOf } from "../api.ts";
+import { notAssignedTo } from "../assign/look-ups.ts";
 import { courseIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { countsAnnouncements } from "./announcement-policy.ts";
@@ -22,6 +23,7 @@ export const countUnreadAnnouncements = operation({
       .map(({ courseId }) => courseId)
       .filter((id) => input.courseId === undefined || id === input.courseId);
     if (ids.length === 0) return { items: [] };
+    const hidden = await notAssignedTo({ database: db, actor }, ids);
     const rows = await db
       .selectFrom("announcements")
       .leftJoin("announcement_reads", (join) =>
@@ -32,6 +34,7 @@ export const countUnreadAnnouncements = operation({
       .select("announcements.course_id as courseId")
       .where("announcements.course_id", "in", ids)
       .where("announcements.posted", "=", 1)
+      .$if(hidden.length > 0, (all) => all.where("announcements.id", "not in", hidden))
       .where("announcements.removed_at", "is", null)
       .where("announcements.posted_by", "!=", personId)
       .where("announcement_reads.read_at", "is", null)

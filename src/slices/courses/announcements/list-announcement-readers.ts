@@ -1,7 +1,8 @@
 import { z } from "zod";
 import { pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { assignedStudents } from "../assign/look-ups.ts";
 import { studentsByName } from "../members/students.ts";
-import { visibleStudents } from "../sections/sections-of-people.ts";
+import { onlyAmong, visibleStudents } from "../sections/sections-of-people.ts";
 import { operation } from "../tables.ts";
 import { changesAnnouncement } from "./announcement-policy.ts";
 import { AnnouncementReader, announcementIdField } from "./announcement-schema.ts";
@@ -15,9 +16,10 @@ export const listAnnouncementReaders = operation({
   output: pageOf(AnnouncementReader),
   policy: changesAnnouncement,
   async handle({ input, found, db }) {
+    const meant = await assignedStudents(db, found.courseId, input.announcementId);
     const page = await studentsByName(db, found.courseId, {
       ...input,
-      among: await visibleStudents(db, found),
+      among: onlyAmong(meant, await visibleStudents(db, found)),
     });
     const reads = await db
       .selectFrom("announcement_reads")

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { notAssignedTo } from "../assign/look-ups.ts";
 import { courseIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { listsAnnouncements } from "./announcement-policy.ts";
@@ -22,10 +23,12 @@ export const listAnnouncements = operation({
   policy: listsAnnouncements,
   async handle({ input, actor, db }) {
     const { list } = input;
+    const hidden = await notAssignedTo({ database: db, actor }, [input.courseId]);
     let select = db
       .selectFrom("announcements")
       .selectAll()
       .where("course_id", "=", input.courseId)
+      .$if(hidden.length > 0, (all) => all.where("id", "not in", hidden))
       .where("removed_at", list === "removed" ? "is not" : "is", null)
       .orderBy("pinned", "desc")
       .orderBy("posted_at", "desc")

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { personOf } from "#kernel/declare/policy.ts";
+import { notAssignedTo } from "../assign/look-ups.ts";
 import { courseIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { readsInCourse } from "./announcement-policy.ts";
@@ -31,6 +32,7 @@ export const markAnnouncementsRead = operation({
     const { personId } = personOf(actor);
     const { courseId, announcementIds } = input;
     if (announcementIds?.length === 0) return { marked: 0, remaining: false };
+    const hidden = await notAssignedTo({ database: tx, actor }, [courseId]);
     let select = tx
       .selectFrom("announcements")
       .leftJoin("announcement_reads", (join) =>
@@ -41,6 +43,7 @@ export const markAnnouncementsRead = operation({
       .select("announcements.id as id")
       .where("announcements.course_id", "=", courseId)
       .where("announcements.posted", "=", 1)
+      .$if(hidden.length > 0, (all) => all.where("announcements.id", "not in", hidden))
       .where("announcements.removed_at", "is", null)
       .where("announcements.posted_by", "!=", personId)
       .where("announcement_reads.read_at", "is", null)

@@ -1,7 +1,7 @@
 /** Posts scheduled announcements. People are notified then, not earlier. */
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
-import { announcementPosted } from "../events.ts";
 import type { CoursesTables } from "../tables.ts";
+import { emitPosted } from "./announcements.ts";
 
 const atOnceMax = 100;
 
@@ -42,8 +42,7 @@ export const postScheduled = scheduleFor<CoursesTables>()({
         .where("removed_at", "is", null)
         .returning(["id", "course_id", "posted_by"])
         .execute();
-      for (const { id, course_id, posted_by } of posted)
-        emit(announcementPosted, { announcementId: id, courseId: course_id, postedBy: posted_by });
+      for (const row of posted) await emitPosted({ tx, emit }, row);
     });
     return due.length === atOnceMax;
   },

@@ -3,6 +3,7 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { editionOf } from "#kernel/declare/indexed-source.ts";
 import { loadAccessByCourse } from "../access/load-course-access.ts";
+import { onlyAssigned } from "../assign/look-ups.ts";
 import type { CoursesTables } from "../tables.ts";
 import { decideAnnouncement } from "./announcement-policy.ts";
 
@@ -32,7 +33,7 @@ export async function announcementsSeenBy(
     rows.map((row) => row.course_id),
   );
   return new Map(
-    rows.flatMap((row) => {
+    (await onlyAssigned({ database, actor }, rows)).flatMap((row) => {
       const access = accessByCourse.get(row.course_id) ?? { kind: "outsider" };
       const isSeen = row.posted === 1;
       if (!decideAnnouncement(access, { isSeen, changes: false }).allowed) return [];

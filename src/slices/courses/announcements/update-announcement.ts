@@ -1,7 +1,9 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
-import { announcementPosted, announcementUpdated } from "../events.ts";
+import { saveAssignTo } from "../assign/save-assign-to.ts";
+import { AssignTo } from "../assign/schema.ts";
+import { announcementUpdated } from "../events.ts";
 import { versionField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { changedBy } from "../versions.ts";
@@ -16,7 +18,7 @@ import {
   fileIdsField,
   pinnedField,
 } from "./announcement-schema.ts";
-import { announcementOf } from "./announcements.ts";
+import { announcementOf, emitPosted } from "./announcements.ts";
 
 /** Changes the given fields. If it was already posted, no one is notified again, but it is marked as edited. */
 export const updateAnnouncement = operation({
@@ -32,6 +34,7 @@ export const updateAnnouncement = operation({
       .nullable()
       .optional(),
     pinned: pinnedField.optional(),
+    assignTo: AssignTo.optional(),
     fileIds: fileIdsField
       .optional()
       .meta({ description: "All files of the announcement. Files that you leave out are removed." }),
@@ -44,7 +47,9 @@ export const updateAnnouncement = operation({
     already_posted: "failed_precondition",
     too_many_pinned: "failed_precondition",
   },
-  async handle({ input, found: { row }, actor, tx, now, emit, blobs }) {
+  async handle(context) {
+    const { input, actor, tx, now, emit, blobs } = context;
+    const { row } = context.found;
     if (row.removed_at !== null)
       throw new Refusal("announcement_removed", "This announcement was removed. Restore it first.");
     await announcementRows.requireVersion(tx, row, input.version);
@@ -75,9 +80,10 @@ export const updateAnnouncement = operation({
       posted: isPostedNow ? 1 : row.posted,
       edited_at: row.posted === 1 && isOther ? now : row.edited_at,
     });
+    await saveAssignTo(context, { courseId, id: announcementId }, input.assignTo);
     if (input.fileIds !== undefined)
       await setFiles({ tx, blobs }, input.fileIds, { announcementId, courseId, personId: by });
-    if (isPostedNow) emit(announcementPosted, { announcementId, courseId, postedBy: row.posted_by });
+    if (isPostedNow) await emitPosted({ tx, emit }, row);
     else emit(announcementUpdated, { announcementId, courseId });
     return announcementOf(tx, updated, actor);
   },

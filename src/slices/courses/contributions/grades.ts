@@ -85,9 +85,9 @@ export interface StudentMark {
   readonly submittedAt: number | null;
   /** Whether the student could have submitted in time. Otherwise nothing is missing. */
   readonly isExpected: boolean;
-  /** The student's or group's later due date, or null. */
+  /** The student's or group's due date, if it isn't the one for everyone. */
   readonly ownDueAt: number | null;
-  /** When missing work of this student counts as missing, if later than for everyone. */
+  /** When missing work of this student counts as missing, if that isn't the time for everyone. */
   readonly ownMissingAfter: number | null;
 }
 
@@ -162,6 +162,11 @@ export interface GradeSource {
     database: Database,
     students: { readonly courseId: string; readonly studentIds: readonly string[]; readonly now: number },
   ): Promise<ReadonlyMap<string, StudentMark>>;
+  /** What these students have begun that `marks` doesn't show, as `markKey`s. They keep it if they change sections. */
+  started?(
+    database: Database,
+    students: { readonly courseId: string; readonly studentIds: readonly string[] },
+  ): Promise<readonly string[]>;
   /** For a grader's home page: what there is to grade or release, longest waiting first. */
   waiting?(database: Database, question: GraderQuestion): Promise<readonly WaitingWork[]>;
   /** For a student's home page: grades released after `since`, latest first. */

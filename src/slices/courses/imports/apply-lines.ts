@@ -1,5 +1,6 @@
 /** Applies the lines of an import of members. A line that would now differ from the preview is skipped and reported. */
 
+import type { Contributors } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { Applier } from "#kernel/imports/spec.ts";
@@ -36,12 +37,12 @@ const weights: Readonly<Record<Line["outcome"], number>> = {
 };
 
 type Line = MemberImportRowsTable;
-type ImportStep = Step<CoursesTables>;
+type ImportStep = Step<CoursesTables> & { readonly slices: Contributors };
 
 export const memberApplier: Applier<CoursesTables, MemberImportsTable, Line> = {
   problem: unlessAllowed(managesCourseOfImport),
   pending: (lines, row) => lines.where("position", ">=", row.rows_applied).limit(linesPerStepMax),
-  async apply(step, row, lines) {
+  async apply(step, row, lines, slices) {
     const emails = lines.map(({ email }) => email);
     const known = await membersByEmail(step.tx, row, emails);
     const results: Applied[] = [];
@@ -49,7 +50,7 @@ export const memberApplier: Applier<CoursesTables, MemberImportsTable, Line> = {
     for (const line of lines) {
       weight += weights[line.outcome];
       if (weight > weightPerStepMax) break;
-      results.push(await applyLine(step, row, line, known.get(line.email)));
+      results.push(await applyLine({ ...step, slices }, row, line, known.get(line.email)));
     }
     return results;
   },

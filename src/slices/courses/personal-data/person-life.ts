@@ -2,6 +2,7 @@
 import { personLifeFor } from "#kernel/declare/person-life.ts";
 import { eraseMemberImportRow } from "../imports/erase-line.ts";
 import { sections } from "../migrations/0013-sections.ts";
+import { assignTo } from "../migrations/0014-assign-to.ts";
 import { exportedSections } from "../sections/section-life.ts";
 import type { CoursesTables } from "../tables.ts";
 import { enrolmentsSection, groupsSection } from "./export-person.ts";
@@ -25,6 +26,20 @@ export const coursesPerson = personLifeFor<CoursesTables>()({
       theirs: ["person_id"],
       shown: { by: exportedSections.name },
       addedBy: sections.name,
+    },
+    assigned_activities: "nobody",
+    assignees: {
+      key: ["id"],
+      theirs: ["assignee_id"],
+      unique: [["activity_id", "assignee_id"]],
+      shown: "Work assigned by name",
+      addedBy: assignTo.name,
+    },
+    kept_activities: {
+      key: ["id"],
+      theirs: ["student_id"],
+      shown: "Work kept after changing sections",
+      addedBy: assignTo.name,
     },
     announcements: { key: ["id"], authored: ["posted_by", "updated_by"] },
     announcement_reads: {

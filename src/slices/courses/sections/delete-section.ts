@@ -20,7 +20,7 @@ export const deleteSection = operation({
     const remaining = new Map(
       members.map(([personId, ids]) => [personId, ids.filter((each) => each !== id)]),
     );
-    await setSections(context, courseId, remaining);
+    await setSections(context, courseId, remaining, id);
     await tx
       .updateTable("course_links")
       .set({ section_id: null })

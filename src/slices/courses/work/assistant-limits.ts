@@ -6,9 +6,10 @@ import { contributionPoint, gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { manages, teaches } from "../access/course-access.ts";
 import { permittedCourses } from "../access/decide-in-course.ts";
+import { type Assigned, everyoneElse, loadAssigned } from "../assign/assigned.ts";
 import { type Asking, type DeclaredWork, loadVisibility, workInCourse } from "./course-work.ts";
 
-type ComparedWork = DeclaredWork & { readonly isVisible: boolean };
+type ComparedWork = DeclaredWork & { readonly isVisible: boolean; readonly assigned: Assigned };
 
 /** What is fixed about some work or a column once it's started, as values to compare. */
 type Settings = Pick<DeclaredWork, "id" | "title" | "isStarted"> & { readonly values: readonly unknown[] };
@@ -22,7 +23,12 @@ export const instructorSettings =
 async function loadCompared(asking: Asking, courseId: string) {
   const { database, slices } = asking;
   const isVisible = await loadVisibility(asking, courseId);
-  const all = (await workInCourse(asking, courseId)).map((work) => ({ ...work, isVisible: isVisible(work) }));
+  const assigned = await loadAssigned(database, [courseId]);
+  const all = (await workInCourse(asking, courseId)).map((work) => ({
+    ...work,
+    isVisible: isVisible(work),
+    assigned,
+  }));
   const settings = new Map<string, Settings>();
   for (const [at, load] of (await instructorSettings.ready(database, slices)).entries())
     for (const each of await load(asking, courseId, all)) settings.set(`${at} ${each.id}`, each);
@@ -81,11 +87,19 @@ function needsInstructor(
   );
 }
 
-/** Assistants can give students more time, but not less. */
-function isShortened(before: DeclaredWork, after: DeclaredWork, now: number): boolean {
-  return (
-    (after.opensAt ?? 0) > Math.max(now, before.opensAt ?? 0) ||
-    (after.dueAt ?? Infinity) < (before.dueAt ?? Infinity) ||
-    (after.closesAt ?? Infinity) < (before.closesAt ?? Infinity)
-  );
+/** Assistants can give students more time, but not less, and can't take work away from anyone. */
+function isShortened(before: ComparedWork, after: ComparedWork, now: number): boolean {
+  const { id } = before;
+  const owners = [before, after].flatMap(({ assigned }) => (assigned.ids.has(id) ? assigned.ownerIds() : []));
+  return [everyoneElse, ...new Set(owners)].some((ownerId) => {
+    if (!before.assigned.isFor(id, ownerId)) return false;
+    const old = before.assigned.datesOf(id, ownerId, before);
+    const { opensAt, dueAt, closesAt } = after.assigned.datesOf(id, ownerId, after);
+    return (
+      !after.assigned.isFor(id, ownerId) ||
+      (opensAt ?? 0) > Math.max(now, old.opensAt ?? 0) ||
+      (dueAt ?? Infinity) < (old.dueAt ?? Infinity) ||
+      (closesAt ?? Infinity) < (old.closesAt ?? Infinity)
+    );
+  });
 }

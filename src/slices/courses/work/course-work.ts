@@ -6,6 +6,8 @@ import { type Contributors, contributionPoint, gather } from "#kernel/contributi
 import { denyNotFound, personOf } from "#kernel/declare/policy.ts";
 import { studies, teaches } from "../access/course-access.ts";
 import { loadCourseAccess } from "../access/load-course-access.ts";
+import { loadAssigned } from "../assign/assigned.ts";
+import { notAssignedTo } from "../assign/look-ups.ts";
 import {
   type GradedWork,
   type GradeSource,
@@ -14,6 +16,7 @@ import {
   type OpenWork,
 } from "../contributions/grades.ts";
 import type { Viewing } from "../contributions/subject.ts";
+import { dueWork, type PersonQuestion } from "../contributions/work.ts";
 
 type School = { readonly database: Database; readonly slices: Contributors };
 export type Asking = Viewing & School;
@@ -29,22 +32,40 @@ async function hiddenIn({ database, slices }: School, courseId: string): Promise
   return gather(await hiddenByModules.ready(database, slices), (list) => list(database, courseId));
 }
 
-/** Tells whether work is published and in no hidden module. */
+/** Tells whether work is published, in no hidden module, and not among `hiddenIds`. */
 export async function loadVisibility(
   school: School,
   courseId: string,
+  hiddenIds: readonly string[] = [],
 ): Promise<(work: DeclaredWork) => boolean> {
-  const hidden = await hiddenIn(school, courseId);
+  const hidden = [...(await hiddenIn(school, courseId)), ...hiddenIds];
   return ({ isDraft, activityId }) => !isDraft && !hidden.includes(activityId);
 }
 
-/** For students, an activity in a hidden module doesn't exist, and neither does any row that is part of it. */
-export const hiddenModuleGuard = accessGuards(async (decision, question) => {
-  const { activity } = decision;
-  return activity !== undefined && (await hiddenIn(question, activity.courseId)).includes(activity.id)
-    ? withReasons(denyNotFound(activity.noun), decision)
-    : decision;
+/** For a student, an activity doesn't exist if a module hides it or it's for others. Neither does any row that is part of it. */
+export const hiddenActivityGuard = accessGuards(async (decision, question) => {
+  if (decision.activity === undefined) return decision;
+  const { id, courseId, noun } = decision.activity;
+  const hidden = [...(await hiddenIn(question, courseId)), ...(await notAssignedTo(question, [courseId]))];
+  return hidden.includes(id) ? withReasons(denyNotFound(noun), decision) : decision;
 });
+
+/** A student's work of all kinds with their dates, without what is for others. */
+export async function dueWorkOf({ database, slices }: School, question: PersonQuestion) {
+  const { personId, courseIds } = question;
+  if (courseIds.length === 0) return [];
+  const assigned = await loadAssigned(database, courseIds, [personId]);
+  return gather(await dueWork.ready(database, slices), async ({ about, ofPerson, progress }) =>
+    (await ofPerson(database, question))
+      .filter(({ id }) => assigned.isFor(id, personId))
+      .map((work) => ({
+        ...work,
+        kind: about.kind,
+        path: about.path(work),
+        isProgress: progress !== undefined,
+      })),
+  );
+}
 
 /** All work in a course, drafts included. */
 export async function workInCourse({ database, slices }: School, courseId: string): Promise<DeclaredWork[]> {
@@ -78,7 +99,7 @@ export async function workInGradebook(school: School, courseId: string): Promise
 /** The work that the actor may know of: for a student, what is published, in no hidden module, and for them. */
 export async function workSeenBy(asking: Asking, courseId: string): Promise<DeclaredWork[]> {
   const isStaff = teaches(await loadCourseAccess(asking.database, asking.actor, courseId));
-  const isVisible = await loadVisibility(asking, courseId);
+  const isVisible = await loadVisibility(asking, courseId, await notAssignedTo(asking, [courseId]));
   const wanted = (await workInCourse(asking, courseId)).filter((work) => isStaff || isVisible(work));
   return gather([...Map.groupBy(wanted, ({ source }) => source.about)], async ([about, all]) => {
     const seen = await about.seenBy(
@@ -96,7 +117,7 @@ export async function workOpenTo(
   isWanted: (work: DeclaredWork) => boolean = () => true,
 ): Promise<(DeclaredWork & OpenWork)[]> {
   if (!studies(await loadCourseAccess(asking.database, asking.actor, courseId))) return [];
-  const isVisible = await loadVisibility(asking, courseId);
+  const isVisible = await loadVisibility(asking, courseId, await notAssignedTo(asking, [courseId]));
   const visible = (await workInCourse(asking, courseId)).filter((work) => isVisible(work) && isWanted(work));
   return gather([...Map.groupBy(visible, ({ source }) => source)], async ([source, all]) => {
     const open = await (source.openTo?.(asking, courseId) ?? openByDates(asking, courseId, source, all));

@@ -9,6 +9,7 @@ import {
   gradedWork,
   type InCourse,
   type ItemUse,
+  loadAssigned,
   markKey,
   teaches,
   workInCourse,
@@ -104,7 +105,12 @@ async function isAnyToCome(asking: Asking, showing: Showing, ids: readonly strin
   const own = new Map(
     await gather(sources, ({ marks }) => marks(database, { courseId, studentIds: [personId], now })),
   );
-  return work.some(({ id, closesAt }) => closesAt !== null || !own.get(markKey(id, personId))?.isHandedIn);
+  const assigned = await loadAssigned(database, [courseId], []);
+  return work.some(
+    ({ id, closesAt }) =>
+      assigned.allDates(id, { closesAt }).some((dates) => dates.closesAt !== null) ||
+      !own.get(markKey(id, personId))?.isHandedIn,
+  );
 }
 
 export const keyRefusals = { exam_in_progress: "failed_precondition" } as const;

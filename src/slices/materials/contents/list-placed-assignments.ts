@@ -1,6 +1,12 @@
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { belongsToCourse, courseIdField, shownModuleIds, teaches } from "#slices/courses/api.ts";
+import {
+  belongsToCourse,
+  courseIdField,
+  notAssignedTo,
+  shownModuleIds,
+  teaches,
+} from "#slices/courses/api.ts";
 import { PlacedAssignment } from "../schema.ts";
 import { operation } from "../tables.ts";
 
@@ -15,13 +21,15 @@ export const listPlacedAssignments = operation({
   input: z.strictObject({ courseId: courseIdField, ...pageFields }),
   output: pageOf(PlacedAssignment),
   policy: belongsToCourse,
-  async handle({ input, found: { access }, db }) {
+  async handle({ input, found: { access }, actor, db }) {
     const { courseId, cursor, limit } = input;
+    const hidden = await notAssignedTo({ database: db, actor }, [courseId]);
     let select = db
       .selectFrom("course_assignments")
       .selectAll()
       .where("course_id", "=", courseId)
       .where("placed", "=", 1)
+      .$if(hidden.length > 0, (all) => all.where("assignment_id", "not in", hidden))
       .orderBy("assignment_id");
     if (!teaches(access))
       select = select

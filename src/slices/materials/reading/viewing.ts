@@ -12,6 +12,7 @@ import {
   type CourseAccess,
   groupNamesOf,
   groupsOfPersonByCourse,
+  loadAssigned,
   type MaterialLock,
   shownModuleIds,
   studies,
@@ -181,7 +182,7 @@ async function loadFacts(
   const withGroups = courseIdsOf(bound.filter(({ id }) => groupsOf.has(id)));
   const ownGroups = await groupsOfPersonByCourse(db, withGroups, viewer.personId ?? "");
   const afterWork = bound.filter((row) => prerequisites(row).some(({ kind }) => kind === "assignment"));
-  const handedIn = await handedInOf(db, viewer, courseIdsOf(afterWork));
+  const handedInIds = await handedInOf(db, viewer, courseIdsOf(afterWork));
   const readIds = new Set([...readings].flatMap(([id, { read_at }]) => (read_at === null ? [] : id)));
   const facts = new Map<string, Facts>();
   for (const [courseId, ofCourse] of Map.groupBy(rows, (row) => row.course_id)) {
@@ -203,9 +204,7 @@ async function loadFacts(
         now,
         boundBy: viewer.boundBy,
         readIds,
-        handedInIds: new Set(
-          handedIn.flatMap((row) => (row.course_id === courseId ? row.assignment_id : [])),
-        ),
+        handedInIds,
         groupIds: new Set((ownGroups.get(courseId) ?? []).map(({ groupId }) => groupId)),
       },
     });
@@ -226,15 +225,20 @@ async function readingsOf(db: Db, viewer: Viewer, ids: readonly string[]) {
   return new Map(rows.map((row) => [row.material_id, row]));
 }
 
+/** Includes work that is for other students, which must not lock anything for this one. */
 async function handedInOf(db: Db, viewer: Viewer, courseIds: readonly string[]) {
-  if (courseIds.length === 0 || viewer.personId === null) return [];
+  if (courseIds.length === 0 || viewer.personId === null) return new Set<string>();
   let select = db
     .selectFrom("assignments_handed_in")
-    .select(["course_id", "assignment_id"])
+    .select("assignment_id")
     .where("person_id", "=", viewer.personId)
     .where("course_id", "in", courseIds);
   if (viewer.isForGraders) select = select.where("names_hidden", "=", 0);
-  return select.execute();
+  const assigned = await loadAssigned(db, courseIds, [viewer.personId]);
+  return new Set([
+    ...(await select.execute()).map((row) => row.assignment_id),
+    ...assigned.hiddenFrom(viewer.personId),
+  ]);
 }
 
 function saidLocks(materialId: string, facts: Facts): MaterialLock[] {

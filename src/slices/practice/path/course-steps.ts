@@ -1,8 +1,7 @@
 /** What a student could do next in their courses, each with its reason. */
 import { present } from "#base/assert.ts";
 import { dayMs, minuteMs } from "#base/time-units.ts";
-import { gather } from "#kernel/contributions/point.ts";
-import { dueWork, type OwnReading, outlineOf } from "#slices/courses/api.ts";
+import { dueWorkOf, type OwnReading, outlineOf } from "#slices/courses/api.ts";
 import { materialSubject, readingByCourse } from "#slices/materials/api.ts";
 import { type MasteryFacts, shownEvidenceByCourse } from "#slices/skills/api.ts";
 import { sourcesIn } from "../extracts/extracts.ts";
@@ -99,15 +98,12 @@ async function loadPostponed({ db, courseIds, studentId, now }: Attending) {
 }
 
 async function workSteps({ db, slices, courseIds, studentId, now }: Attending): Promise<NextStep[]> {
-  return gather(await dueWork.ready(db, slices), async ({ about, ofPerson }) =>
-    (await ofPerson(db, { personId: studentId, courseIds, now }))
-      .filter(({ state }) => state === "to_do" || state === "draft")
-      .filter(({ dueAt }) => dueAt !== null && dueAt > now && dueAt <= now + dueSoonMs)
-      .map(({ id, courseId, title, dueAt }) => {
-        const path = about.path({ courseId, id });
-        return completed(courseId, { kind: "work", reason: "due_soon", subjectId: id, title, dueAt, path });
-      }),
-  );
+  return (await dueWorkOf({ database: db, slices }, { personId: studentId, courseIds, now }))
+    .filter(({ state }) => state === "to_do" || state === "draft")
+    .filter(({ dueAt }) => dueAt !== null && dueAt > now && dueAt <= now + dueSoonMs)
+    .map(({ id, courseId, title, dueAt, path }) =>
+      completed(courseId, { kind: "work", reason: "due_soon", subjectId: id, title, dueAt, path }),
+    );
 }
 
 /** What is unread, in the order of the outline. A material that teaches an active skill comes before practicing that. */

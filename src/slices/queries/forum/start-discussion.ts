@@ -2,7 +2,7 @@ import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { createTextAssignment, dueAtField, pointsMaxField } from "#slices/assignments/api.ts";
-import { changedBy, courseIdField, teaches } from "#slices/courses/api.ts";
+import { AssignTo, changedBy, courseIdField, saveAssignTo, teaches } from "#slices/courses/api.ts";
 import { queryFiles } from "../attachments/attachments.ts";
 import { discussionStarted } from "../events.ts";
 import { writesInCourse } from "../policy.ts";
@@ -36,6 +36,7 @@ export const startDiscussion = operation({
     anonymous: anonymousField.default(false),
     attachmentIds: attachmentIdsField,
     poll: PollInput.optional(),
+    assignTo: AssignTo.optional(),
     grading: z
       .strictObject({ pointsMax: pointsMaxField, dueAt: dueAtField.default(null) })
       .meta({
@@ -74,6 +75,8 @@ export const startDiscussion = operation({
       poll: poll ? JSON.stringify({ ...poll, options: poll.options.map(cleanLine) }) : null,
     };
     await tx.insertInto("queries").values(row).execute();
+    const dates = grading ? { opensAt: null, dueAt: grading.dueAt, closesAt: null } : {};
+    await saveAssignTo(context, { courseId, id: row.assignment_id ?? id, dates }, input.assignTo);
     emit(discussionStarted, { queryId: id, courseId });
     await notifyMentioned(context, row, { id, authorId: row.asker_id, body: row.body });
     await queryFiles.send(tx, input.attachmentIds, {

@@ -4,6 +4,7 @@ import { minuteMs } from "#base/time-units.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { loadAssigned, postponeClosing } from "#slices/courses/api.ts";
 import { isRunning } from "../attempts/holder.ts";
 import { accommodationGranted, quizUpdated } from "../events.ts";
 import { quizRows, teachesQuiz } from "../policy.ts";
@@ -13,7 +14,7 @@ import { minutesMax } from "../quiz/settings-schema.ts";
 import { quizIdField } from "../schema.ts";
 import { job, operation, type QuizzesTable, type QuizzesTables } from "../tables.ts";
 import { noDeadline } from "./no-effect.ts";
-import { hasDeadline, loadClassRules } from "./rules.ts";
+import { asAssigned, hasDeadline, loadClassRules } from "./rules.ts";
 
 const reopenedTogether = 200;
 
@@ -34,7 +35,9 @@ export const addTime = operation({
   policy: teachesQuiz,
   async handle({ input: { quizId, minutes }, found, actor, tx, now, emit, enqueue }) {
     const { row, courseId } = found;
-    if (minutes > 0 && !hasDeadline(row)) throw invalidField("minutes", noDeadline);
+    const assigned = (await loadAssigned(tx, [courseId], [])).all(quizId);
+    if (minutes > 0 && !assigned.some((own) => hasDeadline(asAssigned(row, [own]))))
+      throw invalidField("minutes", noDeadline);
     const limit = row.time_limit_minutes === null ? null : row.time_limit_minutes + minutes;
     if (limit !== null && limit > minutesMax)
       throw invalidField("minutes", `A time limit can be at most ${minutesMax} minutes. Add fewer.`);
@@ -50,6 +53,7 @@ export const addTime = operation({
         .where("course_id", "=", courseId)
         .where("scope_id", "=", quizId)
         .execute();
+      await postponeClosing(tx, quizId, addedMs);
       const { length } = await attemptsToReopen(tx, quiz, now);
       if (length > 0) reopens(quizId);
       return length;

@@ -8,6 +8,7 @@ import { z } from "zod";
 import { minuteMs } from "#base/time-units.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
+import { type Assigned, type Dates, decideDates, loadAssigned } from "#slices/courses/api.ts";
 import { attemptsMax, minutesMax } from "../quiz/settings-schema.ts";
 import type { QuizAccommodationsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 
@@ -15,7 +16,7 @@ export const QuizRules = z
   .object({
     opensAt: z.int().nullable().meta({ description: "Milliseconds UTC." }),
     closesAt: z.int().nullable().meta({ description: "Milliseconds UTC." }),
-    hasOwnDates: z.boolean().meta({ description: "Whether the dates differ from those for everyone." }),
+    hasOwnDates: z.boolean().meta({ description: "Whether an accommodation changes the dates." }),
     timeLimitMinutes: z
       .int()
       .nullable()
@@ -34,11 +35,27 @@ export type RuledQuiz = Pick<
   "id" | "course_id" | "opens_at" | "closes_at" | "time_limit_minutes" | "attempts_max"
 >;
 
+/** The dates that sections and students can have their own of. */
+export const datesOfQuiz = (quiz: RuledQuiz) => ({ opensAt: quiz.opens_at, closesAt: quiz.closes_at });
+
+/** The quiz with the dates that a student was assigned, before accommodations. */
+export function asAssigned<Quiz extends RuledQuiz>(quiz: Quiz, assigned: readonly Dates[]): Quiz {
+  const { opensAt, closesAt } = decideDates(datesOfQuiz(quiz), assigned);
+  return opensAt === quiz.opens_at && closesAt === quiz.closes_at
+    ? quiz
+    : { ...quiz, opens_at: opensAt, closes_at: closesAt };
+}
+
 /**
- * The rules for a student with these accommodations, which may include some for other quizzes. The quiz's time factor
- * replaces the course's. Extra minutes and attempts add up. Dates only ever widen the window.
+ * The rules for a student with these assigned dates and accommodations, which may include some for other quizzes. The
+ * quiz's time factor replaces the course's. Extra minutes and attempts add up. Dates only ever widen the window.
  */
-export function rulesFor(quiz: RuledQuiz, accommodations: readonly QuizAccommodationsTable[]): QuizRules {
+export function rulesFor(
+  row: RuledQuiz,
+  assigned: readonly Dates[],
+  accommodations: readonly QuizAccommodationsTable[],
+): QuizRules {
+  const quiz = asAssigned(row, assigned);
   const general = accommodations.find(({ scope_id }) => scope_id === quiz.course_id);
   const own = accommodations.find(({ scope_id }) => scope_id === quiz.id);
   const timePercent = own?.time_percent ?? general?.time_percent ?? 100;
@@ -47,10 +64,11 @@ export function rulesFor(quiz: RuledQuiz, accommodations: readonly QuizAccommoda
   const base = quiz.time_limit_minutes;
   const scaled = scaledMinutes(quiz) ?? 0;
   const addedMinutes = Math.ceil((scaled * timePercent) / 100) - scaled + extraMinutes;
-  const opensAt = quiz.opens_at === null ? null : Math.min(quiz.opens_at, own?.opens_at ?? Infinity);
-  // Extra time moves the closing date too. Otherwise an exam from 9 to 10 would cut it off.
-  const closesAt =
-    quiz.closes_at === null ? null : Math.max(quiz.closes_at + addedMinutes * minuteMs, own?.closes_at ?? 0);
+  const { opensAt, closesAt } = decideDates(datesOfQuiz(row), assigned, {
+    opensAt: own?.opens_at ?? null,
+    closesAt: own?.closes_at ?? null,
+    addedMs: addedMinutes * minuteMs,
+  });
   return {
     opensAt,
     closesAt,
@@ -89,7 +107,14 @@ export async function loadRules(
   quiz: RuledQuiz,
   studentId: string,
 ): Promise<QuizRules> {
-  return rulesFor(quiz, await accommodationsOf(db, { studentId }));
+  const assigned = await loadAssigned(db, [quiz.course_id], [studentId]);
+  return rulesFor(quiz, assigned.of(quiz.id, studentId), await accommodationsOf(db, { studentId }));
+}
+
+/** Returns a function that gives the quizzes of a course the dates that this student was assigned. */
+export async function loadAsAssigned(database: Database, courseId: string, studentId: string) {
+  const assigned = await loadAssigned(database, [courseId], [studentId]);
+  return (quiz: QuizzesTable) => asAssigned(quiz, assigned.of(quiz.id, studentId));
 }
 
 /** How much longer a student gets for everything that is timed in a course: 1.5 is time and a half. */
@@ -105,15 +130,16 @@ export async function courseTimeFactor(
 /** The rules of many quizzes and students. */
 export interface ClassRules {
   of(quiz: RuledQuiz, studentId: string): QuizRules;
+  readonly assigned: Assigned;
   /** The students who have an accommodation. */
   readonly accommodatedIds: readonly string[];
-  /** Each date on which the quiz closes for someone. Empty if it never closes. */
+  /** Each date on which the quiz closes for someone. Infinity stands for never. */
   closingDates(quiz: RuledQuiz): number[];
   /** When someone last got an accommodation for the quiz after it had closed. 0 for never. */
   reopenedAt(quiz: RuledQuiz): number;
 }
 
-/** Loads the rules of everyone in these courses with one query. */
+/** Loads the rules of everyone in these courses. */
 export async function loadClassRules(
   db: Kysely<QuizzesTables>,
   courseIds: readonly string[],
@@ -122,20 +148,38 @@ export async function loadClassRules(
     courseIds.length === 0
       ? []
       : await db.selectFrom("quiz_accommodations").selectAll().where("course_id", "in", courseIds).execute();
+  return classRulesOf(await loadAssigned(db, courseIds), rows);
+}
+
+/** The rules that follow from these assignees and accommodations. */
+export function classRulesOf(assigned: Assigned, rows: readonly QuizAccommodationsTable[]): ClassRules {
   const byStudent = Map.groupBy(rows, (row) => row.student_id);
+  const of: ClassRules["of"] = (quiz, studentId) =>
+    rulesFor(quiz, assigned.of(quiz.id, studentId), byStudent.get(studentId) ?? []);
   return {
-    of: (quiz, studentId) => rulesFor(quiz, byStudent.get(studentId) ?? []),
+    of,
+    assigned,
     accommodatedIds: [...byStudent.keys()],
     reopenedAt: (quiz) =>
       Math.max(
         0,
         ...rows
-          .filter((row) => row.scope_id === quiz.id && row.updated_at >= (quiz.closes_at ?? Infinity))
+          .filter(
+            (row) =>
+              row.scope_id === quiz.id &&
+              row.updated_at >= (asAssigned(quiz, assigned.all(quiz.id)).closes_at ?? Infinity),
+          )
           .map((row) => row.updated_at),
       ),
-    closingDates: (quiz) => [
-      ...new Set([[], ...byStudent.values()].flatMap((own) => rulesFor(quiz, own).closesAt ?? [])),
-    ],
+    closingDates(quiz) {
+      const accommodated = [...byStudent.keys()].filter((id) => assigned.isFor(quiz.id, id));
+      const all = [
+        ...assigned.allDates(quiz.id, datesOfQuiz(quiz)),
+        ...accommodated.map((id) => of(quiz, id)),
+      ];
+      // A quiz that is for no one is still to come.
+      return all.length === 0 ? [Infinity] : [...new Set(all.map(({ closesAt }) => closesAt ?? Infinity))];
+    },
   };
 }
 

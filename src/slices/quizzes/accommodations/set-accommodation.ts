@@ -12,7 +12,7 @@ import { quizzesByIds, quizzesIn } from "../quiz/quizzes.ts";
 import { operation, type QuizzesTable, type QuizzesTables } from "../tables.ts";
 import { accommodationFields, accommodationsMax } from "./accommodation-schema.ts";
 import { ineffectiveExtras } from "./no-effect.ts";
-import { loadRules } from "./rules.ts";
+import { loadAsAssigned, loadRules } from "./rules.ts";
 
 const Input = z.strictObject({ courseId: courseIdField, ...accommodationFields });
 
@@ -34,7 +34,7 @@ export const setAccommodation = operation({
     const [quiz] = await quizzesByIds(tx, quizId === null ? [] : [quizId]);
     if (quizId !== null && quiz?.course_id !== courseId)
       throw invalidField("quizId", "This course doesn't have this quiz.");
-    requireUseful(input, quiz);
+    requireUseful(input, quiz && (await loadAsAssigned(tx, courseId, studentId))(quiz));
     const scope = { course_id: courseId, scope_id: quizId ?? courseId };
     const others = await tx
       .selectFrom("quiz_accommodations")
@@ -76,12 +76,15 @@ async function unaffectedQuizzes(
   given: z.output<typeof Input>,
   now: number,
 ): Promise<string[]> {
-  const [first, ...others] = (await quizzesIn(db, [given.courseId])).filter(
-    (quiz) =>
-      quiz.graded === 1 &&
-      (quiz.closes_at ?? Infinity) > now &&
-      ineffectiveExtras(quiz, { ...given, extraAttempts: 0 }).length > 0,
-  );
+  const asOwn = await loadAsAssigned(db, given.courseId, given.studentId);
+  const [first, ...others] = (await quizzesIn(db, [given.courseId]))
+    .map(asOwn)
+    .filter(
+      (quiz) =>
+        quiz.graded === 1 &&
+        (quiz.closes_at ?? Infinity) > now &&
+        ineffectiveExtras(quiz, { ...given, extraAttempts: 0 }).length > 0,
+    );
   if (first === undefined) return [];
   const more = others.length === 0 ? "" : ` and ${others.length} more`;
   return [`Extra time has no effect on quizzes without a time limit: “${first.title}”${more}.`];

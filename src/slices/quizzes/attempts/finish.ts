@@ -2,7 +2,7 @@
 import { type Kysely, sql } from "kysely";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { archivedSince } from "#slices/courses/api.ts";
+import { archivedSince, loadAssigned } from "#slices/courses/api.ts";
 import { deadlineOf, loadClassRules, loadRules, type QuizRules } from "../accommodations/rules.ts";
 import { attemptSubmitted } from "../events.ts";
 import type { QuizAttemptsTable, QuizzesTables } from "../tables.ts";
@@ -43,9 +43,17 @@ export const submitOverdue = scheduleFor<QuizzesTables>()({
   name: "quizzes.submitOverdue",
   everyMs: 2_000,
   async run({ read, write, now }) {
-    const overdue = await read(async (db) => [
-      ...new Set([...(await overdueIds(db, now)), ...(await idsInArchivedCourses(db))]),
-    ]);
+    const overdue = await read(async (db) => {
+      const courseIds = (await openAttempts(db).select("course_id").distinct().execute()).map(
+        (row) => row.course_id,
+      );
+      return [
+        ...new Set([
+          ...(await overdueIds(db, courseIds, now)),
+          ...(await idsInArchivedCourses(db, courseIds)),
+        ]),
+      ];
+    });
     await Promise.all(
       overdue.slice(0, submittedTogether).map((id) => write((step) => finishIfOverdue(step, id))),
     );
@@ -53,8 +61,19 @@ export const submitOverdue = scheduleFor<QuizzesTables>()({
   },
 });
 
-async function overdueIds(db: Kysely<QuizzesTables>, now: number): Promise<string[]> {
-  // Accommodations only add time, so the quiz's own limits find all candidates.
+const openAttempts = (db: Kysely<QuizzesTables>) =>
+  db.selectFrom("quiz_attempts").where("submitted_at", "is", null);
+
+async function overdueIds(
+  db: Kysely<QuizzesTables>,
+  courseIds: readonly string[],
+  now: number,
+): Promise<string[]> {
+  const assigned = await loadAssigned(db, courseIds, []);
+  const closedForSome = [...assigned.ids].filter((id) =>
+    assigned.all(id).some(({ closesAt }) => closesAt !== null && closesAt <= now),
+  );
+  // Accommodations only add time, so these limits find all candidates.
   const rows = await db
     .selectFrom("quiz_attempts as attempt")
     .innerJoin("quizzes as quiz", "quiz.id", "attempt.quiz_id")
@@ -62,7 +81,11 @@ async function overdueIds(db: Kysely<QuizzesTables>, now: number): Promise<strin
     .select(["quiz.id", "quiz.course_id", "opens_at", "closes_at", "time_limit_minutes", "attempts_max"])
     .where("submitted_at", "is", null)
     .where((each) =>
-      each("closes_at", "<=", now).or(sql<number>`started_at + time_limit_minutes * 60000`, "<=", now),
+      each.or([
+        each("closes_at", "<=", now),
+        each(sql<number>`started_at + time_limit_minutes * 60000`, "<=", now),
+        ...(closedForSome.length === 0 ? [] : [each("quiz.id", "in", closedForSome)]),
+      ]),
     )
     .execute();
   const rules = await loadClassRules(db, [...new Set(rows.map((row) => row.course_id))]);
@@ -72,15 +95,13 @@ async function overdueIds(db: Kysely<QuizzesTables>, now: number): Promise<strin
 }
 
 /** No one can submit there, so without a deadline these would stay open and ungraded forever. */
-async function idsInArchivedCourses(db: Kysely<QuizzesTables>): Promise<string[]> {
-  const open = db.selectFrom("quiz_attempts").where("submitted_at", "is", null);
-  const courses = await open.select("course_id").distinct().execute();
-  const archived = await archivedSince(
-    db,
-    courses.map((row) => row.course_id),
-  );
+async function idsInArchivedCourses(
+  db: Kysely<QuizzesTables>,
+  courseIds: readonly string[],
+): Promise<string[]> {
+  const archived = await archivedSince(db, courseIds);
   if (archived.size === 0) return [];
-  const rows = await open
+  const rows = await openAttempts(db)
     .select("id")
     .where("course_id", "in", [...archived.keys()])
     .execute();

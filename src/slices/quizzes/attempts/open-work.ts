@@ -2,7 +2,7 @@
 import type { Kysely } from "kysely";
 import { tablesOf } from "#engines/store/port.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import type { OpenWork, Viewing } from "#slices/courses/api.ts";
+import { loadAssigned, type OpenWork, type Viewing } from "#slices/courses/api.ts";
 import { leadingItems, variantOf } from "#slices/items/api.ts";
 import { accommodationsOf, deadlineOf, type QuizRules, rulesFor } from "../accommodations/rules.ts";
 import { itemsMax } from "../quiz/part-schema.ts";
@@ -44,6 +44,7 @@ export async function openQuizzes({ database, actor, now }: Viewing, courseId: s
   if (all.length === 0) return [];
   const byQuiz = Map.groupBy(all, (attempt) => attempt.quiz_id);
   const accommodations = await accommodationsOf(db, { studentId });
+  const assigned = await loadAssigned(db, [courseId], [studentId]);
   const quizzes = await quizzesByIds(db, [...byQuiz.keys()]);
   // The quiz that is being taken comes first, then the most recent ones.
   const recency = ({ id }: QuizzesTable) => {
@@ -54,7 +55,11 @@ export async function openQuizzes({ database, actor, now }: Viewing, courseId: s
     .toSorted((one, other) => recency(other) - recency(one))
     .flatMap((quiz) => {
       const attempts = byQuiz.get(quiz.id) ?? [];
-      const period = openPeriod(quiz, { rules: rulesFor(quiz, accommodations), attempts, now });
+      const period = openPeriod(quiz, {
+        rules: rulesFor(quiz, assigned.of(quiz.id, studentId), accommodations),
+        attempts,
+        now,
+      });
       return period === null
         ? []
         : { id: quiz.id, ...period, loadText: () => askedTexts(db, attempts, budget) };

@@ -4,9 +4,9 @@ import { ChosenLevel, fromHundredths } from "#slices/assignments/api.ts";
 import { teaches } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import { type ItemContent, ItemImage, type Keys, loadKeys, variantOf } from "#slices/items/api.ts";
-import { loadRules } from "../accommodations/rules.ts";
+import { loadClassRules } from "../accommodations/rules.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
-import { loadOwnReview, loadReview, type Review, reviewWaitsFor } from "../quiz/review.ts";
+import { loadOwnReview, type Review, reviewWaitsFor } from "../quiz/review.ts";
 import { pointsOf } from "../results/grade.ts";
 import { Correction } from "../schema.ts";
 import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
@@ -85,7 +85,8 @@ export const reviewAttempt = operation({
       attempt.student_id,
       ...shown.flatMap(({ graderId }) => graderId ?? []),
     ]);
-    const hasTime = isRunning(attempt, await loadRules(db, quiz, attempt.student_id), now);
+    const rules = await loadClassRules(db, [found.courseId]);
+    const hasTime = isRunning(attempt, rules.of(quiz, attempt.student_id), now);
     const summary = summaryOf(quiz, attempt, review.grade);
     const isScaled = summary.points !== null && attempt.points_max_hundredths !== quiz.points_max_hundredths;
     return {
@@ -104,8 +105,9 @@ export const reviewAttempt = operation({
       canContinue: !teaches(found.access) && hasTime,
       isTimeUp: attempt.submitted_at === null && !hasTime,
       showsSolutions: review.solutions,
-      hiddenUntil: reviewWaitsFor(quiz, review, await loadReview(db, quiz, now)),
-      closesAt: quiz.closes_at,
+      hiddenUntil: reviewWaitsFor(quiz, review, { rules, now }),
+      // The answers wait for the last assignee, whose date isn't this student's to know.
+      closesAt: rules.assigned.ids.has(quiz.id) ? null : quiz.closes_at,
       questions: shown.map(({ graderId, ...question }) => ({
         ...question,
         gradedBy: graderId && nameOf(graderId),

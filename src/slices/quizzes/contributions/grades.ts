@@ -70,6 +70,16 @@ export const quizColumns = gradedWork({
     return marks;
   },
 
+  async started(database, { courseId, studentIds }) {
+    const rows = await tablesOf<QuizzesTables>(database)
+      .selectFrom("quiz_attempts")
+      .select(["quiz_id", "student_id"])
+      .where("course_id", "=", courseId)
+      .where("student_id", "in", studentIds)
+      .execute();
+    return rows.map((row) => markKey(row.quiz_id, row.student_id));
+  },
+
   async waiting(database, { taught, managed, among, limit }) {
     const db = tablesOf<QuizzesTables>(database);
     const rows = await db
@@ -86,6 +96,7 @@ export const quizColumns = gradedWork({
       .where("submitted_at", "is not", null)
       .groupBy("quiz_id")
       .execute();
+    const rules = await loadClassRules(db, rows.length === 0 ? [] : managed);
     const counts = new Map(rows.map((row) => [row.quiz_id, row]));
     return (await quizzesByIds(db, [...counts.keys()]))
       .map((quiz) => {
@@ -95,7 +106,8 @@ export const quizColumns = gradedWork({
           courseId: quiz.course_id,
           title: quiz.title,
           toGrade: Number(row?.ungraded),
-          toRelease: gradeAwaitsRelease(quiz) && managed.includes(quiz.course_id) ? Number(row?.graded) : 0,
+          toRelease:
+            gradeAwaitsRelease(quiz, rules) && managed.includes(quiz.course_id) ? Number(row?.graded) : 0,
           waitingSince: Number(row?.ungradedSince ?? row?.since),
         };
       })

@@ -1,8 +1,8 @@
 /** Which questions the quizzes keep secret, and which they have revealed. */
 import { tablesOf } from "#engines/store/port.ts";
-import type { GradeSource, UseState } from "#slices/courses/api.ts";
+import { type GradeSource, loadAssigned, type UseState } from "#slices/courses/api.ts";
 import { loadVisibility } from "#slices/materials/api.ts";
-import { type ClassRules, loadClassRules } from "../accommodations/rules.ts";
+import { asAssigned, type ClassRules, classRulesOf, loadClassRules } from "../accommodations/rules.ts";
 import { isExam } from "../attempts/open-work.ts";
 import { fixedIdsOf } from "../quiz/parts.ts";
 import { partsOf, quizzesIn } from "../quiz/quizzes.ts";
@@ -14,11 +14,13 @@ export const itemsInQuizzes: Required<GradeSource>["questions"] = async (databas
   if (quizzes.length === 0) return [];
   const isVisible = await loadVisibility(database, quizzes);
   const db = tablesOf<QuizzesTables>(database);
-  const rules = await loadClassRules(db, [courseId]);
+  // Accommodations only matter here once a quiz is over without them.
+  const usual = classRulesOf(await loadAssigned(db, [courseId], []), []);
+  const rules = quizzes.some((quiz) => isOver(quiz, usual, now))
+    ? await loadClassRules(db, [courseId])
+    : usual;
   // Only closed quizzes matter. Asking about the others would repeat everyone's home page whenever a classmate starts one.
-  const closedIds = quizzes
-    .filter(({ closes_at }) => closes_at !== null && closes_at <= now)
-    .map(({ id }) => id);
+  const closedIds = quizzes.filter((quiz) => isOver(quiz, rules, now)).map(({ id }) => id);
   const taken =
     closedIds.length === 0
       ? []
@@ -51,7 +53,7 @@ export const itemsInQuizzes: Required<GradeSource>["questions"] = async (databas
 };
 
 const isOver = (quiz: QuizzesTable, rules: ClassRules, now: number) =>
-  quiz.closes_at !== null && Math.max(...rules.closingDates(quiz)) <= now;
+  Math.max(...rules.closingDates(quiz)) <= now;
 
 /**
  * Exams stay secret for good, because instructors use their questions again. A closed quiz that no one took has shown
@@ -63,7 +65,7 @@ function stateOf(
   { now, wasTaken }: { readonly now: number; readonly wasTaken: boolean },
 ): UseState {
   if (isExam(quiz)) return { state: "reserved" };
-  const { closes_at: closesAt } = quiz;
+  const { closes_at: closesAt } = asAssigned(quiz, rules.assigned.all(quiz.id));
   if (
     wasTaken &&
     closesAt !== null &&

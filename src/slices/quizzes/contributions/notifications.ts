@@ -1,11 +1,11 @@
 /** Who is notified about quizzes and their results. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
-import { courseTimeZone, type DueDate, notification } from "#slices/courses/api.ts";
+import { assignedDeadlines, courseTimeZone, type DueDate, notification } from "#slices/courses/api.ts";
 import { isVisibleToStudents } from "#slices/materials/api.ts";
 import { addedMsMax } from "../accommodations/accommodation-schema.ts";
 import { loadClassRules, loadRules } from "../accommodations/rules.ts";
-import { accommodationGranted, quizGraded, quizPublished, resultsReleased } from "../events.ts";
+import { accommodationGranted, quizAssigned, quizGraded, quizPublished, resultsReleased } from "../events.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { loadStudentResults } from "../results/student-results.ts";
 import { quizSubject as about } from "../subjects.ts";
@@ -22,7 +22,11 @@ export const quizNotifications = [
   notification({
     kind: "quiz_published",
     about,
-    when: on([quizPublished], ({ courseId, quizId: id }) => ({ courseId, id, to: { roles: ["student"] } })),
+    when: on([quizPublished, quizAssigned], ({ courseId, quizId: id }) => ({
+      courseId,
+      id,
+      to: { roles: ["student"] },
+    })),
     mail: "digest",
     line: (title) => `New quiz: ${title}`,
     because: "you're a student in the course",
@@ -84,12 +88,21 @@ async function closingBetween(
 ): Promise<DueDate[]> {
   const db = tablesOf<QuizzesTables>(database);
   const extended = db.selectFrom("quiz_accommodations").select("scope_id").where("closes_at", ">", from);
+  const assigned = (await assignedDeadlines(db, "closes_at", { from: from - addedMsMax, to })).map(
+    ({ id }) => id,
+  );
   const quizzes = await db
     .selectFrom("quizzes")
     .select(["id", "course_id", "opens_at", "closes_at", "time_limit_minutes", "attempts_max"])
     .where("published", "=", 1)
     .where("graded", "=", 1)
-    .where((each) => each.or([each.between("closes_at", from - addedMsMax, to), each("id", "in", extended)]))
+    .where((each) =>
+      each.or([
+        each.between("closes_at", from - addedMsMax, to),
+        each("id", "in", extended),
+        ...(assigned.length === 0 ? [] : [each("id", "in", assigned)]),
+      ]),
+    )
     .execute();
   const rules = await loadClassRules(db, [...new Set(quizzes.map((quiz) => quiz.course_id))]);
   return quizzes

@@ -2,7 +2,13 @@
 import { changedBy } from "#kernel/declare/actor.ts";
 import { on } from "#kernel/declare/event.ts";
 import { editionOf, idsOf, type SourceChange, searchable } from "#kernel/declare/indexed-source.ts";
-import { audienceOfCourse, calendarDates, courseContents, launchable } from "#slices/courses/api.ts";
+import {
+  audienceOfCourse,
+  calendarDates,
+  courseContents,
+  launchable,
+  loadCalendarDates,
+} from "#slices/courses/api.ts";
 import { accommodationsOf, rulesFor } from "../accommodations/rules.ts";
 import {
   attemptRescored,
@@ -58,9 +64,10 @@ export const datedQuizzes = calendarDates({
     const quizzes = await quizzesIn(database, [...accessByCourse.keys()]);
     if (quizzes.length === 0) return [];
     const own = await accommodationsOf(database, { studentId: changedBy(actor) });
-    return (await knownQuizzes(database, quizzes, (courseId) => accessByCourse.get(courseId)))
+    const assignedOf = await loadCalendarDates({ database, actor, courses });
+    return (await knownQuizzes({ database, actor }, quizzes, (courseId) => accessByCourse.get(courseId)))
       .map((quiz) => {
-        const { opensAt, closesAt, hasOwnDates } = rulesFor(quiz, own);
+        const { opensAt, closesAt, hasOwnDates } = rulesFor(quiz, assignedOf(quiz, quiz.closes_at), own);
         return {
           id: quiz.id,
           courseId: quiz.course_id,

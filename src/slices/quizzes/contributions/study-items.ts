@@ -1,18 +1,20 @@
 /** Practice quizzes as things to study. Graded ones are due instead, and no one should start an exam on a suggestion. */
 import { tablesOf } from "#engines/store/port.ts";
-import { studyItems } from "#slices/courses/api.ts";
+import { type Dates, loadAssigned, studyItems } from "#slices/courses/api.ts";
+import { datesOfQuiz } from "../accommodations/rules.ts";
 import { quizzesIn } from "../quiz/quizzes.ts";
 import { quizSubject } from "../subjects.ts";
 import type { QuizzesTables } from "../tables.ts";
 
 export const quizzesToStudy = studyItems({
   about: quizSubject,
-  inCourse: async (database, courseId, now) =>
-    (await quizzesIn(database, [courseId]))
-      .filter(
-        (quiz) => quiz.graded === 0 && (quiz.opens_at ?? 0) <= now && now < (quiz.closes_at ?? Infinity),
-      )
-      .map(({ id }) => ({ id, medium: "questions", position: null })),
+  async inCourse(database, courseId, now) {
+    const assigned = await loadAssigned(database, [courseId], []);
+    const isOpen = ({ opensAt, closesAt }: Dates) => (opensAt ?? 0) <= now && now < (closesAt ?? Infinity);
+    return (await quizzesIn(database, [courseId]))
+      .filter((quiz) => quiz.graded === 0 && assigned.allDates(quiz.id, datesOfQuiz(quiz)).every(isOpen))
+      .map(({ id }) => ({ id, medium: "questions", position: null }));
+  },
   async uses(database, courseId, studentIds) {
     const rows = await tablesOf<QuizzesTables>(database)
       .selectFrom("quiz_attempts")

@@ -12,7 +12,7 @@ export const dueQuizzes = dueWork({
     const quizzes = await gradedQuizzes(database, courseIds);
     const resultOf = await loadStudentResults(tablesOf(database), quizzes, [personId], now);
     return quizzes.map((quiz) => {
-      const { state, rules, submittedAt } = resultOf(quiz, personId);
+      const { state, rules, isExtended, submittedAt } = resultOf(quiz, personId);
       return {
         id: quiz.id,
         courseId: quiz.course_id,
@@ -21,7 +21,7 @@ export const dueQuizzes = dueWork({
         state: state === "draft" && submittedAt !== null ? "handed_in" : state,
         dueAt: rules.closesAt,
         untilAt: rules.closesAt,
-        isOwnDate: rules.closesAt !== quiz.closes_at,
+        isOwnDate: isExtended,
         receivedAt: submittedAt,
         hidesNames: false,
       };
@@ -39,7 +39,7 @@ export const dueQuizzes = dueWork({
 });
 
 function workOf(results: readonly StudentResult[]): StudentWork {
-  const expected = results.filter(({ state }) => state !== "closed");
+  const expected = results.filter(({ state, isAssigned }) => isAssigned && state !== "closed");
   const submitted = expected.flatMap(({ submittedAt }) => submittedAt ?? []);
   return {
     expected: expected.length,

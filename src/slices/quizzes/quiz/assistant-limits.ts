@@ -4,7 +4,7 @@
  */
 import type { Kysely } from "kysely";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { type InCourse, manages } from "#slices/courses/api.ts";
+import { everyoneElse, type InCourse, manages } from "#slices/courses/api.ts";
 import { type ClassRules, loadClassRules, windowAt } from "../accommodations/rules.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 import { anyAttempt } from "./changes.ts";
@@ -67,10 +67,15 @@ function whyInstructorOnly(
 function addsChance(before: State, after: State, now: number): boolean {
   const allowed = ({ quiz, rules }: State, studentId: string) => {
     const own = rules.of(quiz, studentId);
-    return windowAt(own, now) === "closed" ? 0 : (own.attemptsMax ?? Infinity);
+    return windowAt(own, now) === "closed" || !rules.assigned.isFor(quiz.id, studentId)
+      ? 0
+      : (own.attemptsMax ?? Infinity);
   };
-  const everyoneElse = "";
-  return [everyoneElse, ...before.rules.accommodatedIds, ...after.rules.accommodatedIds].some(
+  const others = [before, after].flatMap(({ rules }) => [
+    ...rules.accommodatedIds,
+    ...rules.assigned.ownerIds(),
+  ]);
+  return [everyoneElse, ...new Set(others)].some(
     (studentId) => allowed(after, studentId) > allowed(before, studentId),
   );
 }

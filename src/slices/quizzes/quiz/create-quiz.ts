@@ -2,7 +2,8 @@ import { z } from "zod";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { changedBy, courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { AssignTo, changedBy, courseIdField, saveAssignTo, teachesCourse } from "#slices/courses/api.ts";
+import { datesOfQuiz } from "../accommodations/rules.ts";
 import { quizCreated, quizPublished } from "../events.ts";
 import { newQuitPassword } from "../exams/exam-browser.ts";
 import { publishedField, quizzesMax, SavedQuiz } from "../schema.ts";
@@ -24,6 +25,7 @@ export const createQuiz = operation({
     ...QuizSettings.partial().shape,
     title: QuizSettings.shape.title,
     sections: partsField.default([]),
+    assignTo: AssignTo.optional(),
     published: publishedField.default(false),
   }),
   output: SavedQuiz,
@@ -31,11 +33,12 @@ export const createQuiz = operation({
   refusals: { course_quizzes_full: "failed_precondition", quiz_not_ready: "failed_precondition" },
   async handle(context) {
     const { tx, newId, now, slices } = context;
-    const { published, ...quiz } = context.input;
+    const { published, assignTo, ...quiz } = context.input;
     const row: QuizzesTable = { ...(await newQuizRow(context, newId(), quiz)), published: published ? 1 : 0 };
     const readiness = await readinessOf(tx, row);
     requireReady(row, readiness);
     await insertQuiz(context, row);
+    await saveAssignTo(context, { courseId: row.course_id, id: row.id, dates: datesOfQuiz(row) }, assignTo);
     return {
       quizId: row.id,
       version: row.version,

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { translatable } from "#base/languages.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { dropAssignTo } from "#slices/courses/api.ts";
 import { quizDeleted } from "../events.ts";
 import { teachesQuiz } from "../policy.ts";
 import { quizIdField } from "../schema.ts";
@@ -40,5 +41,6 @@ export async function removeQuiz(
     .where("scope_id", "=", quizId)
     .execute();
   await tx.deleteFrom("quizzes").where("id", "=", quizId).execute();
+  await dropAssignTo(tx, quizId);
   emit(quizDeleted, { quizId, courseId });
 }

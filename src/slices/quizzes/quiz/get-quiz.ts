@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import { courseTimeZone, teaches } from "#slices/courses/api.ts";
-import { windowAt } from "../accommodations/rules.ts";
+import { changedBy, courseTimeZone, teaches } from "#slices/courses/api.ts";
+import { loadAsAssigned, windowAt } from "../accommodations/rules.ts";
 import { isMonitored } from "../exams/presence.ts";
 import { seesQuiz } from "../policy.ts";
 import { quizIdField } from "../schema.ts";
@@ -37,14 +37,15 @@ export const getQuiz = operation({
   clockFields: ["opensInMs"],
   recheckMs: ({ opensInMs }) => opensInMs,
   async handle(context) {
-    const { db, now, found } = context;
+    const { db, actor, now, found } = context;
     const { row } = found;
     const summary = present((await summariesOf(context, [row]))[0], "each quiz has a summary");
     const isUpcoming = windowAt(summary.rules, now) === "upcoming";
+    const asOwn = await loadAsAssigned(db, row.course_id, changedBy(actor));
     const hidden = { password: null, instructions: isUpcoming ? "" : row.instructions };
     return {
       ...summary,
-      settings: settingsOf(teaches(found.access) ? row : { ...row, ...hidden }),
+      settings: settingsOf(teaches(found.access) ? row : { ...asOwn(row), ...hidden }),
       review: await loadReview(db, row, now),
       isReleased: row.released_at !== null,
       opensInMs: isUpcoming ? (summary.rules.opensAt ?? now) - now : null,

@@ -21,8 +21,12 @@ export const listQuizzes = operation({
     ),
   policy: takesPartInCourse,
   async handle(context) {
-    const { db, input, found } = context;
-    const known = await knownQuizzes(db, await quizzesIn(db, [input.courseId]), () => found.access);
+    const { db, actor, input, found } = context;
+    const known = await knownQuizzes(
+      { database: db, actor },
+      await quizzesIn(db, [input.courseId]),
+      () => found.access,
+    );
     const { items, nextCursor } = pageOfList(known, input);
     return { items: await summariesOf(context, items), nextCursor };
   },

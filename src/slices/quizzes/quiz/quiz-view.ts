@@ -6,6 +6,7 @@ import { fromHundredths } from "#slices/assignments/api.ts";
 import {
   type InCourse,
   isAmong,
+  loadAssigned,
   onlyAmong,
   studentIdsOf,
   studies,
@@ -69,7 +70,7 @@ export async function summariesOf(
       isGraded: quiz.graded === 1,
       itemCount: quiz.item_count,
       pointsMax: fromHundredths(quiz.points_max_hundredths),
-      rules: own?.rules ?? rulesFor(quiz, []),
+      rules: own?.rules ?? rulesFor(quiz, [], []),
       mine:
         own === undefined
           ? null
@@ -92,12 +93,13 @@ async function loadCounts(db: Kysely<QuizzesTables>, found: InCourse, quizzes: r
       quizzes.map(({ id }) => id),
     )
     .execute();
+  const assigned = await loadAssigned(db, [found.courseId]);
   const byQuiz = Map.groupBy(rows, (row) => row.quiz_id);
   return (quizId: string): z.output<typeof QuizCounts> => {
     const attempts = byQuiz.get(quizId) ?? [];
     const submitted = attempts.filter((row) => row.submitted_at !== null);
     return {
-      students: students.size,
+      students: [...students].filter((id) => assigned.isFor(quizId, id)).length,
       submitted: new Set(submitted.map((row) => row.student_id).filter((id) => students.has(id))).size,
       inProgress: attempts.filter((row) => row.submitted_at === null && students.has(row.student_id)).length,
       toGrade: submitted.reduce((sum, row) => sum + row.ungraded, 0),

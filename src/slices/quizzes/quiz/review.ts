@@ -1,6 +1,6 @@
 /** What students may see of submitted attempts. Pages, the gradebook, notifications and exports all ask here. */
 import type { Kysely } from "kysely";
-import { type ClassRules, loadClassRules, type RuledQuiz } from "../accommodations/rules.ts";
+import { type ClassRules, datesOfQuiz, loadClassRules, type RuledQuiz } from "../accommodations/rules.ts";
 import { attemptsOf } from "../attempts/attempts.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 import type { ReviewTime } from "./settings-schema.ts";
@@ -15,7 +15,7 @@ export interface Review {
 }
 
 type ReviewedQuiz = RuledQuiz &
-  Pick<QuizzesTable, "review_grade" | "review_answers" | "review_solutions" | "released_at">;
+  Pick<QuizzesTable, "graded" | "review_grade" | "review_answers" | "review_solutions" | "released_at">;
 
 /** What students may see at this time. */
 export async function loadReview(
@@ -71,43 +71,60 @@ export function gradeShownFrom(quiz: ReviewedQuiz, rules: ClassRules): number {
 
 /** From when students see which of their answers were right. */
 export function answersShownFrom(quiz: ReviewedQuiz, rules: ClassRules): number {
-  return Math.max(gradeShownFrom(quiz, rules), shownFrom(quiz.review_answers, quiz, rules));
+  return Math.max(
+    gradeShownFrom(quiz, rules),
+    shownFrom(quiz.review_answers, quiz, rules),
+    heldUntil(quiz, rules),
+  );
+}
+
+/** If a graded quiz closes at different times, its answers wait for the last section, whatever its settings say. */
+function heldUntil(quiz: ReviewedQuiz, rules: ClassRules): number {
+  const closings = new Set(
+    rules.assigned.allDates(quiz.id, datesOfQuiz(quiz)).map(({ closesAt }) => closesAt),
+  );
+  if (quiz.graded === 0 || closings.size < 2) return 0;
+  return Math.max(...rules.closingDates(quiz).map((at) => (at === Infinity ? (quiz.released_at ?? at) : at)));
 }
 
 /** The same for the grade, the answers and the solutions. */
 export function partsShownFrom(quiz: ReviewedQuiz, rules: ClassRules): number[] {
-  return [quiz.review_grade, quiz.review_answers, quiz.review_solutions].map((time) =>
-    shownFrom(time, quiz, rules),
+  const held = heldUntil(quiz, rules);
+  const keys = [quiz.review_answers, quiz.review_solutions].map((time) =>
+    Math.max(held, shownFrom(time, quiz, rules)),
   );
+  return [gradeShownFrom(quiz, rules), ...keys];
 }
 
 /** What the first hidden part of a student's review waits for. Null if nothing is hidden. */
 export function reviewWaitsFor(
   quiz: ReviewedQuiz,
   own: Review,
-  ofClass: Review,
+  { rules, now }: { readonly rules: ClassRules; readonly now: number },
 ): "open_attempt" | "never" | "release" | "close" | null {
   if (own.solutions) return null;
-  if (ofClass.answers && !own.answers) return "open_attempt";
+  if (answersShownFrom(quiz, rules) <= now && !own.answers) return "open_attempt";
   const times = own.answers ? [quiz.review_solutions] : [quiz.review_grade, quiz.review_answers];
   if (times.includes("never")) return "never";
-  return times.some((time) => needsRelease(time, quiz)) ? "release" : "close";
+  const held = heldUntil(quiz, rules);
+  if (held > now && quiz.released_at !== null) return "close";
+  return held === Infinity || times.some((time) => needsRelease(time, quiz, rules)) ? "release" : "close";
 }
 
 /** Whether grades stay hidden until an instructor releases them. */
-export function gradeAwaitsRelease(quiz: ReviewedQuiz): boolean {
-  return quiz.released_at === null && needsRelease(quiz.review_grade, quiz);
+export function gradeAwaitsRelease(quiz: ReviewedQuiz, rules: ClassRules): boolean {
+  return quiz.released_at === null && needsRelease(quiz.review_grade, quiz, rules);
 }
 
-function needsRelease(time: ReviewTime, quiz: ReviewedQuiz): boolean {
-  return time === "on_release" || (time === "after_close" && quiz.closes_at === null);
+function needsRelease(time: ReviewTime, quiz: ReviewedQuiz, rules: ClassRules): boolean {
+  return time === "on_release" || (time === "after_close" && rules.closingDates(quiz).includes(Infinity));
 }
 
 function shownFrom(time: ReviewTime, quiz: ReviewedQuiz, rules: ClassRules): number {
   if (time === "after_submit") return 0;
   if (time === "never") return Infinity;
   const released = quiz.released_at ?? Infinity;
-  if (needsRelease(time, quiz)) return released;
+  if (time === "on_release") return released;
   // Otherwise classmates could pass the answers to someone who has more time.
   return Math.min(released, Math.max(...rules.closingDates(quiz)));
 }

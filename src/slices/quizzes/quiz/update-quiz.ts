@@ -1,8 +1,9 @@
 import { z } from "zod";
 import { translatable } from "#base/languages.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
-import { versionField } from "#slices/courses/api.ts";
-import { quizPublished, quizUnpublished, quizUpdated } from "../events.ts";
+import { AssignTo, saveAssignTo, versionField } from "#slices/courses/api.ts";
+import { datesOfQuiz } from "../accommodations/rules.ts";
+import { quizAssigned, quizPublished, quizUnpublished, quizUpdated } from "../events.ts";
 import { newQuitPassword } from "../exams/exam-browser.ts";
 import { whyUnreachable } from "../exams/requirements.ts";
 import { quizRows, teachesQuiz } from "../policy.ts";
@@ -24,6 +25,7 @@ export const updateQuiz = operation({
     quizId: quizIdField,
     version: versionField("the quiz"),
     ...QuizSettings.partial().shape,
+    assignTo: AssignTo.optional(),
     published: publishedField.optional(),
   }),
   output: SavedQuiz,
@@ -33,20 +35,28 @@ export const updateQuiz = operation({
     quiz_not_ready: "failed_precondition",
     quiz_has_attempts: "failed_precondition",
   },
-  async handle({ input, found, actor, tx, now, emit, slices, random }) {
+  async handle(context) {
+    const { input, found, actor, tx, now, emit, slices, random } = context;
     const { row, courseId } = found;
-    const { quizId, version, published = row.published === 1, ...changes } = input;
+    const { quizId, version, assignTo, published = row.published === 1, ...changes } = input;
     await quizRows.requireVersion(tx, row, version);
     const before = settingsOf(row);
     const after = changedSettings(before, changes);
     await requireFair(tx, quizId, { before, after });
-    const saved = await withinAssistantLimits({ tx, now, found }, () =>
-      quizRows.update({ tx, actor, now }, row, {
+    const saved = await withinAssistantLimits({ tx, now, found }, async () => {
+      const quiz = await quizRows.update({ tx, actor, now }, row, {
         ...columnsOfSettings(after),
         quit_password: after.requiresExamBrowser ? (row.quit_password ?? newQuitPassword(random)) : null,
         published: published ? 1 : 0,
-      }),
-    );
+      });
+      const isForMore = await saveAssignTo(
+        context,
+        { courseId, id: quizId, dates: datesOfQuiz(quiz) },
+        assignTo,
+      );
+      if (isForMore && row.published === 1) emit(quizAssigned, { quizId, courseId });
+      return quiz;
+    });
     const unreachable = before.requiresSchoolNetwork ? null : await whyUnreachable(tx, saved);
     if (unreachable !== null) throw invalidField("requiresSchoolNetwork", unreachable);
     emit(quizUpdated, { quizId, courseId });

@@ -2,9 +2,9 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { pageFields, pageOf } from "#kernel/declare/paging.ts";
 import {
+  assignedStudents,
   onlyAmong,
   sectionFilterField,
-  studentIdsOf,
   studentsByName,
   visibleStudents,
   WorkState,
@@ -93,7 +93,7 @@ export const listResults = operation({
 });
 
 async function studentsWith(db: Kysely<QuizzesTables>, quiz: QuizzesTable, filter: z.output<typeof Filter>) {
-  if (filter === "all") return undefined;
+  if (filter === "all") return assignedStudents(db, quiz.course_id, quiz.id);
   const rows = await db
     .selectFrom("quiz_attempts")
     .select("student_id")
@@ -104,7 +104,7 @@ async function studentsWith(db: Kysely<QuizzesTables>, quiz: QuizzesTable, filte
     .execute();
   const found = new Set(rows.map((row) => row.student_id));
   if (filter !== "not_started") return found;
-  return new Set([...(await studentIdsOf(db, quiz.course_id))].filter((id) => !found.has(id)));
+  return new Set([...(await assignedStudents(db, quiz.course_id, quiz.id))].filter((id) => !found.has(id)));
 }
 
 async function countAnswered(

@@ -1,7 +1,7 @@
 /** How far students are with quizzes. Lists, the gradebook, progress and reminders all ask here. */
 import type { Kysely } from "kysely";
 import { joinedAt, markKey, type WorkState } from "#slices/courses/api.ts";
-import { loadClassRules, type QuizRules, windowAt } from "../accommodations/rules.ts";
+import { asAssigned, loadClassRules, type QuizRules, windowAt } from "../accommodations/rules.ts";
 import { gradeShownFrom } from "../quiz/review.ts";
 import type { QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 import { gradeOf, type ScoredAttempt } from "./grade.ts";
@@ -9,6 +9,9 @@ import { gradeOf, type ScoredAttempt } from "./grade.ts";
 /** One student and one quiz. */
 export interface StudentResult {
   readonly rules: QuizRules;
+  readonly isAssigned: boolean;
+  /** Whether an accommodation moves their closing date. */
+  readonly isExtended: boolean;
   readonly state: WorkState;
   /** Oldest first. */
   readonly attempts: readonly (ScoredAttempt & Pick<QuizAttemptsTable, "id">)[];
@@ -21,7 +24,7 @@ export interface StudentResult {
   readonly isExpected: boolean;
 }
 
-/** Loads the results of these students in these quizzes, in three queries. */
+/** Loads the results of these students in these quizzes, in a fixed number of queries. */
 export async function loadStudentResults(
   db: Kysely<QuizzesTables>,
   quizzes: readonly QuizzesTable[],
@@ -54,13 +57,21 @@ export async function loadStudentResults(
     const attempts = byKey.get(markKey(quiz.id, studentId)) ?? [];
     const rules = classRules.of(quiz, studentId);
     const hundredths = gradeOf(quiz, attempts);
+    const assigned = classRules.assigned.of(quiz.id, studentId);
+    const isAssigned = assigned.length > 0;
+    const assignedAt = Math.max(
+      since(quiz.course_id, studentId),
+      classRules.assigned.since(quiz.id, studentId),
+    );
     const facts = {
       rules,
+      isAssigned,
+      isExtended: rules.hasOwnDates && rules.closesAt !== asAssigned(quiz, assigned).closes_at,
       attempts,
       hundredths,
       isReleased: hundredths !== null && shown.has(quiz.id),
       submittedAt: attempts.findLast((row) => row.submitted_at !== null)?.submitted_at ?? null,
-      isExpected: quiz.graded === 1 && since(quiz.course_id, studentId) < (rules.closesAt ?? Infinity),
+      isExpected: quiz.graded === 1 && isAssigned && assignedAt < (rules.closesAt ?? Infinity),
     };
     return { ...facts, state: stateOf(facts, now) };
   };

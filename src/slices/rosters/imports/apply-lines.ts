@@ -1,4 +1,6 @@
 /** Applies the lines of a roster. What has changed since the preview, or isn't possible, is skipped and reported. */
+
+import type { Contributors } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { hasRole } from "#kernel/declare/policy.ts";
 import type { Step } from "#kernel/declare/step.ts";
@@ -26,7 +28,8 @@ const isLarge = ({ kind, outcome }: Line) => kind === "term" || (kind === "perso
 export const rosterApplier: Applier<RostersTables, RosterSyncsTable, Line> = {
   problem: unlessAllowed(hasRole("admin")),
   pending: (lines, row) => lines.where("position", ">=", row.rows_applied).limit(linesPerStepMax),
-  async apply(step, row, lines) {
+  async apply(given, row, lines, slices) {
+    const step = { ...given, slices };
     const results: Partial<Line>[] = [];
     for (const line of lines) {
       if (isLarge(line) && results.length > 0) break;
@@ -44,7 +47,7 @@ export const rosterApplier: Applier<RostersTables, RosterSyncsTable, Line> = {
 };
 
 async function applyLine(
-  step: Step<RostersTables>,
+  step: Step<RostersTables> & { readonly slices: Contributors },
   row: RosterSyncsTable,
   line: Line,
 ): Promise<Partial<Line>> {

@@ -1,8 +1,7 @@
 /** What the tutor knows about due dates, grades and instructors. The slices that own them decide what is visible. */
 import { translatable } from "#base/languages.ts";
-import { gather } from "#kernel/contributions/point.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { dueWork, membersOfCourse } from "#slices/courses/api.ts";
+import { dueWorkOf, membersOfCourse } from "#slices/courses/api.ts";
 import { gradesOfStudent } from "#slices/grades/api.ts";
 import { languageOf, peopleByIds, timeZonesOf } from "#slices/identity/api.ts";
 import type { SchoolFacts, WorkFact } from "../pipeline/tools.ts";
@@ -32,16 +31,14 @@ export async function schoolFacts(
       ? null
       : translatable(`${cell.points} of ${column.pointsMax}`);
   };
-  const due = await gather(await dueWork.ready(database, slices), async ({ about, ofPerson }) =>
-    (await ofPerson(database, { personId, courseIds: [courseId], now })).map(
-      (work): WorkFact => ({
-        title: work.title,
-        path: about.path(work),
-        dueAt: work.dueAt,
-        submittedAt: work.receivedAt,
-        grade: gradeIn(work.id),
-      }),
-    ),
+  const due = (await dueWorkOf({ database, slices }, { personId, courseIds: [courseId], now })).map(
+    (work): WorkFact => ({
+      title: work.title,
+      path: work.path,
+      dueAt: work.dueAt,
+      submittedAt: work.receivedAt,
+      grade: gradeIn(work.id),
+    }),
   );
   const onlyInGradebook = columns
     .filter(({ work, columnId }) => work === null && gradeIn(columnId) !== null)

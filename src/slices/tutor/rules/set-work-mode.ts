@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
-import { courseIdField, idField, managesCourse, workInCourse } from "#slices/courses/api.ts";
+import { courseIdField, idField, loadAssigned, managesCourse, workInCourse } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import { WorkMode } from "./schema.ts";
 
@@ -17,7 +17,8 @@ export const setWorkMode = operation({
     const all = await workInCourse({ database: tx, slices }, courseId);
     const work = all.find(({ id }) => id === workId);
     if (work === undefined) throw refusalOfDecision(denyNotFound("assignment"));
-    if (mode === "closed_book" && (work.closesAt ?? work.dueAt) === null && !work.isExam)
+    const dates = (await loadAssigned(tx, [courseId], [])).allDates(work.id, work);
+    if (mode === "closed_book" && dates.some((own) => (own.closesAt ?? own.dueAt) === null) && !work.isExam)
       throw invalidField("mode", "Set a due date first, so that students get the tutor and search back.");
     await tx
       .insertInto("tutor_work_modes")

@@ -57,12 +57,15 @@ export const closedBookDates = instructorSettings(async ({ database, now }, cour
   const modeOf = await modesIn(database, courseId);
   return work
     .filter((each) => !each.isExam && modeOf(each) === "closed_book")
-    .map(({ id, title, isVisible, opensAt, dueAt, closesAt }) => ({
-      id,
-      title,
-      values: [isVisible, opensAt, closesAt ?? dueAt],
-      isStarted: async () => isVisible && (opensAt ?? 0) <= now,
-    }));
+    .map(({ id, title, isVisible, assigned, ...dates }) => {
+      const all = assigned.allDates(id, dates);
+      return {
+        id,
+        title,
+        values: [isVisible, new Set(all.map((own) => `${own.opensAt} ${own.closesAt ?? own.dueAt}`))],
+        isStarted: async () => isVisible && all.some(({ opensAt }) => (opensAt ?? 0) <= now),
+      };
+    });
 });
 
 /** Lyceum's defaults, then the school's choices, then the course's if the school allows them. */

@@ -7,6 +7,7 @@ import type { Assignment, Course, DatesPreview } from "../../contract.ts";
 import { useRead } from "../../data.ts";
 import { forgetDraft } from "../../drafts.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { AssignToField } from "../../shared/assign/assign-to.tsx";
 import { isOpen } from "../../shared/course/course-context.ts";
 import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
 import { courseImages } from "../../shared/editor/course-images.ts";
@@ -92,7 +93,12 @@ interface AssignmentFormProps {
   readonly onRestart?: () => Promise<void>;
 }
 
-function AssignmentForm({ course: { courseId, timeZone }, current, rubric, onRestart }: AssignmentFormProps) {
+function AssignmentForm({
+  course: { courseId, timeZone, hasSections },
+  current,
+  rubric,
+  onRestart,
+}: AssignmentFormProps) {
   const text = useText();
   const router = useRouter();
   // What the fields began with. New data from the server never changes it.
@@ -153,6 +159,14 @@ function AssignmentForm({ course: { courseId, timeZone }, current, rubric, onRes
       {label}
     </Button>
   );
+  const assignTo = (
+    <AssignToField
+      courseId={courseId}
+      activityId={assignment?.assignmentId}
+      dates={["opensAt", "dueAt", "closesAt"]}
+      isAlwaysShown
+    />
+  );
   const back = assignment
     ? places.assignment(courseId, assignment.assignmentId)
     : (moduleId === null ? places.assignments : places.contents)(courseId);
@@ -200,6 +214,7 @@ function AssignmentForm({ course: { courseId, timeZone }, current, rubric, onRes
               isRequired
             />
           </div>
+          {hasSections && assignTo}
           <fieldset className="setting-section">
             <legend>{text("rubric.title")}</legend>
             {!hasRubric && <p className="faint">{text("rubric.templatesHint")}</p>}
@@ -208,6 +223,7 @@ function AssignmentForm({ course: { courseId, timeZone }, current, rubric, onRes
           <details ref={moreOptions} className="more-options" onInvalidCapture={showMoreOptions}>
             <summary>{text("assignments.moreOptions")}</summary>
             <div className="stack-wide">
+              {!hasSections && assignTo}
               <SettingsFields courseId={courseId} timeZone={timeZone} assignment={assignment} />
             </div>
           </details>

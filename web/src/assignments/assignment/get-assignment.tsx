@@ -7,6 +7,7 @@ import { PreviewCourse } from "../../courses/course/preview-course.tsx";
 import { useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { lazyPart } from "../../lazy-part.ts";
+import { AssignedTo } from "../../shared/assign/assigned-to.tsx";
 import { HiddenByModule } from "../../shared/course/hidden-by-module.tsx";
 import { IfOpen, useIsOpen } from "../../shared/course/if-open.tsx";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
@@ -99,6 +100,7 @@ export function AssignmentPage() {
             }
           />
           <div className="stack-wide">
+            <AssignedTo courseId={courseId} id={assignmentId} />
             {mayTeach && <HiddenByModule courseId={courseId} id={assignmentId} />}
             {mayTeach && isOpenCourse && <LateDeductions assignmentId={assignmentId} />}
             {inOrder(

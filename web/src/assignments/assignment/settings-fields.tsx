@@ -3,6 +3,7 @@ import { useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
 import type { Assignment } from "../../contract.ts";
 import { useRead } from "../../data.ts";
+import { assignToIn } from "../../shared/assign/assign-to.tsx";
 import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
 import { instantOf } from "../../shared/dates/course-time.ts";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";
@@ -196,6 +197,7 @@ type Fields = Readonly<Record<string, string>>;
 
 /** What each setting is called in the form. */
 export const settingLabels = {
+  assignTo: "assign.title",
   title: "title",
   instructions: "assignments.instructions",
   pointsMax: "assignments.points",
@@ -225,6 +227,7 @@ export function settingsSaid(fields: Fields, timeZone: string, assignment: Assig
     values.find((value) => value === fields[name]) ?? otherwise;
   const { groupSetId = alone } = fields;
   return {
+    ...assignToIn(fields),
     title: fields.title ?? "",
     instructions: fields.instructions ?? "",
     pointsMax: numberIn(fields.pointsMax ?? ""),

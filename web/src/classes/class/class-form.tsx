@@ -4,6 +4,7 @@ import { useState } from "react";
 import { minuteMs } from "../../../../src/base/time-units.ts";
 import { numberIn } from "../../../../src/base/typed-number.ts";
 import { useCommand, useRead } from "../../data.ts";
+import { AssignToField, assignToIn } from "../../shared/assign/assign-to.tsx";
 import { NoVideoNotice } from "../../shared/course/no-video.tsx";
 import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
 import { instantOf } from "../../shared/dates/course-time.ts";
@@ -37,6 +38,7 @@ export function ClassForm({ courseId, edited, onClose }: ClassFormProps) {
       title: fields.title ?? "",
       description: fields.description ?? "",
       meetingUrl: fields.meetingUrl ?? "",
+      ...assignToIn(fields),
       startsAt,
       endsAt: startsAt + numberIn(fields.minutes ?? "") * minuteMs,
     };
@@ -93,6 +95,11 @@ export function ClassForm({ courseId, edited, onClose }: ClassFormProps) {
           />
         )}
       </div>
+      <AssignToField
+        courseId={courseId}
+        activityId={edited?.classId}
+        dates={edited === null ? ["opensAt"] : []}
+      />
       <TextField
         label={text("classes.description")}
         name="description"

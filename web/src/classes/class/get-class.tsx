@@ -5,6 +5,7 @@ import { useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { lazyPart } from "../../lazy-part.ts";
 import { ActionsMenu } from "../../shared/actions-menu.tsx";
+import { AssignedTo } from "../../shared/assign/assigned-to.tsx";
 import { IfOpen } from "../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
@@ -53,6 +54,7 @@ function ClassDetails({ liveClass }: { readonly liveClass: LiveClass }) {
         actions={canHost && <ClassActions liveClass={liveClass} />}
       />
       <div className="stack-wide">
+        <AssignedTo courseId={courseId} id={classId} />
         {description !== "" && <p className="prose class-description">{description}</p>}
         {state === "ended" ? (
           <AfterClass liveClass={liveClass} />

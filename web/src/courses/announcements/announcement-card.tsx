@@ -7,6 +7,7 @@ import { read } from "../../client.ts";
 import type { Announcement, Course } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
 import { lazyPart } from "../../lazy-part.ts";
+import { AssignedTo } from "../../shared/assign/assigned-to.tsx";
 import { isOpen } from "../../shared/course/course-context.ts";
 import { dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
@@ -141,6 +142,7 @@ export function AnnouncementCard({ course, announcement, isAlone = false }: Anno
         keyOf={({ fileId }) => fileId}
         linkOf={({ fileId }) => read("courses.getAnnouncementFile", { fileId })}
       />
+      <AssignedTo courseId={courseId} id={announcementId} />
       <Readers announcement={announcement} />
       {mayChange && (
         <AnnouncementDialog

@@ -5,6 +5,7 @@ import { AttachmentsField, useFiles } from "../../attachments/attachments-field.
 import { CallError, command, read } from "../../client.ts";
 import type { Announcement, Course } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
+import { AssignToField, assignToIn } from "../../shared/assign/assign-to.tsx";
 import { PageConflict } from "../../shared/conflicts/page-conflict.tsx";
 import { dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { fieldOf, instantOf } from "../../shared/dates/course-time.ts";
@@ -84,10 +85,10 @@ function AnnouncementForm({ course, announcement, onClose }: AnnouncementDialogP
   const isSettled = announcement?.state === "posted";
   const isDraftCourse = course.state === "draft";
 
-  async function save(_fields: unknown, key: string) {
+  async function save(fields: Readonly<Record<string, string>>, key: string) {
     const publishAt = isLater ? (instantOf(at, timeZone) ?? undefined) : undefined;
     if (begun === null) {
-      const input = { courseId, title, body, pinned: isPinned, fileIds: files.ids };
+      const input = { courseId, title, body, pinned: isPinned, fileIds: files.ids, ...assignToIn(fields) };
       const made = await post.run({ ...input, ...(publishAt === undefined ? {} : { publishAt }) }, key);
       toast(
         made.state === "posted"
@@ -105,6 +106,7 @@ function AnnouncementForm({ course, announcement, onClose }: AnnouncementDialogP
         {
           announcementId: begun.announcementId,
           version: begun.version,
+          ...assignToIn(fields),
           ...(title === begun.title ? {} : { title }),
           ...(body === begun.body ? {} : { body }),
           ...(isPinned === begun.isPinned ? {} : { pinned: isPinned }),
@@ -194,6 +196,11 @@ function AnnouncementForm({ course, announcement, onClose }: AnnouncementDialogP
               {!isLater && isDraftCourse && <p className="field-hint">{text("announcements.draftHint")}</p>}
             </div>
           )}
+          <AssignToField
+            courseId={courseId}
+            activityId={announcement?.announcementId}
+            dates={announcement === null ? ["opensAt"] : []}
+          />
           <div className="dialog-actions">
             <Button onPress={() => onClose()}>{text("cancel")}</Button>
             <Button

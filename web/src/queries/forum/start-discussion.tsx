@@ -7,6 +7,7 @@ import { AttachmentsField } from "../../attachments/attachments-field.tsx";
 import type { Course } from "../../contract.ts";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { AssignToField, assignToIn } from "../../shared/assign/assign-to.tsx";
 import { isOpen } from "../../shared/course/course-context.ts";
 import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
 import { instantOf } from "../../shared/dates/course-time.ts";
@@ -72,6 +73,7 @@ function DiscussionForm({ course: { courseId, mayTeach, timeZone } }: { readonly
         categoryId,
         anonymous: "anonymous" in fields,
         attachmentIds: files.ids,
+        ...assignToIn(fields),
         ...(hasPoll && { poll }),
         ...(isGraded && { grading: { pointsMax: numberIn(pointsMax), dueAt: instantOf(dueAt, timeZone) } }),
       },
@@ -133,6 +135,7 @@ function DiscussionForm({ course: { courseId, mayTeach, timeZone } }: { readonly
               <CourseDateField label={text("discussion.due")} name="dueAt" at={null} timeZone={timeZone} />
             </div>
           )}
+          <AssignToField courseId={courseId} dates={isGraded ? ["opensAt", "dueAt", "closesAt"] : []} />
           {!mayTeach && allowsAnonymous && <Checkbox name="anonymous">{text("ask.anonymous")}</Checkbox>}
           <div className="row">
             <Button type="submit" look="primary" isPending={isPending} isDisabled={files.isBusy}>

@@ -122,9 +122,11 @@ function Receipt({ review }: { readonly review: Review }) {
       {review.hiddenUntil !== null && (
         <p className="soft">
           {text(review.questions.length === 0 ? "take.answersHidden" : "take.solutionsHidden")}{" "}
-          {text(`take.hiddenUntil.${review.hiddenUntil}`, {
-            when: review.closesAt === null ? "" : dateTimeText(review.closesAt),
-          })}
+          {review.hiddenUntil === "close" && review.closesAt === null
+            ? text("take.hiddenUntil.last")
+            : text(`take.hiddenUntil.${review.hiddenUntil}`, {
+                when: review.closesAt === null ? "" : dateTimeText(review.closesAt),
+              })}
         </p>
       )}
     </section>

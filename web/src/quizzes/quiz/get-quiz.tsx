@@ -3,6 +3,7 @@ import { Link, Outlet, useParams } from "@tanstack/react-router";
 import { Fragment } from "react";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { AssignedTo } from "../../shared/assign/assigned-to.tsx";
 import { isOpen } from "../../shared/course/course-context.ts";
 import { HiddenByModule } from "../../shared/course/hidden-by-module.tsx";
 import { dateTimeIn } from "../../shared/dates/course-dates.ts";
@@ -62,6 +63,7 @@ export function QuizPage() {
             {quiz.mine !== null && <ForStudent quiz={quiz} />}
             {quiz.counts !== null && (
               <>
+                <AssignedTo courseId={courseId} id={quizId} />
                 <HiddenByModule courseId={courseId} id={quizId} />
                 <nav className="tabs quiz-tabs" aria-label={text("quiz.tabs")}>
                   {tabs

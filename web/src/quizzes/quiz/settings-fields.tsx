@@ -2,6 +2,7 @@
 
 import { useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
+import { AssignToField } from "../../shared/assign/assign-to.tsx";
 import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
 import { instantOf } from "../../shared/dates/course-time.ts";
 import { courseImages } from "../../shared/editor/course-images.ts";
@@ -104,6 +105,12 @@ export function SettingsFields({ settings }: { readonly settings: Settings }) {
           <NumberField {...typed("attemptsMax")} hint={text("unlimited")} min={1} />
           {select("gradeMethod")}
         </div>
+        <AssignToField
+          courseId={courseId}
+          activityId={quiz.quizId}
+          dates={["opensAt", "closesAt"]}
+          isAlwaysShown
+        />
       </div>
       <div className="stack">
         <h2>{text("quiz.group.during")}</h2>

@@ -3,6 +3,7 @@ import { useState } from "react";
 import { read } from "../../client.ts";
 import { useCommand } from "../../data.ts";
 import { forgetDraft } from "../../drafts.ts";
+import { assignToIn } from "../../shared/assign/assign-to.tsx";
 import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { WorkMode } from "../../tutor/rules/work-mode.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -36,7 +37,7 @@ export function SettingsPage() {
       setConflict({ theirs, names });
       return notSent;
     }
-    await update.run({ quizId, version, ...changes });
+    await update.run({ quizId, version, ...changes, ...assignToIn(fields) });
     setBegun(typed);
     setKnown({ ...known, ...changes });
     return toast(text("quiz.saved"));

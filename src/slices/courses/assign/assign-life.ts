@@ -1,0 +1,42 @@
+/** Copies the dates of sections with a course. What was only for named students is for no one in the copy. */
+
+import { gather } from "#kernel/contributions/point.ts";
+import { coursePartFor } from "#kernel/declare/course-life.ts";
+import type { CoursesTables } from "../tables.ts";
+import { assignToOf, insertAssignTo } from "./save-assign-to.ts";
+import { assigneesMax } from "./schema.ts";
+import { hasAssignTo } from "./tables.ts";
+
+export const assignedRows = coursePartFor<CoursesTables>()({
+  choice: "sections",
+  rowsEach: 1 + assigneesMax,
+  async read({ db, courseId }) {
+    if (!(await hasAssignTo(db))) return [];
+    const rows = await db
+      .selectFrom("assigned_activities")
+      .selectAll()
+      .where("course_id", "=", courseId)
+      .orderBy("id")
+      .execute();
+    return gather(rows, async (row) => [{ ...row, ...(await assignToOf(db, courseId, row.id)) }]);
+  },
+  idOf: () => null,
+  async write(step, rows) {
+    const { courseId, newIdIfCopied, shift } = step;
+    for (const { everyoneElse, ...row } of rows) {
+      const id = newIdIfCopied(row.id);
+      if (id === null) continue;
+      const assignees = row.assignees.flatMap(({ kind, opensAt, dueAt, closesAt, ...old }) => {
+        const sectionId = newIdIfCopied(old.id);
+        return sectionId === null
+          ? []
+          : { kind, id: sectionId, opensAt: shift(opensAt), dueAt: shift(dueAt), closesAt: shift(closesAt) };
+      });
+      await insertAssignTo(
+        step,
+        { courseId, id, groupSetId: newIdIfCopied(row.group_set_id) },
+        { everyoneElse, assignees },
+      );
+    }
+  },
+});

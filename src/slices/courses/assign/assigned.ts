@@ -1,0 +1,161 @@
+/** Who activities are for. A course where everything is for everyone costs one query, which the whole class shares. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { membersBySet } from "../groups/groups-of-people.ts";
+import { sectionIdsByPerson } from "../sections/sections-of-people.ts";
+import type { CoursesTables } from "../tables.ts";
+import { type Dates, decideDates, noDates } from "./dates.ts";
+import { type AssigneesTable, hasAssignTo, type KeptActivity } from "./tables.ts";
+
+/** Stands for all students that no assignee covers. */
+export const everyoneElse = "";
+const forEveryone = [noDates];
+
+/** Each `id` is an activity's. An owner is a student or, for group work, a group. */
+export interface Assigned {
+  /** The activities that have assignees. */
+  readonly ids: ReadonlySet<string>;
+  /** The owners who may not count as everyone else. */
+  ownerIds(): string[];
+  isFor(id: string, ownerId: string): boolean;
+  /** The activities that aren't for this student. */
+  hiddenFrom(studentId: string): string[];
+  /** What the owner was assigned, for `decideDates`. Empty if it isn't for them. */
+  of(id: string, ownerId: string): readonly Dates[];
+  /** The same for all assignees, and everyone else. */
+  all(id: string): readonly Dates[];
+  /** The owner's dates without extensions, given the activity's. */
+  datesOf(id: string, ownerId: string, activity: Partial<Dates>): Dates;
+  /** The dates of each assignee, and of everyone else. */
+  allDates(id: string, activity: Partial<Dates>): Dates[];
+  /** The assignees that cover a student. */
+  assigneeIds(id: string, studentId: string): string[];
+  /** When a change of sections gave it to the student, or 0. What was due before then isn't missing. */
+  since(id: string, studentId: string): number;
+}
+
+export const datesOfAssignee = (row: AssigneesTable): Dates => ({
+  opensAt: row.opens_at,
+  dueAt: row.due_at,
+  closesAt: row.closes_at,
+});
+
+/** Loads it for these courses. With `studentIds`, it can only answer for those students and for groups. */
+export async function loadAssigned(
+  database: Database,
+  courseIds: readonly string[],
+  studentIds?: readonly string[],
+): Promise<Assigned> {
+  const activities = await loadActivities(database, courseIds);
+  const hasGroups = activities.values().some(({ teams }) => teams !== undefined);
+  const { sections, kept } = await loadStudents(
+    database,
+    [...new Set(activities.values().map(({ courseId }) => courseId))],
+    hasGroups ? undefined : studentIds,
+  );
+  const keptOf = (id: string, studentId: string) => kept.get(studentId)?.get(id) ?? [];
+
+  function assigneeIds(id: string, studentId: string): string[] {
+    const dates = activities.get(id)?.dates;
+    if (dates === undefined) return [everyoneElse];
+    if (dates.has(studentId)) return [studentId];
+    const own = [
+      ...(sections.get(studentId) ?? []),
+      ...keptOf(id, studentId).flatMap((each) => each.assigneeIds),
+    ].filter((each) => dates.has(each));
+    return own.length === 0 && dates.has(everyoneElse) ? [everyoneElse] : [...new Set(own)];
+  }
+
+  function of(id: string, ownerId: string): readonly Dates[] {
+    const activity = activities.get(id);
+    if (activity === undefined) return forEveryone;
+    return (activity.teams?.get(ownerId) ?? [ownerId])
+      .flatMap((studentId) => assigneeIds(id, studentId))
+      .flatMap((assigneeId) => activity.dates.get(assigneeId) ?? []);
+  }
+
+  const isFor = (id: string, ownerId: string) => of(id, ownerId).length > 0;
+  const all = (id: string) => [...(activities.get(id)?.dates.values() ?? forEveryone)];
+  return {
+    ids: new Set(activities.keys()),
+    ownerIds() {
+      const others = activities
+        .values()
+        .flatMap(({ namedIds, teams }) => [...namedIds, ...(teams?.keys() ?? [])]);
+      return [...new Set([...sections.keys(), ...kept.keys(), ...others])];
+    },
+    isFor,
+    hiddenFrom: (studentId) => [...activities.keys()].filter((id) => !isFor(id, studentId)),
+    of,
+    all,
+    datesOf: (id, ownerId, activity) => decideDates(activity, of(id, ownerId)),
+    allDates: (id, activity) => all(id).map((own) => decideDates(activity, [own])),
+    assigneeIds,
+    since: (id, studentId) => Math.max(0, ...keptOf(id, studentId).map(({ since }) => since)),
+  };
+}
+
+interface Activity {
+  readonly courseId: string;
+  /** By assignee. */
+  readonly dates: ReadonlyMap<string, Dates>;
+  /** The students among the assignees. */
+  readonly namedIds: readonly string[];
+  /** For group work: the members of each group, by its id and by each of theirs. */
+  readonly teams: ReadonlyMap<string, readonly string[]> | undefined;
+}
+
+async function loadActivities(
+  database: Database,
+  courseIds: readonly string[],
+): Promise<Map<string, Activity>> {
+  if (courseIds.length === 0 || !(await hasAssignTo(database))) return new Map();
+  const db = tablesOf<CoursesTables>(database);
+  const ids = [...new Set(courseIds)].sort();
+  const rows = await db.selectFrom("assigned_activities").selectAll().where("course_id", "in", ids).execute();
+  if (rows.length === 0) return new Map();
+  const assignees = Map.groupBy(
+    await db.selectFrom("assignees").selectAll().where("course_id", "in", ids).execute(),
+    (row) => row.activity_id,
+  );
+  const teams = new Map<string | null, Activity["teams"]>();
+  for (const setId of new Set(rows.flatMap((row) => row.group_set_id ?? []))) {
+    const groups = [...(await membersBySet(db, setId))];
+    teams.set(
+      setId,
+      new Map(groups.flatMap(([groupId, members]) => [groupId, ...members].map((id) => [id, members]))),
+    );
+  }
+  return new Map(
+    rows.map((row) => {
+      const own = assignees.get(row.id) ?? [];
+      const dates = new Map(own.map((each) => [each.assignee_id, datesOfAssignee(each)]));
+      if (row.everyone_else === 1) dates.set(everyoneElse, noDates);
+      const namedIds = own.flatMap(({ kind, assignee_id }) => (kind === "student" ? assignee_id : []));
+      return [row.id, { courseId: row.course_id, dates, namedIds, teams: teams.get(row.group_set_id) }];
+    }),
+  );
+}
+
+/** Each student's sections, and what they have kept from earlier ones, by activity. */
+async function loadStudents(
+  database: Database,
+  courseIds: readonly string[],
+  studentIds?: readonly string[],
+) {
+  const db = tablesOf<CoursesTables>(database);
+  let changes = db.selectFrom("kept_activities").selectAll().where("course_id", "in", courseIds);
+  if (studentIds !== undefined) changes = changes.where("student_id", "in", studentIds);
+  const isEmpty = courseIds.length === 0 || studentIds?.length === 0;
+  const kept = new Map<string, Map<string, KeptActivity[]>>();
+  for (const [studentId, rows] of Map.groupBy(
+    isEmpty ? [] : await changes.execute(),
+    (row) => row.student_id,
+  )) {
+    const activities = rows.flatMap((row) => JSON.parse(row.activities) as KeptActivity[]);
+    kept.set(
+      studentId,
+      Map.groupBy(activities, ({ id }) => id),
+    );
+  }
+  return { sections: await sectionIdsByPerson(db, courseIds, studentIds), kept };
+}

@@ -1,0 +1,42 @@
+import { z } from "zod";
+import { teachesCourse } from "../policy.ts";
+import { courseIdField, idField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { assigneeNames, loadIsOwn } from "./checks.ts";
+import { assignToOf } from "./save-assign-to.ts";
+import { assigneeKindField } from "./schema.ts";
+
+const dateField = z.int().nullable().describe("Milliseconds UTC. Null where the activity's date applies.");
+
+const NamedAssignee = z
+  .object({
+    kind: assigneeKindField,
+    id: z.string(),
+    name: z.string().nullable().describe("Null for a section that was deleted."),
+    opensAt: dateField,
+    dueAt: dateField,
+    closesAt: dateField,
+  })
+  .meta({ id: "NamedAssignee" });
+
+/** To change it, send `assignTo` to the operation that updates the activity. */
+export const getAssignTo = operation({
+  name: "courses.getAssignTo",
+  summary: "Returns the sections and students that an activity is for, with their dates.",
+  kind: "read",
+  input: z.strictObject({
+    courseId: courseIdField,
+    activityId: idField("the assignment, quiz, discussion, announcement or class"),
+  }),
+  output: z.object({ everyoneElse: z.boolean(), assignees: z.array(NamedAssignee) }),
+  policy: teachesCourse,
+  async handle({ input: { courseId, activityId }, found, db }) {
+    const isOwn = await loadIsOwn(db, found);
+    const saved = await assignToOf(db, courseId, activityId);
+    const names = await assigneeNames(db, courseId, saved);
+    return {
+      ...saved,
+      assignees: saved.assignees.filter(isOwn).map((each) => ({ ...each, name: names.get(each.id) ?? null })),
+    };
+  },
+});

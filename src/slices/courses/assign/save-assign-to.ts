@@ -1,0 +1,148 @@
+/** Stores who an activity is for, in the command that saves the activity. So no one else ever hears of it. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
+import { invalidField } from "#kernel/declare/errors.ts";
+import { beingUpdated } from "#kernel/declare/has-migration.ts";
+import { markKey } from "../contributions/grades.ts";
+import { studentIdsOf } from "../members/students.ts";
+import { datesOfAssignee, loadAssigned } from "./assigned.ts";
+import { requireAssignees, requireDates } from "./checks.ts";
+import type { Dates } from "./dates.ts";
+import { type AssignStep, loadProgress } from "./keep-work.ts";
+import type { AssignTo } from "./schema.ts";
+import { type AssignTables, hasAssignTo } from "./tables.ts";
+
+type Command = AssignStep & { readonly actor: Actor };
+
+interface Activity {
+  readonly courseId: string;
+  readonly id: string;
+  /** Its dates after this command. Assignees can only have their own for these. */
+  readonly dates?: Partial<Dates>;
+  readonly groupSetId?: string | null;
+}
+
+const everyone: AssignTo = { everyoneElse: true, assignees: [] };
+const isEveryone = ({ everyoneElse, assignees }: AssignTo) => everyoneElse && assignees.length === 0;
+
+/** Who an activity is for, as it was saved. */
+export async function assignToOf(database: Database, courseId: string, id: string): Promise<AssignTo> {
+  if (!(await hasAssignTo(database))) return everyone;
+  const db = tablesOf<AssignTables>(database);
+  const activity = await db
+    .selectFrom("assigned_activities")
+    .selectAll()
+    .where("id", "=", id)
+    .executeTakeFirst();
+  if (activity?.course_id !== courseId) return everyone;
+  const rows = await db
+    .selectFrom("assignees")
+    .selectAll()
+    .where("activity_id", "=", id)
+    .orderBy("id")
+    .execute();
+  return {
+    everyoneElse: activity.everyone_else === 1,
+    assignees: rows.map((row) => ({ kind: row.kind, id: row.assignee_id, ...datesOfAssignee(row) })),
+  };
+}
+
+/**
+ * Call it for every change of an activity: without `given`, it checks the new dates against those of the assignees.
+ * Returns whether the activity is now for someone new.
+ */
+export async function saveAssignTo(
+  command: Command,
+  activity: Activity,
+  given: AssignTo | undefined,
+): Promise<boolean> {
+  const { tx } = command;
+  const { courseId, id } = activity;
+  const saved = await assignToOf(tx, courseId, id);
+  if (isEveryone(saved) && isEveryone(given ?? saved)) return false;
+  if (!(await hasAssignTo(tx))) throw beingUpdated();
+  const wanted = given === undefined ? saved : await requireAssignees(command, courseId, given, saved);
+  await requireDates(tx, courseId, activity.dates ?? {}, wanted);
+  const before = await loadAssigned(tx, [courseId]);
+  await dropAssignTo(tx, id);
+  await insertAssignTo(command, activity, wanted);
+  const after = await loadAssigned(tx, [courseId]);
+  const students = [...(await studentIdsOf(tx, courseId))];
+  const leftOut = students.filter((each) => before.isFor(id, each) && !after.isFor(id, each));
+  const { started } = await loadProgress(command, courseId, { ids: new Set([id]), studentIds: leftOut });
+  if (leftOut.some((studentId) => started.has(markKey(id, studentId))))
+    throw invalidField(
+      "assignTo",
+      "This would take it away from students who have started it. Keep their section, or add them by name.",
+    );
+  return students.some((each) => !before.isFor(id, each) && after.isFor(id, each));
+}
+
+/**
+ * For what happens at one time, such as a class: checks `given`, and splits it by `opensAt`. The caller creates an
+ * activity for each part, and calls `insertAssignTo`.
+ */
+export async function splitByTime(
+  command: Command,
+  courseId: string,
+  given: AssignTo = everyone,
+): Promise<{ readonly at: number | null; readonly assignTo: AssignTo }[]> {
+  if (isEveryone(given)) return [{ at: null, assignTo: given }];
+  if (!(await hasAssignTo(command.tx))) throw beingUpdated();
+  if (given.everyoneElse)
+    throw invalidField("assignTo", "Choose either everyone, or some sections and students.");
+  await requireAssignees(command, courseId, given, everyone);
+  await requireDates(command.tx, courseId, { opensAt: null }, given);
+  return [...Map.groupBy(given.assignees, ({ opensAt }) => opensAt)].map(([at, some]) => ({
+    at,
+    assignTo: { everyoneElse: false, assignees: some.map((each) => ({ ...each, opensAt: null })) },
+  }));
+}
+
+/** Adds the rows for an activity that has none. It checks nothing. */
+export async function insertAssignTo(
+  { tx, newId }: Pick<AssignStep, "tx" | "newId">,
+  { courseId, id, groupSetId = null }: Activity,
+  assignTo: AssignTo,
+): Promise<void> {
+  if (isEveryone(assignTo)) return;
+  const db = tablesOf<AssignTables>(tx);
+  await db
+    .insertInto("assigned_activities")
+    .values({
+      id,
+      course_id: courseId,
+      everyone_else: assignTo.everyoneElse ? 1 : 0,
+      group_set_id: groupSetId,
+    })
+    .execute();
+  const rows = assignTo.assignees.map((each) => ({
+    id: newId(),
+    course_id: courseId,
+    activity_id: id,
+    kind: each.kind,
+    assignee_id: each.id,
+    opens_at: each.opensAt,
+    due_at: each.dueAt,
+    closes_at: each.closesAt,
+  }));
+  if (rows.length > 0) await db.insertInto("assignees").values(rows).execute();
+}
+
+/** Call it when you delete an activity. */
+export async function dropAssignTo(tx: Database, id: string): Promise<void> {
+  if (!(await hasAssignTo(tx))) return;
+  const db = tablesOf<AssignTables>(tx);
+  await db.deleteFrom("assignees").where("activity_id", "=", id).execute();
+  await db.deleteFrom("assigned_activities").where("id", "=", id).execute();
+}
+
+/** Moves the closing dates of all assignees. */
+export async function postponeClosing(tx: Database, id: string, addedMs: number): Promise<void> {
+  if (!(await hasAssignTo(tx))) return;
+  await tablesOf<AssignTables>(tx)
+    .updateTable("assignees")
+    .set((each) => ({ closes_at: each("closes_at", "+", addedMs) }))
+    .where("activity_id", "=", id)
+    .execute();
+}

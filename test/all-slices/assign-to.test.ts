@@ -1,0 +1,279 @@
+/** Work for some sections or students. `test/noninterference` checks that it stays hidden from the others. */
+import assert from "node:assert/strict";
+import { after, before, beforeEach, test } from "node:test";
+import { slices } from "#app/slices.ts";
+import type { JsonObject } from "#base/json.ts";
+import { dayMs, hourMs, minuteMs } from "#base/time-units.ts";
+import { openTestKernel } from "#kernel/testing.ts";
+import type { Assignment } from "#slices/assignments/schema.ts";
+import { type BuiltCourse, buildBareCourse, buildCourse, type Persona } from "#slices/courses/fixtures.ts";
+import { numberQuestion } from "#slices/games/fixtures.ts";
+import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
+import type { Quiz } from "#slices/quizzes/quiz/get-quiz.ts";
+
+type Ids = Record<`${"assignment" | "section" | "course" | "groupSet" | "enrolment"}Id`, string>;
+type Rows = Record<"items" | "cells" | "columns" | "assignees", JsonObject[]>;
+
+let school: BuiltCourse;
+let courseId: string;
+let courseCount = 0;
+let start: number;
+/** `student` is in the early section, `classmate` in the late one, and `outsider` in none. */
+let early: string;
+let late: string;
+const students = ["student", "classmate", "outsider"] as const;
+
+const call = <Output = Ids & Rows>(as: Persona, name: string, input: JsonObject) =>
+  school.test.must<Output>(school.people[as].token, name, input);
+const teach = (name: string, input: JsonObject) => call("instructor", name, { courseId, ...input });
+const enrol = (who: Persona, role: string) =>
+  teach("courses.enrolPerson", { email: school.people[who].email, role });
+const move = (who: Persona, ...sectionIds: string[]) =>
+  teach("courses.setSectionsOfPeople", { people: [{ personId: school.people[who].id, sectionIds }] });
+const day = (count: number) => start + count * dayMs;
+const goTo = (at: number) => school.test.clock.advance(at - school.test.clock.now());
+const section = (id: string, dates: JsonObject = {}) => ({ kind: "section", id, ...dates });
+const only = (...assignees: JsonObject[]) => ({ assignTo: { everyoneElse: false, assignees } });
+const also = (...assignees: JsonObject[]) => ({ assignTo: { everyoneElse: true, assignees } });
+const staggered = () => also(section(early, { dueAt: day(2) }), section(late, { dueAt: day(9) }));
+const get = (as: Persona, assignmentId: string) =>
+  call<Assignment>(as, "assignments.getAssignment", { assignmentId });
+const getQuiz = (as: Persona, quizId: string) => call<Quiz>(as, "quizzes.getQuiz", { quizId });
+const dueDates = (id: string) => Promise.all(students.map(async (as) => (await get(as, id)).mine?.dueAt));
+
+async function assign(more: JsonObject) {
+  const report = { title: "Lab report", pointsMax: 10, acceptsText: true, published: true, dueAt: day(5) };
+  return (await teach("assignments.createAssignment", { ...report, ...more })).assignmentId;
+}
+
+async function submit(as: Persona, assignmentId: string) {
+  await call(as, "assignments.saveDraft", { assignmentId, text: "Done.", version: 0 });
+  await call(as, "assignments.submitDraft", { assignmentId, version: 1 });
+}
+
+async function quizFor(settings: JsonObject) {
+  return buildQuiz(school, [{ itemId: (await buildItem(school, numberQuestion(7))).itemId }], settings);
+}
+
+async function noticesOf(as: Persona, id: string) {
+  await school.test.kernel.settle();
+  const { items } = await call(as, "notices.listNotices", {});
+  return items.filter(({ subjectId }) => subjectId === id).map(({ kind }) => kind);
+}
+
+before(async () => {
+  school = await buildCourse(await openTestKernel({ slices }));
+});
+after(() => school.test.close());
+beforeEach(async () => {
+  const course = await buildBareCourse(school.test, school.people.instructor, {
+    code: `LAB-${++courseCount}`,
+  });
+  school = { ...school, course };
+  courseId = course.courseId;
+  start = school.test.clock.now();
+  for (const who of students) await enrol(who, "student");
+  early = (await teach("courses.createSection", { name: "Early" })).sectionId;
+  late = (await teach("courses.createSection", { name: "Late" })).sectionId;
+  await move("student", early);
+  await move("classmate", late);
+});
+
+test("the page, calendar, reminders, gradebook and late work all use a section's date", async () => {
+  const assignmentId = await assign({ ...staggered(), latePolicy: "fixed", latePercent: 20 });
+  assert.deepEqual(await dueDates(assignmentId), [day(2), day(9), day(5)]);
+  const calendar = await call("student", "calendar.getCalendar", { courseId, from: start, to: day(3) });
+  assert.deepEqual(
+    calendar.items.map(({ startsAt }) => startsAt),
+    [day(2)],
+  );
+  goTo(day(1.5));
+  await school.test.kernel.settle();
+  assert.equal((await noticesOf("student", assignmentId)).length, 2);
+  assert.deepEqual(await noticesOf("classmate", assignmentId), ["assignment_published"]);
+  goTo(day(3));
+  const { cells, columns } = await call("student", "grades.getStudentGrades", { courseId });
+  assert.deepEqual([cells[0]?.isMissing, columns[0]?.dueAt], [true, day(2)]);
+  assert.partialDeepStrictEqual(await call("student", "assignments.getMySubmission", { assignmentId }), {
+    terms: { latePercentNow: 20, isOwnDate: false },
+  });
+  await submit("student", assignmentId);
+  goTo(day(6));
+  await submit("classmate", assignmentId);
+  assert.deepEqual((await get("instructor", assignmentId)).counts, {
+    expected: 3,
+    handedIn: 2,
+    late: 1,
+    toGrade: 2,
+    missing: 1,
+  });
+  const { items } = await call("instructor", "assignments.listSubmissions", { assignmentId, filter: "late" });
+  assert.deepEqual(
+    items.map((line) => JSON.stringify(line).includes(school.people.student.id)),
+    [true],
+  );
+});
+
+test("two sections give the later date, a name beats a section, and an extension adds to either", async () => {
+  await move("outsider", early, late);
+  const named = { kind: "student", id: school.people.classmate.id, dueAt: day(1) };
+  const assignmentId = await assign(also(...staggered().assignTo.assignees, named));
+  await call("instructor", "assignments.grantExtension", {
+    assignmentId,
+    studentId: school.people.student.id,
+    dueAt: day(3),
+  });
+  assert.deepEqual(await dueDates(assignmentId), [day(3), day(1), day(9)]);
+});
+
+test("work for others isn't missing, and students are notified once it's for them", async () => {
+  const assignmentId = await assign(only(section(early)));
+  goTo(day(6));
+  assert.deepEqual(await noticesOf("classmate", assignmentId), []);
+  assert.deepEqual((await call("classmate", "grades.getStudentGrades", { courseId })).columns, []);
+  assert.partialDeepStrictEqual((await get("instructor", assignmentId)).counts, { expected: 1, missing: 1 });
+  assert.equal((await call("instructor", "assignments.listSubmissions", { assignmentId })).items.length, 1);
+  await call("instructor", "assignments.updateAssignment", { assignmentId, version: 1, ...also() });
+  assert.deepEqual(await noticesOf("classmate", assignmentId), ["assignment_published"]);
+});
+
+test("a student who changes sections keeps started work, and nothing becomes late or missing", async () => {
+  const shared = await assign(staggered());
+  const [done, untouched] = [await assign(only(section(late))), await assign(only(section(late)))];
+  const past = await assign(only(section(early, { dueAt: day(1) })));
+  const coming = await assign(only(section(early, { dueAt: day(20) }), section(late, { dueAt: day(27) })));
+  await submit("classmate", done);
+  goTo(day(3));
+  await move("classmate", early);
+  const own = await Promise.all([shared, done, past, coming].map((id) => get("classmate", id)));
+  assert.deepEqual(
+    own.map(({ mine }) => [mine?.state, mine?.dueAt]),
+    [
+      ["to_do", day(9)],
+      ["handed_in", day(5)],
+      ["to_do", day(1)],
+      ["to_do", day(20)],
+    ],
+  );
+  await assert.rejects(get("classmate", untouched), /exist/);
+});
+
+test("answers wait for the last section and its extra time, even after a release", async () => {
+  const sitting = (id: string, opensAt: number) => section(id, { opensAt, closesAt: opensAt + hourMs });
+  const quizId = await quizFor({
+    ...only(sitting(early, start), sitting(late, day(7))),
+    reviewSolutions: "after_submit",
+  });
+  await teach("quizzes.setAccommodation", { quizId, studentId: school.people.classmate.id, timeFactor: 1.5 });
+  await assert.rejects(buildAttempt(school, quizId, { as: "classmate" }), /isn't open yet/);
+  await buildAttempt(school, quizId, { responses: [{ text: "7" }], isOpen: true });
+  goTo(day(1));
+  await school.test.kernel.settle();
+  assert.equal((await getQuiz("student", quizId)).mine?.state, "graded", "the section's deadline submits it");
+  await call("instructor", "quizzes.releaseResults", { quizId });
+  goTo(day(7) + 89 * minuteMs);
+  assert.deepEqual((await getQuiz("student", quizId)).review, {
+    grade: true,
+    answers: false,
+    solutions: false,
+  });
+  goTo(day(7) + 90 * minuteMs);
+  assert((await getQuiz("student", quizId)).review.solutions);
+});
+
+test("an open exam survives a move and the deletion of its section, and stays closed book", async () => {
+  await move("classmate", early);
+  const quizId = await quizFor({ ...only(section(early, { closesAt: day(1) })), timeLimitMinutes: 30 });
+  const attemptId = await buildAttempt(school, quizId, { isOpen: true });
+  await move("student", late);
+  await call("instructor", "courses.deleteSection", { sectionId: early });
+  await assert.rejects(call("student", "courses.listGroupSets", { courseId }), /closed.book|paused/i);
+  await call("student", "quizzes.submitAttempt", { attemptId });
+  await call("instructor", "quizzes.addTime", { quizId, minutes: 5 });
+  assert.equal((await getQuiz("classmate", quizId)).rules.closesAt, day(1) + 5 * minuteMs);
+  await assert.rejects(getQuiz("outsider", quizId), /exist/);
+});
+
+test("a group across sections shares the latest date of its members", async () => {
+  const { groupSetId } = await teach("courses.createGroupSet", { name: "Pairs" });
+  await call("instructor", "courses.addGroups", { groupSetId });
+  const [group] = (await call("instructor", "courses.listGroups", { groupSetId })).items;
+  for (const who of ["student", "classmate"] as const)
+    await call("instructor", "courses.setGroupOfPerson", {
+      groupSetId,
+      groupId: String(group?.groupId),
+      personId: school.people[who].id,
+    });
+  assert.deepEqual(await dueDates(await assign({ ...staggered(), groupSetId })), [day(9), day(9), day(5)]);
+});
+
+test("sections with their own time get their own classes and announcements", async () => {
+  const theirs = { title: "Lab", ...only(section(early), section(late, { opensAt: day(3) })) };
+  await teach("classes.createClass", { ...theirs, startsAt: day(1), endsAt: day(1) + hourMs });
+  await teach("courses.postAnnouncement", theirs);
+  const seen = (name: string, field: string) =>
+    Promise.all(
+      students.map(async (as) => (await call(as, name, { courseId })).items.map((item) => item[field])),
+    );
+  assert.deepEqual(await seen("classes.listClasses", "startsAt"), [[day(1)], [day(3)], []]);
+  goTo(day(3));
+  await school.test.kernel.settle();
+  assert.deepEqual(await seen("courses.listAnnouncements", "postedAt"), [[start], [day(3)], []]);
+});
+
+test("a copy of the course shifts the dates of sections, and drops named students", async () => {
+  await assign(only(section(early, { dueAt: day(2) }), { kind: "student", id: school.people.outsider.id }));
+  await teach("courses.copyCourse", { code: "COPY", term: "Next", shiftDays: 7 });
+  await school.test.kernel.settle();
+  const copy = (await call("instructor", "courses.listCourses", {})).items.find(
+    ({ code }) => code === "COPY",
+  );
+  courseId = String(copy?.courseId);
+  const activityId = String((await teach("assignments.listAssignments", {})).items[0]?.assignmentId);
+  const { assignees } = await teach("courses.getAssignTo", { activityId });
+  assert.deepEqual(
+    assignees.map(({ name, dueAt }) => [name, dueAt]),
+    [["Early", day(9)]],
+  );
+});
+
+test("bad assignees and dates are refused, and change nothing", async () => {
+  const assignmentId = await assign(staggered());
+  await submit("student", assignmentId);
+  for (const [change, message] of [
+    [only(), /at least one/],
+    [also(section(early), section(early)), /twice/],
+    [also(section(courseId)), /isn't in the course/],
+    [{ availableFrom: day(3) }, /“Early” are out of order/],
+    [only(section(late)), /have started it/],
+  ] as const)
+    await assert.rejects(
+      call("instructor", "assignments.updateAssignment", { assignmentId, version: 1, ...change }),
+      message,
+    );
+  await assert.rejects(
+    call("student", "queries.startDiscussion", {
+      courseId,
+      title: "Us",
+      body: "Hi",
+      ...only(section(early)),
+    }),
+    /who teach/,
+  );
+  assert.deepEqual(await dueDates(assignmentId), [day(2), day(9), day(5)]);
+});
+
+test("an assistant can give their section more time for started work, but not less", async () => {
+  const { enrolmentId } = await enrol("assistant", "teaching_assistant");
+  await call("instructor", "courses.limitAssistant", { enrolmentId, isLimited: true });
+  await move("assistant", late);
+  const assignmentId = await assign(staggered());
+  await submit("student", assignmentId);
+  const change = (input: JsonObject) =>
+    call("assistant", "assignments.updateAssignment", { assignmentId, version: 1, ...input });
+  await assert.rejects(change(also(section(late, { dueAt: day(8) }))), /only an instructor/);
+  await assert.rejects(change(only(section(late, { dueAt: day(9) }))), /only an instructor/);
+  await assert.rejects(change(also(section(early, { dueAt: day(8) }))), /isn't in the course/);
+  await change(also(section(late, { dueAt: day(10) })));
+  assert.deepEqual(await dueDates(assignmentId), [day(2), day(10), day(5)]);
+});

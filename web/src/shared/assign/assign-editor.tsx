@@ -1,0 +1,168 @@
+/** Lists every section with its dates, so that no one has to add them one by one. */
+import { useContext } from "react";
+import type { Course } from "../../contract.ts";
+import { Button } from "../../ui/button.tsx";
+import { Checkbox } from "../../ui/forms/choices.tsx";
+import { DraftContext } from "../../ui/forms/kept-field.tsx";
+import { FieldErrorsContext } from "../../ui/forms/plain-form.tsx";
+import { Notice } from "../../ui/notice.tsx";
+import { Segments } from "../../ui/segments.tsx";
+import { useText } from "../../ui/text.ts";
+import { useSections } from "../course/section-filter.tsx";
+import { fieldOf, instantOf } from "../dates/course-time.ts";
+import { Temporal } from "../dates/temporal.ts";
+import { type Assignee, type AssignTo, type DateName, everyone, isEveryone } from "./assign-to.tsx";
+import { AddStudent, CopyFrom } from "./assignee-sources.tsx";
+import "./messages.ts";
+
+const noDates = { opensAt: null, dueAt: null, closesAt: null };
+
+interface AssignEditorProps {
+  readonly course: Course;
+  readonly dates: readonly DateName[];
+  readonly value: AssignTo;
+  readonly onChange: (value: AssignTo) => void;
+}
+
+export function AssignEditor(props: AssignEditorProps) {
+  const { course, dates, value, onChange } = props;
+  const text = useText();
+  const problem = useContext(FieldErrorsContext).assignTo;
+  const sections = useSections(course.courseId).map(
+    ({ sectionId: id, name }): Assignee => ({ kind: "section", id, name, ...noDates }),
+  );
+  const hasDeadlines = dates.length > 1;
+  const modes =
+    hasDeadlines && sections.length > 0
+      ? (["everyone", "dates", "some"] as const)
+      : (["everyone", "some"] as const);
+  const mode = isEveryone(value) ? "everyone" : value.everyoneElse && modes.length > 2 ? "dates" : "some";
+
+  function choose(next: typeof mode) {
+    const dated = value.assignees.filter(
+      (each) => each.kind === "student" || dates.some((name) => each[name] !== null),
+    );
+    if (next === "everyone") onChange(everyone);
+    else if (next === "some") onChange({ everyoneElse: false, assignees: dated });
+    else onChange({ everyoneElse: true, assignees: withAll(sections, dated) });
+  }
+
+  return (
+    // The form's draft keeps the whole value, so these fields don't keep their own.
+    <DraftContext value={null}>
+      <fieldset className="assign-to stack-tight">
+        <legend className="field-label">{text("assign.title")}</legend>
+        <div>
+          <Segments
+            label={text("assign.title")}
+            options={modes.map((each) => ({ value: each, label: text(`assign.mode.${each}`) }))}
+            value={mode}
+            onChange={choose}
+          />
+        </div>
+        {problem !== undefined && <Notice tone="danger">{problem}</Notice>}
+        {mode !== "everyone" && <Assignees {...props} sections={sections} />}
+      </fieldset>
+    </DraftContext>
+  );
+}
+
+/** All sections in their order, then the other assignees. */
+function withAll(sections: readonly Assignee[], assignees: readonly Assignee[]): Assignee[] {
+  return [...new Map([...sections, ...assignees].map((each) => [each.id, each])).values()];
+}
+
+function Assignees({
+  course: { courseId, timeZone },
+  dates,
+  value,
+  onChange,
+  sections,
+}: AssignEditorProps & { readonly sections: readonly Assignee[] }) {
+  const text = useText();
+  const hasDeadlines = dates.length > 1;
+  const rows = withAll(sections, value.assignees);
+  const isChosen = ({ id }: Assignee) => value.assignees.some((each) => each.id === id);
+  const set = (assignees: Assignee[]) => onChange({ ...value, assignees });
+  const put = (changed: Assignee) =>
+    set(withAll(rows, [changed]).filter((each) => each === changed || isChosen(each)));
+
+  function shift(weeks: number) {
+    const moved = (at: number | null) =>
+      at &&
+      Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(timeZone).add({ weeks })
+        .epochMilliseconds;
+    set(
+      value.assignees.map((each) => ({
+        ...each,
+        opensAt: moved(each.opensAt),
+        dueAt: moved(each.dueAt),
+        closesAt: moved(each.closesAt),
+      })),
+    );
+  }
+
+  return (
+    <>
+      {dates.length > 0 && (
+        <p className="field-hint">
+          {text(hasDeadlines ? "assign.datesHint" : "assign.timeHint", { zone: timeZone })}
+        </p>
+      )}
+      {hasDeadlines && sections.length > 0 && (
+        <div className="row assign-tools">
+          <CopyFrom courseId={courseId} onCopy={onChange} />
+          <Button onPress={() => shift(-1)}>{text("assign.earlier")}</Button>
+          <Button onPress={() => shift(1)}>{text("assign.later")}</Button>
+        </div>
+      )}
+      {rows.map((row) => {
+        const name = row.name ?? text("assign.deleted");
+        return (
+          <fieldset key={row.id} className="assignee" aria-label={name}>
+            {/* With everyone else, clearing a section's box wouldn't leave it out. */}
+            {value.everyoneElse && sections.some(({ id }) => id === row.id) ? (
+              <span>{name}</span>
+            ) : (
+              <Checkbox
+                isSelected={isChosen(row)}
+                onChange={(isOn) =>
+                  isOn ? put(row) : set(value.assignees.filter(({ id }) => id !== row.id))
+                }
+              >
+                {name}
+              </Checkbox>
+            )}
+            {(value.everyoneElse || isChosen(row)) &&
+              dates.map((date) => (
+                <label key={date} className="assignee-date">
+                  {text(hasDeadlines ? `assign.${date}` : "assign.time")}
+                  <input
+                    className="input"
+                    type="datetime-local"
+                    max="2999-12-31T23:59"
+                    value={fieldOf(row[date], timeZone)}
+                    onChange={({ target }) => put({ ...row, [date]: instantOf(target.value, timeZone) })}
+                  />
+                </label>
+              ))}
+          </fieldset>
+        );
+      })}
+      {(hasDeadlines || value.everyoneElse) && rows.length > 0 && (
+        <Checkbox
+          isSelected={value.everyoneElse}
+          onChange={(everyoneElse) => onChange({ ...value, everyoneElse })}
+        >
+          {text("assign.everyoneElse")}
+        </Checkbox>
+      )}
+      <AddStudent
+        courseId={courseId}
+        onAdd={(student) =>
+          put(rows.find(({ id }) => id === student.id) ?? { kind: "student", ...student, ...noDates })
+        }
+      />
+    </>
+  );
+}

@@ -1,0 +1,56 @@
+/** Dates for sections, in a real browser. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { people } from "../../../src/app/demo/school.ts";
+import { say } from "../app-text.ts";
+import { findings } from "../axe.ts";
+import { openDemo } from "../demo.ts";
+import { soon } from "../soon.ts";
+
+test("an instructor sets dates by section, reuses them a week later, and announces to one student", async (t) => {
+  const demo = await openDemo();
+  t.after(() => demo.close());
+  const { courseId } = demo;
+  for (let lab = 1; lab <= 10; lab++)
+    await demo.call("ines", "courses.createSection", { courseId, name: `Lab ${lab}` });
+  const at = `/courses/${courseId}`;
+  const page = await demo.openAs("ines", `${at}/assignments/new`);
+  const press = (name: string) => page.getByRole("button", { name }).last().click();
+  const due = page.getByRole("group", { name: "Lab 2" }).getByLabel(say("assign.dueAt"));
+  async function begin(title: string) {
+    await page.getByLabel(say("title"), { exact: true }).fill(title);
+    await page.getByText(say("assign.mode.dates")).click();
+  }
+
+  await begin("First lab report");
+  await due.fill("2040-03-06T17:00");
+  await page.reload();
+  await soon(async () => assert.equal(await due.inputValue(), "2040-03-06T17:00"));
+  await soon(async () => assert.deepEqual(await findings(page), []));
+  await press(say("assignments.publish"));
+  await page
+    .getByRole("definition")
+    .filter({ hasText: /Lab 2.*Mar 6|Lab 2.*6 Mar/ })
+    .waitFor();
+
+  await page.setViewportSize({ width: 390, height: 800 });
+  await page.goto(`${at}/assignments/new`);
+  await begin("Second lab report");
+  await press(say("assign.copyFrom"));
+  await page.getByRole("option", { name: "First lab report" }).click();
+  await soon(async () => assert.equal(await due.inputValue(), "2040-03-06T17:00"));
+  await press(say("assign.later"));
+  assert.equal(await due.inputValue(), "2040-03-13T17:00");
+
+  await page.goto(`${at}/announcements`);
+  await press(say("announcements.post"));
+  const dialog = page.getByRole("dialog");
+  await dialog.getByLabel(say("announcements.title"), { exact: true }).fill("Bring your goggles");
+  await dialog.getByText(say("assign.mode.some")).click();
+  await press(say("announcements.post"));
+  await dialog.getByText("Choose at least one section or student.").waitFor();
+  await dialog.getByLabel(say("assign.addStudent")).fill(people.mira.name);
+  await press(people.mira.name);
+  await press(say("announcements.post"));
+  await page.getByRole("definition").filter({ hasText: people.mira.name }).waitFor();
+});
