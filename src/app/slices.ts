@@ -34,6 +34,7 @@ import { scormSlice } from "#slices/scorm/slice.ts";
 import { searchSlice } from "#slices/search/slice.ts";
 import { skillsSlice } from "#slices/skills/slice.ts";
 import { ssoSlice } from "#slices/sso/slice.ts";
+import { surveysSlice } from "#slices/surveys/slice.ts";
 import { systemSlice } from "#slices/system/slice.ts";
 import { transfersSlice } from "#slices/transfers/slice.ts";
 import { tutorSlice } from "#slices/tutor/slice.ts";
@@ -62,6 +63,7 @@ const owners = [
   tutorSlice,
   itemsSlice,
   quizzesSlice,
+  surveysSlice,
   proposalsSlice,
   decksSlice,
   gamesSlice,

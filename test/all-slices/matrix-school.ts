@@ -33,6 +33,7 @@ import { proposalsInputs } from "./matrix/proposals.ts";
 import { quizInputs } from "./matrix/quizzes.ts";
 import { rosterInputs, webhookInputs } from "./matrix/rosters.ts";
 import { skillInputs } from "./matrix/skills.ts";
+import { surveyInputs } from "./matrix/surveys.ts";
 import { websiteInputs } from "./matrix/websites.ts";
 
 export interface MatrixSchool {
@@ -696,6 +697,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     quizzes: await quizInputs(kernel, school, courseId),
     chat: chat.inputs,
     games: await gameInputs(kernel, school, courseId),
+    surveys: await surveyInputs(kernel, school, courseId),
     classes: await classInputs(kernel, school, courseId),
     practice: await practiceInputs(kernel, school, { courseId, materialId }),
     skills: await skillInputs(kernel, school, courseId),

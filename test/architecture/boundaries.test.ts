@@ -55,6 +55,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   lti: ["identity", "courses", "materials", "consent"],
   rosters: ["identity", "courses"],
   webhooks: ["identity", "courses", "consent"],
+  surveys: ["identity", "courses"],
   scorm: ["courses", "materials", "items"],
   transfers: ["identity", "courses", "materials", "grades", "items"],
   websites: ["courses"],

@@ -31,7 +31,8 @@ const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   websites: ["tutor"],
   lti: ["identity"],
   practice: ["items", "skills", "tutor"],
-  quizzes: ["games", "items", "proposals", "tutor"],
+  surveys: ["items"],
+  quizzes: ["games", "items", "proposals", "surveys", "tutor"],
 };
 
 /** These files put the app together, so they know every feature. */

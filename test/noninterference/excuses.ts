@@ -15,6 +15,7 @@ export const uncoveredTables: Excuses = {
     "catalog_settings",
     "catalog_listings",
   ],
+  "What attendance is worth, which everyone in the course sees.": ["attendance_columns"],
   "How admins have set up nodes, models and other systems. Nothing in them is about a student or a course.": [
     "cluster_nodes",
     "cluster_probes",

@@ -3,6 +3,7 @@ import type { Pair } from "./pair.ts";
 import { assignedSecrets } from "./secrets/assigned.ts";
 import { examSecrets } from "./secrets/exam.ts";
 import { fileSecrets } from "./secrets/files.ts";
+import { participationSecrets } from "./secrets/participation.ts";
 import { personalSecrets } from "./secrets/personal.ts";
 import { otherSectionSecrets, sectionSecrets } from "./secrets/sections.ts";
 import { talkSecrets } from "./secrets/talk.ts";
@@ -17,6 +18,7 @@ const all = {
     ...personalSecrets,
     ...assignedSecrets,
     ...sectionSecrets,
+    ...participationSecrets,
   ],
   variesTexts: true,
 };

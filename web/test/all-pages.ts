@@ -1,5 +1,7 @@
 /** Every page of the app, for the tests that visit all of them. */
+
 import type { PersonKey } from "../../src/app/demo/school.ts";
+import { buildSurvey } from "../../src/slices/surveys/fixtures.ts";
 import { addSampleWebsite } from "../../src/slices/websites/fixtures.ts";
 import type { Demo } from "./demo.ts";
 import { quizPagesOf } from "./quiz-pages.ts";
@@ -41,6 +43,8 @@ export async function pagesOf(
     return `/courses/${courseId}/classes/${list.items[0]?.classId}`;
   };
   const [liveClass, pastClass] = [await classPath(false), await classPath(true)];
+  const surveyPath = async (published: boolean) =>
+    `/courses/${courseId}/quizzes/surveys/${await buildSurvey((name, input) => demo.call("ines", name, input), { courseId, published })}`;
   const [liveGame, homeworkGame] = games.map(({ gameId }) => gameId);
   const unsubmittedId =
     assignments.items.find(({ title }) => title === "How far is the thumb?")?.assignmentId ?? "";
@@ -151,6 +155,8 @@ export async function pagesOf(
     { name: "proposals-mistakes", who: "ines", path: `${at}/proposals/${taskId}/mistakes` },
     { name: "proposals-similarity", who: "ines", path: `${at}/proposals/${taskId}/similarity` },
     ...(await quizPagesOf(demo, courseId)),
+    { name: "survey-editor", who: "ines", path: await surveyPath(false) },
+    { name: "survey", who: "mira", path: await surveyPath(true) },
     { name: "classes", who: "ines", path: `${at}/classes` },
     { name: "class-lobby", who: "mira", path: liveClass },
     { name: "class-afterward", who: "ines", path: pastClass },

@@ -224,6 +224,11 @@ export interface CommandSpec<
   /** For things that even admins may not see: the audit trail records the command, but not who did it, or to what. */
   readonly isPrivate?: true;
   /**
+   * Input that must never be tied to the caller. It's left out of the hash in their idempotency record, because anyone
+   * with the master key could try all likely values.
+   */
+  readonly anonymousFields?: readonly (keyof z.output<Input> & string)[];
+  /**
    * Does slow work before the transaction, such as hashing a password. Runs after the policy, on a snapshot, and can
    * refuse. Without it, `facts` is undefined.
    */
@@ -272,6 +277,7 @@ export interface Operation {
   readonly heavy: boolean;
   readonly priority: Priority;
   readonly isPrivate: boolean;
+  readonly anonymousFields: readonly string[];
   /** Makes the result for MCP from the output, or from all pieces. Null if it isn't offered there. */
   readonly toolResult: ((output: never) => object) | null;
   readonly strong: (input: never) => boolean;
@@ -381,6 +387,7 @@ export function operationFor<Tables>() {
       queue: spec.kind === "command" ? (spec.queue ?? null) : null,
       audience: spec.kind === "command" ? (spec.audience ?? null) : null,
       isPrivate: spec.kind === "command" && spec.isPrivate === true,
+      anonymousFields: spec.kind === "command" ? (spec.anonymousFields ?? []) : [],
       strong: (spec.kind === "read" ? spec.strong?.bind(spec) : undefined) ?? (() => false),
       clockFields: spec.kind === "read" ? (spec.clockFields ?? []) : [],
       recheckMs: (spec.kind === "read" ? spec.recheckMs?.bind(spec) : undefined) ?? (() => null),

@@ -299,10 +299,9 @@ function seenAs(actor: Actor): Record<string, string> {
 }
 
 /** Retries can upload the same file again, so the upload's id isn't part of the input's hash. */
-function hashable({ accepts }: RegisteredOperation, input: JsonObject): JsonObject {
-  if (accepts === null) return input;
-  const { uploadId: _uploadId, ...rest } = input;
-  return rest;
+function hashable({ accepts, anonymousFields }: RegisteredOperation, input: JsonObject): JsonObject {
+  const leftOut = accepts === null ? anonymousFields : [...anonymousFields, "uploadId"];
+  return Object.fromEntries(Object.entries(input).filter(([field]) => !leftOut.includes(field)));
 }
 
 /** What looking up an upload needs. */

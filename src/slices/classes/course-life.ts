@@ -1,10 +1,13 @@
 /** Classes are copied with the rest of the calendar: their times, descriptions and slides, but nothing that happened in them. */
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
+import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
 import { selectClasses } from "./class/classes.ts";
 import { neverHeld } from "./class/create-class.ts";
 import { dropClass, dropSomeActivity } from "./class/delete-class.ts";
 import { classFiles } from "./class/files.ts";
 import { classRoom } from "./live/room.ts";
+import { attendanceColumnsIn } from "./roll-call/column.ts";
+import { hasRollCall } from "./roll-call/records.ts";
 import type { ClassesTables } from "./tables.ts";
 
 const part = coursePartFor<ClassesTables>();
@@ -56,12 +59,26 @@ const slides = part({
   },
 });
 
+const column = part({
+  choice: "outline",
+  read: ({ db, courseId }) => attendanceColumnsIn(db, courseId),
+  idOf: (row) => row.id,
+  async write({ tx, courseId, newIdOf }, rows) {
+    for (const row of rows)
+      await tx
+        .insertInto("attendance_columns")
+        .values({ ...row, id: newIdOf(row.id), course_id: courseId })
+        .execute();
+  },
+});
+
 export const classesLife = courseLifeFor<ClassesTables>()({
-  parts: [scheduledClasses, slides],
+  parts: [scheduledClasses, slides, column],
   async purge(step, courseId) {
     const { tx } = step;
     const row = await selectClasses(tx).where("course_id", "=", courseId).limit(1).executeTakeFirst();
-    if (row === undefined) return false;
+    if (row === undefined)
+      return (await hasRollCall(tx)) && dropRowsOfCourse(tx, ["attendance_columns"], courseId);
     if (row.live_since !== null) {
       // First, so that the room can't add rows afterward.
       await tx.updateTable("classes").set({ live_since: null }).where("id", "=", row.id).execute();

@@ -3,6 +3,8 @@ import type { Kysely } from "kysely";
 import { personLifeFor, rowErasureFor } from "#kernel/declare/person-life.ts";
 import { dropSomeVotes } from "./class/delete-class.ts";
 import { classRoom } from "./live/room.ts";
+import { rollCall } from "./migrations/0003-roll-call.ts";
+import { hasRollCall } from "./roll-call/records.ts";
 import type { ClassesTables } from "./tables.ts";
 
 const erasure = rowErasureFor<ClassesTables>();
@@ -49,9 +51,37 @@ const disownVote = erasure(async ({ tx, newId }, [class_id = "", subject_id = ""
   return false;
 });
 
+/** A student with two accounts only checks in with one. Deletes an absence of the other, and returns whether there was one. */
+async function dropFalseAbsences(tx: Kysely<ClassesTables>, from: string, into: string): Promise<boolean> {
+  if (!(await hasRollCall(tx))) return false;
+  const marks = await tx
+    .selectFrom("attendance_marks")
+    .selectAll()
+    .where("person_id", "in", [from, into])
+    .execute();
+  const accounted = new Set(marks.filter(({ status }) => status !== "absent").map((mark) => mark.class_id));
+  const absence = marks.find(({ status, class_id }) => status === "absent" && accounted.has(class_id));
+  if (absence === undefined) return false;
+  await tx
+    .deleteFrom("attendance_marks")
+    .where("class_id", "=", absence.class_id)
+    .where("person_id", "=", absence.person_id)
+    .execute();
+  return true;
+}
+
 export const classesPerson = personLifeFor<ClassesTables>()({
   tables: {
     classes: { key: ["id"], authored: ["updated_by"] },
+    attendance_marks: {
+      key: ["class_id", "person_id"],
+      theirs: ["person_id"],
+      authored: ["marked_by"],
+      shown: "Roll calls",
+      leaveOut: ["marked_by"],
+      addedBy: rollCall.name,
+    },
+    attendance_columns: "nobody",
     class_stages: "nobody",
     class_polls: "nobody",
     class_files: "nobody",
@@ -86,6 +116,7 @@ export const classesPerson = personLifeFor<ClassesTables>()({
   },
   /** One class at a time, so that its room can be told. If both accounts were in it, the longer time counts. */
   async merge({ tx }, { from, into }) {
+    if (await dropFalseAbsences(tx, from, into)) return true;
     const attendance = tx.selectFrom("class_attendance").selectAll();
     const row = await attendance.where("person_id", "=", from).limit(1).executeTakeFirst();
     if (row === undefined) return false;

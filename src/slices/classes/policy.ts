@@ -1,7 +1,15 @@
 /** Who may see and host classes. Observers of a course see none. */
 import { tablesOf } from "#engines/store/port.ts";
 import { allowIf, both, type Policy } from "#kernel/declare/policy.ts";
-import { courseRow, type FoundRow, only, onlyStaff, takesPart, teaches } from "#slices/courses/api.ts";
+import {
+  courseRow,
+  type FoundRow,
+  only,
+  onlyStaff,
+  studies,
+  takesPart,
+  teaches,
+} from "#slices/courses/api.ts";
 import type { ClassesTables, ClassRow } from "./tables.ts";
 
 /** The classes of a course. */
@@ -36,3 +44,14 @@ export const followsClass: Policy<{ readonly classId: string }, FoundRow<ClassRo
 
 /** Instructors and teaching assistants. */
 export const hostsClass = classRows.policy("teaches the course of the class", onlyStaff);
+
+/** The students that a class is for. */
+export const attendsClass: typeof seesClass = {
+  claim: "is a student that the class is for",
+  async decide(question) {
+    const decision = await seesClass.decide(question);
+    return decision.allowed
+      ? both(decision, allowIf(studies(decision.found.access), "Attendance is only taken for students."))
+      : decision;
+  },
+};

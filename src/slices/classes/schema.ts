@@ -10,6 +10,8 @@ export const weeksMax = 53;
 export const classDurationMsMax = 12 * hourMs;
 /** Everyone who ever joins one class. */
 export const attendeesMax = 5_000;
+/** In one command. */
+export const marksMax = 300;
 export const slidesBytesMax = 100 * 1024 ** 2;
 export const slidesMax = 2_000;
 export const pollsMax = 50;
@@ -42,6 +44,15 @@ export const meetingUrlField = z
   )
   .describe("A meeting in another program, instead of the built-in video. Empty if there is none.");
 
+export const inRoomField = z
+  .boolean()
+  .describe("Whether it meets in a room, with a roll call, instead of online.");
+
+export const AttendanceStatus = z
+  .enum(["present", "late", "absent", "excused"])
+  .meta({ id: "AttendanceStatus" });
+export type AttendanceStatus = z.output<typeof AttendanceStatus>;
+
 export const stageKinds = ["people", "slides", "board", "game"] as const;
 export type StageKind = (typeof stageKinds)[number];
 
@@ -52,6 +63,7 @@ export const LiveClass = z
     title: z.string(),
     description: z.string(),
     meetingUrl: z.string().describe("Empty if there is none."),
+    isInRoom: inRoomField,
     startsAt: z.int().describe("As scheduled, in milliseconds UTC."),
     endsAt: z.int().describe("As scheduled, in milliseconds UTC."),
     state: z.enum(["scheduled", "live", "ended"]).describe("It stays scheduled until a host starts it."),

@@ -23,7 +23,17 @@ import { muteStudents } from "./media/mute-students.ts";
 import { syncAllMedia, syncMediaJob } from "./media/sync-media.ts";
 import { classes } from "./migrations/0001-classes.ts";
 import { hiddenQuestions } from "./migrations/0002-hidden-questions.ts";
+import { rollCall } from "./migrations/0003-roll-call.ts";
 import { classesPerson } from "./person-life.ts";
+import { checkIn } from "./roll-call/check-in.ts";
+import { attendanceColumn, attendanceParts, attendanceThing } from "./roll-call/column.ts";
+import { getAttendanceGrading } from "./roll-call/get-attendance-grading.ts";
+import { getCheckInCode } from "./roll-call/get-check-in-code.ts";
+import { getMyAttendance } from "./roll-call/get-my-attendance.ts";
+import { markAttendance } from "./roll-call/mark-attendance.ts";
+import { recordAbsencesJob } from "./roll-call/record-absences.ts";
+import { setAttendanceGrading } from "./roll-call/set-attendance-grading.ts";
+import { startCheckIn } from "./roll-call/start-check-in.ts";
 import { classesTables } from "./tables.ts";
 
 export const classesSlice = {
@@ -47,6 +57,13 @@ export const classesSlice = {
     listAttendance,
     exportAttendance,
     addToMaterials,
+    markAttendance,
+    startCheckIn,
+    getCheckInCode,
+    checkIn,
+    getMyAttendance,
+    getAttendanceGrading,
+    setAttendanceGrading,
   ],
   rooms: [classRoom],
   staysOpen: [
@@ -54,8 +71,8 @@ export const classesSlice = {
       reason: "The video and slides of live classes, so that you can supervise there.",
       only: [listClasses, getClass, joinMedia, downloadSlides],
     },
+    { reason: "Checking in at a roll call.", only: [checkIn, getMyAttendance] },
   ],
-  migrations: [classes, hiddenQuestions],
   withinSections: [
     {
       reason: "Hosting shows what happens in front of the class.",
@@ -77,12 +94,17 @@ export const classesSlice = {
         classRoom,
       ],
     },
+    {
+      reason: "Filtered by `loadRoll`.",
+      only: [listAttendance, exportAttendance, markAttendance, startCheckIn, getCheckInCode],
+    },
   ],
+  migrations: [classes, hiddenQuestions, rollCall],
   tables: classesTables,
   course: classesLife,
   person: classesPerson,
-  things: [classThing],
+  things: [classThing, attendanceThing],
   schedules: [endForgottenClasses, syncAllMedia],
-  jobs: [dropActivityJob, syncMediaJob],
-  contributes: [...classesContributions, moderatedQuestions],
+  jobs: [dropActivityJob, syncMediaJob, recordAbsencesJob],
+  contributes: [...classesContributions, moderatedQuestions, attendanceColumn, attendanceParts],
 } as const satisfies Slice;

@@ -5,7 +5,7 @@ import { operationFor } from "#kernel/declare/operation.ts";
 import { roomFor } from "#kernel/declare/room.ts";
 import type { TableFacts } from "#kernel/declare/slice.ts";
 import type { Versioned } from "#slices/courses/api.ts";
-import type { StageKind } from "./schema.ts";
+import type { AttendanceStatus, StageKind } from "./schema.ts";
 
 /** A class. Home pages watch these rows, so nothing that changes during a class belongs here. */
 export interface ClassRow extends Versioned {
@@ -26,6 +26,12 @@ export interface ClassRow extends Versioned {
   /** The materials that were made of it. They may have been removed since. */
   notes_id: string | null;
   recording_id: string | null;
+  /** 1 if it meets in a room. It's then live while students can check in. The last three columns are missing during an upgrade. */
+  in_room?: 0 | 1 | null | undefined;
+  /** What the codes of its latest check-in are made from. */
+  code_secret?: string | null | undefined;
+  /** 1 if that check-in only works on the school's networks. */
+  network_only?: 0 | 1 | null | undefined;
 }
 
 /** What a class shows, and what its students may do. It exists from the first start. */
@@ -114,7 +120,19 @@ export interface ClassFileRow extends FileColumns {
   course_id: string;
 }
 
+/** Attendance that doesn't follow from joining online. */
+export interface MarkRow {
+  class_id: string;
+  person_id: string;
+  status: AttendanceStatus;
+  /** A host, or the student with a code. Null for an absence that was recorded when the class ended. */
+  marked_by: string | null;
+}
+
 export interface ClassesTables {
+  attendance_marks: MarkRow;
+  /** A course's one column for attendance. With 0 points, the gradebook doesn't show it. */
+  attendance_columns: { id: string; course_id: string; title: string; points: number };
   classes: ClassRow;
   class_stages: StageRow;
   class_attendance: AttendanceRow;
@@ -128,6 +146,8 @@ export interface ClassesTables {
 /** All tables, with the columns that contain personal data. */
 export const classesTables: Readonly<Record<keyof ClassesTables, TableFacts>> = {
   classes: { personal: ["updated_by"] },
+  attendance_marks: { personal: ["person_id", "status", "marked_by"], distributedBy: "class_id" },
+  attendance_columns: { personal: [] },
   class_stages: { personal: [] },
   class_attendance: {
     personal: ["person_id", "joined_at", "seen_at", "present_ms", "removed"],

@@ -34,7 +34,14 @@ export async function classInputs(
       erased: [],
     });
   });
+  const markAttendance = { classId, personIds: [student.id], status: "late" };
+  const setAttendanceGrading = { courseId, title: "Attendance", points: 10 };
+  await make("classes.markAttendance", markAttendance);
+  await make("classes.setAttendanceGrading", setAttendanceGrading);
   const ofClass = [
+    "startCheckIn",
+    "getCheckInCode",
+    "getMyAttendance",
     "getClass",
     "deleteClass",
     "startClass",
@@ -51,6 +58,10 @@ export async function classInputs(
   return {
     ...Object.fromEntries(ofClass.map((name) => [name, { classId }])),
     createClass,
+    markAttendance,
+    setAttendanceGrading,
+    getAttendanceGrading: { courseId },
+    checkIn: { classId, code: "123456" },
     listClasses: { courseId },
     updateClass: { classId, version: 1, title: "Hearts" },
     uploadClassFile: { classId, uploadId: "any" },

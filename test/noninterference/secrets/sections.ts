@@ -1,5 +1,6 @@
 /** Secrets of sections, and what a teaching assistant must not know once they're limited to theirs. */
 import { type Secret, secret, staff } from "../secret.ts";
+import { participationSecrets } from "./participation.ts";
 import { essay, exam, question, submit, take, workSecrets } from "./work.ts";
 
 const instructors = ["admin", "teacher"] as const;
@@ -54,7 +55,7 @@ export const otherSectionSecrets: readonly Secret[] = [
       });
     },
   ),
-  ...workSecrets
+  ...[...workSecrets, ...participationSecrets.filter(({ knownTo }) => knownTo.includes("student"))]
     .filter(({ name }) => !aboutContent.test(name))
     .map((each) => ({ ...each, knownTo: instructors })),
 ];

@@ -35,6 +35,7 @@ import { scormRoutes } from "../scorm/routes.ts";
 import { searchRoutes } from "../search/routes.ts";
 import { skillsRoutes } from "../skills/routes.ts";
 import { ssoRoutes } from "../sso/routes.ts";
+import { surveysRoutes } from "../surveys/routes.ts";
 import { systemRoutes } from "../system/routes.ts";
 import { transfersRoutes } from "../transfers/routes.ts";
 import { tutorRoutes } from "../tutor/routes.ts";
@@ -89,6 +90,7 @@ const routes = [
   ...tutorRoutes,
   ...decksRoutes,
   ...scormRoutes,
+  ...surveysRoutes,
   ...websitesRoutes,
   ...transfersRoutes,
   ...gamesRoutes,

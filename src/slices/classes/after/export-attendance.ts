@@ -1,14 +1,15 @@
 import { z } from "zod";
 import { csvText } from "#kernel/csv/csv-text.ts";
 import { TextFile } from "#kernel/files/text-file.ts";
-import { studentIdsOf, studentsByName } from "#slices/courses/api.ts";
+import { studentsByName } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { hostsClass } from "../policy.ts";
+import { loadRoll } from "../roll-call/records.ts";
 import { classIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { withAttendance } from "./list-attendance.ts";
 
-/** One line for each student of the course, including absent ones. */
+/** One line for each student that the class is for, including absent ones. */
 export const exportAttendance = operation({
   name: "classes.exportAttendance",
   summary: "Exports the attendance of a live class as CSV.",
@@ -18,14 +19,15 @@ export const exportAttendance = operation({
   input: z.strictObject({ classId: classIdField }),
   output: TextFile,
   policy: hostsClass,
-  async handle({ found: { row, courseId }, db }) {
-    const ids = await studentIdsOf(db, courseId);
-    const { items } = await studentsByName(db, courseId, { limit: ids.size });
+  async handle({ found: { row, courseId, access }, db }) {
+    const { statuses } = await loadRoll(db, row, access);
+    const ids = new Set(statuses.keys());
+    const { items } = await studentsByName(db, courseId, { among: ids, limit: ids.size });
     const people = await peopleByIds(db, ids);
     const lines = (await withAttendance(db, row.id, items)).map(({ personId, name, joinedAt, minutes }) => [
       name,
       people.get(personId)?.email ?? "",
-      joinedAt === null ? "absent" : "present",
+      statuses.get(personId) ?? null,
       joinedAt === null ? null : new Date(joinedAt).toISOString(),
       minutes,
     ]);

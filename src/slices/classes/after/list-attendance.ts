@@ -4,14 +4,18 @@ import { minuteMs } from "#base/time-units.ts";
 import { pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { type PersonName, studentsByName } from "#slices/courses/api.ts";
 import { hostsClass } from "../policy.ts";
-import { classIdField } from "../schema.ts";
+import { loadRoll } from "../roll-call/records.ts";
+import { AttendanceStatus, classIdField } from "../schema.ts";
 import { type ClassesTables, operation } from "../tables.ts";
 
 const Attendance = z
   .object({
     personId: z.string(),
     name: z.string(),
-    joinedAt: z.int().nullable().describe("In milliseconds UTC. Null if they were absent."),
+    status: AttendanceStatus.nullable().describe(
+      "Null if nothing is recorded. The class then doesn't count for them.",
+    ),
+    joinedAt: z.int().nullable().describe("In milliseconds UTC. Null unless they joined online."),
     minutes: z.int().describe("How long they were in the class, rounded up. It can be up to a minute short."),
     isRemoved: z.boolean().describe("Whether a host has removed them."),
   })
@@ -20,24 +24,25 @@ const Attendance = z
 /** By name, like every list of students. */
 export const listAttendance = operation({
   name: "classes.listAttendance",
-  summary: "Lists the students of a course, with how long each one was in a live class.",
+  summary: "Lists the students that a class is for, with their attendance.",
   kind: "read",
   priority: "low",
   input: z.strictObject({ classId: classIdField, ...pageFields }),
-  output: pageOf(Attendance).extend({ attendedCount: z.int().describe("All students who joined.") }),
+  output: pageOf(Attendance).extend({
+    attendedCount: z.int().describe("All students who were present or late."),
+  }),
   policy: hostsClass,
   async handle({ input, found, db }) {
-    const { items, nextCursor } = await studentsByName(db, found.courseId, input);
-    const { count } = await db
-      .selectFrom("class_attendance")
-      .select(({ fn }) => fn.countAll().as("count"))
-      .where("class_id", "=", input.classId)
-      .where("is_host", "=", 0)
-      .executeTakeFirstOrThrow();
+    const { statuses, attendedCount } = await loadRoll(db, found.row, found.access);
+    const { items, nextCursor } = await studentsByName(db, found.courseId, {
+      ...input,
+      among: new Set(statuses.keys()),
+    });
+    const students = await withAttendance(db, input.classId, items);
     return {
-      items: await withAttendance(db, input.classId, items),
+      items: students.map((student) => ({ ...student, status: statuses.get(student.personId) ?? null })),
       nextCursor,
-      attendedCount: Number(count),
+      attendedCount,
     };
   },
 });
@@ -47,7 +52,7 @@ export async function withAttendance(
   db: Kysely<ClassesTables>,
   classId: string,
   students: readonly PersonName[],
-): Promise<z.output<typeof Attendance>[]> {
+): Promise<Omit<z.output<typeof Attendance>, "status">[]> {
   const rows = await db
     .selectFrom("class_attendance")
     .select(["person_id", "joined_at", "present_ms", "removed"])

@@ -75,6 +75,7 @@ eachCourse("ending a class", [materialsSlice, moderationSlice, chatSlice, classe
     for (const member of members) member.close();
     await school.kernel.rooms.settle();
     await call("endClass");
+    await school.kernel.settle();
     assert.partialDeepStrictEqual(await call("listAttendance"), { attendedCount: 1 });
     const { text } = await call<{ text: string }>("exportAttendance");
     const { student, classmate } = people;

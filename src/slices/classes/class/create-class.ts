@@ -12,7 +12,15 @@ import {
   teachesCourse,
 } from "#slices/courses/api.ts";
 import { classCreated } from "../events.ts";
-import { classesMax, descriptionField, LiveClass, meetingUrlField, titleField, weeksMax } from "../schema.ts";
+import {
+  classesMax,
+  descriptionField,
+  inRoomField,
+  LiveClass,
+  meetingUrlField,
+  titleField,
+  weeksMax,
+} from "../schema.ts";
 import { type ClassRow, operation } from "../tables.ts";
 import { requireTimes, shownClass } from "./classes.ts";
 
@@ -29,6 +37,7 @@ export const createClass = operation({
     title: titleField,
     description: descriptionField.default(""),
     meetingUrl: meetingUrlField.default(""),
+    isInRoom: inRoomField.default(false),
     startsAt: instantField("start", "The start."),
     endsAt: instantField("end", "The end."),
     weeks: z.int().min(1).max(weeksMax).default(1).describe("The number of weeks, including the first."),
@@ -60,6 +69,7 @@ export const createClass = operation({
         title: input.title,
         description: input.description,
         meeting_url: input.meetingUrl,
+        in_room: input.isInRoom ? 1 : undefined,
         starts_at: startsAt,
         ends_at: endsAt,
         ...neverHeld,
@@ -84,4 +94,5 @@ export const neverHeld = {
   chat_room_id: null,
   notes_id: null,
   recording_id: null,
+  code_secret: undefined,
 } as const;

@@ -7,6 +7,7 @@ import { dropAssignTo } from "#slices/courses/api.ts";
 import { classDeleted } from "../events.ts";
 import { classRoom } from "../live/room.ts";
 import { hostsClass } from "../policy.ts";
+import { hasRollCall } from "../roll-call/records.ts";
 import { classIdField } from "../schema.ts";
 import { type ClassesTables, job, operation } from "../tables.ts";
 import { requireNotLive } from "./classes.ts";
@@ -29,10 +30,8 @@ export const deleteClass = operation({
     requireNotLive(row);
     await dropClass(context, row.id);
     await dropAssignTo(context.tx, row.id);
-    if (row.chat_room_id !== null) {
-      await removeRoom(context, row.chat_room_id);
-      await enqueue(dropActivityJob, { classId: row.id });
-    }
+    if (row.chat_room_id !== null) await removeRoom(context, row.chat_room_id);
+    await enqueue(dropActivityJob, { classId: row.id });
     emit(classDeleted, { classId: row.id, courseId });
     return {};
   },
@@ -75,14 +74,19 @@ export async function dropSomeActivity(tx: Kysely<ClassesTables>, classId: strin
     await tx.deleteFrom(table).where("class_id", "=", classId).where("id", "in", ids).execute();
     return true;
   }
-  const some = tx.selectFrom("class_attendance").select("person_id").where("class_id", "=", classId);
+  if (await dropSomePeople(tx, "class_attendance", classId)) return true;
+  return (await hasRollCall(tx)) && dropSomePeople(tx, "attendance_marks", classId);
+}
+
+async function dropSomePeople(
+  tx: Kysely<ClassesTables>,
+  table: "class_attendance" | "attendance_marks",
+  classId: string,
+): Promise<boolean> {
+  const some = tx.selectFrom(table).select("person_id").where("class_id", "=", classId);
   const ids = (await some.limit(rowsAtOnce).execute()).map(({ person_id }) => person_id);
   if (ids.length === 0) return false;
-  await tx
-    .deleteFrom("class_attendance")
-    .where("class_id", "=", classId)
-    .where("person_id", "in", ids)
-    .execute();
+  await tx.deleteFrom(table).where("class_id", "=", classId).where("person_id", "in", ids).execute();
   return true;
 }
 

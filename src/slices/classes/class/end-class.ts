@@ -8,6 +8,8 @@ import { classEnded } from "../events.ts";
 import { classRoom } from "../live/room.ts";
 import { syncMediaJob } from "../media/sync-media.ts";
 import { hostsClass } from "../policy.ts";
+import { recordAbsencesJob } from "../roll-call/record-absences.ts";
+import { hasRollCall } from "../roll-call/records.ts";
 import { classDurationMsMax, classIdField, LiveClass } from "../schema.ts";
 import { type ClassesTables, type ClassRow, operation } from "../tables.ts";
 import { selectClasses, shownClass } from "./classes.ts";
@@ -18,7 +20,8 @@ const hostAwayMsMax = 30 * minuteMs;
 /** Ending a class that isn't live changes nothing. */
 export const endClass = operation({
   name: "classes.endClass",
-  summary: "Ends a live class for everyone, with its audio and video. Its chat becomes read-only.",
+  summary:
+    "Ends a live class for everyone, with its audio and video. Its chat becomes read-only. In a room, it ends the check-in.",
   kind: "command",
   input: z.strictObject({ classId: classIdField }),
   output: LiveClass,
@@ -69,6 +72,7 @@ async function end(step: Step<ClassesTables>, row: ClassRow): Promise<ClassRow> 
   if (row.chat_room_id !== null) await setRoomClosed(step, row.chat_room_id, true);
   await classRoom.reload(tx, row.id);
   await enqueue(syncMediaJob, { classId: row.id });
+  if (await hasRollCall(tx)) await enqueue(recordAbsencesJob, { classId: row.id });
   emit(classEnded, { classId: row.id, courseId: row.course_id });
   return { ...row, ...columns };
 }

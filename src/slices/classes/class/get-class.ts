@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { teaches } from "#slices/courses/api.ts";
+import { schoolNetworks } from "#slices/identity/api.ts";
 import { materialSubject } from "#slices/materials/api.ts";
 import { seesClass } from "../policy.ts";
 import { classIdField, LiveClass } from "../schema.ts";
@@ -18,6 +19,7 @@ export const getClass = operation({
   output: LiveClass.extend({
     canHost: z.boolean(),
     hasVideo: z.boolean().describe("Whether it uses the built-in audio and video."),
+    hasSchoolNetworks: z.boolean().describe("Whether checking in can be limited to the school's networks."),
     chatRoomId: z.string().nullable().describe("Null until it's first started."),
     slides: z.object({ fileName: z.string(), bytes: z.int(), sha256: z.string() }).nullable(),
     notes: MaterialLink.nullable().describe("Null unless you can open them."),
@@ -41,7 +43,8 @@ export const getClass = operation({
     return {
       ...shownClass(row),
       canHost: teaches(access),
-      hasVideo: hasMediaServer && row.meeting_url === "",
+      hasVideo: hasMediaServer && row.meeting_url === "" && row.in_room !== 1,
+      hasSchoolNetworks: row.in_room === 1 && (await schoolNetworks(db)).length > 0,
       chatRoomId: row.chat_room_id,
       slides: slides && { fileName: slides.file_name, bytes: slides.bytes, sha256: slides.sha256 },
       notes: linkTo(row.notes_id),

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { Refusal } from "#kernel/declare/errors.ts";
 import { createEmbeddedRoom, setRoomClosed } from "#slices/chat/api.ts";
 import { assignedStudents } from "#slices/courses/api.ts";
 import { classStarted } from "../events.ts";
@@ -23,6 +24,8 @@ export const startClass = operation({
   async handle(context) {
     const { tx, now, emit } = context;
     const { row, courseId } = context.found;
+    if (row.in_room === 1)
+      throw new Refusal("failed_precondition", "This class meets in a room. Take a roll call instead.");
     if (row.live_since !== null) return shownClass(row);
     if (row.chat_room_id !== null) await setRoomClosed(context, row.chat_room_id, false);
     const chatRoomId =

@@ -1,9 +1,17 @@
 import { z } from "zod";
+import { invalidField } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { AssignTo, saveAssignTo, versionField } from "#slices/courses/api.ts";
 import { classUpdated } from "../events.ts";
 import { classRows, hostsClass } from "../policy.ts";
-import { classIdField, descriptionField, LiveClass, meetingUrlField, titleField } from "../schema.ts";
+import {
+  classIdField,
+  descriptionField,
+  inRoomField,
+  LiveClass,
+  meetingUrlField,
+  titleField,
+} from "../schema.ts";
 import { operation } from "../tables.ts";
 import { requireTimes, shownClass } from "./classes.ts";
 
@@ -18,6 +26,7 @@ export const updateClass = operation({
     title: titleField.optional(),
     description: descriptionField.optional(),
     meetingUrl: meetingUrlField.optional(),
+    isInRoom: inRoomField.optional(),
     startsAt: instantField("start", "The start.").optional(),
     endsAt: instantField("end", "The end.").optional(),
     assignTo: AssignTo.optional(),
@@ -31,11 +40,15 @@ export const updateClass = operation({
     await classRows.requireVersion(tx, row, input.version);
     const { startsAt = row.starts_at, endsAt = row.ends_at } = input;
     requireTimes(startsAt, endsAt);
+    const isMoved = input.isInRoom !== undefined && input.isInRoom !== (row.in_room === 1);
+    if (isMoved && (row.live_since !== null || row.chat_room_id !== null))
+      throw invalidField("isInRoom", "This class has already started, so you can't change where it meets.");
     const isRescheduled = startsAt !== row.starts_at && startsAt > now;
     const updated = await classRows.update(context, row, {
       title: input.title ?? row.title,
       description: input.description ?? row.description,
       meeting_url: input.meetingUrl ?? row.meeting_url,
+      ...(isMoved && { in_room: input.isInRoom ? 1 : 0 }),
       starts_at: startsAt,
       ends_at: endsAt,
       ended_at: isRescheduled ? null : row.ended_at,

@@ -144,6 +144,8 @@ export type NewGrade = NewThing & { readonly hidesNames: boolean };
 
 export interface GradeSource {
   readonly about: Subject;
+  /** Points for taking part, such as attendance. There is nothing to solve, so the tutor has no mode for it. */
+  readonly isParticipation?: true;
   /** The page where it's graded. */
   gradingPath(address: SubjectAddress): string;
   /** All in the course, also drafts and what modules hide. */

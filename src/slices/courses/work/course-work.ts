@@ -118,7 +118,9 @@ export async function workOpenTo(
 ): Promise<(DeclaredWork & OpenWork)[]> {
   if (!studies(await loadCourseAccess(asking.database, asking.actor, courseId))) return [];
   const isVisible = await loadVisibility(asking, courseId, await notAssignedTo(asking, [courseId]));
-  const visible = (await workInCourse(asking, courseId)).filter((work) => isVisible(work) && isWanted(work));
+  const visible = (await workInCourse(asking, courseId)).filter(
+    (work) => !work.source.isParticipation && isVisible(work) && isWanted(work),
+  );
   return gather([...Map.groupBy(visible, ({ source }) => source)], async ([source, all]) => {
     const open = await (source.openTo?.(asking, courseId) ?? openByDates(asking, courseId, source, all));
     return open.flatMap((own) => all.filter(({ id }) => id === own.id).map((work) => ({ ...work, ...own })));

@@ -33,13 +33,16 @@ export const listWorkModes = operation({
     if (!(await hasTeachingTables(db))) return { enabled: false, items: [] };
     const rules = [await schoolRow(db), await courseRulesRow(db, courseId)];
     const modeOf = await modesIn(db, courseId);
-    const items = (await workSeenBy({ database: db, actor, now, slices }, courseId)).map((work) => ({
-      workId: work.id,
-      kind: work.source.about.kind,
-      title: work.title,
-      path: work.source.about.path({ courseId, id: work.id }),
-      mode: modeOf(work),
-    }));
+    const seen = await workSeenBy({ database: db, actor, now, slices }, courseId);
+    const items = seen
+      .filter(({ source }) => !source.isParticipation)
+      .map((work) => ({
+        workId: work.id,
+        kind: work.source.about.kind,
+        title: work.title,
+        path: work.source.about.path({ courseId, id: work.id }),
+        mode: modeOf(work),
+      }));
     return { enabled: rules.every(({ enabled }) => enabled === 1), items };
   },
 });

@@ -11,6 +11,7 @@ import { instantOf } from "../../shared/dates/course-time.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
+import { Segments } from "../../ui/segments.tsx";
 import { useText } from "../../ui/text.ts";
 import { classPath, type ListedClass } from "../classes.ts";
 
@@ -29,6 +30,7 @@ export function ClassForm({ courseId, edited, onClose }: ClassFormProps) {
   const create = useCommand("classes.createClass");
   const update = useCommand("classes.updateClass");
   const [soon] = useState(() => Math.ceil(Date.now() / quarterHourMs) * quarterHourMs);
+  const [where, setWhere] = useState<"online" | "room">(edited?.isInRoom ? "room" : "online");
   const timeZone = useRead("courses.getCourse", { courseId }).data?.timeZone;
   if (timeZone === undefined) return null;
 
@@ -39,6 +41,7 @@ export function ClassForm({ courseId, edited, onClose }: ClassFormProps) {
       description: fields.description ?? "",
       meetingUrl: fields.meetingUrl ?? "",
       ...assignToIn(fields),
+      isInRoom: where === "room",
       startsAt,
       endsAt: startsAt + numberIn(fields.minutes ?? "") * minuteMs,
     };
@@ -65,6 +68,17 @@ export function ClassForm({ courseId, edited, onClose }: ClassFormProps) {
         isRequired
         autoFocus
       />
+      {(edited === null || edited.state === "scheduled") && (
+        <Segments
+          label={text("classes.where")}
+          options={(["online", "room"] as const).map((value) => ({
+            value,
+            label: text(`classes.where.${value}`),
+          }))}
+          value={where}
+          onChange={setWhere}
+        />
+      )}
       <CourseDateField
         label={text("classes.starts")}
         name="startsAt"
@@ -107,14 +121,16 @@ export function ClassForm({ courseId, edited, onClose }: ClassFormProps) {
         maxLength={4_000}
         defaultValue={edited?.description ?? ""}
       />
-      <NoVideoNotice courseId={courseId} />
-      <TextField
-        label={text("classes.meetingUrl")}
-        hint={text("classes.meetingUrlHint")}
-        name="meetingUrl"
-        inputMode="url"
-        defaultValue={edited?.meetingUrl ?? ""}
-      />
+      {where === "online" && <NoVideoNotice courseId={courseId} />}
+      {where === "online" && (
+        <TextField
+          label={text("classes.meetingUrl")}
+          hint={text("classes.meetingUrlHint")}
+          name="meetingUrl"
+          inputMode="url"
+          defaultValue={edited?.meetingUrl ?? ""}
+        />
+      )}
     </FormDialog>
   );
 }

@@ -15,12 +15,14 @@ import { useText } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
 import { AfterClass } from "../after/after-class.tsx";
 import { classesPath, type LiveClass, whenText } from "../classes.ts";
+import { MyAttendance } from "../roll-call/check-in.tsx";
 import { AddSlides } from "./add-slides.tsx";
 import { ClassForm } from "./class-form.tsx";
 import { EndClass } from "./end-class.tsx";
 import { Lobby } from "./lobby.tsx";
 
 const Classroom = lazyPart(async () => (await import("../live/classroom.tsx")).Classroom, <Skeleton />);
+const RollCall = lazyPart(async () => (await import("../roll-call/roll-call.tsx")).RollCall, <Skeleton />);
 
 export function ClassPage() {
   const { classId = "" } = useParams({ strict: false });
@@ -30,7 +32,7 @@ export function ClassPage() {
 
 function ClassDetails({ liveClass }: { readonly liveClass: LiveClass }) {
   const text = useText();
-  const { courseId, title, description, state, canHost } = liveClass;
+  const { classId, courseId, title, description, state, canHost, isInRoom } = liveClass;
   const [hasJoined, setJoined] = useState(false);
   // If it's started again, cameras must not come on automatically.
   if (hasJoined && state === "ended") setJoined(false);
@@ -48,7 +50,9 @@ function ClassDetails({ liveClass }: { readonly liveClass: LiveClass }) {
         lead={
           <p className="row soft">
             {whenText(liveClass)}
-            <Badge tone={state === "live" ? "danger" : undefined}>{text(`classes.state.${state}`)}</Badge>
+            <Badge tone={state === "live" && !isInRoom ? "danger" : undefined}>
+              {text(isInRoom ? "classes.where.room" : `classes.state.${state}`)}
+            </Badge>
           </p>
         }
         actions={canHost && <ClassActions liveClass={liveClass} />}
@@ -56,7 +60,10 @@ function ClassDetails({ liveClass }: { readonly liveClass: LiveClass }) {
       <div className="stack-wide">
         <AssignedTo courseId={courseId} id={classId} />
         {description !== "" && <p className="prose class-description">{description}</p>}
-        {state === "ended" ? (
+        {!canHost && (isInRoom || state === "ended") && <MyAttendance liveClass={liveClass} />}
+        {isInRoom ? (
+          canHost && <RollCall liveClass={liveClass} />
+        ) : state === "ended" ? (
           <AfterClass liveClass={liveClass} />
         ) : (
           <IfOpen>
@@ -99,7 +106,7 @@ function ClassActions({ liveClass }: { readonly liveClass: LiveClass }) {
                 isDangerous: true,
                 run: () => setDialog("delete"),
               },
-        ]}
+        ].filter(({ id }) => !liveClass.isInRoom || id === "edit" || id === "delete")}
       />
       {dialog === "edit" && <ClassForm courseId={courseId} edited={liveClass} onClose={close} />}
       {dialog === "slides" && <AddSlides liveClass={liveClass} onClose={close} />}

@@ -8,6 +8,7 @@ import { Button } from "../../ui/button.tsx";
 import { Badge, EmptyState } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { classPath, whenText } from "../classes.ts";
+import { AttendanceGrading } from "../roll-call/set-attendance-grading.tsx";
 import { ClassForm } from "./class-form.tsx";
 
 type Classes = ReturnType<typeof usePages<"classes.listClasses">>;
@@ -17,6 +18,7 @@ export function ClassesPage() {
   const course = useCourse();
   const { courseId, mayTeach } = course;
   const [isCreating, setCreating] = useState(false);
+  const [isGrading, setGrading] = useState(false);
   const upcoming = usePages("classes.listClasses", { courseId });
   const past = usePages("classes.listClasses", { courseId, isPast: true });
   return (
@@ -25,9 +27,14 @@ export function ClassesPage() {
         <div className="row row-apart">
           <h2 id="upcoming">{text("classes.upcoming")}</h2>
           {mayTeach && isOpen(course) && (
-            <Button look="primary" icon="plus" onPress={() => setCreating(true)}>
-              {text("classes.new")}
-            </Button>
+            <div className="row">
+              {course.mayManage && (
+                <Button onPress={() => setGrading(true)}>{text("classes.grading")}</Button>
+              )}
+              <Button look="primary" icon="plus" onPress={() => setCreating(true)}>
+                {text("classes.new")}
+              </Button>
+            </div>
           )}
         </div>
         <Loaded of={upcoming}>
@@ -50,6 +57,7 @@ export function ClassesPage() {
           <ClassList classes={past} />
         </section>
       )}
+      {isGrading && <AttendanceGrading courseId={courseId} onClose={() => setGrading(false)} />}
       {isCreating && <ClassForm courseId={courseId} edited={null} onClose={() => setCreating(false)} />}
     </>
   );
@@ -70,6 +78,7 @@ function ClassList({ classes }: { readonly classes: Classes }) {
                 </PlaceLink>
                 <p className="faint">{whenText(each)}</p>
               </div>
+              {each.isInRoom && <Badge>{text("classes.where.room")}</Badge>}
               {each.state === "live" && <Badge tone="danger">{text("classes.state.live")}</Badge>}
             </li>
           ))}

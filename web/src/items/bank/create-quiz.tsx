@@ -3,7 +3,7 @@ import { useRouter } from "@tanstack/react-router";
 import { useState } from "react";
 import { useCommand } from "../../data.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
-import { quizPath } from "../../shared/links/quiz-path.ts";
+import { quizPath, surveyPath } from "../../shared/links/quiz-path.ts";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { useText } from "../../ui/text.ts";
@@ -22,6 +22,9 @@ const presets = {
   },
 } as const;
 
+const quizTypes = ["graded", "practice", "exam"] as const;
+const allTypes = [...quizTypes, "anonymous", "survey"] as const;
+
 interface CreateQuizProps {
   readonly courseId: string;
   /** The questions that it starts with. */
@@ -34,7 +37,9 @@ export function CreateQuiz({ courseId, items = [], suggestedTitle = "", onClose 
   const text = useText();
   const router = useRouter();
   const create = useCommand("quizzes.createQuiz");
-  const [preset, setPreset] = useState<keyof typeof presets>("graded");
+  const createSurvey = useCommand("surveys.createSurvey");
+  const [preset, setPreset] = useState<(typeof allTypes)[number]>("graded");
+  const isSurvey = preset === "anonymous" || preset === "survey";
   const slots = items.map(({ itemId, points }) => ({ itemId, points }));
   const sections = slots.length === 0 ? [] : [{ slots }];
   return (
@@ -44,6 +49,13 @@ export function CreateQuiz({ courseId, items = [], suggestedTitle = "", onClose 
       draft={`quiz:new:${courseId}`}
       onClose={onClose}
       onSubmit={async ({ title = "" }, key) => {
+        if (isSurvey) {
+          const survey = await createSurvey.run(
+            { courseId, title, isAnonymous: preset === "anonymous" },
+            key,
+          );
+          return router.history.push(surveyPath(survey));
+        }
         const { quizId } = await create.run({ courseId, title, sections, ...presets[preset] }, key);
         router.history.push(quizPath({ courseId, quizId }));
       }}
@@ -54,13 +66,13 @@ export function CreateQuiz({ courseId, items = [], suggestedTitle = "", onClose 
         name="preset"
         value={preset}
         onChange={setPreset}
-        options={(["graded", "practice", "exam"] as const).map((value) => ({
+        options={(items.length === 0 ? allTypes : quizTypes).map((value) => ({
           value,
           label: text(`quiz.preset.${value}`),
         }))}
       />
       <p className="faint">
-        {text(`quiz.presetHint.${preset}`)} {text("quiz.presetLater")}
+        {text(`quiz.presetHint.${preset}`)} {!isSurvey && text("quiz.presetLater")}
       </p>
     </FormDialog>
   );

@@ -4,7 +4,11 @@ import { Button } from "../../ui/button.tsx";
 import { useText } from "../../ui/text.ts";
 import { type ControlProps, LabelText, PartScore } from "./control.tsx";
 
-export function Choices(props: ControlProps) {
+type ChoicesProps = Omit<ControlProps, "item" | "regions"> & {
+  readonly item: Pick<ControlProps["item"], "type" | "options">;
+};
+
+export function Choices(props: ChoicesProps) {
   const { item, response, answer, imageUrl, questionId } = props;
   const text = useText();
   const name = useId();

@@ -68,7 +68,13 @@ export function Verdict({ fraction }: { readonly fraction: number }) {
 }
 
 /** The verdict and feedback for one option, prompt or gap, once it's scored. */
-export function PartScore({ of, id }: { readonly of: ControlProps; readonly id: string }) {
+export function PartScore({
+  of,
+  id,
+}: {
+  readonly of: Pick<ControlProps, "scores" | "imageUrl">;
+  readonly id: string;
+}) {
   const score = of.scores.find((part) => part.id === id);
   if (score === undefined) return null;
   return (

@@ -1,12 +1,13 @@
-/** The quizzes of a course. Instructors also reach accommodations from here. */
+/** The quizzes and surveys of a course. Instructors also reach accommodations from here. */
 import { useRouter } from "@tanstack/react-router";
 import { useState } from "react";
-import { usePages } from "../../data.ts";
+import { usePages, useRead } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
 import { CreateQuiz } from "../../items/bank/create-quiz.tsx";
 import { isOpen, useCourse } from "../../shared/course/course-context.ts";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { quizPath } from "../../shared/links/quiz-path.ts";
+import { SurveyRow } from "../../surveys/list-surveys.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { EmptyState } from "../../ui/pieces.tsx";
@@ -20,6 +21,8 @@ export function QuizzesPage() {
   const { courseId, mayTeach } = course;
   const [isCreating, setCreating] = useState(false);
   const list = usePages("quizzes.listQuizzes", { courseId });
+  const surveys = useRead("surveys.listSurveys", { courseId }).data?.items ?? [];
+  const isEmpty = list.data?.pages[0]?.items.length === 0 && surveys.length === 0;
   const create = mayTeach && isOpen(course) && (
     <Button look="primary" icon="plus" onPress={() => setCreating(true)}>
       {text("quiz.create")}
@@ -43,14 +46,14 @@ export function QuizzesPage() {
         <h2 id="quizzes">{text("quiz.all")}</h2>
         {mayTeach && (
           <div className="row">
-            {list.data?.pages[0]?.items.length !== 0 && create}
+            {!isEmpty && create}
             <Menu label={text("moreActions")} actions={more} />
           </div>
         )}
       </div>
       <Paged of={list}>
         {(quizzes) =>
-          quizzes.length === 0 ? (
+          isEmpty ? (
             <EmptyState
               icon="task"
               title={text("quiz.none")}
@@ -80,6 +83,9 @@ export function QuizzesPage() {
                   </div>
                   <QuizBadges quiz={quiz} />
                 </li>
+              ))}
+              {surveys.map((survey) => (
+                <SurveyRow key={survey.surveyId} survey={survey} timeZone={course.timeZone} />
               ))}
             </ul>
           )

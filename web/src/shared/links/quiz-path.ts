@@ -2,3 +2,6 @@
 export function quizPath(quiz: { readonly courseId: string; readonly quizId: string }): string {
   return `/courses/${quiz.courseId}/quizzes/${quiz.quizId}`;
 }
+
+export const surveyPath = ({ courseId, surveyId }: Readonly<Record<"courseId" | "surveyId", string>>) =>
+  `/courses/${courseId}/quizzes/surveys/${surveyId}`;

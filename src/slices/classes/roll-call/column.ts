@@ -1,0 +1,94 @@
+/** One column in the gradebook for all classes of a course: the share that each student attended. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { ThingKind } from "#kernel/declare/things.ts";
+import {
+  belongs,
+  courseParts,
+  gradedWork,
+  loadAccessByCourse,
+  markKey,
+  type Subject,
+  unmarked,
+} from "#slices/courses/api.ts";
+import { selectClasses } from "../class/classes.ts";
+import type { ClassesTables } from "../tables.ts";
+import { hasAttended, hasRollCall, loadRecords } from "./records.ts";
+
+async function columnsWith(database: Database, key: "id" | "course_id", values: readonly string[]) {
+  if (!(await hasRollCall(database))) return [];
+  return tablesOf<ClassesTables>(database)
+    .selectFrom("attendance_columns")
+    .selectAll()
+    .where(key, "in", values)
+    .execute();
+}
+
+/** One or none. */
+export const attendanceColumnsIn = (database: Database, courseId: string) =>
+  columnsWith(database, "course_id", [courseId]);
+
+export const attendanceThing: ThingKind = {
+  kind: "attendance",
+  named: async (database, ids) =>
+    new Map(
+      (await columnsWith(database, "id", ids)).map((row) => [
+        row.id,
+        { title: row.title, courseId: row.course_id },
+      ]),
+    ),
+};
+
+const about: Subject = {
+  kind: attendanceThing.kind,
+  path: ({ courseId }) => `/courses/${courseId}/classes`,
+  async seenBy({ database, actor }, ids) {
+    const rows = await columnsWith(database, "id", ids);
+    const accessByCourse = await loadAccessByCourse(
+      database,
+      actor,
+      rows.map((row) => row.course_id),
+    );
+    const seen = rows.filter((row) => belongs(accessByCourse.get(row.course_id) ?? { kind: "outsider" }));
+    return new Map(seen.map(({ id, title }) => [id, { title }]));
+  },
+};
+
+export const attendanceColumn = gradedWork({
+  about,
+  gradingPath: about.path,
+  isParticipation: true,
+  inCourse: async (database, courseId) =>
+    (await attendanceColumnsIn(database, courseId)).map(({ id, title, points }) => ({
+      id,
+      title,
+      hundredthsMax: points * 100,
+      dueAt: null,
+      // It runs all term.
+      isStarted: async () => true,
+    })),
+  async marks(database, { courseId, studentIds }) {
+    const [column] = await attendanceColumnsIn(database, courseId);
+    if (column === undefined || column.points === 0) return new Map();
+    const classes = await selectClasses(database)
+      .clearSelect()
+      .select("id")
+      .where("course_id", "=", courseId)
+      .execute();
+    const records = await loadRecords(
+      tablesOf(database),
+      classes.map(({ id }) => id),
+      studentIds,
+    );
+    const counted = records.filter(({ status }) => status !== "excused");
+    return new Map(
+      [...Map.groupBy(counted, (record) => record.person_id)].map(([studentId, own]) => {
+        const hundredths = Math.round((column.points * 100 * own.filter(hasAttended).length) / own.length);
+        return [markKey(column.id, studentId), { ...unmarked, hundredths, isReleased: true }];
+      }),
+    );
+  },
+});
+
+export const attendanceParts = courseParts(async (database, courseId) => ({
+  grades: (await attendanceColumnsIn(database, courseId)).some(({ points }) => points > 0),
+}));

@@ -1,0 +1,161 @@
+/** Checking in with a code, marking by hand, and the grade that follows. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { JsonObject } from "#base/json.ts";
+import { connectMember } from "#kernel/rooms/testing/members.ts";
+import { chatSlice } from "#slices/chat/slice.ts";
+import { gradedWork } from "#slices/courses/api.ts";
+import type { Persona } from "#slices/courses/fixtures.ts";
+import { eachCourse } from "#slices/courses/testing.ts";
+import { materialsSlice } from "#slices/materials/slice.ts";
+import { moderationSlice } from "#slices/moderation/slice.ts";
+import { buildClass } from "../fixtures.ts";
+import { classesSlice } from "../slice.ts";
+import { codeMs } from "./codes.ts";
+
+eachCourse("roll call", [materialsSlice, moderationSlice, chatSlice, classesSlice], (built) => {
+  const call = <Output = JsonObject>(name: string, input: JsonObject, as: Persona = "instructor") =>
+    built().test.must<Output>(built().people[as].token, name, input);
+  const inCourse = (input: JsonObject = {}) => ({ courseId: built().course.courseId, ...input });
+
+  async function meet(settings: JsonObject = {}) {
+    const { test: school, people } = built();
+    const classId = await buildClass(built(), { isInRoom: true, ...settings });
+    return {
+      classId,
+      async showCode(isNetworkOnly = false) {
+        await call("classes.startCheckIn", { classId, isNetworkOnly });
+        return (await call<{ code: string }>("classes.getCheckInCode", { classId })).code;
+      },
+      checkIn: (as: Persona, code: string, address = "198.51.100.1") =>
+        school.must(people[as].token, "classes.checkIn", { classId, code }, { address }),
+      mark: (who: Persona, status: string | null, onlyUnmarked = false) =>
+        call("classes.markAttendance", { classId, personIds: [people[who].id], status, onlyUnmarked }),
+      async end() {
+        await call("classes.endClass", { classId });
+        await school.kernel.settle();
+      },
+      /** Of the student and the classmate. Undefined if they aren't listed. */
+      async statuses(as?: Persona) {
+        const { items } = await call<{ items: JsonObject[] }>("classes.listAttendance", { classId }, as);
+        return [people.student, people.classmate].map(
+          ({ id }) => items.find(({ personId }) => personId === id)?.status,
+        );
+      },
+    };
+  }
+
+  test("one column counts classes online and in a room, and a section's lab only for that section", async () => {
+    const {
+      test: { kernel, clock },
+      people,
+      course: { courseId },
+    } = built();
+    await call("classes.setAttendanceGrading", inCourse({ title: "Attendance", points: 6 }));
+    const online = await meet({ isInRoom: false });
+    await call("classes.startClass", { classId: online.classId });
+    (
+      await connectMember(kernel, { room: "classes.class", id: online.classId }, people.student.token)
+    ).close();
+    await kernel.rooms.settle();
+    await online.end();
+
+    const lecture = await meet();
+    await lecture.mark("student", "absent");
+    await lecture.mark("classmate", "late");
+    await (await meet()).mark("classmate", "excused");
+    const rehearsal = await meet();
+    await rehearsal.showCode();
+    await rehearsal.end();
+
+    const { sectionId } = await call<{ sectionId: string }>(
+      "courses.createSection",
+      inCourse({ name: "Tuesday" }),
+    );
+    const place = (who: Persona, sectionIds: string[]) =>
+      call("courses.setSectionsOfPeople", inCourse({ people: [{ personId: people[who].id, sectionIds }] }));
+    await place("student", [sectionId]);
+    const lab = await meet({
+      assignTo: { everyoneElse: false, assignees: [{ kind: "section", id: sectionId }] },
+    });
+    const code = await lab.showCode();
+    await lab.checkIn("student", code);
+    await assert.rejects(lab.checkIn("classmate", code), /doesn't exist/);
+    await assert.rejects(lab.mark("classmate", "absent"), /no such student/);
+    await lab.end();
+    await place("student", []);
+    await place("classmate", [sectionId]);
+    assert.deepEqual(await lab.statuses(), ["present", null]);
+
+    for (const [who, hundredths] of [
+      ["student", 400],
+      ["classmate", 300],
+    ] as const) {
+      const { value } = await kernel.store.read(async (db) =>
+        gradedWork
+          .of([classesSlice])[0]
+          ?.marks(db, { courseId, studentIds: [people[who].id], now: clock.now() }),
+      );
+      assert.partialDeepStrictEqual([...(value?.values() ?? [])], [{ hundredths }]);
+    }
+
+    const { enrolmentId } = await call<{ enrolmentId: string }>(
+      "courses.enrolPerson",
+      inCourse({ email: people.outsider.email, role: "teaching_assistant" }),
+    );
+    await call("courses.limitAssistant", { enrolmentId, isLimited: true });
+    await place("outsider", [sectionId]);
+    assert.deepEqual(await lecture.statuses("outsider"), [undefined, "late"]);
+    await assert.rejects(
+      call(
+        "classes.markAttendance",
+        { classId: lecture.classId, personIds: [people.student.id], status: null },
+        "outsider",
+      ),
+      /student/,
+    );
+  });
+
+  test("a photo of the code is useless after 20 seconds, and a latecomer can use a new one", async () => {
+    const { showCode, checkIn, end, statuses } = await meet();
+    const photo = await showCode();
+    built().test.clock.advance(codeMs);
+    await checkIn("student", photo);
+    built().test.clock.advance(codeMs);
+    await assert.rejects(checkIn("classmate", photo), /expired/);
+    await end();
+    await assert.rejects(checkIn("classmate", photo), /isn't open/);
+    assert.deepEqual(await statuses(), ["present", "absent"]);
+    await checkIn("classmate", await showCode());
+    assert.deepEqual(await statuses(), ["present", "present"]);
+  });
+
+  test("ten wrong codes lock out only that student", async () => {
+    const { showCode, checkIn } = await meet();
+    const code = await showCode();
+    for (let guess = 0; guess < 10; guess++)
+      await assert.rejects(checkIn("classmate", `00000${guess}`), /expired/);
+    await assert.rejects(checkIn("classmate", code), /Too many/);
+    await checkIn("student", code);
+  });
+
+  test("a fresh code doesn't work from home if the check-in is limited to the school's networks", async () => {
+    const { showCode, checkIn } = await meet();
+    await assert.rejects(showCode(true), /An admin/);
+    await call("identity.setSchoolNetworks", { networks: ["192.0.2.0/24"] }, "admin");
+    const code = await showCode(true);
+    await assert.rejects(checkIn("student", code), /Wi-Fi/);
+    await checkIn("student", code, "192.0.2.9");
+  });
+
+  test("a code doesn't replace a host's mark, and marking the rest doesn't replace a check-in", async () => {
+    const { showCode, checkIn, mark, statuses } = await meet();
+    const code = await showCode();
+    await mark("classmate", "absent");
+    for (const as of ["student", "classmate"] as const) await checkIn(as, code);
+    await mark("student", "absent", true);
+    assert.deepEqual(await statuses(), ["present", "absent"]);
+    await mark("classmate", null);
+    assert.deepEqual(await statuses(), ["present", null]);
+  });
+});

@@ -1,0 +1,41 @@
+import { z } from "zod";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { jobFor } from "#kernel/declare/job.ts";
+import { dropAssignTo, manages } from "#slices/courses/api.ts";
+import { runsSurvey } from "./policy.ts";
+import { countResponses, dropSomeResponses } from "./responses.ts";
+import { surveyIdField } from "./schema.ts";
+import { operation, type SurveysTables } from "./tables.ts";
+
+/** A job deletes the responses, because there can be thousands. */
+export const deleteSurvey = operation({
+  name: "surveys.deleteSurvey",
+  summary: "Deletes a survey with its responses and points.",
+  kind: "command",
+  input: z.strictObject({ surveyId: surveyIdField }),
+  output: z.object({}),
+  policy: runsSurvey,
+  async handle({ found: { row, access }, tx, enqueue }) {
+    // The limits of assistants only protect work with points, and a survey may be about the assistant.
+    if (!manages(access) && (await countResponses(tx, row)) > 0)
+      throw new Refusal(
+        "forbidden",
+        "Students have answered this survey, so only an instructor can delete it.",
+      );
+    await tx.deleteFrom("surveys").where("id", "=", row.id).execute();
+    await dropAssignTo(tx, row.id);
+    await enqueue(dropResponsesJob, { surveyId: row.id });
+    return {};
+  },
+});
+
+export const dropResponsesJob = jobFor<SurveysTables>()({
+  name: "surveys.dropResponses",
+  title: "Delete the responses to a survey",
+  inputSchema: z.object({ surveyId: z.string() }),
+  async run({ input, write }) {
+    let hasMore = true;
+    while (hasMore) hasMore = await write(({ tx }) => dropSomeResponses(tx, input.surveyId));
+    return {};
+  },
+});

@@ -1,0 +1,82 @@
+import { z } from "zod";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { instantField } from "#kernel/declare/instant-field.ts";
+import { AssignTo, saveAssignTo, versionField } from "#slices/courses/api.ts";
+import { surveyPublished } from "./events.ts";
+import { runsSurvey, surveyRows } from "./policy.ts";
+import { countResponses, resultsState } from "./responses.ts";
+import { questionsField, Survey, surveyIdField, titleField } from "./schema.ts";
+import { questionsOf, shownSurvey } from "./surveys.ts";
+import { operation } from "./tables.ts";
+
+/** What is left out stays as it is. */
+export const updateSurvey = operation({
+  name: "surveys.updateSurvey",
+  summary: "Changes, publishes, ends or reopens a survey.",
+  kind: "command",
+  input: z.strictObject({
+    surveyId: surveyIdField,
+    version: versionField("the survey"),
+    title: titleField.optional(),
+    description: z.string().max(4_000).optional().describe("In plain text."),
+    questions: questionsField.optional().describe("Only until the first response."),
+    points: z.number().min(0).max(1_000).multipleOf(0.01).optional().describe("For taking part."),
+    opensAt: instantField("start", "When it opens.").nullable().optional(),
+    closesAt: instantField("end", "When it closes.").nullable().optional(),
+    assignTo: AssignTo.optional(),
+    published: z.boolean().optional(),
+    isEnded: z
+      .boolean()
+      .optional()
+      .describe("Ending an anonymous survey with five or more responses is final."),
+  }),
+  output: Survey,
+  policy: runsSurvey,
+  refusals: {
+    stale_version: "conflict",
+    survey_answered: "failed_precondition",
+    survey_final: "failed_precondition",
+  },
+  async handle(context) {
+    const { input, tx, now, emit } = context;
+    const { row, courseId } = context.found;
+    await surveyRows.requireVersion(tx, row, input.version);
+    const {
+      questions = questionsOf(row),
+      opensAt = row.opens_at,
+      closesAt = row.closes_at,
+      published = row.published === 1,
+      isEnded = row.ended_at !== null,
+    } = input;
+    const count = await countResponses(tx, row);
+    if (count > 0 && JSON.stringify(questions) !== row.questions)
+      throw new Refusal(
+        "survey_answered",
+        "Students have answered this survey, so its questions can't change.",
+      );
+    if (!isEnded && row.anonymous === 1 && resultsState(row, count) === "shown")
+      throw new Refusal("survey_final", "An anonymous survey can't reopen once it shows its results.");
+    if (published && questions.length === 0)
+      throw invalidField("questions", "Add a question before you publish the survey.");
+    if (opensAt !== null && closesAt !== null && closesAt <= opensAt)
+      throw invalidField("closesAt", "The survey must close after it opens.");
+    const updated = await surveyRows.update(context, row, {
+      title: input.title ?? row.title,
+      description: input.description ?? row.description,
+      questions: JSON.stringify(questions),
+      points_hundredths: input.points === undefined ? row.points_hundredths : Math.round(input.points * 100),
+      opens_at: opensAt,
+      closes_at: closesAt,
+      published: published ? 1 : 0,
+      ended_at: isEnded ? (row.ended_at ?? now) : null,
+    });
+    const isForMore = await saveAssignTo(
+      context,
+      { courseId, id: row.id, dates: { opensAt, closesAt } },
+      input.assignTo,
+    );
+    if (published && (row.published === 0 || isForMore))
+      emit(surveyPublished, { surveyId: row.id, courseId });
+    return shownSurvey(updated, now);
+  },
+});
