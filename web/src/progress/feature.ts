@@ -6,7 +6,7 @@ export const feature: Feature = {
     progress: {
       path: "/progress",
       place: "home",
-      order: 40,
+      order: 25,
       shownTo: "participants",
       needs: ["materials", "assignments", "quizzes"],
     },

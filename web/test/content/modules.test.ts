@@ -27,7 +27,7 @@ async function lists(page: Page, module: string, titles: readonly string[]): Pro
   );
 }
 
-test("a course with 2 modules, 12 published files and an assignment with a 3 × 3 rubric takes at most 20 clicks", async (t) => {
+test("a course with 2 modules, 12 published files and an assignment with a 3 × 4 rubric takes at most 20 clicks", async (t) => {
   const page = await demo.openAs("ines", "/");
   // The page counts, so that no click can be left out.
   await page.evaluate(`window.clicks = 0; addEventListener("pointerdown", () => clicks++, true)`);
@@ -83,7 +83,7 @@ test("a course with 2 modules, 12 published files and an assignment with a 3 × 
   );
   assert.deepEqual(
     rubric.criteria.map(({ levels }) => levels.length),
-    [3, 3, 3],
+    [4, 4, 4],
   );
 });
 
