@@ -14,6 +14,8 @@ import { quizzesSlice } from "../slice.ts";
 import { configKeyOf } from "./exam-browser.ts";
 import type { monitorExam } from "./monitor-exam.ts";
 
+type Monitor = z.output<typeof monitorExam.output>;
+
 // The values are from mod/quiz/accessrule/seb/tests/quiz_settings_test.php in moodle/moodle, commit 1093256560a5.
 test("the Config Key matches the examples in Moodle's tests", () => {
   const config = {
@@ -81,6 +83,47 @@ eachCourse("the monitor of an exam", [materialsSlice, itemsSlice, quizzesSlice],
     proctor.close();
   });
 
+  test("a limited assistant only sees and helps the students of their section", async () => {
+    const { test: school, people, course } = built();
+    const { instructor, assistant, student, classmate } = people;
+    const { courseId } = course;
+    const { quizId } = await begin();
+    await buildAttempt(built(), quizId, { as: "classmate", isOpen: true });
+    const { sectionId } = await school.must<{ sectionId: string }>(
+      instructor.token,
+      "courses.createSection",
+      { courseId, name: "Lab" },
+    );
+    const members = [assistant, student].map(({ id }) => ({ personId: id, sectionIds: [sectionId] }));
+    await school.must(instructor.token, "courses.setSectionsOfPeople", { courseId, people: members });
+    const { items } = await school.must<{ items: { role: string; enrolmentId: string }[] }>(
+      instructor.token,
+      "courses.listEnrolments",
+      { courseId },
+    );
+    const enrolmentId = items.find(({ role }) => role.includes("assistant"))?.enrolmentId ?? "";
+    await school.must(instructor.token, "courses.limitAssistant", { enrolmentId, isLimited: true });
+    for (const [{ token }, filter] of [
+      [assistant, {}],
+      [instructor, { sectionId }],
+    ] as const) {
+      const { students } = await school.must<Monitor>(token, "quizzes.monitorExam", { quizId, ...filter });
+      assert.deepEqual(
+        students.map(({ studentId }) => studentId),
+        [student.id],
+      );
+    }
+    const connected = [];
+    for (const { token } of [student, classmate, assistant])
+      connected.push(await connectMember(school.kernel, { room: "quizzes.presence", id: quizId }, token));
+    assert.deepEqual(connected.at(-1)?.me, { onlineIds: [student.id] });
+    for (const member of connected) member.close();
+    const add = (studentId: string) =>
+      school.must(assistant.token, "quizzes.addStudentTime", { quizId, studentId, minutes: 5 });
+    await add(student.id);
+    await assert.rejects(add(classmate.id), { name: "Refusal" });
+  });
+
   test("minutes add up, reopen an attempt that ran out of time, and are refused if they wouldn't help", async () => {
     const {
       test: school,
@@ -92,11 +135,9 @@ eachCourse("the monitor of an exam", [materialsSlice, itemsSlice, quizzesSlice],
     const add = async (minutes: number) =>
       codeOf(await school.call(instructor.token, "quizzes.addStudentTime", { ...target, minutes }));
     async function shown() {
-      const { students, now } = await school.must<z.output<typeof monitorExam.output>>(
-        instructor.token,
-        "quizzes.monitorExam",
-        { quizId },
-      );
+      const { students, now } = await school.must<Monitor>(instructor.token, "quizzes.monitorExam", {
+        quizId,
+      });
       const row = students.find(({ studentId }) => studentId === student.id);
       return [row?.state, ((row?.endsAt ?? 0) - now) / minuteMs];
     }

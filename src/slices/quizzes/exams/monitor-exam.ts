@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { studentsByName } from "#slices/courses/api.ts";
+import { sectionFilterField, studentsByName, visibleStudents } from "#slices/courses/api.ts";
 import { deadlineOf, loadClassRules } from "../accommodations/rules.ts";
 import { nowField } from "../attempts/schema.ts";
 import { teachesQuiz } from "../policy.ts";
@@ -26,7 +26,7 @@ export const monitorExam = operation({
   name: "quizzes.monitorExam",
   summary: "Shows who has started a quiz, and how much time each student has left.",
   kind: "read",
-  input: z.strictObject({ quizId: quizIdField }),
+  input: z.strictObject({ quizId: quizIdField, sectionId: sectionFilterField }),
   output: z.object({
     students: z.array(MonitoredStudent),
     hasMore: z.boolean().describe(`Whether there are more than ${studentsMax}.`),
@@ -38,8 +38,10 @@ export const monitorExam = operation({
   }),
   clockFields: ["now"],
   policy: teachesQuiz,
-  async handle({ found: { row: quiz, courseId }, db, now }) {
-    const page = await studentsByName(db, courseId, { limit: studentsMax });
+  async handle({ input, found, db, now }) {
+    const { row: quiz, courseId } = found;
+    const among = await visibleStudents(db, found, input.sectionId);
+    const page = await studentsByName(db, courseId, { among, limit: studentsMax });
     const classRules = await loadClassRules(db, [courseId]);
     const attempts = await db
       .selectFrom("quiz_attempts")

@@ -3,7 +3,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { changedBy } from "#kernel/declare/actor.ts";
 import { allowIf, both, type Policy } from "#kernel/declare/policy.ts";
 import { roomFor } from "#kernel/declare/room.ts";
-import { teaches } from "#slices/courses/api.ts";
+import { teaches, visibleStudents } from "#slices/courses/api.ts";
 import { attemptsOf } from "../attempts/attempts.ts";
 import { isInSession } from "../attempts/holder.ts";
 import { isExam } from "../attempts/open-work.ts";
@@ -24,7 +24,10 @@ const takesPart: Policy<{ readonly id: string }, Profile> = {
     const { actor, database, input } = question;
     const decision = await seesQuiz.decide({ ...question, input: { quizId: input.id } });
     if (!decision.allowed) return decision;
-    if (teaches(decision.found.access)) return { ...decision, found: { role: "proctor", studentIds: null } };
+    if (teaches(decision.found.access)) {
+      const among = await visibleStudents(database, decision.found);
+      return { ...decision, found: { role: "proctor", studentIds: among ? [...among] : null } };
+    }
     const attempts = await attemptsOf(tablesOf<QuizzesTables>(database), input.id, changedBy(actor));
     const isTaking = attempts.some((row) => row.submitted_at === null && isInSession(row, actor));
     return both<Profile>(

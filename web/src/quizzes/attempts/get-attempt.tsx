@@ -46,12 +46,14 @@ export function AttemptPage() {
             path={<BackToQuiz {...params} />}
             lead={<p className="soft">{timeLimitText(rules)}</p>}
           />
-          {state === "open" ? (
-            <OpenAttempt key={attemptId} attemptId={attemptId} clock={clock} />
-          ) : (
-            <Elsewhere attemptId={attemptId} needsPassword={needsPassword} />
-          )}
-          {state === "open" && isMonitored && <Presence quizId={params.quizId} />}
+          <div className="stack">
+            {state === "open" ? (
+              <OpenAttempt key={attemptId} attemptId={attemptId} clock={clock} />
+            ) : (
+              <Elsewhere attemptId={attemptId} needsPassword={needsPassword} />
+            )}
+            {state === "open" && isMonitored && <Presence quizId={params.quizId} />}
+          </div>
         </>
       )}
     </Loaded>

@@ -15,6 +15,7 @@ import { AddStudentTime } from "../accommodations/add-student-time.tsx";
 import { useQuiz } from "../quiz/quiz-context.ts";
 import "../attempts/messages.ts";
 import "../results/messages.ts";
+import { SectionFilter, useSectionFilter } from "../../shared/course/section-filter.tsx";
 import "./messages.ts";
 
 type Student = ReadOutput<"quizzes.monitorExam">["students"][number];
@@ -33,9 +34,9 @@ const tickMs = 10_000;
 
 export function MonitorPage() {
   const text = useText();
-  const { quizId, isMonitored } = useQuiz();
+  const { quizId, courseId, isMonitored } = useQuiz();
   const [search, setSearch] = useState("");
-  const exam = useRead("quizzes.monitorExam", { quizId });
+  const exam = useRead("quizzes.monitorExam", { quizId, ...useSectionFilter(courseId) });
   const room = useRoom("quizzes.presence", { id: quizId });
   // Without our own connection, we don't know who is offline.
   const online = isMonitored && room.status === "connected" && room.me ? new Set(room.me.onlineIds) : null;
@@ -48,6 +49,7 @@ export function MonitorPage() {
     <div className="stack">
       <div className="row grading-bar">
         <TextField label={text("quiz.findStudent")} type="search" value={search} onChange={setSearch} />
+        <SectionFilter courseId={courseId} />
       </div>
       {online === null && room.status !== "connecting" && (
         <Notice tone="warm">{text("monitor.unknown")}</Notice>
