@@ -48,6 +48,8 @@ const unused = [
   /\/node-llama-cpp\/llama\/gitRelease\.bundle$/,
   // We load the build in `legacy`.
   /\/pdfjs-dist\/(build|web)$/,
+  // Its sources, and its builds for browsers.
+  /\/@cantoo\/pdf-lib\/(dist|src|ts3\.4)$/,
   // The same programs in one file each, for browsers.
   /\/tesseract\.js-core\/.*\.wasm\.js$/,
   /\/@tesseract\.js-data\/\w+\/4\.0\.0$/,

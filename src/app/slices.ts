@@ -29,6 +29,7 @@ import { proposalsSlice } from "#slices/proposals/slice.ts";
 import { queriesSlice } from "#slices/queries/slice.ts";
 import { quizzesSlice } from "#slices/quizzes/slice.ts";
 import { recommendationsSlice } from "#slices/recommendations/slice.ts";
+import { reviewsSlice } from "#slices/reviews/slice.ts";
 import { rostersSlice } from "#slices/rosters/slice.ts";
 import { scormSlice } from "#slices/scorm/slice.ts";
 import { searchSlice } from "#slices/search/slice.ts";
@@ -52,6 +53,7 @@ const owners = [
   materialsSlice,
   assignmentsSlice,
   moderationSlice,
+  reviewsSlice,
   queriesSlice,
   gradesSlice,
   noticesSlice,

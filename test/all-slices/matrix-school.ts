@@ -31,6 +31,7 @@ import { practiceInputs } from "./matrix/practice.ts";
 import { predictionInputs } from "./matrix/predictions.ts";
 import { proposalsInputs } from "./matrix/proposals.ts";
 import { quizInputs } from "./matrix/quizzes.ts";
+import { reviewInputs } from "./matrix/reviews.ts";
 import { rosterInputs, webhookInputs } from "./matrix/rosters.ts";
 import { skillInputs } from "./matrix/skills.ts";
 import { surveyInputs } from "./matrix/surveys.ts";
@@ -684,6 +685,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     rosters: await rosterInputs(kernel, school, courseId),
     consent: await consentInputs(kernel, school, courseId),
     webhooks: await webhookInputs(kernel, school),
+    reviews: await reviewInputs(kernel, school, courseId),
     scorm: await scormInputs(kernel, student, courseId),
     websites: websites.inputs,
     transfers: await transferInputs(kernel, instructor, courseId),

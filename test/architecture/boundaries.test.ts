@@ -34,6 +34,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   assignments: ["identity", "courses", "observers", "materials"],
   calendar: ["identity", "courses"],
   moderation: ["identity", "courses"],
+  reviews: ["identity", "courses", "assignments", "moderation"],
   queries: ["identity", "courses", "materials", "assignments", "moderation"],
   grades: ["identity", "courses", "observers"],
   notices: ["identity", "courses", "consent"],

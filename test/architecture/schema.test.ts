@@ -86,6 +86,8 @@ const notPersonal: Readonly<Record<string, string>> = {
   "material_captions.file_name": "course content",
   "course_assignments.place": "its place in the contents",
   "assignments.title": "course content",
+  "review_rounds.title": "course content",
+  "review_files.file_name": "always submission, its number and its ending",
   "skills.title": "course content",
   "practice_extracts.place": "its place in a material",
   "chat_rooms.name": "what a room is called",

@@ -19,6 +19,7 @@ const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   materials: ["courses", "queries", "tutor"],
   recommendations: ["courses"],
   assignments: ["courses", "materials", "proposals", "tutor"],
+  reviews: ["assignments"],
   grades: ["courses", "progress"],
   observers: ["courses", "grades", "progress", "consent"],
   progress: ["consent"],

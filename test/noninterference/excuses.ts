@@ -42,6 +42,7 @@ export const uncoveredTables: Excuses = {
       "lti_launches",
       "lti_nonces",
     ],
+  "Only says when peer reviews are next allocated. No read uses it.": ["review_checks"],
   "They need another LMS, and only repeat grades that are covered.": [
     "lti_contexts",
     "lti_passbacks",

@@ -5,6 +5,7 @@ import { examSecrets } from "./secrets/exam.ts";
 import { fileSecrets } from "./secrets/files.ts";
 import { participationSecrets } from "./secrets/participation.ts";
 import { personalSecrets } from "./secrets/personal.ts";
+import { reviewSecrets } from "./secrets/reviews.ts";
 import { otherSectionSecrets, sectionSecrets } from "./secrets/sections.ts";
 import { talkSecrets } from "./secrets/talk.ts";
 import { teachingSecrets } from "./secrets/teaching.ts";
@@ -14,6 +15,7 @@ const all = {
   secrets: [
     ...talkSecrets,
     ...workSecrets,
+    ...reviewSecrets,
     ...teachingSecrets,
     ...personalSecrets,
     ...assignedSecrets,

@@ -144,6 +144,7 @@ export async function pagesOf(
     { name: "assignment-edit", who: "ines", path: `${at}/assignments/${assignmentId}/edit` },
     { name: "assignment-notes", who: "mira", path: `${at}/assignments/${assignmentId}/notes` },
     { name: "submissions", who: "ines", path: `${at}/assignments/${assignmentId}/submissions` },
+    { name: "peer-review", who: "ines", path: `${at}/assignments/${assignmentId}/peer-review` },
     { name: "rubric", who: "ines", path: `${at}/assignments/${assignmentId}/rubric` },
     {
       name: "grade",

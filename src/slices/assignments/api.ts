@@ -1,6 +1,8 @@
 /** What other slices may use from assignments. Everything else in this folder is private. */
 
 export { assignmentsSeenBy, hiddenTaskIds } from "./assignment/seen-assignments.ts";
+export { Annotation, annotationFields, annotationIdField } from "./annotations/annotation-schema.ts";
+export { isBlankAnnotation, requireFittingShape } from "./annotations/annotations.ts";
 export { dueAtField, pointsMaxField } from "./assignment/settings-schema.ts";
 export {
   createTextAssignment,
@@ -10,6 +12,15 @@ export {
   textRefusals,
 } from "./assignment/text-work.ts";
 export {
+  assignmentDueChanged,
+  assignmentPublished,
+  extensionGranted,
+  extensionRevoked,
+  submissionDeleted,
+  submissionReceived,
+  submissionWithdrawn,
+} from "./events.ts";
+export {
   ChosenLevel,
   ChosenLevelInput,
   CriterionInput,
@@ -17,7 +28,18 @@ export {
   RubricCriterion,
 } from "./grading/grading-schema.ts";
 export { fromHundredths, hasTwoDecimals, toHundredths } from "./grading/points.ts";
+export { placeOfAttempt } from "./personal-data/merge-work.ts";
+export { seesAssignment, teachesAssignment } from "./policy.ts";
 export { gradeByRubric } from "./rubrics/grade-by-rubric.ts";
 export { assignmentIdField } from "./schema.ts";
+export {
+  loadAttempt,
+  loadContributors,
+  loadRubric,
+  loadSubmitters,
+  type ReviewedAssignment,
+  reviewedAssignments,
+  type Submitter,
+} from "./submissions/reviewed-work.ts";
 export { signerOf } from "./submissions/signing.ts";
 export { feedbackField, feedbackLengthMax, pointsField } from "./submissions/submission-schema.ts";

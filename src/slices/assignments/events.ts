@@ -24,6 +24,8 @@ type WorkFacts = SubmissionFacts & { studentIds: string[] };
 export const submissionReceived = eventType<WorkFacts & { hidesNames: boolean }>("submission.received");
 /** The student withdrew the attempt. Nothing is submitted until the next one. */
 export const submissionWithdrawn = eventType<WorkFacts>("submission.withdrawn");
+/** Its student was erased, or its attempts have moved to the submission of their other account. */
+export const submissionDeleted = eventType<{ submissionId: string }>("submission.deleted");
 /** Graded for the first time or again. The student doesn't see the grade before its release. */
 export const submissionGraded = eventType<SubmissionFacts>("submission.graded");
 

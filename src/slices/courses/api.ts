@@ -168,7 +168,10 @@ export {
   courseDeleted,
   courseStateChanged,
   courseUpdated,
+  enrolmentEnded,
+  enrolmentRoleChanged,
   enrolmentStarted,
+  groupJoined,
   modulesShown,
   outlineChanged,
 } from "./events.ts";

@@ -30,6 +30,7 @@ import { proposalsRoutes } from "../proposals/routes.ts";
 import { queriesRoutes } from "../queries/routes.ts";
 import { quizzesRoutes } from "../quizzes/routes.ts";
 import { recommendationsRoutes } from "../recommendations/routes.ts";
+import { reviewsRoutes } from "../reviews/routes.ts";
 import { rostersRoutes } from "../rosters/routes.ts";
 import { scormRoutes } from "../scorm/routes.ts";
 import { searchRoutes } from "../search/routes.ts";
@@ -89,6 +90,7 @@ const routes = [
   ...systemRoutes,
   ...tutorRoutes,
   ...decksRoutes,
+  ...reviewsRoutes,
   ...scormRoutes,
   ...surveysRoutes,
   ...websitesRoutes,

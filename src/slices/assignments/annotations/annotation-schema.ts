@@ -10,11 +10,11 @@ export const annotationsLengthMax = 500_000;
 export const annotationIdField = z.uuid().meta({
   description: "The id of the annotation. You choose it, so that saving again never creates a second one.",
 });
-export const sha256Field = z
+const sha256Field = z
   .string()
   .regex(/^[0-9a-f]{64}$/)
   .meta({ description: "The SHA-256 of the submitted file, or of the submitted text in UTF-8." });
-export const commentField = z.string().max(commentLengthMax).meta({ description: "Plain text." });
+const commentField = z.string().max(commentLengthMax).meta({ description: "Plain text." });
 
 export const AnnotationShape = z
   .strictObject({
@@ -37,6 +37,14 @@ export const AnnotationShape = z
   })
   .meta({ id: "AnnotationShape" });
 export type AnnotationShape = z.output<typeof AnnotationShape>;
+
+/** The input for saving one. */
+export const annotationFields = {
+  annotationId: annotationIdField,
+  sha256: sha256Field,
+  shape: AnnotationShape,
+  comment: commentField.default(""),
+};
 
 export const Annotation = z
   .object({

@@ -1,5 +1,6 @@
 /** Who sees which annotations. Pages and the export of personal data both ask here. */
 import type { Kysely } from "kysely";
+import { invalidField } from "#kernel/declare/errors.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { gradingRow } from "../grading/grading-settings.ts";
@@ -54,12 +55,31 @@ export async function annotationsForStudent(
   if (grade === undefined) return [];
   const { ownsAttempt } = await loadParticipation(db, [submissionId]);
   const rows = await loadAnnotations(db, submissionId);
-  return rows.filter((row) => row.attempt <= grade.attempt && ownsAttempt(studentId, row) && !isBlank(row));
+  return rows.filter(
+    (row) =>
+      row.attempt <= grade.attempt &&
+      ownsAttempt(studentId, row) &&
+      !isBlankAnnotation(parseShape(row), row.comment),
+  );
 }
 
-/** A comment that a grader placed but never wrote. */
-function isBlank(row: AnnotationsTable): boolean {
-  return row.comment.trim() === "" && parseShape(row).kind === "comment";
+/** A comment that someone placed but never wrote. */
+export function isBlankAnnotation(shape: AnnotationShape, comment: string): boolean {
+  return comment.trim() === "" && shape.kind === "comment";
+}
+
+/** Refuses coordinates that don't fit the kind of shape. */
+export function requireFittingShape(shape: AnnotationShape): void {
+  if (!hasFittingCoordinates(shape))
+    throw invalidField("shape.coordinates", `These coordinates don't describe a ${shape.kind}.`);
+}
+
+function hasFittingCoordinates({ kind, coordinates, offset }: AnnotationShape): boolean {
+  const { length } = coordinates;
+  if (offset === null && coordinates.some((value) => value < 0 || value > 1)) return false;
+  if (kind === "drawing") return length >= 4 && length % 2 === 0;
+  if (offset !== null) return length === 0;
+  return kind === "comment" ? length === 2 : length > 0 && length % 4 === 0;
 }
 
 function parseShape({ shape }: AnnotationsTable): AnnotationShape {

@@ -8,14 +8,8 @@ import { gradesSubmission } from "../policy.ts";
 import { attemptKey, filesOfAttempts } from "../submissions/attempts.ts";
 import { submissionIdField } from "../submissions/submission-schema.ts";
 import { type AssignmentsTables, operation } from "../tables.ts";
-import {
-  AnnotationShape,
-  annotationIdField,
-  annotationsLengthMax,
-  annotationsMax,
-  commentField,
-  sha256Field,
-} from "./annotation-schema.ts";
+import { annotationFields, annotationsLengthMax, annotationsMax } from "./annotation-schema.ts";
+import { requireFittingShape } from "./annotations.ts";
 
 type Db = Kysely<AssignmentsTables>;
 
@@ -28,20 +22,13 @@ export const saveAnnotation = operation({
   summary: "Adds or changes a highlight, comment or drawing on a submission.",
   kind: "command",
   leavesWorkAlone: true,
-  input: z.strictObject({
-    submissionId: submissionIdField,
-    annotationId: annotationIdField,
-    sha256: sha256Field,
-    shape: AnnotationShape,
-    comment: commentField.default(""),
-  }),
+  input: z.strictObject({ submissionId: submissionIdField, ...annotationFields }),
   output: z.object({ annotationId: z.string() }),
   policy: gradesSubmission,
   refusals: { not_author: "forbidden", annotations_full: "failed_precondition" },
   async handle({ input, found: { row: work }, actor, tx, now }) {
     const { annotationId: id, sha256, shape, comment } = input;
-    if (!hasFittingCoordinates(shape))
-      throw invalidField("shape.coordinates", `These coordinates don't describe a ${shape.kind}.`);
+    requireFittingShape(shape);
     const authorId = changedBy(actor);
     const known = await tx.selectFrom("annotations").selectAll().where("id", "=", id).executeTakeFirst();
     if (known !== undefined && known.author_id !== authorId)
@@ -66,14 +53,6 @@ export const saveAnnotation = operation({
     return { annotationId: id };
   },
 });
-
-function hasFittingCoordinates({ kind, coordinates, offset }: AnnotationShape): boolean {
-  const { length } = coordinates;
-  if (offset === null && coordinates.some((value) => value < 0 || value > 1)) return false;
-  if (kind === "drawing") return length >= 4 && length % 2 === 0;
-  if (offset !== null) return length === 0;
-  return kind === "comment" ? length === 2 : length > 0 && length % 4 === 0;
-}
 
 /** Attempts can be unlimited, but graders only ever open the latest one. */
 const attemptsSearched = 20;

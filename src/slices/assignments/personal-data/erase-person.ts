@@ -4,6 +4,7 @@
  */
 import { type EraseStep, erasedPersonId, rowErasureFor } from "#kernel/declare/person-life.ts";
 import { draftFiles } from "../drafts/drafts.ts";
+import { submissionDeleted } from "../events.ts";
 import { feedbackFiles } from "../grading/feedback-files.ts";
 import { attemptRows, furtherFiles } from "../submissions/attempts.ts";
 import type { AssignmentsTables } from "../tables.ts";
@@ -99,12 +100,13 @@ async function dropRows({ tx, count }: Step, id: string): Promise<boolean> {
   return false;
 }
 
-async function dropSubmission({ tx, count }: Step, id: string): Promise<boolean> {
+async function dropSubmission({ tx, count, emit }: Step, id: string): Promise<boolean> {
   for (const table of ["submission_members", "grades", "marks"] as const) {
     const result = await tx.deleteFrom(table).where("submission_id", "=", id).executeTakeFirst();
     count({ rows: Number(result.numDeletedRows) });
   }
   await tx.deleteFrom("submissions").where("id", "=", id).execute();
+  emit(submissionDeleted, { submissionId: id });
   count({ rows: 1 });
   return false;
 }

@@ -6,6 +6,7 @@
 import type { Kysely } from "kysely";
 import type { AccountMerge } from "#kernel/declare/person-life.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { submissionDeleted } from "../events.ts";
 import { attemptRows, furtherFiles } from "../submissions/attempts.ts";
 import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
 import { mergeMarks } from "./merge-marks.ts";
@@ -136,7 +137,7 @@ async function moveNextAttempt(
 
 /** Deletes the empty submission. The other one now belongs to the kept account, with the state of the newer one. */
 async function endSubmission(
-  { tx }: WorkStep,
+  { tx, emit }: WorkStep,
   {
     older,
     newer,
@@ -150,6 +151,7 @@ async function endSubmission(
       .where("submission_id", "=", newer.id)
       .execute();
   await tx.deleteFrom("submissions").where("id", "=", newer.id).execute();
+  emit(submissionDeleted, { submissionId: newer.id });
   await tx
     .updateTable("submissions")
     .set({

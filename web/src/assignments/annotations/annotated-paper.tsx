@@ -10,7 +10,14 @@ import { Button } from "../../ui/button.tsx";
 import { Segments } from "../../ui/segments.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import type { Annotation, NumberedAnnotation, Paper, Shape } from "./annotation.ts";
+import {
+  type Annotation,
+  idOfTarget,
+  type NumberedAnnotation,
+  type Paper,
+  type Shape,
+  type Target,
+} from "./annotation.ts";
 import { AnnotationLayer } from "./annotation-layer.tsx";
 import { AnnotationRow } from "./annotation-list.tsx";
 import { DownloadPaper } from "./download-paper.tsx";
@@ -26,7 +33,7 @@ import "./messages.ts";
 const tools = ["select", "highlight", "comment", "drawing"] as const;
 
 interface AnnotatedPaperProps {
-  readonly submissionId: string;
+  readonly target: Target;
   readonly paper: Paper;
   readonly title: string;
   readonly annotations: readonly NumberedAnnotation[];
@@ -36,7 +43,7 @@ interface AnnotatedPaperProps {
 }
 
 export function AnnotatedPaper(props: AnnotatedPaperProps) {
-  const { submissionId, paper, title, annotations, changes } = props;
+  const { target, paper, title, annotations, changes } = props;
   const text = useText();
   const { person } = useMe();
   const { courseId = "", assignmentId = "" } = useParams({ strict: false });
@@ -56,16 +63,18 @@ export function AnnotatedPaper(props: AnnotatedPaperProps) {
   const { sketch, handlers } = usePointerTool(tool, add, selectPin);
   const { attempt } = paper;
   const place = "place" in paper ? paper.place : 1;
-  const getUrl = useCallback(
-    async () => atNode((await read("assignments.downloadSubmission", { submissionId, attempt, place })).url),
-    [submissionId, attempt, place],
-  );
+  const [targetId, isReview] = [idOfTarget(target), "reviewId" in target];
+  const getUrl = useCallback(async () => {
+    const { url } = isReview
+      ? await read("reviews.downloadReviewedFile", { reviewId: targetId, place })
+      : await read("assignments.downloadSubmission", { submissionId: targetId, attempt, place });
+    return atNode(url);
+  }, [targetId, isReview, attempt, place]);
 
   const isOwn = ({ author }: Annotation) => author.personId === person.id;
-  const save = (annotation: Annotation) =>
-    enqueue({ assignmentId, submissionId, annotation, isRemoval: false });
+  const save = (annotation: Annotation) => enqueue({ assignmentId, ...target, annotation, isRemoval: false });
   const remove = (annotation: Annotation) =>
-    enqueue({ assignmentId, submissionId, annotation, isRemoval: true });
+    enqueue({ assignmentId, ...target, annotation, isRemoval: true });
 
   /** Also deletes the comment that was open, if nothing was written in it. */
   function select(id: string | null, isEditing: boolean) {

@@ -1,26 +1,41 @@
-/** Submitted work with its notes. Graders and students see the same view, and only graders get the tools. */
-import { useState } from "react";
+/** Submitted work with its notes. Everyone sees the same view, and only graders and peer reviewers get the tools. */
+import { type ReactNode, useState } from "react";
 import { useRead } from "../../data.ts";
 import { Select } from "../../ui/forms/choices.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
 import { AnnotatedPaper } from "./annotated-paper.tsx";
-import { numberAnnotations, type Paper } from "./annotation.ts";
+import { type Annotation, idOfTarget, numberAnnotations, type Paper, type Target } from "./annotation.ts";
 import { applyChanges, useOutbox } from "./outbox.ts";
 import "./messages.ts";
 
-export interface AnnotatedWorkProps {
-  readonly submissionId: string;
+interface PapersProps {
   /** The latest attempt first. Papers of earlier ones are only offered if they have notes. */
   readonly papers: readonly Paper[];
   readonly mayAnnotate: boolean;
 }
 
-export function AnnotatedWork({ submissionId, papers, mayAnnotate }: AnnotatedWorkProps) {
-  const text = useText();
+/** A submission with the graders' notes. */
+export function AnnotatedWork({ submissionId, ...props }: PapersProps & { readonly submissionId: string }) {
   const saved = useRead("assignments.listAnnotations", { submissionId });
-  const changes = useOutbox().changes.filter((change) => change.submissionId === submissionId);
-  const annotations = applyChanges(saved.data?.annotations ?? [], changes);
+  return (
+    <AnnotatedPapers {...props} target={{ submissionId }} saved={saved.data?.annotations ?? []}>
+      <ErrorNotice error={saved.error} onRetry={() => void saved.refetch()} />
+    </AnnotatedPapers>
+  );
+}
+
+interface AnnotatedPapersProps extends PapersProps {
+  readonly target: Target;
+  readonly saved: readonly Annotation[];
+  readonly children?: ReactNode;
+}
+
+/** The same with notes that the caller has loaded. */
+export function AnnotatedPapers({ target, saved, papers, mayAnnotate, children }: AnnotatedPapersProps) {
+  const text = useText();
+  const changes = useOutbox().changes.filter((change) => idOfTarget(change) === idOfTarget(target));
+  const annotations = applyChanges(saved, changes);
   const isLatest = ({ attempt }: Paper) => attempt === papers[0]?.attempt;
   const options = papers
     .filter(({ sha256 }, at) => papers.findIndex((each) => each.sha256 === sha256) === at)
@@ -32,7 +47,7 @@ export function AnnotatedWork({ submissionId, papers, mayAnnotate }: AnnotatedWo
   const name = (paper: Paper) => ("text" in paper ? text("notes.text") : paper.file.fileName);
   return (
     <div className="annotated-work">
-      <ErrorNotice error={saved.error} onRetry={() => void saved.refetch()} />
+      {children}
       {options.length > 1 && (
         <Select
           label={text("notes.file", { count: options.length })}
@@ -50,7 +65,7 @@ export function AnnotatedWork({ submissionId, papers, mayAnnotate }: AnnotatedWo
       )}
       <AnnotatedPaper
         key={shown.paper.sha256}
-        submissionId={submissionId}
+        target={target}
         paper={shown.paper}
         title={name(shown.paper)}
         annotations={shown.notes}

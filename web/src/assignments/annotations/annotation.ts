@@ -6,6 +6,11 @@ export type Annotation = ReadOutput<"assignments.listAnnotations">["annotations"
 export type Shape = Annotation["shape"];
 export type Point = readonly [x: number, y: number];
 
+/** What notes belong to: a submission for graders, or a peer review for its reviewer. */
+export type Target = { readonly submissionId: string } | { readonly reviewId: string };
+
+export const idOfTarget = (target: Target) => ("reviewId" in target ? target.reviewId : target.submissionId);
+
 /** An annotation with its number on the paper, starting at 1. */
 export interface NumberedAnnotation extends Annotation {
   readonly number: number;

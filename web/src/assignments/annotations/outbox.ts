@@ -4,23 +4,21 @@
  */
 import { useEffect, useSyncExternalStore } from "react";
 import { CallError, commandOnce, isRefusal } from "../../client.ts";
-import type { ReadOutput } from "../../contract.ts";
 import { queryClient } from "../../data.ts";
 import { draftOf, keepField } from "../../drafts.ts";
 import { Listeners } from "../../listeners.ts";
 import { pause, spread } from "../../patience.ts";
 import { askIfSignedOut } from "../../session.ts";
-import type { Annotation } from "./annotation.ts";
+import type { Annotation, Target } from "./annotation.ts";
 
 /** The latest unsent change of one annotation. */
-export interface Change {
+export type Change = Target & {
   readonly assignmentId: string;
-  readonly submissionId: string;
   readonly annotation: Annotation;
   readonly isRemoval: boolean;
   /** Why the school won't take it. It stays until the grader changes or deletes it. */
   readonly refusal?: string;
-}
+};
 
 interface Outbox {
   readonly changes: readonly Change[];
@@ -43,7 +41,7 @@ export function useOutbox(): Outbox {
   return useSyncExternalStore(listeners.subscribe, () => outbox);
 }
 
-export function enqueue(change: Omit<Change, "refusal">): void {
+export function enqueue(change: Change): void {
   keepField(draft, change.annotation.annotationId, change);
   sendSoon();
 }
@@ -93,17 +91,28 @@ async function sendAll(): Promise<void> {
   }
 }
 
-/** Both commands are safe to repeat. */
+/** All of these commands are safe to repeat. */
 async function send(change: Change): Promise<void> {
-  const { submissionId } = change;
   const { annotationId, sha256, shape, comment } = change.annotation;
-  if (change.isRemoval) await commandOnce("assignments.removeAnnotation", { submissionId, annotationId });
-  else
-    await commandOnce("assignments.saveAnnotation", { submissionId, annotationId, sha256, shape, comment });
-  // Otherwise the note would vanish until the live update arrives.
-  queryClient.setQueryData<ReadOutput<"assignments.listAnnotations">>(
-    ["assignments.listAnnotations", { submissionId }],
-    (known) => known && { annotations: applyChanges(known.annotations, [change]) },
+  const note = { annotationId, sha256, shape, comment };
+  if ("reviewId" in change) {
+    const { reviewId } = change;
+    if (change.isRemoval) await commandOnce("reviews.removeReviewNote", { reviewId, annotationId });
+    else await commandOnce("reviews.saveReviewNote", { reviewId, ...note });
+    showSent(["reviews.getReview", { reviewId }], change);
+  } else {
+    const { submissionId } = change;
+    if (change.isRemoval) await commandOnce("assignments.removeAnnotation", { submissionId, annotationId });
+    else await commandOnce("assignments.saveAnnotation", { submissionId, ...note });
+    showSent(["assignments.listAnnotations", { submissionId }], change);
+  }
+}
+
+/** Otherwise the note would vanish until the live update arrives. */
+function showSent(read: readonly [string, Target], change: Change): void {
+  queryClient.setQueryData<{ annotations: Annotation[] }>(
+    read,
+    (known) => known && { ...known, annotations: applyChanges(known.annotations, [change]) },
   );
 }
 

@@ -14,7 +14,7 @@ export function UnsentNotes() {
   );
   return (
     <p className="soft unsent-notes" role="status">
-      {refused !== undefined ? (
+      {refused !== undefined && "submissionId" in refused ? (
         <PlaceLink href={places.grade(courseId, assignmentId, refused.submissionId)}>
           {text("notes.someRefused")}
         </PlaceLink>

@@ -24,6 +24,7 @@ import { LateDeductions } from "../deadlines/late-deductions.tsx";
 import { RubricView } from "../rubrics/rubric-view.tsx";
 import { MyWork } from "../submissions/submit-assignment.tsx";
 import { AssignmentFacts, Counts, MyStateBadge } from "./assignment-facts.tsx";
+import { PeerReviewLink } from "./peer-review-link.tsx";
 import "../messages.ts";
 
 const ActionsMenu = lazyPart(async () => (await import("../../shared/actions-menu.tsx")).ActionsMenu);
@@ -60,10 +61,14 @@ export function AssignmentPage() {
             }
             actions={
               !mayTeach ? (
-                <AskTutor course={course.data} />
+                <>
+                  <PeerReviewLink assignment={found} mayTeach={false} />
+                  <AskTutor course={course.data} />
+                </>
               ) : (
                 <>
                   {found.state === "published" && <PreviewCourse courseId={courseId} />}
+                  <PeerReviewLink assignment={found} mayTeach />
                   <IfOpen>
                     <Button onPress={() => setExtending(true)}>{text("extensions.title")}</Button>
                     <PlaceLink look="plain" href={`${places.assignment(courseId, assignmentId)}/edit`}>

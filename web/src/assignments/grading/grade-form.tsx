@@ -52,7 +52,7 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
   const own = marks.find(({ marker }) => marker.personId === graderId);
   const saved =
     isShared && work.grade === null && own !== undefined ? markDraft(own, work) : savedGrade(work);
-  const { draft: shown, isDirty, change, settle } = useGradeDraft(work, saved);
+  const { draft: shown, isDirty, change, settle } = useGradeDraft(work.submissionId, work.attempt, saved);
   const give = useCommand("assignments.gradeSubmission");
   const agree = useCommand("assignments.agreeGrade");
   const save = isAgreeing ? agree : give;

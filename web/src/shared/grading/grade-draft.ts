@@ -41,10 +41,9 @@ export function savedGrade({ grade, version, attempt }: SubmittedWork): GradeDra
   };
 }
 
-/** The draft, whether it has unsaved changes, and how to change or reset it. */
-export function useGradeDraft(work: SubmittedWork, saved: GradeDraft = savedGrade(work)) {
-  const name = gradeDraftName(work.submissionId);
-  const { attempt } = work;
+/** The draft for a submission or peer review, whether it has unsaved changes, and how to change or reset it. */
+export function useGradeDraft(id: string, attempt: number, saved: GradeDraft) {
+  const name = gradeDraftName(id);
   const [typed, setTyped] = useState<GradeDraft | null>(() => kept(name, attempt));
   useEffect(() => onReplaced(name, () => setTyped(kept(name, attempt))), [name, attempt]);
 

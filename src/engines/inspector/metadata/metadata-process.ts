@@ -1,0 +1,11 @@
+/** The process behind `withoutMetadata`. It only loads the library for its kind of file. */
+import { readerArguments, serveReader } from "../far-side.ts";
+import { cleanImage } from "./image.ts";
+
+const [type = ""] = readerArguments();
+
+await serveReader(async function* (bytes) {
+  if (type.startsWith("image/")) yield cleanImage(bytes);
+  else if (type === "application/pdf") yield (await import("./pdf.ts")).cleanPdf(bytes);
+  else yield (await import("./office.ts")).cleanOffice(bytes);
+});

@@ -1,0 +1,62 @@
+/** Removes the properties of an Office or OpenDocument file, local paths, and the authors of comments, changes and photos. */
+import { DOMParser, type Element, XMLSerializer } from "@xmldom/xmldom";
+import JSZip from "jszip";
+import { decodeText } from "#base/text-kinds.ts";
+import { openParts } from "../documents/parts.ts";
+import { cleanImage } from "./image.ts";
+
+/** These are emptied, not deleted, because other parts refer to them. */
+const propertyParts = /^(docProps\/|customXml\/item\d|word\/people\.xml|(Object \d+\/)?(meta|settings)\.xml)/;
+const namingElements = ["author", "creator", "creator-initials", "sender-initials"];
+const namingAttributes = ["author", "initials", "userId", "userName"];
+/** Attributes that only name a person, a file or a folder on one element. */
+const namingAttributeOf: Readonly<Record<string, string>> = {
+  author: "name",
+  cmAuthor: "name",
+  person: "displayName",
+  cNvPr: "name",
+  absPath: "url",
+};
+const localPath = /^(file:|[a-z]:\\|\/(Users|home)\/)/i;
+const placeholder = "-";
+
+export async function cleanOffice(bytes: Buffer): Promise<Buffer> {
+  const parts = await openParts(bytes);
+  const zip = new JSZip();
+  for (const name of parts.names()) {
+    const content = await parts.bytes(name);
+    if (content === null || name.endsWith("/")) continue;
+    zip.file(name, await cleanPart(name, content), {
+      createFolders: false,
+      date: new Date(Date.UTC(2000, 0)),
+      // OpenDocument requires this, so that its type can be read from the first bytes.
+      compression: name === "mimetype" ? "STORE" : "DEFLATE",
+    });
+  }
+  return zip.generateAsync({ type: "nodebuffer" });
+}
+
+async function cleanPart(name: string, content: Buffer): Promise<Buffer> {
+  // A chart brings its own workbook.
+  if (/\.(docx|xlsx|pptx)$/.test(name)) return cleanOffice(content);
+  if (!/\.(xml|rels)$/.test(name) || content.length === 0) return cleanImage(content);
+  const root = new DOMParser().parseFromString(decodeText(content), "text/xml").documentElement;
+  if (root === null) return content;
+  if (propertyParts.test(name)) root.textContent = "";
+  for (const element of [...root.getElementsByTagName("*")]) cleanElement(element);
+  return Buffer.from(
+    `<?xml version="1.0" encoding="UTF-8"?>\n${new XMLSerializer().serializeToString(root)}`,
+  );
+}
+
+function cleanElement(element: Element): void {
+  const tag = element.localName ?? "";
+  if (namingElements.includes(tag) && element.textContent) element.textContent = placeholder;
+  for (const { name, localName, value } of [...element.attributes])
+    if (
+      namingAttributes.includes(localName ?? "") ||
+      namingAttributeOf[tag] === localName ||
+      localPath.test(value)
+    )
+      element.setAttribute(name, placeholder);
+}

@@ -1,0 +1,107 @@
+/** When rounds are allocated: at each deadline, and soon after anything changes who takes part. */
+import { tablesOf } from "#engines/store/port.ts";
+import { on } from "#kernel/declare/event.ts";
+import { hasMigration } from "#kernel/declare/has-migration.ts";
+import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
+import type { Subscriber } from "#kernel/declare/subscriber.ts";
+import {
+  assignmentDueChanged,
+  assignmentPublished,
+  extensionGranted,
+  extensionRevoked,
+  submissionReceived,
+  submissionWithdrawn,
+} from "#slices/assignments/api.ts";
+import {
+  archivedSince,
+  courseStateChanged,
+  enrolmentEnded,
+  enrolmentRoleChanged,
+  enrolmentStarted,
+  groupJoined,
+  isLiveCourse,
+  outlineChanged,
+} from "#slices/courses/api.ts";
+import { reviewSubmitted } from "../events.ts";
+import { createReviews } from "../migrations/0001-reviews.ts";
+import { isRunning, roundsWith } from "../rounds/rounds.ts";
+import type { Db, ReviewsTables, RoundsTable } from "../tables.ts";
+import { allocateRound } from "./allocate-round.ts";
+
+/** Has the round allocated at this time. */
+export async function checkAt(
+  tx: Db,
+  { id, course_id }: Pick<RoundsTable, "id" | "course_id">,
+  at: number,
+): Promise<void> {
+  await tx
+    .insertInto("review_checks")
+    .values({ id, course_id, check_at: at })
+    .onConflict((conflict) => conflict.column("id").doUpdateSet({ check_at: at }))
+    .execute();
+}
+
+/** Each rule says which rounds an event concerns. */
+const triggers = [
+  on(
+    [
+      assignmentDueChanged,
+      assignmentPublished,
+      extensionGranted,
+      extensionRevoked,
+      submissionReceived,
+      submissionWithdrawn,
+    ],
+    ({ assignmentId }) => ({ column: "assignment_id", id: assignmentId }),
+  ),
+  on(
+    [courseStateChanged, enrolmentEnded, enrolmentRoleChanged, enrolmentStarted, groupJoined, outlineChanged],
+    ({ courseId }) => ({ column: "course_id", id: courseId }),
+  ),
+  on([reviewSubmitted], ({ roundId }) => ({ column: "id", id: roundId })),
+];
+
+export const noteChanges: Subscriber = {
+  where: "once",
+  name: "reviews.noteChanges",
+  events: triggers.flatMap(({ events }) => events),
+  async take({ database, event, now }) {
+    const which = triggers.map(({ read }) => read(event)).find((each) => each !== null);
+    if (which === undefined || !(await hasMigration(database, createReviews.name))) return;
+    const tx = tablesOf<ReviewsTables>(database);
+    const rounds = await tx
+      .selectFrom("review_rounds")
+      .select(["id", "course_id"])
+      .where(which.column, "=", which.id)
+      .execute();
+    for (const round of rounds) await checkAt(tx, round, now);
+  },
+};
+
+export const allocateReviews = scheduleFor<ReviewsTables>()({
+  name: "reviews.allocateReviews",
+  everyMs: 15_000,
+  async run({ read, write, now }) {
+    const due = await read((db) =>
+      db
+        .selectFrom("review_checks")
+        .selectAll()
+        .where("check_at", "<=", now)
+        .orderBy("check_at")
+        .limit(1)
+        .executeTakeFirst(),
+    );
+    if (due === undefined) return false;
+    await write(async (step) => {
+      const { tx } = step;
+      const [round] = await roundsWith(tx, "id", [due.id]);
+      const isOpen =
+        (await isLiveCourse(tx, due.course_id)) && (await archivedSince(tx, [due.course_id])).size === 0;
+      const next =
+        isOpen && round !== undefined && isRunning(round) ? await allocateRound(step, round) : null;
+      if (next === null) await tx.deleteFrom("review_checks").where("id", "=", due.id).execute();
+      else await checkAt(tx, due, next);
+    });
+    return true;
+  },
+});

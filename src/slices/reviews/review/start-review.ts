@@ -1,0 +1,34 @@
+import { z } from "zod";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { loadAttempt } from "#slices/assignments/api.ts";
+import { prepareCopies } from "../files/files.ts";
+import { startsReview } from "../policy.ts";
+import { reviewIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+
+/** Ties the review to the latest attempt, so that a resubmission can't change the paper under its notes. */
+export const startReview = operation({
+  name: "reviews.startReview",
+  summary: "Starts one of your reviews. You can then read the work.",
+  kind: "command",
+  audience: "none",
+  input: z.strictObject({ reviewId: reviewIdField }),
+  output: z.object({}),
+  policy: startsReview,
+  refusals: { withdrawn: "failed_precondition" },
+  async handle(context) {
+    const {
+      found: { row, parent },
+      tx,
+    } = context;
+    if (row.attempt !== null) return {};
+    const { course_id, submission_id } = row;
+    const work = await loadAttempt(tx, submission_id, null);
+    if (work === null)
+      throw new Refusal("withdrawn", "This work was just withdrawn. Check your reviews again in a minute.");
+    const { attempt, files } = work;
+    await tx.updateTable("peer_reviews").set({ attempt }).where("id", "=", row.id).execute();
+    if (parent.anonymous === 1) await prepareCopies(context, { course_id, submission_id, attempt }, files);
+    return {};
+  },
+});

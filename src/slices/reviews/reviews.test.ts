@@ -1,0 +1,339 @@
+/** Peer review from the due date to the gradebook, and what can go wrong on the way. */
+import assert from "node:assert/strict";
+import { hash, randomUUID } from "node:crypto";
+import { readFile } from "node:fs/promises";
+import { before, test } from "node:test";
+import type { JsonObject } from "#base/json.ts";
+import { dayMs } from "#base/time-units.ts";
+import { printedPdf } from "#engines/inspector/sample-pdfs.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import type { FileReference } from "#kernel/files/held-blobs.ts";
+import type { Rubric } from "../assignments/grading/grading-schema.ts";
+import { assignmentsSlice } from "../assignments/slice.ts";
+import { calendarSlice } from "../calendar/slice.ts";
+import type { Persona } from "../courses/fixtures.ts";
+import { eachCourse } from "../courses/testing.ts";
+import type { GradeCell } from "../grades/schema.ts";
+import { gradesSlice } from "../grades/slice.ts";
+import { sendFile } from "../materials/fixtures.ts";
+import { materialsSlice } from "../materials/slice.ts";
+import { moderationSlice } from "../moderation/slice.ts";
+import { noticesSlice } from "../notices/slice.ts";
+import { reviewFiles } from "./files/files.ts";
+import { reviewsSlice } from "./slice.ts";
+
+interface Mine {
+  readonly dueAt: number | null;
+  readonly toWrite: { reviewId: string; isExtra: boolean }[];
+  readonly receivedIds: string[];
+}
+interface Overview {
+  readonly reviewers: { student: { personId: string }; isOverdue: boolean }[];
+  readonly submissions: { gap: number; disputedCriterion: string | null }[];
+}
+type Ids = Record<"assignmentId" | "roundId" | "enrolmentId" | "groupSetId" | "id" | "sectionId", string>;
+
+const slices = [
+  materialsSlice,
+  assignmentsSlice,
+  moderationSlice,
+  reviewsSlice,
+  gradesSlice,
+  noticesSlice,
+  calendarSlice,
+];
+const [ada, ben, cem, dee] = ["student", "classmate", "outsider", "former"] as const;
+
+eachCourse("peer review", slices, (built) => {
+  const person = (who: Persona) => built().people[who];
+  const course = () => ({ courseId: built().course.courseId });
+  const must = <Output = Ids>(as: Persona, name: string, input: JsonObject) =>
+    built().test.must<Output>(person(as).token, name, input);
+  async function outcome(as: Persona, name: string, input: JsonObject) {
+    const result = await built().test.call(person(as).token, `reviews.${name}`, input);
+    return "failure" in result ? result.failure.code : "done";
+  }
+  async function wait(days = 0) {
+    built().test.clock.advance(days * dayMs + 1);
+    // The second pass runs what the jobs and schedules of the first have caused.
+    for (let pass = 0; pass < 2; pass++) await built().test.kernel.settle();
+  }
+  const enrol = (who: Persona) =>
+    must("instructor", "courses.enrolPerson", { ...course(), email: person(who).email, role: "student" });
+  const read = (as: Persona, reviewId: string) =>
+    must<{ text: string; files: FileReference[]; withheld: number; authorNames: string[] }>(
+      as,
+      "reviews.getReview",
+      { reviewId },
+    );
+  const send = (as: Persona, reviewId: string, levels: JsonObject[] = []) =>
+    must(as, "reviews.submitReview", { reviewId, comment: "Say more.", levels });
+  let deeEnrolmentId = "";
+  before(async () => {
+    await enrol(cem);
+    deeEnrolmentId = (await enrol(dee)).enrolmentId;
+  });
+
+  /** An assignment that is due in a day, with two days for four reviews each. */
+  async function setUp(
+    submitters: readonly Persona[],
+    ofAssignment: JsonObject = {},
+    ofRound: JsonObject = {},
+  ) {
+    const dueAt = built().test.clock.now() + dayMs;
+    const essay = { title: "Essay", pointsMax: 10, acceptsText: true, filesMax: 3, published: true, dueAt };
+    const { assignmentId } = await must("instructor", "assignments.createAssignment", {
+      ...course(),
+      ...essay,
+      ...ofAssignment,
+    });
+    const settings = {
+      assignmentId,
+      version: 0,
+      title: "Reviews",
+      reviewsEach: 4,
+      days: 2,
+      anonymous: true,
+      points: 6,
+      ...ofRound,
+    };
+    const { roundId } = await must("instructor", "reviews.setReviewRound", settings);
+    async function submit(as: Persona, text: string = as) {
+      const { draft } = await must<{ draft: { version: number } }>(as, "assignments.getMySubmission", {
+        assignmentId,
+      });
+      await must(as, "assignments.saveDraft", { assignmentId, text, version: draft.version });
+      await must(as, "assignments.submitDraft", { assignmentId, version: draft.version + 1 });
+    }
+    for (const as of submitters) await submit(as);
+    const mine = (as: Persona) => must<Mine>(as, "reviews.listMyReviews", { roundId });
+    /** Starts all of the student's reviews, and returns them by the text of their work. */
+    async function start(as: Persona) {
+      const byText = new Map<string, string>();
+      for (const { reviewId } of (await mine(as)).toWrite) {
+        await must(as, "reviews.startReview", { reviewId });
+        byText.set((await read(as, reviewId)).text, reviewId);
+      }
+      return {
+        texts: [...byText.keys()].sort(),
+        of: (text: string) => byText.get(text) ?? assert.fail(text),
+      };
+    }
+    async function grade(as: Persona, id = roundId) {
+      const { cells } = await must<{ cells: GradeCell[] }>(as, "grades.getStudentGrades", course());
+      const cell = cells.find(({ columnId }) => columnId === id);
+      return cell?.isMissing ? "missing" : cell?.points;
+    }
+    const overview = (as: Persona = "instructor") =>
+      must<Overview>(as, "reviews.getReviewOverview", { roundId });
+    return { assignmentId, roundId, dueAt, settings, submit, mine, start, grade, overview };
+  }
+
+  test("with three submissions and four reviews each, two reviews earn full points", async () => {
+    const { assignmentId, dueAt, mine, start, grade, overview } = await setUp([ada, ben, cem]);
+    const levels = [
+      { title: "Good", points: 5 },
+      { title: "Weak", points: 1 },
+    ];
+    const { criteria } = await must<Rubric>("instructor", "assignments.setRubric", {
+      assignmentId,
+      version: 0,
+      criteria: ["Argument", "Style"].map((title) => ({ title, levels })),
+    });
+    const rating = (shift: number) =>
+      criteria.map(({ criterionId, levels }, at) => ({
+        criterionId,
+        levelId: levels[(at + shift) % 2]?.levelId ?? "",
+      }));
+    await wait();
+    assert.deepEqual((await mine(ada)).toWrite, []);
+    await wait(1);
+    assert.deepEqual((await mine(dee)).toWrite, [], "only students who submitted read other work");
+    const reviews = await start(ada);
+    assert.deepEqual(reviews.texts, [ben, cem]);
+    assert.equal(
+      await outcome(ada, "submitReview", { reviewId: reviews.of(ben), comment: "No levels" }),
+      "invalid_input",
+    );
+    for (const author of [ben, cem]) await send(ada, reviews.of(author), rating(0));
+    await send(ben, (await start(ben)).of(cem), rating(1));
+    assert.deepEqual([await grade(ada), await grade(ben), await grade(cem, assignmentId)], [6, null, null]);
+
+    await wait(1.5);
+    const period = { from: dueAt + 2 * dayMs, to: dueAt + 2 * dayMs + 1 };
+    assert.match(JSON.stringify(await must(ben, "calendar.getCalendar", period)), /"Reviews"/);
+    const { items } = await must<{ items: { kind: string }[] }>(ben, "notices.listNotices", {});
+    assert.deepEqual(
+      items
+        .map(({ kind }) => kind)
+        .filter((kind) => kind.includes("review"))
+        .sort(),
+      ["review_received", "reviews_assigned", "reviews_due_soon"],
+    );
+    await wait(1);
+    assert.deepEqual([await grade(ben), await grade(cem), await grade(dee)], [3, "missing", "missing"]);
+    const { reviewers, submissions } = await overview();
+    assert.deepEqual(
+      reviewers.filter(({ isOverdue }) => isOverdue).map(({ student }) => student.personId),
+      [person(cem).id, person(ben).id],
+    );
+    assert.deepEqual(
+      submissions.map(({ gap }) => gap),
+      [8, 0, 0],
+      "opposite ratings with the same total",
+    );
+  });
+
+  test("a review stays private until it's submitted, and can then be reported and hidden", async () => {
+    const { settings, mine, start, grade } = await setUp([ada, ben]);
+    await wait(1);
+    const reviewId = (await start(ada)).of(ben);
+    const shape = { kind: "highlight", page: 1, coordinates: [], offset: 0, quote: "class" };
+    const note = {
+      reviewId,
+      annotationId: randomUUID(),
+      sha256: hash("sha256", ben),
+      shape,
+      comment: "You fool.",
+    };
+    await must(ada, "reviews.saveReviewNote", note);
+    for (const as of [ben, cem, "instructor"] as const)
+      assert.equal(await outcome(as, "getReview", { reviewId }), "not_found");
+    await send(ada, reviewId);
+    assert.equal(await outcome(ada, "saveReviewNote", note), "already_submitted");
+    assert.equal(await outcome(cem, "getReview", { reviewId }), "not_found");
+    const received = JSON.stringify(await read(ben, reviewId));
+    assert.deepEqual(
+      ["You fool.", person(ada).name, person(ada).id].map((each) => received.includes(each)),
+      [true, false, false],
+    );
+    assert.equal(
+      await outcome("instructor", "setReviewRound", { ...settings, version: 1, anonymous: false }),
+      "invalid_input",
+    );
+    assert.equal(
+      await outcome("assistant", "setReviewRound", { ...settings, version: 1, points: 60 }),
+      "forbidden",
+    );
+
+    await must(ben, "moderation.reportContent", {
+      ...course(),
+      kind: "peer_review",
+      contentId: reviewId,
+      reason: "abuse",
+    });
+    assert.match(JSON.stringify(await must("instructor", "moderation.listCases", course())), /You fool/);
+    await must("instructor", "reviews.hideReview", { reviewId });
+    assert.deepEqual([(await mine(ben)).receivedIds, await grade(ada)], [[], 0]);
+    await must("instructor", "reviews.hideReview", { reviewId, hidden: false });
+    assert.deepEqual([(await mine(ben)).receivedIds, await grade(ada)], [[reviewId], 6]);
+  });
+
+  test("late work, resubmissions, extensions and dropouts need no instructor", async () => {
+    const { assignmentId, dueAt, submit, mine, start } = await setUp([ada, ben, dee]);
+    await wait(1);
+    await must("instructor", "courses.endEnrolment", { enrolmentId: deeEnrolmentId });
+    await wait(1);
+    const reviews = await start(ada);
+    assert.deepEqual(reviews.texts, [ben]);
+    await send(ada, reviews.of(ben));
+    await submit(ben, "again");
+    await submit(cem);
+    await wait();
+    assert.deepEqual(
+      (await start(ada)).texts,
+      [ben],
+      "she has finished, and her review stays on its attempt",
+    );
+    assert.deepEqual((await start(ben)).texts, [cem, ada]);
+    const late = await start(cem);
+    assert.deepEqual([late.texts, (await mine(cem)).dueAt], [["again", ada], dueAt + 3 * dayMs]);
+
+    await must("instructor", "assignments.grantExtension", {
+      assignmentId,
+      studentId: person(cem).id,
+      dueAt: dueAt + 5 * dayMs,
+    });
+    assert.equal(await outcome(cem, "getReview", { reviewId: late.of(ada) }), "forbidden");
+    await wait(4);
+    assert.equal(await outcome(cem, "getReview", { reviewId: late.of(ada) }), "done");
+    assert.equal((await mine(cem)).dueAt, dueAt + 7 * dayMs);
+    await enrol(dee);
+  });
+
+  test("every member of a group reviews other groups, and reads the reviews of their own", async () => {
+    const { groupSetId } = await must("instructor", "courses.createGroupSet", {
+      ...course(),
+      name: "Pairs",
+      groupCount: 2,
+    });
+    const { items } = await must<{ items: { groupId: string }[] }>("instructor", "courses.listGroups", {
+      groupSetId,
+    });
+    for (const [at, who] of [ada, ben, cem, dee].entries())
+      await must("instructor", "courses.setGroupOfPerson", {
+        groupSetId,
+        personId: person(who).id,
+        groupId: items[at % 2]?.groupId ?? "",
+      });
+    const { mine, start } = await setUp([ada, ben], { groupSetId }, { anonymous: false });
+    await wait(1);
+    const reviews = await start(cem);
+    assert.deepEqual(reviews.texts, [ben]);
+    assert.deepEqual(
+      (await read(cem, reviews.of(ben))).authorNames.sort(),
+      [person(ben).name, person(dee).name].sort(),
+    );
+    await send(cem, reviews.of(ben));
+    for (const who of [ben, dee]) assert.deepEqual((await mine(who)).receivedIds, [reviews.of(ben)]);
+  });
+
+  test("anonymous grading hides reviews from graders", async () => {
+    const { start, overview } = await setUp([ada, ben], { isAnonymous: true });
+    await wait(1);
+    const reviewId = (await start(ada)).of(ben);
+    await send(ada, reviewId);
+    assert.equal(await outcome("instructor", "getReview", { reviewId }), "names_hidden");
+    assert.deepEqual((await overview()).reviewers, []);
+  });
+
+  test("reviewers get files without the author's name, until the author is erased", async () => {
+    const { assignmentId, submit, start } = await setUp([ada]);
+    const files = {
+      "Bello.pdf": printedPdf([[[72, 700, "Tides"]]], "/PieceInfo << /Owner (Bello) >>"),
+      "notes.bello": Buffer.from("Tides"),
+      "Bello.bin": Buffer.from("\0\0Bello"),
+    };
+    for (const [name, bytes] of Object.entries(files))
+      await must(dee, "assignments.addDraftFile", {
+        assignmentId,
+        uploadId: await sendFile(built(), person(dee), name, bytes),
+      });
+    await submit(dee);
+    await wait(1);
+    const reviewId = (await start(ada)).of(dee);
+    assert.equal(
+      await outcome(ada, "downloadReviewedFile", { reviewId }),
+      "not_found",
+      "the copy isn't ready",
+    );
+    await wait();
+    const review = await read(ada, reviewId);
+    assert.deepEqual(
+      [review.files.map(({ fileName }) => fileName), review.withheld],
+      [["submission-1.pdf", "submission-2.txt"], 1],
+    );
+    const { sha256 } = await must<FileReference>(ada, "reviews.downloadReviewedFile", { reviewId });
+    const { services, store } = built().test.kernel;
+    const copy = await readFile(await services.blobs.localPath(sha256));
+    assert.deepEqual([copy.includes("/MediaBox"), copy.includes("Bello")], [true, false]);
+
+    await must("admin", "identity.setPersonActive", { personId: person(dee).id, active: false });
+    const { id } = await must("admin", "identity.previewErasure", { personId: person(dee).id });
+    await wait();
+    await must("admin", "identity.erasePerson", { erasureId: id, confirmEmail: person(dee).email });
+    await wait();
+    assert.equal(await outcome(ada, "startReview", { reviewId }), "not_found");
+    assert.deepEqual((await store.read((db) => reviewFiles.list(tablesOf(db), { sha256 }))).value, []);
+  });
+});

@@ -1,0 +1,46 @@
+import { z } from "zod";
+import { personOf } from "#kernel/declare/policy.ts";
+import { msUntilNext } from "#kernel/declare/recheck.ts";
+import { loadSubmitters } from "#slices/assignments/api.ts";
+import { mayReview, takesPartInRound } from "../policy.ts";
+import { progressOf, receivedReviews, selectReviews, stateOf } from "../review/reviews.ts";
+import { ReviewState, roundIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { loadRound } from "./rounds.ts";
+
+/** It names no one and no submission, so a review can be exchanged unnoticed until it's started. */
+export const listMyReviews = operation({
+  name: "reviews.listMyReviews",
+  summary: "Lists the reviews that you have to write, and those of your own work.",
+  kind: "read",
+  input: z.strictObject({ roundId: roundIdField }),
+  output: z.object({
+    mayReview: z.boolean().meta({ description: "Whether you have submitted, and `opensAt` has passed." }),
+    opensAt: z.int().nullable().meta({ description: "Your due date for the assignment." }),
+    dueAt: z.int().nullable().meta({ description: "When your reviews are due." }),
+    toWrite: z.array(
+      z
+        .object({ reviewId: z.string(), state: ReviewState, isExtra: z.boolean() })
+        .meta({ id: "ReviewToWrite" }),
+    ),
+    receivedIds: z.array(z.string()),
+  }),
+  recheckMs: ({ opensAt }, now) => msUntilNext([opensAt === null ? null : opensAt + 1], now),
+  policy: takesPartInRound,
+  async handle({ found, actor, db, now }) {
+    const { personId } = personOf(actor);
+    const round = await loadRound(db, found.row);
+    const [own] = await loadSubmitters(db, round.assignment, [personId]);
+    const reviews = await selectReviews(db)
+      .where("reviewer_id", "=", personId)
+      .where("round_id", "=", round.id)
+      .execute();
+    return {
+      mayReview: own !== undefined && mayReview(own, now),
+      opensAt: own?.deadline ?? null,
+      dueAt: progressOf(round, reviews, now)?.dueAt ?? null,
+      toWrite: reviews.map((row) => ({ reviewId: row.id, state: stateOf(row), isExtra: row.is_extra === 1 })),
+      receivedIds: (await receivedReviews(db, own)).map(({ id }) => id),
+    };
+  },
+});

@@ -1,0 +1,60 @@
+/** Peer review. See the README. */
+import type { Slice } from "#kernel/declare/slice.ts";
+import { allocateReviews, noteChanges } from "./allocation/checks.ts";
+import { moderatedReviews } from "./contributions/moderated.ts";
+import { reviewNotifications } from "./contributions/notifications.ts";
+import { dueReviews, reviewColumns, reviewDates, reviewParts } from "./contributions/work.ts";
+import { reviewsLife } from "./course-life.ts";
+import { downloadReviewedFile } from "./files/download-reviewed-file.ts";
+import { copyFile } from "./files/files.ts";
+import { createReviews } from "./migrations/0001-reviews.ts";
+import { followSubmissions, reviewsPerson } from "./person-life.ts";
+import { getReview } from "./review/get-review.ts";
+import { hideReview } from "./review/hide-review.ts";
+import { removeReviewNote } from "./review/remove-review-note.ts";
+import { saveReviewNote } from "./review/save-review-note.ts";
+import { startReview } from "./review/start-review.ts";
+import { submitReview } from "./review/submit-review.ts";
+import { findReviewRound } from "./rounds/find-review-round.ts";
+import { getReviewOverview } from "./rounds/get-review-overview.ts";
+import { getReviewRound } from "./rounds/get-review-round.ts";
+import { listMyReviews } from "./rounds/list-my-reviews.ts";
+import { roundNames } from "./rounds/rounds.ts";
+import { setReviewRound } from "./rounds/set-review-round.ts";
+import { reviewsTables } from "./tables.ts";
+
+export const reviewsSlice = {
+  name: "reviews",
+  grpcService: "ReviewsService",
+  summary: "Peer review: students read and comment on each other's submissions.",
+  operations: [
+    setReviewRound,
+    findReviewRound,
+    getReviewRound,
+    getReviewOverview,
+    listMyReviews,
+    startReview,
+    getReview,
+    downloadReviewedFile,
+    saveReviewNote,
+    removeReviewNote,
+    submitReview,
+    hideReview,
+  ],
+  migrations: [createReviews],
+  tables: reviewsTables,
+  things: [roundNames],
+  subscribers: [noteChanges, followSubmissions],
+  schedules: [allocateReviews],
+  jobs: [copyFile],
+  course: reviewsLife,
+  person: reviewsPerson,
+  contributes: [
+    ...reviewNotifications,
+    dueReviews,
+    reviewColumns,
+    reviewDates,
+    reviewParts,
+    moderatedReviews,
+  ],
+} as const satisfies Slice;
