@@ -30,6 +30,8 @@ export interface Book {
   readonly sources: readonly GradeSource[];
   /** The columns whose work says that it doesn't count. */
   readonly uncountedIds: readonly string[];
+  /** The activity that says who each column is for. */
+  readonly activityIds: ReadonlyMap<string, string>;
   /** When missing work counts as missing, by column. Milliseconds UTC. */
   readonly missingAfter: ReadonlyMap<string, number | null>;
 }
@@ -72,6 +74,7 @@ export async function loadBook(db: Db, courseId: string, slices: Contributors): 
     },
     sources: [...new Set(work.map(({ source }) => source))],
     uncountedIds: work.filter(({ counts }) => !counts).map(({ id }) => id),
+    activityIds: new Map(work.map((each) => [each.id, each.activityId])),
     missingAfter: new Map(work.map((each) => [each.id, each.missingAfter])),
     columns: [
       ...work.map(({ id, title, hundredthsMax, dueAt, hidesNames, counts, source }) => ({
@@ -165,7 +168,8 @@ export async function loadLines(
           missingAfter: isHidden ? null : (book.missingAfter.get(column.columnId) ?? null),
           now,
         });
-        if (cell.points !== null || assigned.isFor(column.columnId, studentId)) return cell;
+        const activityId = book.activityIds.get(column.columnId) ?? column.columnId;
+        if (cell.points !== null || assigned.isFor(activityId, studentId)) return cell;
         return reader === "staff" ? { ...cell, isMissing: false, isUnassigned: true } : [];
       });
       return [studentId, withTotal(book, columns, cells)];

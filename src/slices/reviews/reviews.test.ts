@@ -288,6 +288,48 @@ eachCourse("peer review", slices, (built) => {
     for (const who of [ben, dee]) assert.deepEqual((await mine(who)).receivedIds, [reviews.of(ben)]);
   });
 
+  test("each section starts after its own due date, and a limited assistant only sees theirs", async () => {
+    async function section(name: string, members: readonly Persona[]) {
+      const { sectionId } = await must("instructor", "courses.createSection", { ...course(), name });
+      const people = members.map((who) => ({ personId: person(who).id, sectionIds: [sectionId] }));
+      await must("instructor", "courses.setSectionsOfPeople", { ...course(), people });
+      return { kind: "section", id: sectionId };
+    }
+    const later = {
+      ...(await section("Friday", [cem, "assistant"])),
+      dueAt: built().test.clock.now() + 2 * dayMs,
+    };
+    const assignTo = { everyoneElse: false, assignees: [await section("Tuesday", [ada, ben]), later] };
+    const { items } = await must<{ items: { enrolmentId: string; role: string }[] }>(
+      "instructor",
+      "courses.listEnrolments",
+      course(),
+    );
+    const { enrolmentId = "" } = items.find(({ role }) => role === "teaching_assistant") ?? {};
+    await must("instructor", "courses.limitAssistant", { enrolmentId, isLimited: true });
+    const { roundId, mine, start, grade, overview } = await setUp([ada, ben, cem], { assignTo });
+    await wait(1);
+    assert.deepEqual([(await start(ada)).texts, (await start(cem)).texts], [[ben], []]);
+    assert.deepEqual(
+      [await outcome(dee, "getReviewRound", { roundId }), await grade(dee)],
+      ["not_found", undefined],
+    );
+    await wait(1);
+    assert.deepEqual(
+      [(await start(cem)).texts, (await mine(cem)).dueAt],
+      [[ben, ada], later.dueAt + 2 * dayMs],
+    );
+
+    const reviews = await start(ada);
+    for (const author of [ben, cem]) await send(ada, reviews.of(author));
+    assert.deepEqual(
+      (await overview("assistant")).reviewers.map(({ student }) => student.personId),
+      [person(cem).id],
+    );
+    assert.equal(await outcome("assistant", "getReview", { reviewId: reviews.of(ben) }), "not_found");
+    assert(!JSON.stringify(await read("assistant", reviews.of(cem))).includes(person(ada).name));
+  });
+
   test("anonymous grading hides reviews from graders", async () => {
     const { start, overview } = await setUp([ada, ben], { isAnonymous: true });
     await wait(1);

@@ -1,5 +1,7 @@
 /** Peer review. See the README. */
 import type { Slice } from "#kernel/declare/slice.ts";
+import { loadAttempt } from "#slices/assignments/api.ts";
+import type { FoundRow } from "#slices/courses/api.ts";
 import { allocateReviews, noteChanges } from "./allocation/checks.ts";
 import { moderatedReviews } from "./contributions/moderated.ts";
 import { reviewNotifications } from "./contributions/notifications.ts";
@@ -21,7 +23,7 @@ import { getReviewRound } from "./rounds/get-review-round.ts";
 import { listMyReviews } from "./rounds/list-my-reviews.ts";
 import { roundNames } from "./rounds/rounds.ts";
 import { setReviewRound } from "./rounds/set-review-round.ts";
-import { reviewsTables } from "./tables.ts";
+import { type ReviewsTable, reviewsTables } from "./tables.ts";
 
 export const reviewsSlice = {
   name: "reviews",
@@ -40,6 +42,18 @@ export const reviewsSlice = {
     removeReviewNote,
     submitReview,
     hideReview,
+  ],
+  withinSections: [
+    {
+      reason: "Settings, and lists that are filtered by `visibleStudents`.",
+      only: [findReviewRound, getReviewRound, getReviewOverview],
+    },
+    {
+      reason: "Reviews of their students' work. A reviewer from another section isn't named.",
+      only: [getReview, downloadReviewedFile, hideReview],
+      students: async ({ row }: FoundRow<ReviewsTable>, { database }) =>
+        (await loadAttempt(database, row.submission_id, row.attempt))?.authorIds ?? [],
+    },
   ],
   migrations: [createReviews],
   tables: reviewsTables,

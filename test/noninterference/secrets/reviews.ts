@@ -7,6 +7,8 @@ const settings = { version: 0, title: "Reviews", reviewsEach: 1, days: 30, anony
 
 /** Two students get each other's work, in files that are named after them. Returns how to start a review. */
 async function exchange({ teacher, test }: Scene, authors: readonly Person[], text = "My essay") {
+  // Background work that earlier secrets have left would change the ids of the reviews.
+  await test.kernel.settle();
   const { assignmentId } = await teacher.does("assignments.createAssignment", {
     ...essay,
     dueAt: test.clock.now(),

@@ -3,6 +3,7 @@ import { useState } from "react";
 import type { ReadOutput } from "../contract.ts";
 import { useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
+import { SectionFilter, useSectionFilter } from "../shared/course/section-filter.tsx";
 import { dateTimeIn } from "../shared/dates/course-dates.ts";
 import { pointsText } from "../shared/grading/points-text.ts";
 import { PlaceLink, places } from "../shared/links/place-link.tsx";
@@ -22,61 +23,66 @@ const views = ["reviewers", "submissions"] as const;
 export function Overview(props: RoundProps) {
   const text = useText();
   const { roundId, reviewsEach } = props.round;
-  const found = useRead("reviews.getReviewOverview", { roundId });
+  const found = useRead("reviews.getReviewOverview", { roundId, ...useSectionFilter(props.courseId) });
   const [view, setView] = useState<(typeof views)[number]>("reviewers");
   return (
-    <Loaded of={found}>
-      {({ hidesNames, lacksDueDate, reviewers, submissions }) => {
-        const active = reviewers.filter(({ assigned }) => assigned > 0);
-        const figures = [
-          ["peer.finished", active.filter(({ submitted, assigned }) => submitted === assigned)],
-          [
-            "peer.working",
-            active.filter(({ submitted, assigned, isOverdue }) => submitted < assigned && !isOverdue),
-          ],
-          ["peer.overdue", active.filter(({ isOverdue }) => isOverdue)],
-        ] as const;
-        return (
-          <div className="stack">
-            {lacksDueDate && <Notice tone="warm">{text("peer.noDueDate")}</Notice>}
-            {active.length === 0 ? (
-              <EmptyState
-                icon="clock"
-                title={text(hidesNames ? "peer.namesHidden" : "peer.waiting")}
-                hint={text("peer.waitingHint")}
-              />
-            ) : (
-              <>
-                {active.every(({ assigned }) => assigned < reviewsEach) && (
-                  <Notice>{text("peer.tooFew", { number: reviewsEach })}</Notice>
-                )}
-                <dl className="figures">
-                  {figures.map(([label, students]) => (
-                    <div key={label} className="figure">
-                      <dt>{text(label)}</dt>
-                      <dd>{students.length}</dd>
-                    </div>
-                  ))}
-                </dl>
-                <div>
-                  <Segments
-                    label={text("peer.show")}
-                    value={view}
-                    onChange={setView}
-                    options={views.map((value) => ({ value, label: text(`peer.${value}`) }))}
-                  />
-                </div>
-                {view === "reviewers" ? (
-                  <Reviewers {...props} rows={reviewers} />
-                ) : (
-                  <Submissions {...props} rows={submissions} />
-                )}
-              </>
-            )}
-          </div>
-        );
-      }}
-    </Loaded>
+    <div className="stack">
+      <div className="row grading-bar">
+        <SectionFilter courseId={props.courseId} />
+      </div>
+      <Loaded of={found}>
+        {({ hidesNames, lacksDueDate, reviewers, submissions }) => {
+          const active = reviewers.filter(({ assigned }) => assigned > 0);
+          const figures = [
+            ["peer.finished", active.filter(({ submitted, assigned }) => submitted === assigned)],
+            [
+              "peer.working",
+              active.filter(({ submitted, assigned, isOverdue }) => submitted < assigned && !isOverdue),
+            ],
+            ["peer.overdue", active.filter(({ isOverdue }) => isOverdue)],
+          ] as const;
+          return (
+            <div className="stack">
+              {lacksDueDate && <Notice tone="warm">{text("peer.noDueDate")}</Notice>}
+              {active.length === 0 ? (
+                <EmptyState
+                  icon="clock"
+                  title={text(hidesNames ? "peer.namesHidden" : "peer.waiting")}
+                  hint={text("peer.waitingHint")}
+                />
+              ) : (
+                <>
+                  {active.every(({ assigned }) => assigned < reviewsEach) && (
+                    <Notice>{text("peer.tooFew", { number: reviewsEach })}</Notice>
+                  )}
+                  <dl className="figures">
+                    {figures.map(([label, students]) => (
+                      <div key={label} className="figure">
+                        <dt>{text(label)}</dt>
+                        <dd>{students.length}</dd>
+                      </div>
+                    ))}
+                  </dl>
+                  <div>
+                    <Segments
+                      label={text("peer.show")}
+                      value={view}
+                      onChange={setView}
+                      options={views.map((value) => ({ value, label: text(`peer.${value}`) }))}
+                    />
+                  </div>
+                  {view === "reviewers" ? (
+                    <Reviewers {...props} rows={reviewers} />
+                  ) : (
+                    <Submissions {...props} rows={submissions} />
+                  )}
+                </>
+              )}
+            </div>
+          );
+        }}
+      </Loaded>
+    </div>
   );
 }
 

@@ -3,7 +3,7 @@ import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
 import { useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
-import { IfOpen } from "../shared/course/if-open.tsx";
+import { IfOpen, UnlessLimited } from "../shared/course/if-open.tsx";
 import { pointsText } from "../shared/grading/points-text.ts";
 import { PlaceLink, places } from "../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../ui/breadcrumbs.tsx";
@@ -38,9 +38,11 @@ function Page({ assignmentId, round }: { readonly assignmentId: string; readonly
   const Body = course?.mayTeach ? Overview : MyReviews;
   const editButton = course?.mayTeach && (
     <IfOpen>
-      <Button look={round === null ? "primary" : "plain"} onPress={() => setEditing(true)}>
-        {text(round === null ? "peer.setUp" : "peer.settings")}
-      </Button>
+      <UnlessLimited>
+        <Button look={round === null ? "primary" : "plain"} onPress={() => setEditing(true)}>
+          {text(round === null ? "peer.setUp" : "peer.settings")}
+        </Button>
+      </UnlessLimited>
     </IfOpen>
   );
   return (

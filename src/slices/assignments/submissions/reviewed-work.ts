@@ -1,11 +1,10 @@
 /** What peer review needs to know about assignments and their submissions. It decides itself who may read them. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { markKey, unmarked } from "#slices/courses/api.ts";
+import { joinedAt, markKey } from "#slices/courses/api.ts";
 import { loadVisibility } from "#slices/materials/api.ts";
 import { missingAfter } from "../deadlines/dates.ts";
-import { datesOf } from "../deadlines/extensions.ts";
+import { datesOf, isExpectedOf, loadDeadlines } from "../deadlines/extensions.ts";
 import type { Rubric } from "../grading/grading-schema.ts";
-import { marksOfStudents } from "../grading/marks.ts";
 import { pseudonymKeys } from "../grading/pseudonyms.ts";
 import { currentRubric, rubricOf } from "../rubrics/rubrics.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
@@ -38,7 +37,7 @@ export async function reviewedAssignments(
       row.id,
       {
         row,
-        deadline: missingAfter(datesOf(row, undefined)),
+        deadline: missingAfter(datesOf(row)),
         isVisible: isVisible(row),
         hidesNames: keys.has(row.id),
       },
@@ -57,19 +56,31 @@ export interface Submitter {
   readonly isExpected: boolean;
 }
 
-/** One entry for each of these students. */
+/** One entry for each of these students, unless the assignment isn't for them. */
 export async function loadSubmitters(
   database: Database,
-  { row, deadline }: ReviewedAssignment,
+  { row }: ReviewedAssignment,
   studentIds: readonly string[],
 ): Promise<Submitter[]> {
-  const counted = await workThatCounts(tables(database), { assignments: [row.id], studentIds });
-  const marks = await marksOfStudents(database, { courseId: row.course_id, studentIds });
-  return studentIds.map((studentId) => {
+  const db = tables(database);
+  const counted = await workThatCounts(db, { assignments: [row.id], studentIds });
+  const since = await joinedAt(db, { courseIds: [row.course_id], personIds: studentIds });
+  const groupOf = await groupsOfStudents(db, [row]);
+  const deadlineOf = await loadDeadlines(db, [row], [...studentIds, ...new Set(groupOf.values())]);
+  return studentIds.flatMap((studentId) => {
+    const owner = row.group_set_id === null ? studentId : groupOf.get(`${row.group_set_id} ${studentId}`);
+    const own = deadlineOf(row, owner ?? studentId);
+    if (!own.isAssigned) return [];
     const work = counted.get(markKey(row.id, studentId));
-    const { ownMissingAfter, isExpected } = marks.get(markKey(row.id, studentId)) ?? unmarked;
-    const submissionId = work?.isWithdrawn === false ? work.submissionId : null;
-    return { studentId, deadline: ownMissingAfter ?? deadline, submissionId, isExpected };
+    return {
+      studentId,
+      deadline: missingAfter(own.dates),
+      submissionId: work?.isWithdrawn === false ? work.submissionId : null,
+      isExpected: isExpectedOf(
+        { since: since(row.course_id, studentId), lacksGroup: owner === undefined },
+        own,
+      ),
+    };
   });
 }
 

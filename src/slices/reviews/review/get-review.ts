@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { Annotation, ChosenLevel } from "#slices/assignments/api.ts";
+import { visibleStudents } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { loadWork } from "../files/files.ts";
 import { readerOf, seesReview } from "../policy.ts";
@@ -38,8 +39,13 @@ export const getReview = operation({
     const reader = readerOf(found, actor);
     const { text, files, isPreparing, withheld, authorIds } = await loadWork(db, found);
     const everyone = [row.reviewer_id, ...authorIds];
+    const visible = await visibleStudents(db, found);
     const known = { reviewer: [row.reviewer_id], author: authorIds, staff: everyone };
-    const people = await peopleByIds(db, parent.anonymous === 1 ? known[reader] : everyone);
+    const named = parent.anonymous === 1 ? known[reader] : everyone;
+    const people = await peopleByIds(
+      db,
+      named.filter((id) => visible?.has(id) ?? true),
+    );
     const reviewer = people.get(row.reviewer_id);
     const author = { personId: reviewer?.id ?? "", name: reviewer?.name ?? "" };
     return {

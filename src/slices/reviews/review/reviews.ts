@@ -21,7 +21,7 @@ const headColumns = [
 ] as const;
 /** A review without its texts. */
 export type ReviewHead = Pick<ReviewsTable, (typeof headColumns)[number]>;
-export type Note = Omit<Annotation, "author">;
+type Note = Omit<Annotation, "author">;
 
 export const selectReviews = (database: Database) =>
   tablesOf<ReviewsTables>(database).selectFrom("peer_reviews").select(headColumns).orderBy("id");
@@ -29,6 +29,7 @@ export const selectReviews = (database: Database) =>
 export const notesOf = ({ notes }: Pick<ReviewsTable, "notes">) => JSON.parse(notes) as Note[];
 export const levelsOf = ({ levels }: Pick<ReviewsTable, "levels">) => JSON.parse(levels) as ChosenLevel[];
 
+/** A review is started once it's tied to an attempt. */
 export function stateOf({ attempt, submitted_at, hidden_at }: ReviewHead): ReviewState {
   if (submitted_at === null) return attempt === null ? "to_do" : "started";
   return hidden_at === null ? "submitted" : "hidden";

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { msUntilNext } from "#kernel/declare/recheck.ts";
 import { fromHundredths, loadRubric, loadSubmitters } from "#slices/assignments/api.ts";
-import { PersonName, studentsByName } from "#slices/courses/api.ts";
+import { PersonName, sectionFilterField, studentsByName, visibleStudents } from "#slices/courses/api.ts";
 import { teachesRound } from "../policy.ts";
 import { progressOf, selectReviews, stateOf } from "../review/reviews.ts";
 import { roundIdField } from "../schema.ts";
@@ -47,7 +47,7 @@ export const getReviewOverview = operation({
   name: "reviews.getReviewOverview",
   summary: "Shows who is behind with their reviews, and where reviewers disagree.",
   kind: "read",
-  input: z.strictObject({ roundId: roundIdField }),
+  input: z.strictObject({ roundId: roundIdField, sectionId: sectionFilterField }),
   output: z.object({
     hidesNames: z.boolean().meta({ description: "During anonymous grading, both lists are empty." }),
     lacksDueDate: z
@@ -62,10 +62,11 @@ export const getReviewOverview = operation({
       now,
     ),
   policy: teachesRound,
-  async handle({ found, db, now }) {
+  async handle({ input, found, db, now }) {
     const round = await loadRound(db, found.row);
     const { hidesNames } = round.assignment;
-    const { items } = await studentsByName(db, round.course_id, { limit: studentsMax });
+    const among = await visibleStudents(db, found, input.sectionId);
+    const { items } = await studentsByName(db, round.course_id, { among, limit: studentsMax });
     const names = new Map(items.map(({ personId, name }) => [personId, name]));
     const nameOf = ({ studentId }: { readonly studentId: string }) => ({
       personId: studentId,
