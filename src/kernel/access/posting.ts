@@ -28,9 +28,9 @@ export type AudienceOf<Input, Found> = (
   call: Question<Input> & { readonly found: Found },
 ) => Audience | Promise<Audience>;
 
-/** Says whether staff have muted this student in this course. */
+/** Says whether staff have muted this student in this course, or in any course if it's null. */
 export const muting =
-  contributionPoint<(database: Database, courseId: string, personId: string) => Promise<boolean>>();
+  contributionPoint<(database: Database, courseId: string | null, personId: string) => Promise<boolean>>();
 
 /** Faster than anyone writes. For a person's posts in all features together. */
 export const postLimit = { attemptsMax: 15, windowMs: minuteMs };

@@ -322,6 +322,7 @@ export const Enrolment = z
     courseId: z.string(),
     personId: z.string(),
     name: z.string(),
+    sortName: z.string().meta({ description: "The name in the school's records." }),
     email: z.string(),
     role: CourseRole,
     sectionIds: z.array(z.string()),

@@ -92,6 +92,7 @@ import { language } from "./migrations/0011-language.ts";
 import { headings } from "./migrations/0012-headings.ts";
 import { sections } from "./migrations/0013-sections.ts";
 import { assignTo } from "./migrations/0014-assign-to.ts";
+import { studentNumbers } from "./migrations/0015-student-numbers.ts";
 import { coursesNotifications } from "./notifications.ts";
 import { createHeading } from "./outline/create-heading.ts";
 import { createModule } from "./outline/create-module.ts";
@@ -255,6 +256,7 @@ export const coursesSlice = {
     headings,
     sections,
     assignTo,
+    studentNumbers,
   ],
   withinSections: [
     { reason: "Listing, joining and creating other courses." },

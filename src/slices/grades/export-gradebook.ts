@@ -60,7 +60,7 @@ export const exportGradebook = operation({
       const studentIds = page.items.map(({ personId }) => personId);
       const people = await peopleByIds(db, studentIds);
       const lines = await loadLines(db, book, { studentIds, reader: "staff", now });
-      const rows = page.items.flatMap(({ personId: studentId, name }) => {
+      const rows = page.items.flatMap(({ personId: studentId }) => {
         const line = lines.get(studentId);
         if (line === undefined) return [];
         const byColumn = new Map(line.cells.map((cell) => [cell.columnId, cell]));
@@ -74,7 +74,8 @@ export const exportGradebook = operation({
           };
         });
         const { percent, letter } = line.total;
-        const student = { studentId, name, email: people.get(studentId)?.email ?? "" };
+        const { studentNumber, sortName = "", email = "" } = people.get(studentId) ?? {};
+        const student = { studentId: studentNumber ?? "", name: sortName, email };
         const section = sections === null ? undefined : (sections.get(studentId) ?? "");
         return [lineOf({ ...student, section, cells, percent, letter }, { decimal, exportedAt: now })];
       });

@@ -92,6 +92,7 @@ export function isAboutColumns(label: string): boolean {
 
 /** A student as a row of the table. */
 export interface StudentLine {
+  /** The school's own ID. Empty if we don't know it. */
   readonly studentId: string;
   readonly name: string;
   readonly email: string;

@@ -10,7 +10,7 @@ import type { Services, TokenSealer } from "#kernel/declare/services.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { postMail } from "./mail/mails.ts";
 import { foldEmail } from "./people/names.ts";
-import { findPerson, hasPassword, peopleWhere, personIdOfEmail } from "./people/people.ts";
+import { findPerson, hasPassword, isAdmin, peopleWhere, personIdOfEmail } from "./people/people.ts";
 import type { Person } from "./schema.ts";
 import { findSchool, sealSetUp } from "./school/school.ts";
 import { beginPreview, beginView } from "./sessions/views.ts";
@@ -40,7 +40,7 @@ export {
   requiredProviderRefusals,
 } from "./external/required-provider.ts";
 export { personColumns, roleColumn } from "./imports/column-names.ts";
-export { settle } from "./imports/decisions.ts";
+export { invalidStudentNumber, settle } from "./imports/decisions.ts";
 export { erasedLineReason } from "./imports/erase-line.ts";
 export { nameInCells } from "./imports/import-file.ts";
 export { ImportInvitations, invitationLinksCsv, invitationsPerCallMax } from "./imports/invitation-list.ts";
@@ -52,10 +52,19 @@ export { inviteAgain, inviteNewcomer } from "./invitations/newcomers.ts";
 export { linkCodeMail } from "./mail/mail-texts.ts";
 export { peopleByEmails, peoplePageOf } from "./people/found-people.ts";
 export { languageOf } from "./people/language.ts";
-export { foldEmail, inOrderOfName, nameKey } from "./people/names.ts";
+export { displayNameOf, foldEmail, inOrderOfName, joinName, nameKey } from "./people/names.ts";
+export { fillStudentNumber } from "./people/people.ts";
 export { signedInThemselves } from "./policy.ts";
 export type { Person, TaughtCourse } from "./schema.ts";
-export { credentialFields, emailField, nameField, roleField, SignedIn, tokenField } from "./schema.ts";
+export {
+  credentialFields,
+  emailField,
+  nameField,
+  roleField,
+  SignedIn,
+  studentNumberField,
+  tokenField,
+} from "./schema.ts";
 export { markAsDemo, setMissingDemoCourses } from "./school/demo.ts";
 export { comesFrom, schoolNetworks } from "./school/networks.ts";
 export { actorOfPerson, actorOfSession, createAuthenticator } from "./sessions/authenticator.ts";
@@ -76,6 +85,11 @@ export function personById(database: Database, id: string): Promise<Person | nul
 /** False for people who haven't accepted their invitation, or only sign in elsewhere. */
 export function personHasPassword(database: Database, id: string): Promise<boolean> {
   return hasPassword(tablesOf<IdentityTables>(database), id);
+}
+
+/** Whether the account is an admin's, whatever its sessions may do. */
+export function personIsAdmin(database: Database, id: string): Promise<boolean> {
+  return isAdmin(tablesOf<IdentityTables>(database), id);
 }
 
 /** The people among `ids`, by id. */

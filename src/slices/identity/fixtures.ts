@@ -209,6 +209,7 @@ export const matrixInputs = {
   }),
   "identity.getErasure": (school) => ({ erasureId: school.student.id }),
   "identity.listErasures": () => ({}),
+  "identity.setPreferredName": () => ({ preferredName: null }),
   "identity.setLanguage": () => ({ language: "en" }),
   "identity.setTimeZone": () => ({ timeZone: "Europe/Vienna" }),
   "identity.unlockPrivateData": () => ({}),

@@ -820,6 +820,9 @@ const scenarios: readonly Scenario[] = [
     outcome: "weak_password",
   },
 
+  ...noOutsiders("identity.setPreferredName"),
+  { operation: "identity.setPreferredName", as: "student", outcome: "done" },
+
   ...noOutsiders("identity.setLanguage"),
   { operation: "identity.setLanguage", as: "student", outcome: "done" },
   {

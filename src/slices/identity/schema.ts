@@ -35,6 +35,17 @@ export const nameField = z
   .max(nameLengthMax)
   .meta({ description: `1 to ${nameLengthMax} characters, in any script.` });
 
+export const studentNumberField = z
+  .string()
+  .trim()
+  .max(64)
+  .regex(/^\P{C}*$/u, "Remove the control characters.")
+  .meta({ description: "The school's own student ID. Empty for none." });
+
+export const preferredNameField = nameField.max(80).nullable().meta({
+  description: "The whole name to show. Null for the one in the school's records.",
+});
+
 export const emailField = z
   .string()
   .max(pastedLengthMax, { abort: true })
@@ -130,7 +141,11 @@ export const School = z
 export const Person = z
   .object({
     id: z.string(),
-    name: z.string(),
+    name: z.string().meta({ description: "The name that the person goes by." }),
+    sortName: z
+      .string()
+      .meta({ description: "The name in the school's records, which lists are sorted by." }),
+    studentNumber: z.string().nullable().meta({ description: "The school's own student ID." }),
     email: z.string(),
     roles: z.array(roleField),
     active: z.boolean(),
@@ -148,6 +163,7 @@ export type Person = z.output<typeof Person>;
 
 export const PersonDetails = Person.extend({
   version: z.int().meta({ description: "Send this back when you make a change." }),
+  preferredName: z.string().nullable().meta({ description: "Null unless the person has chosen a name." }),
   pendingEmail: z.string().nullable().meta({ description: "A new email address that isn't confirmed yet." }),
   sessionsOpen: z.int(),
   lastSeenAt: instant.nullable(),

@@ -42,6 +42,7 @@ import { languages } from "./migrations/0017-languages.ts";
 import { missingDemoCourses } from "./migrations/0018-missing-demo-courses.ts";
 import { trustedCredentials } from "./migrations/0019-trusted-credentials.ts";
 import { networks } from "./migrations/0022-networks.ts";
+import { names } from "./migrations/0023-names.ts";
 import { authorizeCli } from "./oauth/authorize-cli.ts";
 import { oauthEndpoints } from "./oauth/endpoints.ts";
 import { issueClientToken } from "./oauth/issue-client-token.ts";
@@ -63,6 +64,7 @@ import { listPeople } from "./people/list-people.ts";
 import { refoldPeople } from "./people/refold-people.ts";
 import { setLanguage } from "./people/set-language.ts";
 import { setPersonActive } from "./people/set-person-active.ts";
+import { setPreferredName } from "./people/set-preferred-name.ts";
 import { setTimeZone } from "./people/set-time-zone.ts";
 import { updatePerson } from "./people/update-person.ts";
 import { erasePerson } from "./personal-data/erase-person.ts";
@@ -173,6 +175,7 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
       resetPassword,
       setTimeZone,
       setLanguage,
+      setPreferredName,
       rotateKeys,
       erasePrivateData,
       completeSignInWith(coursesTaughtBy),
@@ -232,6 +235,7 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
       missingDemoCourses,
       trustedCredentials,
       networks,
+      names,
     ],
     withinSections: [{ reason: "Their own account." }],
     tables: identityTables,

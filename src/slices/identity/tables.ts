@@ -38,7 +38,12 @@ export interface SchoolTable {
 
 export interface PeopleTable {
   id: string;
+  /** The name to show. */
   name: string;
+  /** The name in the school's records. Null if it has always been `name`, and missing during the upgrade that adds it. */
+  sort_name?: string | null | undefined;
+  /** The school's own student ID. Not unique, because a person can have two accounts until they're merged. */
+  student_number?: string | null | undefined;
   /** The sort key of names, the same on every engine (`names.ts`). */
   name_key: string;
   /** Normalized name and email address, for searching. */
@@ -282,6 +287,7 @@ export interface PeopleImportRowsTable extends ImportLineColumns {
   /** What the file says, to compare it with the next import. */
   said_name: string;
   said_roles: string;
+  student_number?: string | null | undefined;
   reason: string | null;
 }
 
@@ -379,7 +385,17 @@ export interface IdentityTables {
 export const identityTables: Readonly<Record<keyof IdentityTables, TableFacts>> = {
   school: { personal: [] },
   people: {
-    personal: ["name", "name_key", "search_key", "email", "password_hash", "language", "trusted_credentials"],
+    personal: [
+      "name",
+      "sort_name",
+      "student_number",
+      "name_key",
+      "search_key",
+      "email",
+      "password_hash",
+      "language",
+      "trusted_credentials",
+    ],
   },
   person_roles: { personal: [] },
   person_merges: { personal: ["from_name"] },
@@ -391,7 +407,7 @@ export const identityTables: Readonly<Record<keyof IdentityTables, TableFacts>> 
   password_reset_requests: { personal: ["email"] },
   email_changes: { personal: ["email"] },
   people_imports: { personal: ["file_name"] },
-  people_import_rows: { personal: ["name", "email", "said_name", "reason"] },
+  people_import_rows: { personal: ["name", "email", "said_name", "student_number", "reason"] },
   people_roster: { personal: ["name"] },
   person_time_zones: { personal: ["person_id", "time_zone"] },
   person_exports: { personal: ["person_id", "asked_by"] },

@@ -42,7 +42,7 @@ export const listStudentProgress = operation({
     const members = input.groupId === undefined ? null : await membersInCourse(db, courseId, input.groupId);
     const after = input.cursor === undefined ? null : decodeCursor(input.cursor, ["integer", "text", "text"]);
     const rest = students
-      .filter((one) => fits(one, filter) && one.nameKey.includes(search))
+      .filter((one) => fits(one, filter) && one.searchKey.includes(search))
       .filter(({ progress }) => members == null || members.has(progress.student.personId))
       .map((one) => ({ one, key: [keyOf(one, sort), one.nameKey, one.progress.student.personId] as const }))
       .filter(({ key }) => after === null || compare(key, after) > 0)

@@ -23,6 +23,7 @@ import { OwnDataSection } from "./personal-data/export-person.tsx";
 import { UnlockSection } from "./trust/unlock-private-data.tsx";
 import "./messages.ts";
 import { PasskeysSection } from "./passkeys/passkeys-section.tsx";
+import { PreferredNameForm } from "./people/set-preferred-name.tsx";
 import { TimeZoneChoice } from "./people/set-time-zone.tsx";
 import { SessionsSection } from "./sessions/list-sessions.tsx";
 import { TwoStepSection } from "./two-step/two-step-section.tsx";
@@ -75,6 +76,7 @@ function Profile() {
           {text("account.since")} <DateTime at={person.addedAt} dateOnly />. {text("account.changeHint")}
         </p>
         <div className="stack" style={{ maxInlineSize: "24rem" }}>
+          <PreferredNameForm />
           <LanguageChoice />
           <TimeZoneChoice />
           <SchemeChoice />

@@ -4,6 +4,7 @@ import { batchesOf } from "#base/batches.ts";
 import { csvText } from "#kernel/csv/csv-text.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { Archive, type ArchiveEntry, archiveEntriesMax, textEntry } from "#kernel/files/archive.ts";
+import { peopleByIds } from "#slices/identity/api.ts";
 import { attachmentsOf } from "../attachments/attachments.ts";
 import { hiddenNames, openNames, pseudonymKeyOf } from "../grading/pseudonyms.ts";
 import { teachesAssignment } from "../policy.ts";
@@ -64,6 +65,10 @@ export const downloadSubmissions = operation({
       entries.flatMap(({ line }) => line.submissionId ?? []),
     );
     const files = await filesOfAttempts(db, [...attempts.values()]);
+    const people = await peopleByIds(
+      db,
+      entries.map(({ studentId }) => studentId),
+    );
     const folderName = uniqueNames();
     const found = await descriptionEntries(db, assignment, folderName(descriptionFolder));
     const list: string[][] = [columns];
@@ -87,7 +92,7 @@ export const downloadSubmissions = operation({
         list.push([
           folder,
           line.studentName,
-          line.studentId,
+          names.hidesNames ? line.studentId : (people.get(studentId)?.studentNumber ?? ""),
           String(line.attempt),
           names.hidesNames ? "" : new Date(modifiedAt).toISOString(),
           line.isLate ? "late" : "",

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { foldText } from "#base/folding.ts";
 import type { Database } from "#engines/store/port.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { directory, withoutConsent } from "#slices/consent/api.ts";
@@ -12,7 +13,7 @@ import {
   rolesIn,
   staffRoles,
 } from "#slices/courses/api.ts";
-import { nameKey, namesQuery } from "#slices/identity/api.ts";
+import { namesQuery } from "#slices/identity/api.ts";
 import { chatsInCourse, roomsSeenBy } from "../policy.ts";
 import { roomIdField } from "../schema.ts";
 import { type ChatRoomsTable, operation } from "../tables.ts";
@@ -56,19 +57,21 @@ export const findChatPeople = operation({
       room === undefined ? rolesInReach(await directMessagesRule(db), ownRole) : [...staffRoles, "student"];
     const few = wanted.includes("student") ? await fewIn(db, room, ownId) : await courseStaff(db, courseId);
     if (few?.length === 0) return { people: [] };
-    // Keys are in hex, where 20 is a space.
-    const patterns = [`${nameKey(search)}%`, `%20${nameKey(search)}%`];
-    const candidates = await namesQuery(db)
+    const start = foldText(search);
+    const patterns = [`${start}%`, `% ${start}%`];
+    const found = await namesQuery(db)
       .clearSelect()
       .select(["id", "name"])
       .where("id", "in", few ?? everEnrolledQuery(db, courseId))
       .where("id", "!=", ownId)
       .where("active", "=", 1)
-      .where((person) => person.or(patterns.map((pattern) => person("name_key", "like", pattern))))
+      .where((person) => person.or(patterns.map((pattern) => person("search_key", "like", pattern))))
       .orderBy("name_key")
       .orderBy("id")
       .limit(candidatesMax)
       .execute();
+    // The key also has the official name and the email address, which classmates must not find someone by.
+    const candidates = found.filter(({ name }) => ` ${foldText(name)}`.includes(` ${start}`));
     const roles = await rolesIn(
       db,
       courseId,

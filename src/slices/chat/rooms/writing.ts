@@ -69,9 +69,21 @@ export async function mutedAmong(
   return ids.filter((id) => roles.get(id) === "student");
 }
 
-/** The same for one person. */
-export const isMutedStudent = async (database: Database, courseId: string, personId: string) =>
-  (await mutedAmong(database, courseId, [personId])).length > 0;
+/** The same for one person. Without a course, whether they're muted in any. */
+export async function isMutedStudent(
+  database: Database,
+  courseId: string | null,
+  personId: string,
+): Promise<boolean> {
+  if (courseId !== null) return (await mutedAmong(database, courseId, [personId])).length > 0;
+  const mutes = await tablesOf<ChatTables>(database)
+    .selectFrom("chat_muted_students")
+    .select("course_id")
+    .where("person_id", "=", personId)
+    .execute();
+  for (const mute of mutes) if (await isMutedStudent(database, mute.course_id, personId)) return true;
+  return false;
+}
 
 /** A muted student must still be able to ask staff why. `limitFlood` counts all messages. */
 export async function audienceOf(

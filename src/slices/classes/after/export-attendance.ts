@@ -24,8 +24,9 @@ export const exportAttendance = operation({
     const ids = new Set(statuses.keys());
     const { items } = await studentsByName(db, courseId, { among: ids, limit: ids.size });
     const people = await peopleByIds(db, ids);
-    const lines = (await withAttendance(db, row.id, items)).map(({ personId, name, joinedAt, minutes }) => [
-      name,
+    const lines = (await withAttendance(db, row.id, items)).map(({ personId, joinedAt, minutes }) => [
+      people.get(personId)?.studentNumber ?? "",
+      people.get(personId)?.sortName ?? "",
       people.get(personId)?.email ?? "",
       statuses.get(personId) ?? null,
       joinedAt === null ? null : new Date(joinedAt).toISOString(),
@@ -34,7 +35,9 @@ export const exportAttendance = operation({
     return {
       fileName: `attendance ${new Date(row.starts_at).toISOString().slice(0, 10)}.csv`,
       mediaType: "text/csv; charset=utf-8",
-      text: csvText([["name", "email", "attendance", "joined at", "minutes"], ...lines], { bom: true }),
+      text: csvText([["student id", "name", "email", "attendance", "joined at", "minutes"], ...lines], {
+        bom: true,
+      }),
     };
   },
 });

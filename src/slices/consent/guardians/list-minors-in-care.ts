@@ -2,7 +2,7 @@ import { z } from "zod";
 import { isForWholePerson } from "#kernel/declare/actor.ts";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";
 import { PersonName } from "#slices/courses/api.ts";
-import { inOrderOfName, namesOf } from "#slices/identity/api.ts";
+import { inOrderOfName, peopleByIds } from "#slices/identity/api.ts";
 import { operation } from "../tables.ts";
 
 /** It's short, because a guardian is also an observer, and those have a limit. */
@@ -23,7 +23,6 @@ export const listMinorsInCare = operation({
       .where("guardian_id", "=", personId)
       .execute();
     const ids = rows.map((row) => row.student_id);
-    const nameOf = await namesOf(db, ids);
-    return { minors: inOrderOfName(ids.map((id) => ({ personId: id, name: nameOf(id) }))) };
+    return { minors: inOrderOfName((await peopleByIds(db, ids)).values()) };
   },
 });

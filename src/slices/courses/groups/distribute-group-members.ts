@@ -91,7 +91,5 @@ export const distributeGroupMembers = operation({
 
 async function byName(db: Parameters<typeof peopleByIds>[0], ids: readonly string[]): Promise<string[]> {
   const people = await peopleByIds(db, ids);
-  return inOrderOfName(ids.map((personId) => ({ personId, name: people.get(personId)?.name ?? "" }))).map(
-    ({ personId }) => personId,
-  );
+  return inOrderOfName(people.values()).map(({ personId }) => personId);
 }

@@ -140,12 +140,7 @@ export async function groupsOf(
       isMine: mine,
       members:
         seesMembers || mine
-          ? inOrderOfName(
-              ofGroup.map(({ person_id }) => ({
-                personId: person_id,
-                name: people.get(person_id)?.name ?? "",
-              })),
-            )
+          ? inOrderOfName(ofGroup.flatMap(({ person_id }) => people.get(person_id) ?? []))
           : [],
     };
   });

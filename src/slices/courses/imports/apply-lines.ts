@@ -4,7 +4,7 @@ import type { Contributors } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { Applier } from "#kernel/imports/spec.ts";
-import { inviteNewcomer, unlessAllowed } from "#slices/identity/api.ts";
+import { fillStudentNumber, inviteNewcomer, personIsAdmin, unlessAllowed } from "#slices/identity/api.ts";
 import { foldKey } from "../course/keys.ts";
 import { membersImported } from "../events.ts";
 import { membershipIn, placeInGroup } from "../groups/group-members.ts";
@@ -213,6 +213,9 @@ async function remember(
   line: Line,
   personId: string,
 ): Promise<Applied> {
+  // The ID is used in all of the person's courses, so one course's instructor doesn't decide it.
+  if (line.student_number && (await personIsAdmin(tx, row.applied_by ?? row.made_by)))
+    await fillStudentNumber(tx, personId, line.student_number);
   const imported = {
     import_id: row.id,
     role: line.said_role ?? line.role ?? "student",

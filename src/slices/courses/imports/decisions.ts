@@ -8,11 +8,13 @@ import type { TableRow } from "#kernel/csv/csv-table.ts";
 import {
   emailField,
   foldEmail,
+  invalidStudentNumber,
   nameField,
   nameInCells,
   personColumns,
   roleColumn,
   settle,
+  studentNumberField,
 } from "#slices/identity/api.ts";
 import { foldKey } from "../course/keys.ts";
 import { groupNameLengthMax } from "../groups/group-schema.ts";
@@ -116,6 +118,7 @@ export function readMemberRow({
   const written = nameInCells(cells);
   const name = written === "" ? null : nameField.safeParse(written);
   if (name !== null && !name.success) return wrong("The name is too long, or contains control characters.");
+  if (!studentNumberField.safeParse(cells.studentNumber).success) return wrong(invalidStudentNumber);
   const role = cells.role === "" ? null : roleNames.get(foldTitle(cells.role));
   if (role === undefined)
     return wrong(

@@ -12,6 +12,7 @@ export const eraseMemberImportRow = rowErasureFor<CoursesTables>()(
         person_id: null,
         name: "",
         email: "",
+        student_number: null,
         role: null,
         group_name: null,
         said_role: null,

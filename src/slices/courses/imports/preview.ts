@@ -5,7 +5,7 @@
 import type { Kysely } from "kysely";
 import { openCsvTable, type TableRow } from "#kernel/csv/csv-table.ts";
 import type { NewLine, PreviewContext } from "#kernel/imports/spec.ts";
-import { peopleByIds } from "#slices/identity/api.ts";
+import { peopleByIds, personIsAdmin } from "#slices/identity/api.ts";
 import { foldKey } from "../course/keys.ts";
 import { groupsMax } from "../groups/group-schema.ts";
 import { memberCount } from "../members/enrolments.ts";
@@ -53,7 +53,10 @@ export async function previewMembers(
   const members = await read((db) => memberCount(db, row.course_id));
   await save([], { members, new_groups: reading.groups.size - reading.groupsBefore });
   const groupTitle = row.group_set_id === null ? file.titles.get("group") : undefined;
-  return groupTitle === undefined ? file.ignoredColumns : [...file.ignoredColumns, groupTitle];
+  const idTitle = (await read((db) => personIsAdmin(db, row.made_by)))
+    ? undefined
+    : file.titles.get("studentNumber");
+  return [...file.ignoredColumns, groupTitle, idTitle].filter((title) => title !== undefined);
 }
 
 async function beginReading(db: Db, row: MemberImportsTable): Promise<Reading> {
@@ -120,6 +123,7 @@ async function compare(db: Db, rows: readonly TableRow<MemberColumn>[], reading:
       reason: decision.reason,
       said_role: wanted.role ?? decision.role,
       said_group: wanted.group,
+      student_number: row.cells.studentNumber || undefined,
       sections: wanted.sections,
     };
   });

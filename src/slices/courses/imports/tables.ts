@@ -34,6 +34,7 @@ export interface MemberImportRowsTable extends ImportLineColumns {
   person_id: string | null;
   name: string;
   email: string;
+  student_number?: string | null | undefined;
   /** The person's new role and group. */
   role: CourseRole | null;
   group_name: string | null;
@@ -66,6 +67,6 @@ export interface MemberImportTables {
 
 export const memberImportTables: Readonly<Record<keyof MemberImportTables, TableFacts>> = {
   roster_imports: { personal: ["made_by", "applied_by", "file_name"] },
-  roster_import_rows: { personal: ["person_id", "name", "email", "reason"] },
+  roster_import_rows: { personal: ["person_id", "name", "email", "student_number", "reason"] },
   course_roster: { personal: ["person_id"] },
 };

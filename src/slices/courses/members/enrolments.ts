@@ -206,6 +206,7 @@ function enrolmentOf(
     courseId: row.course_id,
     personId: row.person_id,
     name: person?.name ?? "",
+    sortName: person?.sortName ?? "",
     email: person?.email ?? "",
     role: row.role,
     isLimited: row.role === "teaching_assistant" && row.limited === 1,

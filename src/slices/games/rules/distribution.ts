@@ -1,8 +1,8 @@
 /** How a group answered a question, for the reveal and the report. */
 import { cleanLine } from "#base/folding.ts";
+import { isRude } from "#engines/classifier/rude-words.ts";
 import type { ScoredAnswer } from "./points.ts";
 import { type Question, revealKey } from "./questions.ts";
-import { isRude } from "./rude-words.ts";
 import type { GameDistribution } from "./views.ts";
 
 type Answers = readonly Pick<ScoredAnswer, "response" | "fraction">[];

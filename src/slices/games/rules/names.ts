@@ -1,8 +1,8 @@
 /** Which names players may have. */
 import { foldName } from "#base/folding.ts";
+import { isRude } from "#engines/classifier/rude-words.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { nameLengthMax } from "../schema.ts";
-import { isRude } from "./rude-words.ts";
 
 const nameCharacters =
   /^(?:[\p{L}\p{M}\p{N}\p{Extended_Pictographic}\p{Emoji_Modifier}\p{RI} '’._-]|\u200c|\u200d)+$/u;

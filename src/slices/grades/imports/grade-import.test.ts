@@ -80,13 +80,13 @@ const markOf = async (built: BuiltCourse, columnId: string, who: Persona = "stud
 /** The file with one cell changed, as a spreadsheet would write it. */
 function edited(
   text: string,
-  { id }: { readonly id: string },
+  { email }: { readonly email: string },
   changes: Readonly<Record<string, string>>,
 ): string {
   const rows: string[][] = parse(text, { bom: true });
   const [head = []] = rows;
   for (const row of rows)
-    if (row[0] === id)
+    if (row[2] === email)
       for (const [columnId, value] of Object.entries(changes))
         row[head.findIndex((title) => title.endsWith(`[${columnId}]`))] = value;
   return rows.map((row) => row.map((field) => `"${field.replaceAll('"', '""')}"`).join(";")).join("\r\n");

@@ -19,7 +19,7 @@ export interface Layout {
 
 /** Titles of the columns about the student, in our files and in others. */
 const studentColumns = {
-  id: [foldTitle(titles.id), "personid"],
+  id: [...personColumns.studentNumber, "personid"],
   ...personColumns,
   section: [foldTitle(titles.section)],
   base: [foldTitle(titles.base)],

@@ -58,14 +58,17 @@ async function* withoutEmpty(rows: AsyncIterable<CsvRow>): AsyncGenerator<CsvRow
 }
 
 interface Students {
-  readonly ids: ReadonlySet<string>;
+  /** By the school's student ID, unless two students have it, and by our own id. */
+  readonly idById: ReadonlyMap<string, string>;
   readonly idByEmail: ReadonlyMap<string, string>;
 }
 
 async function whoStudies(db: Db, courseId: string): Promise<Students> {
-  const ids = await studentIdsOf(db, courseId);
-  const people = await peopleByIds(db, ids);
-  return { ids, idByEmail: new Map([...people.values()].map(({ id, email }) => [email.toLowerCase(), id])) };
+  const people = [...(await peopleByIds(db, await studentIdsOf(db, courseId))).values()];
+  const idById = new Map(people.map(({ id }) => [id, id]));
+  for (const [number, [person, other]] of Map.groupBy(people, ({ studentNumber }) => studentNumber))
+    if (number !== null && person !== undefined && other === undefined) idById.set(number, person.id);
+  return { idById, idByEmail: new Map(people.map(({ id, email }) => [email.toLowerCase(), id])) };
 }
 
 interface Comparison {
@@ -117,7 +120,13 @@ function studentOf(
 ): { readonly studentId: string } | { readonly problem: string } {
   if (line.problem !== null) return { problem: line.problem };
   const [id, email] = [field(line, layout.id), field(line, layout.email).toLowerCase()];
-  const studentId = students.ids.has(id) ? id : id === "" ? students.idByEmail.get(email) : undefined;
+  // Either is enough, because spreadsheets drop the leading zeros of an ID.
+  const [byId, byEmail] = [students.idById.get(id), students.idByEmail.get(email)];
+  if (byId !== undefined && byEmail !== undefined && byId !== byEmail)
+    return {
+      problem: "The student ID and the email address belong to different students. The line was skipped.",
+    };
+  const studentId = byId ?? byEmail;
   if (studentId === undefined)
     return { problem: "No student in this course has this id or email address. The line was skipped." };
   const earlier = lineOfStudent.get(studentId);

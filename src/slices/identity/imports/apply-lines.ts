@@ -7,8 +7,7 @@ import { revokeAccessTokensOf } from "../access-tokens/access-tokens.ts";
 import { renewLinksOfNewAdmin } from "../access-tokens/admins-by-token.ts";
 import { personActivated, personAdded, personDeactivated, personUpdated } from "../events.ts";
 import { insertInvitation, mailInvitation } from "../invitations/invitations.ts";
-import { nameKey, searchKey } from "../people/names.ts";
-import { isAdmin, personIdOfEmail, setRoles, tryInsertPerson } from "../people/people.ts";
+import { isAdmin, personIdOfEmail, setRoles, tryInsertPerson, updatePersonRow } from "../people/people.ts";
 import { closeLinks } from "../personal-data/close-account.ts";
 import { revokeSessionsOf } from "../sessions/sessions.ts";
 import type { IdentityTables, PeopleImportRowsTable, PeopleImportsTable } from "../tables.ts";
@@ -67,7 +66,11 @@ async function applyLine(step: ImportStep, line: Line, byMail: boolean): Promise
 async function add(step: ImportStep, line: Line, byMail: boolean): Promise<Applied> {
   const { tx, now, newId, emit } = step;
   const person = { name: line.name, email: line.email, roles: rolesOfText(line.roles), passwordHash: null };
-  const added = await tryInsertPerson(tx, { id: newId(), ...person }, now);
+  const added = await tryInsertPerson(
+    tx,
+    { id: newId(), ...person, studentNumber: line.student_number },
+    now,
+  );
   if (added === null) return skip("Someone with this email address was added after the preview.");
   const invitation = await insertInvitation(tx, { id: newId(), personId: added.id, now });
   if (byMail) await mailInvitation(step, invitation);
@@ -80,17 +83,11 @@ async function change(step: ImportStep, line: Line, byMail: boolean): Promise<Ap
   const { tx, emit } = step;
   const before = await unchanged(step, line);
   if (before === null) return changedMeanwhile;
-  await tx
-    .updateTable("people")
-    .set({
-      name: line.name,
-      name_key: nameKey(line.name),
-      search_key: searchKey(line.name, before.email),
-      active: 1,
-      version: before.version + 1,
-    })
-    .where("id", "=", before.id)
-    .execute();
+  await updatePersonRow(tx, before.id, {
+    sortName: line.name,
+    active: 1,
+    student_number: line.student_number ?? undefined,
+  });
   const roles = rolesOfText(line.roles);
   if (roles.includes("admin") && !(await isAdmin(tx, before.id)))
     await renewLinksOfNewAdmin(step, { id: before.id, hasJoined: before.password_hash !== null }, byMail);
@@ -122,7 +119,7 @@ async function deactivate(step: ImportStep, line: Line): Promise<Applied> {
 async function unchanged({ tx }: ImportStep, line: Line) {
   const row = await tx
     .selectFrom("people")
-    .select(["id", "email", "active", "version", "password_hash"])
+    .select(["id", "active", "version", "password_hash"])
     .where("id", "=", line.person_id ?? "")
     .executeTakeFirst();
   return row !== undefined && row.version === line.person_version ? row : null;

@@ -5,7 +5,7 @@
 
 export const personColumns = {
   name: [
-    ...["name", "fullname", "displayname", "student", "studentname"],
+    ...["sortablename", "name", "fullname", "displayname", "student", "studentname"],
     ...["vollstandigername", "vollername", "anzeigename", "studentin", "teilnehmerin"],
     ...["nomcomplet", "nometprenom", "etudiant", "etudiante"],
     ...["nombrecompleto", "nombreyapellidos", "nombreyapellido", "estudiante", "alumno"],
@@ -18,6 +18,10 @@ export const personColumns = {
   family: [
     ...["lastname", "familyname", "surname", "nachname", "familienname", "nom", "nomdefamille"],
     ...["apellidos", "apellido", "apelido", "apelidos", "sobrenome", "ultimonome"],
+  ],
+  studentNumber: [
+    ...["studentid", "studentnumber", "sisuserid", "sisid", "idnumber", "matrikelnummer", "idnummer"],
+    ...["numeroetudiant", "numerodidentification", "numerodeid", "matricula", "numerodeidentificacao"],
   ],
   email: [
     ...["email", "emailaddress", "mail", "emailadresse", "mailadresse"],

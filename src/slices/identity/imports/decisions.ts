@@ -5,7 +5,7 @@
 import { cleanLine } from "#base/folding.ts";
 import { type SchoolRole, schoolRoles } from "#kernel/declare/actor.ts";
 import { foldEmail } from "../people/names.ts";
-import { emailField, nameField } from "../schema.ts";
+import { emailField, nameField, studentNumberField } from "../schema.ts";
 import type { FileRow } from "./import-file.ts";
 
 export const importOutcomes = ["add", "change", "same", "kept", "deactivate", "invalid"] as const;
@@ -15,6 +15,8 @@ export type ImportOutcome = (typeof importOutcomes)[number];
 export interface Wanted {
   readonly name: string;
   readonly email: string;
+  /** Missing if the file doesn't say. */
+  readonly studentNumber?: string;
   /** Sorted like `schoolRoles`. Null if the file doesn't say. */
   readonly roles: readonly SchoolRole[] | null;
 }
@@ -23,6 +25,7 @@ export interface Wanted {
 export interface Present {
   readonly name: string;
   readonly roles: readonly SchoolRole[];
+  readonly studentNumber?: string | null | undefined;
   readonly active: boolean;
 }
 
@@ -53,6 +56,8 @@ const roleNames = new Map<string, SchoolRole>([
   ["administrator", "admin"],
 ]);
 
+export const invalidStudentNumber = "The student ID is too long, or contains control characters.";
+
 /** The meaning of a row, or what is wrong with it. */
 export function readRow(row: FileRow): { readonly wanted: Wanted } | { readonly problem: string } {
   if (row.problem !== null) return { problem: row.problem };
@@ -67,6 +72,8 @@ export function readRow(row: FileRow): { readonly wanted: Wanted } | { readonly 
   if (row.name === "") return { problem: "The name is missing." };
   const name = nameField.safeParse(row.name);
   if (!name.success) return { problem: "The name is too long, or contains control characters." };
+  const { studentNumber } = row;
+  if (!studentNumberField.safeParse(studentNumber).success) return { problem: invalidStudentNumber };
   const requests = row.roles
     .toLowerCase()
     .split(/[\s,;|/+]+/)
@@ -76,7 +83,14 @@ export function readRow(row: FileRow): { readonly wanted: Wanted } | { readonly 
     return { problem: `"${unknown.slice(0, 50)}" is not a role. Use student, instructor or admin.` };
   const roles =
     requests.length === 0 ? null : sorted(requests.map((input) => roleNames.get(input) ?? "student"));
-  return { wanted: { name: cleanLine(name.data), email: foldEmail(email.data), roles } };
+  return {
+    wanted: {
+      name: cleanLine(name.data),
+      email: foldEmail(email.data),
+      roles,
+      ...(studentNumber && { studentNumber }),
+    },
+  };
 }
 
 export function decide(wanted: Wanted, present: Present | null, base: Base | null): Decision {
@@ -105,6 +119,9 @@ export function decide(wanted: Wanted, present: Present | null, base: Base | nul
   const changes = [
     ...(present.active ? [] : ["reactivated"]),
     ...(name.takes ? [`name: ${present.name} → ${wanted.name}`] : []),
+    ...(wanted.studentNumber && wanted.studentNumber !== present.studentNumber
+      ? [`student ID: ${wanted.studentNumber}`]
+      : []),
     ...(roles.takes && !takesAdmin ? [`roles: ${key(present.roles)} → ${key(requestedRoles)}`] : []),
   ];
   if (changes.length > 0)

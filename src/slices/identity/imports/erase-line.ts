@@ -12,7 +12,15 @@ export const eraseImportRow = rowErasureFor<IdentityTables>()(
     const reason = erasedLineReason;
     const result = await tx
       .updateTable("people_import_rows")
-      .set({ person_id: null, name: "", email: "", said_name: "", reason, outcome: "invalid" })
+      .set({
+        person_id: null,
+        name: "",
+        email: "",
+        said_name: "",
+        student_number: null,
+        reason,
+        outcome: "invalid",
+      })
       .where("import_id", "=", importId)
       .where("position", "=", Number(position))
       .executeTakeFirst();

@@ -34,7 +34,7 @@ const files: readonly { about: string; bytes: Uint8Array; name: string }[] = [
   {
     about: "first and last names, and quotes",
     bytes: Buffer.from('"First Name","Last name","Email address"\n"Zoë","Ångström, ""Z""",z@x.example'),
-    name: 'Zoë Ångström, "Z"',
+    name: 'Ångström, "Z", Zoë',
   },
   { about: "a sep= line", bytes: Buffer.from("sep=;\nname;email\nZoë;z@x.example\n"), name: "Zoë" },
   {
@@ -45,22 +45,22 @@ const files: readonly { about: string; bytes: Uint8Array; name: string }[] = [
   {
     about: "German titles, where “Name” is the last name",
     bytes: Buffer.from("Vorname;Name;E-Mail\nZoë;Ångström;z@x.example\n"),
-    name: "Zoë Ångström",
+    name: "Ångström, Zoë",
   },
   {
     about: "French titles",
     bytes: Buffer.from("Prénom,Nom de famille,Adresse de courriel\nZoë,Ångström,z@x.example\n"),
-    name: "Zoë Ångström",
+    name: "Ångström, Zoë",
   },
   {
     about: "Spanish titles",
     bytes: Buffer.from("Nombre,Apellido(s),Correo electrónico\nZoë,Ångström,z@x.example\n"),
-    name: "Zoë Ångström",
+    name: "Ångström, Zoë",
   },
   {
     about: "Portuguese titles",
     bytes: Buffer.from("Nome;Apelido;Endereço de email\nZoë;Ångström;z@x.example\n"),
-    name: "Zoë Ångström",
+    name: "Ångström, Zoë",
   },
   {
     about: "names that begin like a formula, as Lyceum writes them",
@@ -121,6 +121,7 @@ const row = (change: Partial<FileRow>): FileRow => ({
   line: 2,
   name: "Ada",
   email: "ada@x.example",
+  studentNumber: "",
   roles: "",
   problem: null,
   ...change,

@@ -1,6 +1,7 @@
 /** Reads a file of people: its columns, and the content of each row. */
 import type { Readable } from "node:stream";
 import { openCsvTable, type TableRow } from "#kernel/csv/csv-table.ts";
+import { joinName } from "../people/names.ts";
 import { personColumns, roleColumn } from "./column-names.ts";
 
 /** A row of the file, by the meaning of its columns. Missing fields and lists are empty. */
@@ -9,6 +10,7 @@ export interface FileRow {
   readonly line: number;
   readonly name: string;
   readonly email: string;
+  readonly studentNumber: string;
   readonly roles: string;
   /** What is wrong with the format of the row. */
   readonly problem: string | null;
@@ -39,10 +41,17 @@ export async function openPeopleFile(open: () => Promise<Readable>): Promise<Peo
 
 async function* people(rows: AsyncIterable<TableRow<Column>>): AsyncGenerator<FileRow> {
   for await (const { line, cells, problem } of rows)
-    yield { line, name: nameInCells(cells), email: cells.email, roles: cells.roles, problem };
+    yield {
+      line,
+      name: nameInCells(cells),
+      email: cells.email,
+      studentNumber: cells.studentNumber,
+      roles: cells.roles,
+      problem,
+    };
 }
 
-/** The full name, from one column or two. */
+/** The name for the school's records, from one column or two. */
 export function nameInCells({
   name,
   given,
@@ -51,5 +60,5 @@ export function nameInCells({
   // German lists call the last name “Name”, next to “Vorname”.
   const isLastName = family === "" && !name.toLowerCase().includes(given.toLowerCase());
   if (name !== "" && !isLastName) return name;
-  return [given, family || name].filter(Boolean).join(" ");
+  return joinName(given, family || name);
 }

@@ -4,6 +4,7 @@
  */
 import type { Kysely } from "kysely";
 import type { NewLine, PreviewContext } from "#kernel/imports/spec.ts";
+import { sortNameOf } from "../people/names.ts";
 import { withRoles } from "../people/people.ts";
 import type { IdentityTables, PeopleImportRowsTable, PeopleImportsTable } from "../tables.ts";
 import { type Base, decide, type Present, readRow } from "./decisions.ts";
@@ -78,6 +79,7 @@ async function compare(
       email: wanted.email,
       roles: roles.join(" "),
       reason,
+      student_number: wanted.studentNumber,
       said_name: wanted.name,
       said_roles: (wanted.roles ?? roles).join(" "),
       person_id: known?.id ?? null,
@@ -115,7 +117,8 @@ async function knownByEmail(db: Db, emails: readonly string[]): Promise<Readonly
     named.map(({ email, row }, index) => {
       const base = baseById.get(row.id);
       const present = {
-        name: row.name,
+        name: sortNameOf(row),
+        studentNumber: row.student_number,
         roles: people[index]?.roles ?? [],
         active: row.active === 1,
       };

@@ -6,7 +6,6 @@ import type { SyncedRecord } from "#kernel/imports/synced-record.ts";
 import { personActivated, personDeactivated, personUpdated } from "../events.ts";
 import { inviteNewcomer } from "../invitations/newcomers.ts";
 import { changeEmail, forgetEmailChange } from "../people/email-changes.ts";
-import { nameKey, searchKey } from "../people/names.ts";
 import {
   emailTaken,
   findPerson,
@@ -14,6 +13,7 @@ import {
   personIdOfEmail,
   requireNotMerged,
   setRoles,
+  updatePersonRow,
 } from "../people/people.ts";
 import { closeAccount } from "../personal-data/close-account.ts";
 import { isBeingErased } from "../personal-data/erasures.ts";
@@ -22,7 +22,10 @@ import type { Person } from "../schema.ts";
 import type { IdentityTables } from "../tables.ts";
 
 export type PersonFields = {
+  /** As in the school's records. */
   readonly name: string;
+  /** Empty for none. */
+  readonly studentNumber: string;
   /** Normalized. */
   readonly email: string;
   /** The highest that they have. */
@@ -30,9 +33,15 @@ export type PersonFields = {
   readonly status: "active" | "removed";
 };
 
-function fieldsOf({ name, email, roles, active }: Person): PersonFields {
+function fieldsOf({ sortName, studentNumber, email, roles, active }: Person): PersonFields {
   const role = (["admin", "instructor"] as const).find((each) => roles.includes(each)) ?? "student";
-  return { name, email, role, status: active ? "active" : "removed" };
+  return {
+    name: sortName,
+    studentNumber: studentNumber ?? "",
+    email,
+    role,
+    status: active ? "active" : "removed",
+  };
 }
 
 const adminRefusal = () => new Refusal("forbidden", "A roster can't change an admin.");
@@ -45,14 +54,14 @@ export const syncedPeople: SyncedRecord<PersonFields> = {
 
   match: (database, { email }) => personIdOfEmail(tablesOf<IdentityTables>(database), email),
 
-  async create(step, { name, email, role }, { byMail }) {
+  async create(step, { name, studentNumber, email, role }, { byMail }) {
     if (role === "admin") throw adminRefusal();
-    const id = await inviteNewcomer(step, { name, email, role, byMail });
+    const id = await inviteNewcomer(step, { name, studentNumber, email, role, byMail });
     if (id === null) throw emailTaken();
     return id;
   },
 
-  async update(given, personId, { name, email, role, status }) {
+  async update(given, personId, { name, studentNumber, email, role, status }) {
     const step = { ...given, tx: tablesOf<IdentityTables>(given.tx) };
     const { tx, emit } = step;
     const person = present(await findPerson(tx, personId), "the caller has loaded the person");
@@ -64,17 +73,11 @@ export const syncedPeople: SyncedRecord<PersonFields> = {
       await changeEmail(step, person, email, []);
       await forgetEmailChange(tx, personId);
     }
-    await tx
-      .updateTable("people")
-      .set((each) => ({
-        name,
-        name_key: nameKey(name),
-        search_key: searchKey(name, email),
-        active: status === "active" ? 1 : 0,
-        version: each("version", "+", 1),
-      }))
-      .where("id", "=", personId)
-      .execute();
+    await updatePersonRow(tx, personId, {
+      sortName: name,
+      active: status === "active" ? 1 : 0,
+      student_number: studentNumber || undefined,
+    });
     if (role !== before.role) await setRoles(tx, personId, [role]);
     if (status === before.status) return emit(personUpdated, { personId });
     if (status === "active") return emit(personActivated, { personId });

@@ -17,6 +17,7 @@ type NewcomerStep = Pick<Step<never>, "now" | "newId" | "enqueue" | "emit"> & { 
 
 interface Newcomer {
   readonly name: string;
+  readonly studentNumber?: string;
   readonly email: string;
   readonly role?: "student" | "instructor";
   readonly byMail: boolean;

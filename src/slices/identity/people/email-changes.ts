@@ -7,8 +7,7 @@ import { type MailStep, postMail } from "../mail/mails.ts";
 import { closeResets } from "../passwords/password-resets.ts";
 import type { EmailChangesTable, IdentityTables } from "../tables.ts";
 import { type Causes, credentialOf, recordCredential } from "../trust/trusted-credentials.ts";
-import { searchKey } from "./names.ts";
-import { emailTaken } from "./people.ts";
+import { emailTaken, updatePersonRow } from "./people.ts";
 
 /** How long a link is valid. */
 const emailChangeMs = 7 * dayMs;
@@ -67,7 +66,7 @@ export async function confirmationLink(
 /** Changes the person's address and notifies the old one. Refuses with `email_taken` if someone else has it. */
 export async function changeEmail(
   step: MailStep,
-  person: { readonly id: string; readonly name: string; readonly email: string },
+  person: { readonly id: string; readonly email: string },
   email: string,
   causes: Causes,
 ): Promise<void> {
@@ -82,15 +81,7 @@ export async function changeEmail(
   await recordCredential(tx, person.id, credentialOf.address(email), causes);
   // A link that went to one address must not count as proof of another.
   await closeResets(tx, person.id);
-  await tx
-    .updateTable("people")
-    .set((each) => ({
-      email,
-      search_key: searchKey(person.name, email),
-      version: each("version", "+", 1),
-    }))
-    .where("id", "=", person.id)
-    .execute();
+  await updatePersonRow(tx, person.id, { email });
   const key = `address changed ${newId()}`;
   await postMail(step, { personId: person.id, key, kind: "address_changed", address: person.email });
 }

@@ -1,7 +1,7 @@
 /** Reads and writes the rows of people for the operations of this slice. */
 
 import type { Kysely } from "kysely";
-import { cleanLine } from "#base/folding.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { SchoolRole } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { erasedPersonId } from "#kernel/declare/person-life.ts";
@@ -9,7 +9,7 @@ import { noPassword } from "../passwords/passwords.ts";
 import { leavesNoAdmin } from "../policy.ts";
 import type { Person } from "../schema.ts";
 import type { IdentityTables, PeopleTable } from "../tables.ts";
-import { foldEmail, nameKey, searchKey } from "./names.ts";
+import { foldEmail, type NameChange, nameColumns, sortNameOf } from "./names.ts";
 
 type Db = Kysely<IdentityTables>;
 
@@ -17,7 +17,9 @@ const roleOrder: Readonly<Record<SchoolRole, number>> = { admin: 0, instructor: 
 
 export interface NewPerson {
   readonly id: string;
+  /** As in the school's records. */
   readonly name: string;
+  readonly studentNumber?: string | null | undefined;
   readonly email: string;
   readonly roles: readonly SchoolRole[];
   readonly passwordHash: string | null;
@@ -34,13 +36,11 @@ export async function insertPerson(db: Db, person: NewPerson, now: number): Prom
 
 /** Adds a person. Returns null if someone has the normalized address. */
 export async function tryInsertPerson(db: Db, person: NewPerson, now: number): Promise<Person | null> {
-  const name = cleanLine(person.name);
   const email = foldEmail(person.email);
   const row: PeopleTable = {
     id: person.id,
-    name,
-    name_key: nameKey(name),
-    search_key: searchKey(name, email),
+    ...nameColumns({ name: person.name, email }),
+    student_number: person.studentNumber || undefined,
     email,
     active: 1,
     password_hash: person.passwordHash,
@@ -58,6 +58,40 @@ export async function tryInsertPerson(db: Db, person: NewPerson, now: number): P
     .executeTakeFirst();
   if (inserted === undefined) return null;
   return personOfRow(row, await setRoles(db, row.id, person.roles, person.roleSource));
+}
+
+/** Changes a person's names and other `columns`, and with them the keys and the version. */
+export async function updatePersonRow(
+  db: Db,
+  personId: string,
+  {
+    sortName,
+    preferredName,
+    ...columns
+  }: NameChange & Partial<Pick<PeopleTable, "email" | "active" | "student_number">>,
+): Promise<void> {
+  const row = await db.selectFrom("people").selectAll().where("id", "=", personId).executeTakeFirstOrThrow();
+  const names = nameColumns({ ...row, ...columns }, { sortName, preferredName });
+  await db
+    .updateTable("people")
+    .set({ ...columns, ...names, version: row.version + 1 })
+    .where("id", "=", personId)
+    .execute();
+}
+
+/** Gives a student ID to a person who has none. */
+export async function fillStudentNumber(
+  database: Database,
+  personId: string,
+  number: string | null | undefined,
+) {
+  if (!number) return;
+  await tablesOf<IdentityTables>(database)
+    .updateTable("people")
+    .set((each) => ({ student_number: number, version: each("version", "+", 1) }))
+    .where("id", "=", personId)
+    .where("student_number", "is", null)
+    .execute();
 }
 
 /** Gives the person exactly these roles. Returns them sorted. Those that they had keep their source. */
@@ -179,6 +213,8 @@ export const erasedPersonName = "Erased person";
 const erasedPerson: Person = {
   id: erasedPersonId,
   name: erasedPersonName,
+  sortName: erasedPersonName,
+  studentNumber: null,
   email: "",
   roles: [],
   active: false,
@@ -213,6 +249,8 @@ function personOfRow(row: PeopleTable, roles: SchoolRole[]): Person {
   return {
     id: row.id,
     name: row.name,
+    sortName: sortNameOf(row),
+    studentNumber: row.student_number ?? null,
     email: row.email,
     roles,
     active: row.active === 1,

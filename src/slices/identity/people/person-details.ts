@@ -5,6 +5,7 @@ import type { PersonDetails } from "../schema.ts";
 import type { IdentityTables } from "../tables.ts";
 import { secondStepsOf } from "../two-step/two-step.ts";
 import { pendingEmail } from "./email-changes.ts";
+import { preferredNameOf } from "./names.ts";
 import { withRoles } from "./people.ts";
 
 const mailsShownMax = 5;
@@ -57,6 +58,7 @@ export async function personDetails(
   return {
     ...person,
     version: row.version,
+    preferredName: preferredNameOf(row),
     pendingEmail: await pendingEmail(db, personId, now),
     sessionsOpen: Number(sessions.count),
     lastSeenAt: Math.max(Number(last?.renewedAt ?? 0), Number(last?.seenAt ?? 0)) || null,

@@ -2,15 +2,14 @@
  * People are found by keys stored with their names and email addresses. When the rules for these keys improve, this
  * updates older rows, a few at a time.
  */
-import { cleanLine } from "#base/folding.ts";
 import { dayMs } from "#base/time-units.ts";
 import type { SliceSchedule } from "#kernel/declare/slice-schedule.ts";
 import { type PeopleTable, schedule } from "../tables.ts";
-import { foldEmail, nameKey, searchKey } from "./names.ts";
+import { foldEmail, nameColumns } from "./names.ts";
 
 const peopleAtOnce = 200;
 
-type Keyed = Pick<PeopleTable, "id" | "name" | "email" | "name_key" | "search_key">;
+type Keyed = Pick<PeopleTable, "id" | "name" | "sort_name" | "email" | "name_key" | "search_key">;
 
 /** Goes through everyone, then waits for a day. */
 export function refoldPeople(): SliceSchedule {
@@ -19,10 +18,10 @@ export function refoldPeople(): SliceSchedule {
     name: "identity.refoldPeople",
     everyMs: dayMs,
     async run({ read, write }) {
-      const people: Keyed[] = await read((db) =>
+      const people = await read((db) =>
         db
           .selectFrom("people")
-          .select(["id", "name", "email", "name_key", "search_key"])
+          .selectAll()
           .where("id", ">", after)
           .orderBy("id")
           .limit(peopleAtOnce)
@@ -40,8 +39,7 @@ export function refoldPeople(): SliceSchedule {
               .updateTable("people")
               .set(keysOf(person, email))
               .where("id", "=", person.id)
-              .where("name", "=", person.name)
-              .where("email", "=", person.email)
+              .where("version", "=", person.version)
               .execute();
           }
         });
@@ -51,9 +49,8 @@ export function refoldPeople(): SliceSchedule {
   });
 }
 
-function keysOf({ name }: Keyed, email: string): Omit<Keyed, "id"> {
-  const clean = cleanLine(name);
-  return { name: clean, email, name_key: nameKey(clean), search_key: searchKey(clean, email) };
+function keysOf(person: Keyed, email: string): Omit<Keyed, "id"> {
+  return { ...nameColumns({ ...person, email }), email };
 }
 
 function isStale(person: Keyed, keys: Omit<Keyed, "id">): boolean {

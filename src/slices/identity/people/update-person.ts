@@ -1,14 +1,28 @@
 import { z } from "zod";
-import { cleanLine } from "#base/folding.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { denyNotFound, hasRole, personOf, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { demandSignInForAdmins, renewLinksOfNewAdmin } from "../access-tokens/admins-by-token.ts";
 import { personUpdated } from "../events.ts";
-import { emailField, idField, nameField, PersonDetails, rolesField } from "../schema.ts";
+import {
+  emailField,
+  idField,
+  nameField,
+  PersonDetails,
+  preferredNameField,
+  rolesField,
+  studentNumberField,
+} from "../schema.ts";
 import { operation } from "../tables.ts";
 import { askAddress, changeEmail, forgetEmailChange } from "./email-changes.ts";
-import { foldEmail, nameKey, searchKey } from "./names.ts";
-import { emailTaken, findPerson, requireAnotherAdmin, requireNotMerged, setRoles } from "./people.ts";
+import { foldEmail } from "./names.ts";
+import {
+  emailTaken,
+  findPerson,
+  requireAnotherAdmin,
+  requireNotMerged,
+  setRoles,
+  updatePersonRow,
+} from "./people.ts";
 import { personDetails } from "./person-details.ts";
 
 /**
@@ -18,12 +32,16 @@ import { personDetails } from "./person-details.ts";
 export const updatePerson = operation({
   name: "identity.updatePerson",
   summary:
-    "Changes a person's name, email address or roles. If the school sends email, the person must confirm a new address.",
+    "Changes a person's names, student ID, email address or roles. If the school sends email, the person must confirm a new address.",
   kind: "command",
   input: z.strictObject({
     personId: idField,
     version: z.int().meta({ description: "The version that `getPerson` returned." }),
-    name: nameField.optional(),
+    name: nameField
+      .optional()
+      .meta({ description: "The name in the school's records, such as `Bello, Aisha`." }),
+    preferredName: preferredNameField.optional(),
+    studentNumber: studentNumberField.optional(),
     email: emailField.optional().meta({
       description: "Send the current address to cancel a change that isn't confirmed yet.",
     }),
@@ -59,17 +77,11 @@ export const updatePerson = operation({
     if (input.email !== undefined || input.roles !== undefined)
       demandSignInForAdmins(actor, [...person.roles, ...(input.roles ?? [])]);
 
-    const name = input.name === undefined ? row.name : cleanLine(input.name);
-    await tx
-      .updateTable("people")
-      .set({
-        name,
-        name_key: nameKey(name),
-        search_key: searchKey(name, row.email),
-        version: row.version + 1,
-      })
-      .where("id", "=", personId)
-      .execute();
+    await updatePersonRow(tx, personId, {
+      sortName: input.name,
+      preferredName: input.preferredName,
+      student_number: input.studentNumber === "" ? null : input.studentNumber,
+    });
     if (input.roles !== undefined) {
       if (!input.roles.includes("admin")) await requireAnotherAdmin(tx, person);
       else if (!person.roles.includes("admin")) await renewLinksOfNewAdmin(context, person, facts.sendsMail);
@@ -88,7 +100,7 @@ export const updatePerson = operation({
         await askAddress(context, { personId, email, askedBy: personOf(actor).personId });
       } else {
         await forgetEmailChange(tx, personId);
-        await changeEmail(context, { id: personId, name, email: row.email }, email, [actor]);
+        await changeEmail(context, row, email, [actor]);
       }
     }
     emit(personUpdated, { personId });

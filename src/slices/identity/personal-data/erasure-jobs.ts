@@ -153,15 +153,15 @@ function rowOf({ read, input }: Run, state: "counting" | "erasing" | "failed") {
 /** Everything that identifies the person at the moment. */
 async function gather(run: Run, row: PersonErasuresTable): Promise<KnownAs> {
   const { services, read, write, signal } = run;
-  const merged = await read((db) =>
+  const accounts = await read((db) =>
     db
       .selectFrom("people")
-      .select(["id", "name", "email"])
-      .where("merged_into", "=", row.person_id)
+      .selectAll()
+      .where((each) => each("merged_into", "=", row.person_id).or("id", "=", row.person_id))
       .execute(),
   );
   const slices = await read((db) => withExistingTables(db, services.slices));
-  return gatherKnownAs({ slices, steps: { read, write } as never, signal }, row, merged);
+  return gatherKnownAs({ slices, steps: { read, write } as never, signal }, row, accounts);
 }
 
 async function gatherForGood(run: Run, row: PersonErasuresTable): Promise<KnownAs> {

@@ -5,6 +5,7 @@
  */
 import { type ErasureParts, wordsOf } from "#kernel/person/person-erasure.ts";
 import type { PersonWords } from "#kernel/person/person-words.ts";
+import { displayNameOf } from "../people/names.ts";
 import type { PeopleTable, PersonErasuresTable } from "../tables.ts";
 
 export interface KnownAs {
@@ -17,15 +18,19 @@ export interface KnownAs {
   readonly others: readonly string[];
 }
 
-/** Collects it. `merged` are the accounts that were merged into theirs. */
+/** Collects it. `accounts` are their own, and any that were merged into it. */
 export async function gatherKnownAs(
   parts: Omit<ErasureParts, "words" | "personIds">,
   { person_id, name, email }: Pick<PersonErasuresTable, "person_id" | "name" | "email">,
-  merged: readonly Pick<PeopleTable, "id" | "name" | "email">[],
+  accounts: readonly PeopleTable[],
 ): Promise<KnownAs> {
+  const merged = accounts.filter(({ id }) => id !== person_id);
+  const onRecord = accounts.flatMap(({ sort_name }) =>
+    sort_name ? [sort_name, displayNameOf(sort_name)] : [],
+  );
   const personIds = [person_id ?? "", ...merged.map(({ id }) => id)];
   const addresses = [email ?? "", ...merged.map((account) => account.email)];
-  const names = [...new Set([name ?? "", ...merged.map((account) => account.name)])];
+  const names = [...new Set([name ?? "", ...merged.map((account) => account.name), ...onRecord])];
   const words = await wordsOf({ ...parts, personIds });
   const others = words.filter((word) => !addresses.includes(word) && !names.includes(word));
   return { personIds, addresses, names, others };

@@ -3,7 +3,7 @@ import { invalidField } from "#kernel/declare/errors.ts";
 import { hasRole, personOf } from "#kernel/declare/policy.ts";
 import { demandSignInForAdmins } from "../access-tokens/admins-by-token.ts";
 import { personDeactivated } from "../events.ts";
-import { requireAnotherAdmin } from "../people/people.ts";
+import { fillStudentNumber, requireAnotherAdmin } from "../people/people.ts";
 import { nameLengthMax } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { closeAccount } from "./close-account.ts";
@@ -50,6 +50,7 @@ export const mergePeople = operation({
       .set((each) => ({ active: 0, merged_into: into.id, version: each("version", "+", 1) }))
       .where("id", "=", from.id)
       .execute();
+    await fillStudentNumber(tx, into.id, from.studentNumber);
     await closeAccount(context, from.id);
     if (from.active) emit(personDeactivated, { personId: from.id });
     const id = newId();

@@ -105,6 +105,8 @@ export function whoAmIWith(coursesTaughtBy: CoursesTaughtBy) {
 const previewedStudent = {
   id: previewedStudentId,
   name: "A student",
+  sortName: "A student",
+  studentNumber: null,
   email: "",
   roles: ["student"] satisfies SchoolRole[],
 };

@@ -10,7 +10,7 @@ import type { Services } from "#kernel/declare/services.ts";
 import type { StreamContext } from "#kernel/declare/stream.ts";
 import { logDisclosureOutside } from "#slices/consent/api.ts";
 import { everEnrolledQuery } from "#slices/courses/api.ts";
-import { namesQuery, schoolDay } from "#slices/identity/api.ts";
+import { displayNameOf, namesQuery, schoolDay } from "#slices/identity/api.ts";
 import { refusingAmong, refusingIn } from "../rules/purposes.ts";
 import { hasTables, rulesOf } from "../rules/rules.ts";
 import type { NoModelReason } from "../schema.ts";
@@ -162,10 +162,10 @@ export async function namesAround(
   database: Database,
   { personId, courseId }: Pick<ModelUse, "personId" | "courseId">,
 ): Promise<string[]> {
-  const people = namesQuery(database).clearSelect().select("name");
+  const people = namesQuery(database).clearSelect().select(["name", "sort_name"]);
   const rows = await people
     .where("id", "in", everEnrolledQuery(database, courseId))
     .unionAll(people.where("id", "=", personId))
     .execute();
-  return rows.map(({ name }) => name);
+  return rows.flatMap(({ name, sort_name }) => [...new Set([name, displayNameOf(sort_name ?? name)])]);
 }

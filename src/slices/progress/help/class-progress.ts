@@ -2,7 +2,7 @@
 import { foldText } from "#base/folding.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { lastActive } from "#slices/courses/api.ts";
-import { namesOf } from "#slices/identity/api.ts";
+import { nameKey, peopleByIds } from "#slices/identity/api.ts";
 import { activeVersion } from "#slices/predictions/api.ts";
 import { loadPersonalized } from "#slices/skills/api.ts";
 import { withPercent } from "../counting.ts";
@@ -16,6 +16,7 @@ import { helpModel } from "./trainable.ts";
 export interface AssessedStudent {
   readonly progress: StudentProgress;
   readonly nameKey: string;
+  readonly searchKey: string;
   /** A whole number. The lowest needs help most. */
   readonly urgencyKey: number;
   readonly isInactive: boolean;
@@ -37,7 +38,7 @@ export async function loadClassProgress(
 ): Promise<ClassProgress> {
   const record = await loadClass(sources, courseId, now);
   const { facts, unnamed } = await factsOfStudents(sources, courseId, record, now);
-  const nameOf = await namesOf(
+  const people = await peopleByIds(
     sources.db,
     facts.map(({ personId }) => personId),
   );
@@ -58,7 +59,7 @@ export async function loadClassProgress(
     // Without personalization there is no forecast. The fixed rules only repeat what instructors see anyway.
     const known = isPersonalized(personId) ? features.get(personId) : undefined;
     const { band, score, reasons } = withWarnings(forecast(parameters, known), warnings);
-    const name = nameOf(personId);
+    const { name = "", sortName = "" } = people.get(personId) ?? {};
     return {
       progress: {
         student: { personId, name },
@@ -70,7 +71,8 @@ export async function loadClassProgress(
         reasons: [...reasons],
         band,
       },
-      nameKey: foldText(name),
+      nameKey: nameKey(sortName),
+      searchKey: foldText(`${name} ${sortName}`),
       urgencyKey: HelpBand.options.indexOf(band) * 1_000_000 - Math.round(score * 1_000),
       isInactive: warnings.some(({ kind }) => kind === "inactive"),
     };

@@ -1,5 +1,11 @@
 import { z } from "zod";
-import { sectionFilterField, studentsByName, visibleStudents } from "#slices/courses/api.ts";
+import {
+  assignedStudents,
+  onlyAmong,
+  sectionFilterField,
+  studentsByName,
+  visibleStudents,
+} from "#slices/courses/api.ts";
 import { deadlineOf, loadClassRules } from "../accommodations/rules.ts";
 import { nowField } from "../attempts/schema.ts";
 import { teachesQuiz } from "../policy.ts";
@@ -40,7 +46,8 @@ export const monitorExam = operation({
   policy: teachesQuiz,
   async handle({ input, found, db, now }) {
     const { row: quiz, courseId } = found;
-    const among = await visibleStudents(db, found, input.sectionId);
+    const visible = await visibleStudents(db, found, input.sectionId);
+    const among = onlyAmong(await assignedStudents(db, courseId, quiz.id), visible);
     const page = await studentsByName(db, courseId, { among, limit: studentsMax });
     const classRules = await loadClassRules(db, [courseId]);
     const attempts = await db

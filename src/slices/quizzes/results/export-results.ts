@@ -15,7 +15,17 @@ import { responseText } from "./response-text.ts";
 import { loadStudentResults } from "./student-results.ts";
 
 const studentsAtOnce = 100;
-const titles = ["Name", "Email", "Grade", "Out of", "Attempt", "Started", "Submitted", "Points"];
+const titles = [
+  "Student ID",
+  "Name",
+  "Email",
+  "Grade",
+  "Out of",
+  "Attempt",
+  "Started",
+  "Submitted",
+  "Points",
+];
 
 /** A line for each attempt, and one for each student who has none. A drawn question is named next to its answer. */
 export const exportResults = operation({
@@ -74,10 +84,11 @@ export const exportResults = operation({
                 ];
           return draw === null ? cells.slice(1) : cells;
         });
-      const lines = page.items.flatMap(({ personId, name }) => {
+      const lines = page.items.flatMap(({ personId }) => {
         const { attempts, hundredths } = resultOf(quiz, personId);
         const student = [
-          name,
+          people.get(personId)?.studentNumber ?? "",
+          people.get(personId)?.sortName ?? "",
           people.get(personId)?.email ?? "",
           pointsOf(hundredths),
           pointsOf(quiz.points_max_hundredths),

@@ -3,7 +3,7 @@ import { z } from "zod";
 import type { TableRow } from "#kernel/csv/csv-table.ts";
 import type { PreviewContext } from "#kernel/imports/spec.ts";
 import { codeField, dayField, termField, termLengthMax, titleField } from "#slices/courses/api.ts";
-import { emailField, foldEmail, nameField } from "#slices/identity/api.ts";
+import { emailField, foldEmail, joinName, nameField, studentNumberField } from "#slices/identity/api.ts";
 import type { Fields } from "../external-ids.ts";
 import { externalIdField } from "../schema.ts";
 import type { Roster } from "./archive.ts";
@@ -54,7 +54,7 @@ function recordOf(row: Row<never>, name: string, schema: z.ZodType<Fields>, valu
     return { ...record, problem: row.problem ?? "The sourcedId is missing or isn't valid." };
   if (isDeleted(row)) return { ...record, problem: null };
   const { data, error } = schema.safeParse(values);
-  const field = String(error?.issues[0]?.path[0]).replace("Day", " day");
+  const field = String(error?.issues[0]?.path[0]).replace(/[A-Z]/, (capital) => ` ${capital.toLowerCase()}`);
   return data === undefined
     ? { ...record, problem: `The ${field} is missing or isn't valid.` }
     : { ...record, fields: data, problem: null };
@@ -143,6 +143,7 @@ export async function readCourses(
 
 const Person = z.object({
   name: nameField,
+  studentNumber: studentNumberField,
   email: emailField.transform(foldEmail),
   role: z.string(),
   status: z.string(),
@@ -179,19 +180,23 @@ export async function readPeople(roster: Roster, inChunks: InChunks, today: stri
   const roles = await readRoles(roster, inChunks, today);
   const file = await roster("users", {
     required: ["sourcedId", "givenName", "familyName", "email"],
-    optional: ["status", "enabledUser", "role", "preferredGivenName", "preferredFamilyName"],
+    optional: ["status", "enabledUser", "role", "identifier", "preferredGivenName", "preferredFamilyName"],
   });
   const chunks = chunksOf(inChunks(file.rows), (row) => {
     const { cells } = row;
     const given = roles.get(cells.sourcedId)?.role ?? cells.role.toLowerCase();
     if (given !== "" && !schoolRoles.has(given) && !isDeleted(row)) return null;
-    const name =
-      `${cells.preferredGivenName || cells.givenName} ${cells.preferredFamilyName || cells.familyName}`.trim();
+    const name = joinName(
+      cells.preferredGivenName || cells.givenName,
+      cells.preferredFamilyName || cells.familyName,
+    );
     const status = /^(false|0)$/i.test(cells.enabledUser) ? "removed" : "active";
     // Without a role, people keep theirs.
     const record = recordOf(row, name, Person, {
       name,
       email: cells.email,
+      // The identifier is the one that people use. Without it, the student information system knows its own id.
+      studentNumber: cells.identifier || (studentNumberField.safeParse(cells.sourcedId).data ?? ""),
       role: schoolRoles.get(given) ?? "",
       status,
     });

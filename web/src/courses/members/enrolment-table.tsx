@@ -41,7 +41,7 @@ export function EnrolmentTable({
     {
       title: text("name"),
       isLead: true,
-      cell: ({ personId, name, email }) => (
+      cell: ({ personId, name, sortName, email }) => (
         <span className="person">
           {mayMove && (
             <input
@@ -60,6 +60,7 @@ export function EnrolmentTable({
           <Avatar name={name} />
           <span className="person-lines">
             <span className="item-title">{name}</span>
+            {sortName !== name && <span className="faint">{sortName}</span>}
             <span className="faint">{email}</span>
           </span>
         </span>

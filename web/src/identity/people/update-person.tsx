@@ -1,4 +1,4 @@
-/** Edits a person's name, email and roles. If two admins edit at the same time, the second one is told. */
+/** Edits a person's names, student ID, email and roles. If two admins edit at the same time, the second one is told. */
 import { useState } from "react";
 import type { SchoolRole } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
@@ -17,7 +17,12 @@ export function UpdatePersonForm({ person }: { readonly person: PersonDetails })
   const shownEmail = person.pendingEmail ?? person.email;
   const [roles, setRoles] = useState<readonly SchoolRole[]>(person.roles);
 
-  async function save({ name = "", email = "" }: Readonly<Record<string, string>>) {
+  async function save({
+    name = "",
+    preferredName = "",
+    studentNumber = "",
+    email = "",
+  }: Readonly<Record<string, string>>) {
     if (roles.length === 0) return;
     const saved = await besideField(
       { email_taken: "email" },
@@ -25,6 +30,8 @@ export function UpdatePersonForm({ person }: { readonly person: PersonDetails })
         personId: person.id,
         version: person.version,
         name,
+        preferredName: preferredName.trim() || null,
+        studentNumber,
         roles: [...roles],
         // Only send a changed address, because sending the current one cancels a pending change.
         ...(email === shownEmail ? {} : { email }),
@@ -40,10 +47,25 @@ export function UpdatePersonForm({ person }: { readonly person: PersonDetails })
           <TextField
             label={text("name")}
             name="name"
-            defaultValue={person.name}
+            hint={text("person.nameHint")}
+            defaultValue={person.sortName}
             autoComplete="off"
             maxLength={200}
             isRequired
+          />
+          <TextField
+            label={text("person.preferredName")}
+            name="preferredName"
+            defaultValue={person.preferredName ?? ""}
+            autoComplete="off"
+            maxLength={80}
+          />
+          <TextField
+            label={text("person.studentNumber")}
+            name="studentNumber"
+            defaultValue={person.studentNumber ?? ""}
+            autoComplete="off"
+            maxLength={64}
           />
           <TextField
             label={text("signIn.email")}

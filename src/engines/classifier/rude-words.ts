@@ -1,5 +1,5 @@
 /**
- * Keeps English obscenities off the projector. The library also finds them inside other words, and short ones are inside
+ * Keeps English obscenities out of names and word clouds. The library also finds them inside other words, and short ones are inside
  * many real names, such as Anushka and Fukuda. Refusing someone's name is worse than missing a joke, which the host can
  * remove. So a short match only counts if it's the whole word, or if the rest of the word makes it an insult.
  */
