@@ -48,8 +48,7 @@ export const assignedSecrets = [
       await teacher.does("courses.postAnnouncement", { ...theirs, body: text(), fileIds: [fileId] });
       await teacher.does("queries.startDiscussion", { ...theirs, body: text(), grading: { pointsMax: 5 } });
       const { queryId } = await teacher.does("queries.startDiscussion", { ...theirs, body: text() });
-      const { answerId } = await friend.does("queries.answerQuery", { queryId, body: text() });
-      await teacher.does("queries.endorseAnswer", { answerId });
+      await friend.does("queries.answerQuery", { queryId, body: text() });
       const { classId } = await teacher.does("classes.createClass", {
         ...theirs,
         startsAt: later,

@@ -8,7 +8,7 @@ import {
   type SourceChange,
   searchable,
 } from "#kernel/declare/indexed-source.ts";
-import { audienceOfCourse, loadAccessByCourse, notAssignedTo, takesPart } from "#slices/courses/api.ts";
+import { audienceOfCourse, loadAccessByCourse, takesPart } from "#slices/courses/api.ts";
 import { isNotDeleted } from "../deleting/deleted-threads.ts";
 import { queryAnswered, queryChanged } from "../events.ts";
 import { querySubject } from "../subjects.ts";
@@ -53,12 +53,8 @@ export const indexedEndorsedAnswers = searchable({
       actor,
       sources.map(([, { courseId }]) => courseId),
     );
-    const hidden = await notAssignedTo({ database, actor }, [...access.keys()]);
     return new Map(
-      sources.filter(
-        ([id, { courseId }]) =>
-          !hidden.includes(id) && takesPart(access.get(courseId) ?? { kind: "outsider" }),
-      ),
+      sources.filter(([, { courseId }]) => takesPart(access.get(courseId) ?? { kind: "outsider" })),
     );
   },
   async authorsOf(database, sourceIds) {
