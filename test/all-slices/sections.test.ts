@@ -127,6 +127,8 @@ test("a limited assistant grades and helps only their own students", async () =>
 });
 
 test("a limited assistant is refused what no slice has listed, and can't lift the limit", async () => {
+  const practice = { courseId, action: "practice", topic: "weak_skill", subjectId: "any" };
+  assert.equal(await outcome("assistant", "progress.recordIntervention", practice), "limited_to_sections");
   assert.equal(
     await outcome("assistant", "proposals.openTask", { courseId, workId: assignmentId }),
     "limited_to_sections",

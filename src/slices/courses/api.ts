@@ -251,6 +251,7 @@ export {
   versionField,
 } from "./schema.ts";
 export { sectionsText, sectionTexts } from "./sections/named-sections.ts";
+export { denyWholeCourse } from "./sections/section-guard.ts";
 export { sectionFilterField, sectionNameLengthMax } from "./sections/section-schema.ts";
 export {
   isAmong,

@@ -8,7 +8,8 @@ import { attendedCourses } from "../members/attended.ts";
 import { courseStaff } from "../members/people-of-course.ts";
 import { visibleStudents } from "./sections-of-people.ts";
 
-const wholeCourse = {
+/** What a limited assistant is told. */
+export const denyWholeCourse = {
   ...denyForbidden("This covers the whole course, and you're limited to your sections. Ask an instructor."),
   code: "limited_to_sections",
 };
@@ -28,7 +29,7 @@ export const sectionGuard = accessGuards(async (decision, question, name) => {
     const isRefused = hasNoCourse
       ? (await attendedCourses(database, actor)).some(({ access }) => isLimited(access))
       : (await permittedCourses(decision, question, isLimited)).length > 0;
-    return isRefused ? both(decision, wholeCourse) : decision;
+    return isRefused ? both(decision, denyWholeCourse) : decision;
   }
   const named = peopleNamedIn(input);
   if (named.length === 0 && rule.students === undefined) return decision;

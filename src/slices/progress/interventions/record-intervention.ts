@@ -2,7 +2,8 @@ import { z } from "zod";
 import { changedBy } from "#kernel/declare/actor.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
-import { courseIdField, idField, rolesIn } from "#slices/courses/api.ts";
+import { refusalOfDecision } from "#kernel/declare/policy.ts";
+import { courseIdField, denyWholeCourse, idField, isLimited, rolesIn } from "#slices/courses/api.ts";
 import { pinSkill } from "#slices/practice/api.ts";
 import { contactedMax, DecisionTopic } from "../dashboard/schema.ts";
 import { subjectTitles } from "../dashboard/subjects.ts";
@@ -45,6 +46,7 @@ export const recordIntervention = operation({
     const { input, actor, tx, now, newId, emit, slices } = context;
     const { courseId, action, topic, subjectId = "", title = "", body = "" } = input;
     requireFieldsOfAction(input);
+    if (action === "practice" && isLimited(context.found.access)) throw refusalOfDecision(denyWholeCourse);
     const subjects = await subjectTitles({ db: tx, slices }, courseId, topic);
     if (topic === "needs_help" ? subjectId !== "" : !subjects.has(subjectId))
       throw invalidField("subjectId", "This course doesn't have this work, module or skill for this topic.");

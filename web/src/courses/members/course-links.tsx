@@ -60,9 +60,9 @@ export function CourseLinks({
   }
 
   return (
-    <section className="section stack" aria-labelledby="links">
+    <section className="section stack">
       <div className="row row-apart">
-        <h2 id="links">{text("links.title")}</h2>
+        <h2>{text("links.title")}</h2>
         <Button icon="plus" onPress={() => setOpen({ kind: "make" })}>
           {text("links.make")}
         </Button>
