@@ -219,6 +219,14 @@ test("sections with their own time get their own classes and announcements", asy
   goTo(day(3));
   await school.test.kernel.settle();
   assert.deepEqual(await seen("courses.listAnnouncements", "postedAt"), [[start], [day(3)], []]);
+  await call("student", "courses.markAnnouncementsRead", { courseId });
+  assert.deepEqual(
+    (await teach("courses.listAnnouncements", {})).items.map(({ readers }) => readers),
+    [
+      { read: 0, students: 1 },
+      { read: 1, students: 1 },
+    ],
+  );
 });
 
 test("a copy of the course shifts the dates of sections, and drops named students", async () => {

@@ -4,7 +4,7 @@ import { joinedAt, markKey, type StudentMark, unmarked } from "#slices/courses/a
 import { missingAfter } from "../deadlines/dates.ts";
 import { datedColumns, datesOf, isExpectedOf, loadDeadlines } from "../deadlines/extensions.ts";
 import { workThatCounts } from "../submissions/belonging.ts";
-import { groupsOfStudents } from "../submissions/group-work.ts";
+import { loadOwners } from "../submissions/group-work.ts";
 import type { AssignmentsTables } from "../tables.ts";
 
 /**
@@ -56,12 +56,12 @@ export async function marksOfStudents(
     .where("published", "=", 1)
     .execute();
   const since = await joinedAt(db, { courseIds: [courseId], personIds: studentIds });
-  const groupOf = await groupsOfStudents(db, assignments);
-  const deadlineOf = await loadDeadlines(db, assignments, [...studentIds, ...new Set(groupOf.values())]);
+  const { groupIds, ownerKeyOf } = await loadOwners(db, assignments);
+  const deadlineOf = await loadDeadlines(db, assignments, [...studentIds, ...groupIds]);
   for (const row of assignments) {
     const common = missingAfter(datesOf(row));
     for (const studentId of studentIds) {
-      const owner = row.group_set_id === null ? studentId : groupOf.get(`${row.group_set_id} ${studentId}`);
+      const owner = ownerKeyOf(row, studentId);
       const deadline = deadlineOf(row, owner ?? studentId);
       const { dates } = deadline;
       if (dates.dueAt !== row.due_at) note(row.id, studentId, { ownDueAt: dates.dueAt });

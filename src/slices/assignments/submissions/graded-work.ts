@@ -10,7 +10,7 @@ import { hiddenAssignments } from "../grading/pseudonyms.ts";
 import { gradesReleasedSince, waitingWork } from "../grading/waiting.ts";
 import { assignmentSubject } from "../subjects.ts";
 import type { AssignmentsTables } from "../tables.ts";
-import { groupsOfStudents } from "./group-work.ts";
+import { loadOwners } from "./group-work.ts";
 import { mayFollowGrade } from "./submitting.ts";
 import { draftsOf, factColumns, ownStatesOf } from "./work-states.ts";
 
@@ -43,16 +43,16 @@ export const gradedAssignments = gradedWork({
   async started(database, { courseId, studentIds }) {
     const db = tablesOf<AssignmentsTables>(database);
     const rows = await assignmentsIn(db, courseId).execute();
-    const groupOf = await groupsOfStudents(db, rows);
+    const { groupIds, ownerKeyOf } = await loadOwners(db, rows);
     const drafts = await draftsOf(
       db,
       rows.map(({ id }) => id),
-      [...studentIds, ...new Set(groupOf.values())],
+      [...studentIds, ...groupIds],
     );
-    return rows.flatMap(({ id, group_set_id }) =>
+    return rows.flatMap((row) =>
       studentIds
-        .filter((each) => drafts.has(markKey(id, groupOf.get(`${group_set_id} ${each}`) ?? each)))
-        .map((each) => markKey(id, each)),
+        .filter((each) => drafts.has(markKey(row.id, ownerKeyOf(row, each) ?? each)))
+        .map((each) => markKey(row.id, each)),
     );
   },
   /** Submitting doesn't end it, because students can withdraw their work or pass a solution on. A final grade does. */

@@ -37,14 +37,19 @@ export async function requireNoWorkOfOthers(
     );
 }
 
-/** The group of each student, by group set and student. */
-export async function groupsOfStudents(
+/** Loads the groups that submit these assignments. */
+export async function loadOwners(
   db: Kysely<AssignmentsTables>,
   assignments: readonly Pick<AssignmentsTable, "group_set_id">[],
-): Promise<ReadonlyMap<string, string>> {
+) {
   const groupOf = new Map<string, string>();
   for (const setId of new Set(assignments.flatMap(({ group_set_id }) => group_set_id ?? [])))
     for (const [groupId, members] of await membersBySet(db, setId))
       for (const studentId of members) groupOf.set(`${setId} ${studentId}`, groupId);
-  return groupOf;
+  return {
+    groupIds: [...new Set(groupOf.values())],
+    /** The student's id or, for group work, their group's. Undefined if they have no group. */
+    ownerKeyOf: ({ group_set_id }: Pick<AssignmentsTable, "group_set_id">, studentId: string) =>
+      group_set_id === null ? studentId : groupOf.get(`${group_set_id} ${studentId}`),
+  };
 }

@@ -10,7 +10,7 @@ import { currentRubric, rubricOf } from "../rubrics/rubrics.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
 import { attemptRows, filesOf, furtherFiles } from "./attempts.ts";
 import { workThatCounts } from "./belonging.ts";
-import { groupsOfStudents } from "./group-work.ts";
+import { loadOwners } from "./group-work.ts";
 
 const tables = tablesOf<AssignmentsTables>;
 
@@ -65,10 +65,10 @@ export async function loadSubmitters(
   const db = tables(database);
   const counted = await workThatCounts(db, { assignments: [row.id], studentIds });
   const since = await joinedAt(db, { courseIds: [row.course_id], personIds: studentIds });
-  const groupOf = await groupsOfStudents(db, [row]);
-  const deadlineOf = await loadDeadlines(db, [row], [...studentIds, ...new Set(groupOf.values())]);
+  const { groupIds, ownerKeyOf } = await loadOwners(db, [row]);
+  const deadlineOf = await loadDeadlines(db, [row], [...studentIds, ...groupIds]);
   return studentIds.flatMap((studentId) => {
-    const owner = row.group_set_id === null ? studentId : groupOf.get(`${row.group_set_id} ${studentId}`);
+    const owner = ownerKeyOf(row, studentId);
     const own = deadlineOf(row, owner ?? studentId);
     if (!own.isAssigned) return [];
     const work = counted.get(markKey(row.id, studentId));
@@ -90,8 +90,8 @@ export async function loadContributors(
   { row }: ReviewedAssignment,
   studentIds: readonly string[],
 ): Promise<ReadonlyMap<string, ReadonlySet<string>>> {
-  const groupOf = await groupsOfStudents(tables(database), [row]);
-  const members = Map.groupBy(studentIds, (id) => groupOf.get(`${row.group_set_id} ${id}`));
+  const { ownerKeyOf } = await loadOwners(tables(database), [row]);
+  const members = Map.groupBy(studentIds, (id) => ownerKeyOf(row, id));
   const rows = await tables(database)
     .selectFrom("submissions")
     .leftJoin("submission_members as member", "member.submission_id", "submissions.id")

@@ -4,7 +4,7 @@
  * the school.
  */
 import { type Kysely, type RawBuilder, sql } from "kysely";
-import { everyoneElse, studentsQuery } from "#slices/courses/api.ts";
+import { everyoneElse, isAmong, studentsQuery } from "#slices/courses/api.ts";
 import { type Deadlines, dueAtInQuery, loadDeadlines } from "../deadlines/extensions.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
 import type { SubmissionListState } from "./submission-list-schema.ts";
@@ -166,14 +166,14 @@ function workLines(db: Db, assignment: AssignmentsTable, hidesNames: boolean, de
 function missingLines(db: Db, assignment: AssignmentsTable, deadlineOf: Deadlines) {
   const { isAssigned } = deadlineOf(assignment, everyoneElse);
   const assignedKeys = isAssigned
-    ? []
-    : deadlineOf.ownerKeys().filter((key) => deadlineOf(assignment, key).isAssigned);
+    ? undefined
+    : new Set(deadlineOf.ownerKeys().filter((key) => deadlineOf(assignment, key).isAssigned));
   const students = studentsQuery(db, assignment.course_id).as("students");
   return (
     db
       .selectFrom(students)
       .where("students.isEnrolled", "=", 1)
-      .$if(!isAssigned, (all) => all.where("students.personId", "in", [everyoneElse, ...assignedKeys]))
+      .where(isAmong("students.personId", assignedKeys))
       // One query for all, not one for each.
       .where("students.personId", "not in", (each) =>
         each

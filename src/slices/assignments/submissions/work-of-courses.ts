@@ -20,7 +20,7 @@ import { hiddenAssignments } from "../grading/pseudonyms.ts";
 import type { MyState } from "../schema.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import { workThatCounts } from "./belonging.ts";
-import { groupsOfStudents } from "./group-work.ts";
+import { loadOwners } from "./group-work.ts";
 import { type AssignmentFacts, factColumns, statesAnywhere } from "./work-states.ts";
 
 type Db = Kysely<AssignmentsTables>;
@@ -82,7 +82,7 @@ export async function workOfCourse(
   const assignments = all.filter(({ id }) => !hidden.has(id));
   const counted = await workThatCounts(db, { assignments: assignments.map(({ id }) => id) });
   const deadlineOf = await loadDeadlines(db, assignments);
-  const groupOf = await groupsOfStudents(db, assignments);
+  const { ownerKeyOf } = await loadOwners(db, assignments);
   const since = await joinedAt(db, { courseIds: [courseId], personIds: studentIds });
   return {
     unnamed: all.length - assignments.length,
@@ -90,8 +90,7 @@ export async function workOfCourse(
       studentIds.map((studentId) => {
         const work = { expected: 0, handedIn: 0, late: 0, missing: 0, lastHandedInAt: 0 };
         for (const row of assignments) {
-          const owner =
-            row.group_set_id === null ? studentId : groupOf.get(`${row.group_set_id} ${studentId}`);
+          const owner = ownerKeyOf(row, studentId);
           const deadline = deadlineOf(row, owner ?? studentId);
           const own = counted.get(markKey(row.id, studentId));
           const receivedAt = own?.isWithdrawn === false ? own.receivedAt : undefined;
@@ -101,7 +100,7 @@ export async function workOfCourse(
           work.expected++;
           const membership = {
             since: since(courseId, studentId),
-            lacksGroup: row.group_set_id !== null && owner === undefined,
+            lacksGroup: owner === undefined,
           };
           const isDue = isPast && (receivedAt !== undefined || isExpectedOf(membership, deadline));
           if (receivedAt === undefined) {

@@ -3,8 +3,8 @@ import type { Kysely } from "kysely";
 import type { Database } from "#engines/store/port.ts";
 import { hasMigration } from "#kernel/declare/has-migration.ts";
 import {
-  assignedStudents,
   type CourseAccess,
+  loadAssigned,
   markKey,
   studentIdsOf,
   visibleStudents,
@@ -53,15 +53,15 @@ export async function loadRecords(
 }
 
 /**
- * The students that a class is for, and those who have a record from before they changed sections. With `access`, only the
- * ones whom that host may see.
+ * The students that a class is for, and any with a record from before they changed sections. With `access`, only the
+ * ones that this host may see.
  */
 export async function loadRoll(db: Db, { id, course_id: courseId }: ClassRow, access?: CourseAccess) {
   const records = new Map((await loadRecords(db, [id])).map((record) => [record.person_id, record]));
-  const expected = await assignedStudents(db, courseId, id);
+  const assigned = await loadAssigned(db, [courseId]);
   const visible = access && (await visibleStudents(db, { courseId, access }));
   const ids = [...(await studentIdsOf(db, courseId))].filter(
-    (each) => (expected.has(each) || records.has(each)) && (visible?.has(each) ?? true),
+    (each) => (assigned.isFor(id, each) || records.has(each)) && (visible?.has(each) ?? true),
   );
   return {
     statuses: new Map(ids.map((each) => [each, records.get(each)?.status ?? null])),

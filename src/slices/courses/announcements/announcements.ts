@@ -103,14 +103,19 @@ async function readCounts(
   const read = new Map(rows.map((row) => [row.announcement_id, Number(row.read)]));
   const counts = new Map(ids.map((id) => [id, { read: read.get(id) ?? 0, students: Number(students) }]));
   const assigned = await loadAssigned(db, [courseId]);
-  for (const id of ids.filter((each) => assigned.ids.has(each))) {
-    const meant = new Set([...(await studentIdsOf(db, courseId))].filter((each) => assigned.isFor(id, each)));
-    const readers = await db
-      .selectFrom("announcement_reads")
-      .select("person_id")
-      .where("announcement_id", "=", id)
-      .execute();
-    counts.set(id, { read: readers.filter((row) => meant.has(row.person_id)).length, students: meant.size });
+  const assignedIds = ids.filter((id) => assigned.ids.has(id));
+  if (assignedIds.length === 0) return counts;
+  const studentIds = [...(await studentIdsOf(db, courseId))];
+  const reads = await db
+    .selectFrom("announcement_reads")
+    .select(["announcement_id", "person_id"])
+    .where("announcement_id", "in", assignedIds)
+    .execute();
+  const readsById = Map.groupBy(reads, (row) => row.announcement_id);
+  for (const id of assignedIds) {
+    const recipients = new Set(studentIds.filter((each) => assigned.isFor(id, each)));
+    const readers = (readsById.get(id) ?? []).filter((row) => recipients.has(row.person_id));
+    counts.set(id, { read: readers.length, students: recipients.size });
   }
   return counts;
 }

@@ -1,4 +1,4 @@
-/** Stores who an activity is for, in the command that saves the activity. So no one else ever hears of it. */
+/** Stores who an activity is for, in the command that saves the activity, so that other students are never notified. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { invalidField } from "#kernel/declare/errors.ts";

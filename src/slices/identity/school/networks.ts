@@ -1,4 +1,4 @@
-/** The school's networks, to which a quiz can be limited. */
+/** The school's networks, to which a quiz or roll call can be limited. */
 import { isIP } from "node:net";
 import { inNetworks } from "#engines/outbound/addresses.ts";
 import type { Database } from "#engines/store/port.ts";

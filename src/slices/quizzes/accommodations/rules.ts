@@ -35,7 +35,7 @@ export type RuledQuiz = Pick<
   "id" | "course_id" | "opens_at" | "closes_at" | "time_limit_minutes" | "attempts_max"
 >;
 
-/** The dates that sections and students can have their own of. */
+/** The dates that can differ by section or student. */
 export const datesOfQuiz = (quiz: RuledQuiz) => ({ opensAt: quiz.opens_at, closesAt: quiz.closes_at });
 
 /** The quiz with the dates that a student was assigned, before accommodations. */

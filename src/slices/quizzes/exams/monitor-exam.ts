@@ -1,8 +1,8 @@
 import { z } from "zod";
 import {
-  assignedStudents,
   onlyAmong,
   sectionFilterField,
+  studentIdsOf,
   studentsByName,
   visibleStudents,
 } from "#slices/courses/api.ts";
@@ -46,10 +46,13 @@ export const monitorExam = operation({
   policy: teachesQuiz,
   async handle({ input, found, db, now }) {
     const { row: quiz, courseId } = found;
-    const visible = await visibleStudents(db, found, input.sectionId);
-    const among = onlyAmong(await assignedStudents(db, courseId, quiz.id), visible);
-    const page = await studentsByName(db, courseId, { among, limit: studentsMax });
     const classRules = await loadClassRules(db, [courseId]);
+    const visible = onlyAmong(
+      await studentIdsOf(db, courseId),
+      await visibleStudents(db, found, input.sectionId),
+    );
+    const among = new Set([...visible].filter((id) => classRules.assigned.isFor(quiz.id, id)));
+    const page = await studentsByName(db, courseId, { among, limit: studentsMax });
     const attempts = await db
       .selectFrom("quiz_attempts")
       .select(["student_id", "started_at", "submitted_by"])

@@ -28,7 +28,7 @@ import { isRunning, roundsWith } from "../rounds/rounds.ts";
 import type { Db, ReviewsTables, RoundsTable } from "../tables.ts";
 import { allocateRound } from "./allocate-round.ts";
 
-/** Has the round allocated at this time. */
+/** Schedules the round's next allocation. */
 export async function checkAt(
   tx: Db,
   { id, course_id }: Pick<RoundsTable, "id" | "course_id">,

@@ -39,7 +39,7 @@ export async function loadWork(
   return { ...work, files: isPreparing ? [] : ready.map(fileOf), isPreparing, withheld: withheld.length };
 }
 
-/** Has the files of an attempt copied, once for all its reviewers. A file that could name its author is withheld. */
+/** Starts copying an attempt's files, once for all its reviewers. A file that could name its author is withheld. */
 export async function prepareCopies(
   step: Pick<Step<ReviewsTables>, "tx" | "blobs" | "newId" | "enqueue">,
   attempt: Pick<FilesTable, "course_id" | "submission_id" | "attempt">,

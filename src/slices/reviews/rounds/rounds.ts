@@ -15,7 +15,7 @@ import type { ReviewsTables, RoundsTable } from "../tables.ts";
 
 export type LoadedRound = RoundsTable & { readonly assignment: ReviewedAssignment };
 
-/** The rounds with one of these values, also if they're turned off. */
+/** The rounds with one of these values, even if they're turned off. */
 export async function roundsWith(
   database: Database,
   column: "id" | "course_id" | "assignment_id",
@@ -39,10 +39,10 @@ export async function roundsWith(
 }
 
 /** A round that a policy has found, with its assignment. */
-export async function loadRound(database: Database, { id }: RoundsTable): Promise<LoadedRound> {
-  const [round] = await roundsWith(database, "id", [id]);
-  if (round === undefined) throw refusalOfDecision(denyNotFound("assignment"));
-  return round;
+export async function loadRound(database: Database, row: RoundsTable): Promise<LoadedRound> {
+  const assignment = (await reviewedAssignments(database, [row.assignment_id])).get(row.assignment_id);
+  if (assignment === undefined) throw refusalOfDecision(denyNotFound("assignment"));
+  return { ...row, assignment };
 }
 
 /** Whether students can take part now. */
@@ -50,7 +50,7 @@ export function isRunning({ enabled, assignment }: LoadedRound): boolean {
   return enabled === 1 && assignment.isVisible;
 }
 
-/** When reviews are due that are assigned at this time. */
+/** The due date of reviews that were assigned at this time. */
 export function dueAfter({ days }: Pick<RoundsTable, "days">, assignedAt: number): number {
   return assignedAt + days * dayMs;
 }
