@@ -77,12 +77,21 @@ eachCourse("names and student IDs", others, (built) => {
     assert.equal((await student()).name, "Xenia Quill");
   });
 
-  test("a name can't be used to insult, to pass for an instructor, or to get around a mute", async () => {
+  test("a name can't be used to insult, to pass for another person, or to get around a mute", async () => {
     const {
       instructor,
+      assistant,
+      classmate,
       student: { id: personId },
     } = built().people;
-    for (const name of [`Dr. ${instructor.name}`, "Shithead", "..."])
+    for (const name of [
+      `Dr. ${instructor.name}`,
+      instructor.name.replace("a", "\u0430"),
+      `${assistant.name}.`,
+      classmate.name,
+      "Shithead",
+      "...",
+    ])
       assert.equal(await goBy(name), "invalid_input", name);
     await call("chat.muteStudent", inCourse({ personId, isMuted: true }));
     assert.equal(await goBy("Read This"), "muted");

@@ -9,6 +9,7 @@ import { personUpdated } from "../events.ts";
 import { signedInPerson } from "../policy.ts";
 import { preferredNameField } from "../schema.ts";
 import { type IdentityTables, operation } from "../tables.ts";
+import { preferredNameOf } from "./names.ts";
 import { findPerson, updatePersonRow } from "./people.ts";
 
 /**
@@ -45,13 +46,28 @@ export const setPreferredName = operation({
 
 const wordsOf = (name: string): string[] => foldText(name).match(/[\p{L}\p{N}]+/gu) ?? [];
 
-/** A name must not be rude, or pass for that of an instructor or admin. Filters mistake real names, so those are exempt. */
+/** These alphabets have letters that look the same. */
+const mixesAlphabets = (word: string) =>
+  /\p{sc=Latin}/u.test(word) && /[\p{sc=Cyrillic}\p{sc=Greek}]/u.test(word);
+
+/** Whether someone is shown with these words as their official name. Many people can choose the same nickname. */
+async function isTaken(db: Kysely<IdentityTables>, words: readonly string[]): Promise<boolean> {
+  const similar = await db
+    .selectFrom("people")
+    .selectAll()
+    .where("search_key", "like", `${words.join("%")}%`)
+    .execute();
+  return similar.some((row) => wordsOf(row.name).join() === words.join() && preferredNameOf(row) === null);
+}
+
+/** A name must not be rude, or pass for another person's. Filters mistake real names, so those are exempt. */
 async function isAllowed(db: Kysely<IdentityTables>, personId: string, name: string): Promise<boolean> {
   const own = wordsOf((await findPerson(db, personId))?.sortName ?? "");
   const words = wordsOf(name);
   if (words.length === 0) return false;
   const added = name.split(" ").filter((part) => !wordsOf(part).every((word) => own.includes(word)));
   if (added.length === 0) return true;
+  if (added.some(mixesAlphabets) || (await isTaken(db, words))) return false;
   const staff = await db
     .selectFrom("person_roles")
     .innerJoin("people", "people.id", "person_roles.person_id")
