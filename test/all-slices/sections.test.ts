@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
+import { hourMs } from "#base/time-units.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { type BuiltCourse, buildCourse, type Persona } from "#slices/courses/fixtures.ts";
 import { slices } from "../../src/app/slices.ts";
@@ -141,6 +142,29 @@ test("a limited assistant is refused what no slice has listed, and can't lift th
     await outcome("assistant", "courses.setSectionsOfPeople", placing("assistant", friday)),
     "forbidden",
   );
+});
+
+test("a limited assistant can't create, hold or delete the classes of other sections", async () => {
+  const startsAt = built.test.clock.now();
+  const lab = { courseId, title: "Lab", isInRoom: true, startsAt, endsAt: startsAt + hourMs };
+  const only = (id: string) => ({ assignTo: { everyoneElse: false, assignees: [{ kind: "section", id }] } });
+  const create = async (who: Persona, more: JsonObject) => ({
+    classId: String((await must(who, "classes.createClass", { ...lab, ...more })).items[0]?.classId),
+  });
+  const ownLab = await create("assistant", only(tuesday));
+  const otherLab = await create("instructor", only(friday));
+  const lecture = await create("instructor", {});
+  for (const [name, input, expected] of [
+    ["createClass", lab, "limited_to_sections"],
+    ["updateClass", { ...ownLab, version: 1, assignTo: { everyoneElse: true } }, "limited_to_sections"],
+    ["updateClass", { ...lecture, version: 1, ...only(tuesday) }, "limited_to_sections"],
+    ["deleteClass", otherLab, "limited_to_sections"],
+    ["startCheckIn", otherLab, "not_found"],
+    ["getCheckInCode", otherLab, "not_found"],
+    ["startCheckIn", lecture, "done"],
+    ["deleteClass", ownLab, "done"],
+  ] as const)
+    assert.equal(await outcome("assistant", `classes.${name}`, input), expected, name);
 });
 
 test("a link gives a section to people who have none, and moves no one", async () => {

@@ -1,5 +1,6 @@
 /** Live classes: attendance, hands, questions, polls, slides and a whiteboard, with audio and video from a media server. */
 import type { Slice } from "#kernel/declare/slice.ts";
+import { assignedStudents, type FoundRow } from "#slices/courses/api.ts";
 import { addToMaterials } from "./after/add-to-materials.ts";
 import { exportAttendance } from "./after/export-attendance.ts";
 import { getClassResults } from "./after/get-class-results.ts";
@@ -34,7 +35,7 @@ import { markAttendance } from "./roll-call/mark-attendance.ts";
 import { recordAbsencesJob } from "./roll-call/record-absences.ts";
 import { setAttendanceGrading } from "./roll-call/set-attendance-grading.ts";
 import { startCheckIn } from "./roll-call/start-check-in.ts";
-import { classesTables } from "./tables.ts";
+import { type ClassRow, classesTables } from "./tables.ts";
 
 export const classesSlice = {
   name: "classes",
@@ -77,13 +78,8 @@ export const classesSlice = {
     {
       reason: "Hosting shows what happens in front of the class.",
       only: [
-        createClass,
         listClasses,
         getClass,
-        updateClass,
-        deleteClass,
-        startClass,
-        endClass,
         uploadClassFile,
         downloadSlides,
         getBoard,
@@ -96,7 +92,18 @@ export const classesSlice = {
     },
     {
       reason: "Filtered by `loadRoll`.",
-      only: [listAttendance, exportAttendance, markAttendance, startCheckIn, getCheckInCode],
+      only: [listAttendance, exportAttendance, markAttendance],
+    },
+    {
+      reason: "These change attendance grades, so they call `requireOnlyOwn`.",
+      only: [createClass, updateClass, deleteClass],
+    },
+    {
+      reason: "Taking attendance at a class that some of their students have.",
+      only: [startClass, endClass, startCheckIn, getCheckInCode],
+      students: async ({ row }: FoundRow<ClassRow>, { database }) => [
+        ...(await assignedStudents(database, row.course_id, row.id)),
+      ],
     },
   ],
   migrations: [classes, hiddenQuestions, rollCall],

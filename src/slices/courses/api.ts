@@ -23,6 +23,7 @@ export {
 } from "./access/decide-in-course.ts";
 export { loadAccessByCourse, loadCourseAccess } from "./access/load-course-access.ts";
 export { type Assigned, everyoneElse, loadAssigned } from "./assign/assigned.ts";
+export { requireOnlyOwn } from "./assign/checks.ts";
 export { type Dates, decideDates } from "./assign/dates.ts";
 export {
   assignedDeadlines,
@@ -32,6 +33,7 @@ export {
   onlyAssigned,
 } from "./assign/look-ups.ts";
 export {
+  assignToOf,
   dropAssignTo,
   insertAssignTo,
   postponeClosing,

@@ -8,6 +8,7 @@ import {
   courseIdField,
   courseTimeZone,
   insertAssignTo,
+  requireOnlyOwn,
   splitByTime,
   teachesCourse,
 } from "#slices/courses/api.ts";
@@ -49,6 +50,7 @@ export const createClass = operation({
   async handle(context) {
     const { input, actor, tx, now, newId, emit } = context;
     const { courseId, weeks } = input;
+    await requireOnlyOwn(tx, context.found, input.assignTo);
     requireTimes(input.startsAt, input.endsAt);
     const timeZone = await courseTimeZone(tx, courseId);
     const meetings = (await splitByTime(context, courseId, input.assignTo)).flatMap(({ at, assignTo }) => {

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { largeRowsAtOnce } from "#kernel/declare/drop-rows.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { removeRoom } from "#slices/chat/api.ts";
-import { dropAssignTo } from "#slices/courses/api.ts";
+import { assignToOf, dropAssignTo, requireOnlyOwn } from "#slices/courses/api.ts";
 import { classDeleted } from "../events.ts";
 import { classRoom } from "../live/room.ts";
 import { hostsClass } from "../policy.ts";
@@ -25,11 +25,12 @@ export const deleteClass = operation({
   policy: hostsClass,
   refusals: { class_is_live: "failed_precondition" },
   async handle(context) {
-    const { emit, enqueue } = context;
+    const { tx, emit, enqueue } = context;
     const { row, courseId } = context.found;
+    await requireOnlyOwn(tx, context.found, await assignToOf(tx, courseId, row.id));
     requireNotLive(row);
     await dropClass(context, row.id);
-    await dropAssignTo(context.tx, row.id);
+    await dropAssignTo(tx, row.id);
     if (row.chat_room_id !== null) await removeRoom(context, row.chat_room_id);
     await enqueue(dropActivityJob, { classId: row.id });
     emit(classDeleted, { classId: row.id, courseId });

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
-import { AssignTo, saveAssignTo, versionField } from "#slices/courses/api.ts";
+import { AssignTo, assignToOf, requireOnlyOwn, saveAssignTo, versionField } from "#slices/courses/api.ts";
 import { classUpdated } from "../events.ts";
 import { classRows, hostsClass } from "../policy.ts";
 import {
@@ -37,6 +37,8 @@ export const updateClass = operation({
   async handle(context) {
     const { input, tx, now, emit } = context;
     const { row } = context.found;
+    await requireOnlyOwn(tx, context.found, await assignToOf(tx, row.course_id, row.id));
+    if (input.assignTo !== undefined) await requireOnlyOwn(tx, context.found, input.assignTo);
     await classRows.requireVersion(tx, row, input.version);
     const { startsAt = row.starts_at, endsAt = row.ends_at } = input;
     requireTimes(startsAt, endsAt);
