@@ -181,6 +181,25 @@ test("answers wait for the last section and its extra time, even after a release
   assert((await getQuiz("student", quizId)).review.solutions);
 });
 
+test("answers also wait if sections only open at different times", async () => {
+  const dates = { ...also(section(late, { opensAt: day(7) })), closesAt: day(8) };
+  const quizId = await quizFor({ ...dates, reviewSolutions: "after_submit" });
+  assert.equal((await getQuiz("student", quizId)).review.answers, false);
+});
+
+test("an exam is closed between a student's sittings, and a section without dates doesn't open it", async () => {
+  const lecture = (await teach("courses.createSection", { name: "Lecture" })).sectionId;
+  const last = { opensAt: day(7), closesAt: day(8) };
+  const quizId = await quizFor(
+    also(section(lecture), section(early, { closesAt: day(1) }), section(late, last)),
+  );
+  await move("student", lecture, late);
+  await move("outsider", early, late);
+  goTo(day(3));
+  await move("classmate", early);
+  for (const as of students) assert.partialDeepStrictEqual((await getQuiz(as, quizId)).rules, last, as);
+});
+
 test("an open exam survives a move and the deletion of its section, and stays closed book", async () => {
   await move("classmate", early);
   const quizId = await quizFor({ ...only(section(early, { closesAt: day(1) })), timeLimitMinutes: 30 });

@@ -58,10 +58,12 @@ export async function loadAssigned(
     const dates = activities.get(id)?.dates;
     if (dates === undefined) return [everyoneElse];
     if (dates.has(studentId)) return [studentId];
-    const own = [
-      ...(sections.get(studentId) ?? []),
-      ...keptOf(id, studentId).flatMap((each) => each.assigneeIds),
-    ].filter((each) => dates.has(each));
+    const current = sections.get(studentId) ?? [];
+    const earlier = keptOf(id, studentId).flatMap((each) => each.assigneeIds);
+    const hasDates = (each: string) => Object.values(dates.get(each) ?? noDates).some((at) => at !== null);
+    // A lecture that is listed without dates would otherwise cancel the dates of all its labs.
+    const deciding = [...current, ...earlier].some(hasDates) ? current.filter(hasDates) : current;
+    const own = [...deciding, ...earlier].filter((each) => dates.has(each));
     return own.length === 0 && dates.has(everyoneElse) ? [everyoneElse] : [...new Set(own)];
   }
 

@@ -38,9 +38,16 @@ export type RuledQuiz = Pick<
 /** The dates that can differ by section or student. */
 export const datesOfQuiz = (quiz: RuledQuiz) => ({ opensAt: quiz.opens_at, closesAt: quiz.closes_at });
 
+/** Leaves out the sittings that end before another begins. Joining them would keep an exam open for the days in between. */
+function lastSittings(quiz: RuledQuiz, assigned: readonly Dates[]): Dates[] {
+  const sittings = assigned.map((own) => decideDates(datesOfQuiz(quiz), [own]));
+  const lastOpening = Math.max(...sittings.map(({ opensAt }) => opensAt ?? 0));
+  return sittings.filter(({ closesAt }) => closesAt === null || closesAt > lastOpening);
+}
+
 /** The quiz with the dates that a student was assigned, before accommodations. */
 export function asAssigned<Quiz extends RuledQuiz>(quiz: Quiz, assigned: readonly Dates[]): Quiz {
-  const { opensAt, closesAt } = decideDates(datesOfQuiz(quiz), assigned);
+  const { opensAt, closesAt } = decideDates(datesOfQuiz(quiz), lastSittings(quiz, assigned));
   return opensAt === quiz.opens_at && closesAt === quiz.closes_at
     ? quiz
     : { ...quiz, opens_at: opensAt, closes_at: closesAt };
@@ -64,7 +71,7 @@ export function rulesFor(
   const base = quiz.time_limit_minutes;
   const scaled = scaledMinutes(quiz) ?? 0;
   const addedMinutes = Math.ceil((scaled * timePercent) / 100) - scaled + extraMinutes;
-  const { opensAt, closesAt } = decideDates(datesOfQuiz(row), assigned, {
+  const { opensAt, closesAt } = decideDates(datesOfQuiz(quiz), [], {
     opensAt: own?.opens_at ?? null,
     closesAt: own?.closes_at ?? null,
     addedMs: addedMinutes * minuteMs,

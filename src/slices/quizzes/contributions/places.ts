@@ -6,10 +6,11 @@ import {
   audienceOfCourse,
   calendarDates,
   courseContents,
+  decideDates,
   launchable,
   loadCalendarDates,
 } from "#slices/courses/api.ts";
-import { accommodationsOf, rulesFor } from "../accommodations/rules.ts";
+import { accommodationsOf, datesOfQuiz, rulesFor } from "../accommodations/rules.ts";
 import {
   attemptRescored,
   attemptSubmitted,
@@ -67,7 +68,11 @@ export const datedQuizzes = calendarDates({
     const assignedOf = await loadCalendarDates({ database, actor, courses });
     return (await knownQuizzes({ database, actor }, quizzes, (courseId) => accessByCourse.get(courseId)))
       .map((quiz) => {
-        const { opensAt, closesAt, hasOwnDates } = rulesFor(quiz, assignedOf(quiz, quiz.closes_at), own);
+        const assigned = assignedOf(quiz, quiz.closes_at);
+        // Staff see all sittings as one.
+        const isStaff = courses.some((course) => course.courseId === quiz.course_id && course.teaches);
+        const sittings = isStaff ? [decideDates(datesOfQuiz(quiz), assigned)] : assigned;
+        const { opensAt, closesAt, hasOwnDates } = rulesFor(quiz, sittings, own);
         return {
           id: quiz.id,
           courseId: quiz.course_id,

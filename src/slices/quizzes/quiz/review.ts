@@ -78,12 +78,14 @@ export function answersShownFrom(quiz: ReviewedQuiz, rules: ClassRules): number 
   );
 }
 
-/** If a graded quiz closes at different times, its answers wait for the last section, whatever its settings say. */
+/** If a graded quiz opens or closes at different times, its answers wait for the last section, whatever its settings say. */
 function heldUntil(quiz: ReviewedQuiz, rules: ClassRules): number {
-  const closings = new Set(
-    rules.assigned.allDates(quiz.id, datesOfQuiz(quiz)).map(({ closesAt }) => closesAt),
+  const sittings = new Set(
+    rules.assigned
+      .allDates(quiz.id, datesOfQuiz(quiz))
+      .map(({ opensAt, closesAt }) => `${opensAt} ${closesAt}`),
   );
-  if (quiz.graded === 0 || closings.size < 2) return 0;
+  if (quiz.graded === 0 || sittings.size < 2) return 0;
   return Math.max(...rules.closingDates(quiz).map((at) => (at === Infinity ? (quiz.released_at ?? at) : at)));
 }
 
