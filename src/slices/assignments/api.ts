@@ -1,8 +1,8 @@
 /** What other slices may use from assignments. Everything else in this folder is private. */
 
-export { assignmentsSeenBy, hiddenTaskIds } from "./assignment/seen-assignments.ts";
 export { Annotation, annotationFields, annotationIdField } from "./annotations/annotation-schema.ts";
 export { isBlankAnnotation, requireFittingShape } from "./annotations/annotations.ts";
+export { assignmentsSeenBy, hiddenTaskIds } from "./assignment/seen-assignments.ts";
 export { dueAtField, pointsMaxField } from "./assignment/settings-schema.ts";
 export {
   createTextAssignment,
