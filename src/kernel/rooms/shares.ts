@@ -9,7 +9,7 @@ export const requestRate: Rate = { burst: 60, everyMs: 50 };
 
 /** A whole hall can share one network, but its guests stay. So the absent ones may only outnumber the others by this. */
 export const absentGuestsMax = 100;
-/** How long they count, so that one prank doesn't shut the hall out for good. */
+/** How long they count, so that one prank doesn't lock the hall out for good. */
 export const absentGuestMs = 2 * minuteMs;
 
 const postRate: Rate = { burst: postLimit.attemptsMax, everyMs: postLimit.windowMs / postLimit.attemptsMax };

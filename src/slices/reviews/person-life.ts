@@ -15,7 +15,7 @@ import { levelsOf, notesOf, receivedReviews, selectReviews } from "./review/revi
 import { isRunning, roundsWith } from "./rounds/rounds.ts";
 import type { ReviewsTables } from "./tables.ts";
 
-/** It names no classmate, and quotes no one's work. */
+/** It doesn't name classmates or quote their work. */
 const reviewsSection = personSectionFor<ReviewsTables>()({
   name: "peer-reviews",
   title: "Peer reviews",

@@ -56,7 +56,7 @@ export async function hadPartIn(
   return row !== undefined;
 }
 
-/** The keys of the owners that these students are, or are members of. Undefined stands for everyone. */
+/** The keys of the owners that these students are, or are members of. Undefined means everyone. */
 export async function ownerKeysAmong(
   db: Kysely<AssignmentsTables>,
   { group_set_id }: Pick<AssignmentsTable, "group_set_id">,

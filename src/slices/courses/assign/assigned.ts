@@ -6,7 +6,7 @@ import type { CoursesTables } from "../tables.ts";
 import { type Dates, decideDates, noDates } from "./dates.ts";
 import { type AssigneesTable, hasAssignTo, type KeptActivity } from "./tables.ts";
 
-/** Stands for all students that no assignee covers. */
+/** Represents all students that no assignee covers. */
 export const everyoneElse = "";
 const forEveryone = [noDates];
 

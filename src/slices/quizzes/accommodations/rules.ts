@@ -140,7 +140,7 @@ export interface ClassRules {
   readonly assigned: Assigned;
   /** The students who have an accommodation. */
   readonly accommodatedIds: readonly string[];
-  /** Each date on which the quiz closes for someone. Infinity stands for never. */
+  /** Each date on which the quiz closes for someone. Infinity means never. */
   closingDates(quiz: RuledQuiz): number[];
   /** When someone last got an accommodation for the quiz after it had closed. 0 for never. */
   reopenedAt(quiz: RuledQuiz): number;

@@ -11,8 +11,8 @@ import { useText } from "../../ui/text.ts";
 import { useSections } from "../course/section-filter.tsx";
 import { fieldOf, instantOf } from "../dates/course-time.ts";
 import { Temporal } from "../dates/temporal.ts";
-import { type Assignee, type AssignTo, type DateName, everyone, isEveryone } from "./assign-to.tsx";
 import { AddStudent, CopyFrom } from "./assignee-sources.tsx";
+import { type Assignee, type AssignTo, type DateName, everyone, isEveryone } from "./assignees.ts";
 import "./messages.ts";
 
 const noDates = { opensAt: null, dueAt: null, closesAt: null };

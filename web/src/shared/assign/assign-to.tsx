@@ -1,18 +1,11 @@
 /** "Assign to" for forms and pages. The rest only loads where it's used. */
 import { useState } from "react";
-import type { ReadOutput } from "../../contract.ts";
 import { useRead } from "../../data.ts";
 import { lazyPart } from "../../lazy-part.ts";
 import { useKeptField } from "../../ui/forms/kept-field.tsx";
+import { type Assignee, type AssignTo, type DateName, everyone, isEveryone } from "./assignees.ts";
 
 const Editor = lazyPart(async () => (await import("./assign-editor.tsx")).AssignEditor);
-
-export type AssignTo = ReadOutput<"courses.getAssignTo">;
-export type Assignee = AssignTo["assignees"][number];
-export type DateName = "opensAt" | "dueAt" | "closesAt";
-
-export const everyone: AssignTo = { everyoneElse: true, assignees: [] };
-export const isEveryone = ({ everyoneElse, assignees }: AssignTo) => everyoneElse && assignees.length === 0;
 
 export interface AssignToFieldProps {
   readonly courseId: string;

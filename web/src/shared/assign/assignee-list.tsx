@@ -4,7 +4,7 @@ import { useRead } from "../../data.ts";
 import { listText } from "../../ui/list-text.ts";
 import { useText } from "../../ui/text.ts";
 import { dateTimeIn } from "../dates/course-dates.ts";
-import { type Assignee, isEveryone } from "./assign-to.tsx";
+import { type Assignee, isEveryone } from "./assignees.ts";
 import "./messages.ts";
 
 export function AssigneeList({

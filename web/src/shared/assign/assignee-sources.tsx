@@ -8,7 +8,7 @@ import { TextField } from "../../ui/forms/fields.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { useSettled } from "../../ui/settled.ts";
 import { useText } from "../../ui/text.ts";
-import type { AssignTo } from "./assign-to.tsx";
+import type { AssignTo } from "./assignees.ts";
 import "./messages.ts";
 
 const shownMax = 6;
