@@ -213,7 +213,44 @@ test("an open exam survives a move and the deletion of its section, and stays cl
   await assert.rejects(getQuiz("outsider", quizId), /exist/);
 });
 
-test("a group across sections shares the latest date of its members", async () => {
+test("a move doesn't extend an exam that is under way, or reopen submitted work", async () => {
+  const quizId = await quizFor(
+    only(section(early, { closesAt: day(4) }), section(late, { opensAt: day(7), closesAt: day(8) })),
+  );
+  const assignmentId = await assign(staggered());
+  await submit("student", assignmentId);
+  goTo(day(3));
+  const attemptId = await buildAttempt(school, quizId, { isOpen: true });
+  await move("student", late);
+  assert.partialDeepStrictEqual((await getQuiz("student", quizId)).rules, {
+    opensAt: null,
+    closesAt: day(4),
+  });
+  await call("student", "quizzes.submitAttempt", { attemptId });
+  assert.equal((await get("student", assignmentId)).mine?.dueAt, day(2));
+});
+
+test("staff see each distinct date in lists and on the calendar", async () => {
+  await assign({ ...staggered(), availableFrom: day(1) });
+  await quizFor({
+    ...only(section(early, { closesAt: day(3) }), section(late, { closesAt: day(3) })),
+    closesAt: day(4),
+  });
+  const { items } = await teach("calendar.getCalendar", { from: start, to: day(10) });
+  assert.deepEqual(
+    items.map(({ startsAt }) => startsAt),
+    [1, 2, 3, 5, 9].map(day),
+  );
+  const listed = async (as: Persona, name: string) =>
+    (await call<{ items: Assignment[] }>(as, name, { courseId })).items[0]?.assignedDates;
+  assert.equal((await listed("instructor", "assignments.listAssignments"))?.length, 3);
+  assert.deepEqual(await listed("instructor", "quizzes.listQuizzes"), [
+    { opensAt: null, dueAt: null, closesAt: day(3) },
+  ]);
+  assert.deepEqual(await listed("student", "assignments.listAssignments"), []);
+});
+
+test("a group across sections shares the latest date of its members, and keeps what it has submitted", async () => {
   const { groupSetId } = await teach("courses.createGroupSet", { name: "Pairs" });
   await call("instructor", "courses.addGroups", { groupSetId });
   const [group] = (await call("instructor", "courses.listGroups", { groupSetId })).items;
@@ -223,7 +260,13 @@ test("a group across sections shares the latest date of its members", async () =
       groupId: String(group?.groupId),
       personId: school.people[who].id,
     });
-  assert.deepEqual(await dueDates(await assign({ ...staggered(), groupSetId })), [day(9), day(9), day(5)]);
+  const shared = await assign({ ...staggered(), groupSetId });
+  assert.deepEqual(await dueDates(shared), [day(9), day(9), day(5)]);
+  const borrowed = await assign({ ...only(section(late)), groupSetId });
+  goTo(day(3));
+  for (const id of [shared, borrowed]) await submit("student", id);
+  await call("instructor", "courses.removeGroup", { groupId: String(group?.groupId) });
+  for (const id of [shared, borrowed]) assert.equal((await get("student", id)).mine?.state, "handed_in");
 });
 
 test("sections with their own time get their own classes and announcements", async () => {

@@ -480,6 +480,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       downloadSubmissions: { assignmentId },
       listObservedWork: { courseId, studentId: student.id },
       addAssignmentAttachment: { assignmentId, uploadId: "any" },
+      addUnsentAttachment: { courseId, uploadId: "any" },
       replaceAssignmentAttachment: { attachmentId: sheetId, version: 1, uploadId: "any" },
       removeAssignmentAttachment: { attachmentId: sheetId, version: 1 },
       downloadAssignmentAttachment: { attachmentId: sheetId },

@@ -167,7 +167,7 @@ test("a limited assistant can't create, hold or delete the classes of other sect
     assert.equal(await outcome("assistant", `classes.${name}`, input), expected, name);
 });
 
-test("a link gives a section to people who have none, and moves no one", async () => {
+test("a link only gives a section to people who join with it", async () => {
   const { address } = await must("instructor", "courses.createCourseLink", {
     courseId,
     label: "Friday",
@@ -179,7 +179,7 @@ test("a link gives a section to people who have none, and moves no one", async (
   const { items } = await must("instructor", "courses.listEnrolments", { courseId, sectionId: friday });
   assert.deepEqual(
     items.map(({ personId }) => personId),
-    [built.people.classmate.id, built.people.outsider.id],
+    [built.people.outsider.id],
   );
 });
 

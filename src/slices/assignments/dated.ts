@@ -1,4 +1,5 @@
 /** The dates of assignments in a period, as they apply to one person. For calendars. */
+
 import { tablesOf } from "#engines/store/port.ts";
 import {
   type CalendarQuestion,
@@ -7,6 +8,7 @@ import {
   loadCalendarDates,
 } from "#slices/courses/api.ts";
 import { loadVisibility } from "#slices/materials/api.ts";
+import { activityOf } from "./assignment/settings.ts";
 import { datesOf, loadDeadlines } from "./deadlines/extensions.ts";
 import { decideSee } from "./policy.ts";
 import { factColumns } from "./submissions/work-states.ts";
@@ -19,7 +21,6 @@ export async function datedAssignments({
   courses,
   from,
   to,
-  limit,
 }: CalendarQuestion): Promise<DatedThing[]> {
   const personId = actor.kind === "person" ? actor.personId : "";
   const groupIds = await groupsOfPersonAnywhere(database, personId);
@@ -45,13 +46,14 @@ export async function datedAssignments({
   const deadlineOf = await loadDeadlines(db, seen, ownerKeys);
   const assignedOf = await loadCalendarDates({ database, actor, courses });
   return seen
-    .map((row) => {
+    .flatMap((row) => assignedOf(row, activityOf(row).dates).map((assigned) => ({ row, assigned })))
+    .map(({ row, assigned }) => {
       const owner = row.group_set_id === null ? personId : groupIds.get(row.group_set_id);
       const extension =
         owner === undefined || attending.get(row.course_id)?.teaches === true
           ? undefined
           : deadlineOf(row, owner).extension;
-      const { availableFrom, dueAt, untilAt } = datesOf(row, assignedOf(row, row.due_at), extension);
+      const { availableFrom, dueAt, untilAt } = datesOf(row, assigned, extension);
       return {
         id: row.id,
         courseId: row.course_id,
@@ -63,6 +65,5 @@ export async function datedAssignments({
         updatedAt: Math.max(row.updated_at, extension?.updated_at ?? 0),
       };
     })
-    .filter(({ dates }) => Object.values(dates).some((at) => at !== null && at >= from && at < to))
-    .slice(0, limit);
+    .filter(({ dates }) => Object.values(dates).some((at) => at !== null && at >= from && at < to));
 }

@@ -2,7 +2,7 @@
 
 import { z } from "zod";
 import { FileReference } from "#kernel/files/held-blobs.ts";
-import { idField, WorkState } from "#slices/courses/api.ts";
+import { assignedDatesField, idField, WorkState } from "#slices/courses/api.ts";
 import { LatePolicyKind, Resubmission, SubmissionKind, Withdrawal } from "./assignment/settings-schema.ts";
 
 /** Assignments per course. */
@@ -66,6 +66,7 @@ export const Assignment = z
     instructions: z.string(),
     pointsMax: z.number(),
     dueAt: z.int().nullable().meta({ description: "Milliseconds UTC. Null if there is no due date." }),
+    assignedDates: assignedDatesField,
     isPastDue: z.boolean().meta({ description: "Whether a submission would be late now." }),
     state: AssignmentState,
     version: z.int(),

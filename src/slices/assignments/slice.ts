@@ -17,10 +17,12 @@ import { listAssignments } from "./assignment/list-assignments.ts";
 import { portableAssignments } from "./assignment/portable.ts";
 import { updateAssignment } from "./assignment/update-assignment.ts";
 import { addAssignmentAttachment } from "./attachments/add-assignment-attachment.ts";
+import { addUnsentAttachment } from "./attachments/add-unsent-attachment.ts";
 import { assignmentFiles } from "./attachments/attachments.ts";
 import { downloadAssignmentAttachment } from "./attachments/download-assignment-attachment.ts";
 import { removeAssignmentAttachment } from "./attachments/remove-assignment-attachment.ts";
 import { replaceAssignmentAttachment } from "./attachments/replace-assignment-attachment.ts";
+import { dropUnsentAttachments } from "./attachments/unsent-attachments.ts";
 import { assignmentsInContents } from "./contents.ts";
 import { assignmentsLife, assignmentsOfGroupSet } from "./course-life.ts";
 import { datedAssignments } from "./dated.ts";
@@ -146,6 +148,7 @@ export const assignmentsSlice = {
     getSubmission,
     downloadSubmissions,
     addAssignmentAttachment,
+    addUnsentAttachment,
     replaceAssignmentAttachment,
     removeAssignmentAttachment,
     downloadAssignmentAttachment,
@@ -197,6 +200,7 @@ export const assignmentsSlice = {
         copyRubric,
         discardRubric,
         addAssignmentAttachment,
+        addUnsentAttachment,
         replaceAssignmentAttachment,
         removeAssignmentAttachment,
         downloadAssignmentAttachment,
@@ -252,6 +256,7 @@ export const assignmentsSlice = {
   ],
   tables: assignmentsTables,
   things: assignmentsThings,
+  schedules: [dropUnsentAttachments],
   jobs: [applyRubricJob, lateDeductionsJob, releaseJob],
   course: assignmentsLife,
   person: assignmentsPerson,

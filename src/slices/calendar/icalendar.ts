@@ -28,11 +28,15 @@ export function iCalendarOf(
     method: ICalCalendarMethod.PUBLISH,
     ttl: refreshSeconds,
   });
+  const idOf = (item: CalendarItem) => `${item.kind}-${item.subjectId}`;
+  const byId = Map.groupBy(items, idOf);
   for (const item of items) {
     const meaning = item.kind === "event" ? item.kind : dateMeanings[item.kind];
     if (meaning === "posted") continue;
+    // Staff get a date for each section, and calendars show only one event for each id.
+    const suffix = byId.get(idOf(item))?.length === 1 ? "" : `-${item.startsAt}`;
     calendar.createEvent({
-      id: `${item.kind}-${item.subjectId}@lyceum`,
+      id: `${idOf(item)}${suffix}@lyceum`,
       sequence: item.version - 1,
       summary: [codes.get(item.courseId), translate(words[meaning]), item.title].filter(Boolean).join(" "),
       start: new Date(item.startsAt),

@@ -48,9 +48,13 @@ export async function gatherItems(
     ...(await eventItems(db, courses, more)),
     ...(await gather(await calendarDates.ready(db, slices), async ({ about, between }) => {
       const things = await between({ database: db, actor, courses, ...more });
-      return (await onlyAssigned({ database: db, actor }, things)).flatMap((thing) =>
+      const items = (await onlyAssigned({ database: db, actor }, things)).flatMap((thing) =>
         itemsOf(about, thing, stretch),
       );
+      // Sections can differ in one date and share another.
+      return [
+        ...new Map(items.map((item) => [`${item.kind} ${item.subjectId} ${item.startsAt}`, item])).values(),
+      ];
     })),
   ].sort((a, b) => a.startsAt - b.startsAt || (a.subjectId < b.subjectId ? -1 : 1));
   return { courses, items: found.slice(0, stretch.limit), isComplete: found.length <= stretch.limit };

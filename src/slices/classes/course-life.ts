@@ -1,8 +1,8 @@
 /** Classes are copied with the rest of the calendar: their times, descriptions and slides, but nothing that happened in them. */
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
+import { neverHeld } from "./class/add-classes.ts";
 import { selectClasses } from "./class/classes.ts";
-import { neverHeld } from "./class/create-class.ts";
 import { dropClass, dropSomeActivity } from "./class/delete-class.ts";
 import { classFiles } from "./class/files.ts";
 import { classRoom } from "./live/room.ts";

@@ -1,10 +1,12 @@
 /** Live classes: attendance, hands, questions, polls, slides and a whiteboard, with audio and video from a media server. */
+
 import type { Slice } from "#kernel/declare/slice.ts";
 import { assignedStudents, type FoundRow } from "#slices/courses/api.ts";
 import { addToMaterials } from "./after/add-to-materials.ts";
 import { exportAttendance } from "./after/export-attendance.ts";
 import { getClassResults } from "./after/get-class-results.ts";
 import { listAttendance } from "./after/list-attendance.ts";
+import { addClassesJob } from "./class/add-classes.ts";
 import { createClass } from "./class/create-class.ts";
 import { deleteClass, dropActivityJob } from "./class/delete-class.ts";
 import { downloadSlides } from "./class/download-slides.ts";
@@ -32,7 +34,7 @@ import { getAttendanceGrading } from "./roll-call/get-attendance-grading.ts";
 import { getCheckInCode } from "./roll-call/get-check-in-code.ts";
 import { getMyAttendance } from "./roll-call/get-my-attendance.ts";
 import { markAttendance } from "./roll-call/mark-attendance.ts";
-import { recordAbsencesJob } from "./roll-call/record-absences.ts";
+import { dropAbsencesJob, recordAbsencesJob } from "./roll-call/record-absences.ts";
 import { setAttendanceGrading } from "./roll-call/set-attendance-grading.ts";
 import { startCheckIn } from "./roll-call/start-check-in.ts";
 import { type ClassRow, classesTables } from "./tables.ts";
@@ -112,6 +114,6 @@ export const classesSlice = {
   person: classesPerson,
   things: [classThing, attendanceThing],
   schedules: [endForgottenClasses, syncAllMedia],
-  jobs: [dropActivityJob, syncMediaJob, recordAbsencesJob],
+  jobs: [addClassesJob, dropAbsencesJob, dropActivityJob, syncMediaJob, recordAbsencesJob],
   contributes: [...classesContributions, moderatedQuestions, attendanceColumn, attendanceParts],
 } as const satisfies Slice;

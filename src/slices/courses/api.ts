@@ -25,10 +25,10 @@ export { loadAccessByCourse, loadCourseAccess } from "./access/load-course-acces
 export { type Assigned, everyoneElse, loadAssigned } from "./assign/assigned.ts";
 export { requireOnlyOwn } from "./assign/checks.ts";
 export { type Dates, decideDates } from "./assign/dates.ts";
+export { keepGroupWork } from "./assign/keep-work.ts";
 export {
   assignedDeadlines,
   assignedStudents,
-  loadCalendarDates,
   notAssignedTo,
   onlyAssigned,
 } from "./assign/look-ups.ts";
@@ -40,7 +40,8 @@ export {
   saveAssignTo,
   splitByTime,
 } from "./assign/save-assign-to.ts";
-export { AssignTo } from "./assign/schema.ts";
+export { AssignTo, assignedDatesField } from "./assign/schema.ts";
+export { loadCalendarDates, loadStaffDates } from "./assign/shown-dates.ts";
 export { type ApprovedAnswer, approvedAnswers } from "./contributions/approved-answers.ts";
 export {
   type CalendarQuestion,
@@ -176,6 +177,7 @@ export {
   groupJoined,
   modulesShown,
   outlineChanged,
+  sectionsChanged,
 } from "./events.ts";
 export { GroupName } from "./groups/group-schema.ts";
 export {

@@ -15,6 +15,8 @@ export const courseDeleted = eventType<{ courseId: string }>("course.deleted");
 export const outlineChanged = eventType<{ courseId: string }>("course.outline_changed");
 /** Students can now see these modules, which were drafts, under a draft heading, or removed. */
 export const modulesShown = eventType<{ courseId: string; moduleIds: string[] }>("course.modules_shown");
+/** People joined or left sections, so their work and dates may have changed. */
+export const sectionsChanged = eventType<{ courseId: string }>("course.sections_changed");
 export const joinCodeRenewed = eventType<{ courseId: string }>("join_code.renewed");
 
 /** The join code was turned on or off. */

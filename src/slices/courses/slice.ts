@@ -107,7 +107,7 @@ import { updateHeading } from "./outline/update-heading.ts";
 import { updateModule } from "./outline/update-module.ts";
 import { coursesPerson } from "./personal-data/person-life.ts";
 import { createSection } from "./sections/create-section.ts";
-import { deleteSection } from "./sections/delete-section.ts";
+import { deleteSection, deleteSectionJob } from "./sections/delete-section.ts";
 import { limitAssistant } from "./sections/limit-assistant.ts";
 import { listSections } from "./sections/list-sections.ts";
 import { renameSection } from "./sections/rename-section.ts";
@@ -314,7 +314,7 @@ export const coursesSlice = {
   ],
   tables: coursesTables,
   things: coursesThings,
-  jobs: [makeCopy, ...memberImporter.jobs],
+  jobs: [makeCopy, deleteSectionJob, ...memberImporter.jobs],
   schedules: [emptyTrash, postScheduled, dropUnsentFiles, memberImporter.forget],
   course: coursesLife,
   timeZone: timeZoneFor,

@@ -330,6 +330,24 @@ eachCourse("peer review", slices, (built) => {
     assert(!JSON.stringify(await read("assistant", reviews.of(cem))).includes(person(ada).name));
   });
 
+  test("a student who changes sections gets reviews by the dates that they have then", async () => {
+    const { sectionId } = await must("instructor", "courses.createSection", { ...course(), name: "Later" });
+    const move = (who: Persona, ...sectionIds: string[]) =>
+      must("instructor", "courses.setSectionsOfPeople", {
+        ...course(),
+        people: [{ personId: person(who).id, sectionIds }],
+      });
+    await move(cem, sectionId);
+    const later = { kind: "section", id: sectionId, dueAt: built().test.clock.now() + 2 * dayMs };
+    const { start } = await setUp([ada, ben, cem], { assignTo: { everyoneElse: true, assignees: [later] } });
+    await move(ada, sectionId);
+    await move(cem);
+    await wait(1);
+    assert.deepEqual([(await start(ada)).texts, (await start(cem)).texts], [[ben], []]);
+    await wait(1);
+    assert.equal((await start(cem)).texts.length, 2);
+  });
+
   test("anonymous grading hides reviews from graders", async () => {
     const { start, overview } = await setUp([ada, ben], { isAnonymous: true });
     await wait(1);

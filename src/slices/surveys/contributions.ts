@@ -123,19 +123,19 @@ const surveyColumns = gradedWork({
 const datedSurveys = calendarDates({
   about,
   async between(question) {
-    const { database, courses, from, to, limit } = question;
+    const { database, courses } = question;
     const rows = await surveysIn(
       database,
       courses.map(({ courseId }) => courseId),
     );
     const seen = new Map((await surveysSeenBy(question, rows)).map((survey) => [survey.surveyId, survey]));
-    return rows
-      .flatMap(({ id, course_id: courseId, title, published, version, updated_at: updatedAt }) => {
-        const due = seen.get(id)?.closesAt ?? null;
-        if (due === null || due < from || due >= to) return [];
-        return { id, courseId, title, version, updatedAt, isDraft: published === 0, dates: { due } };
-      })
-      .slice(0, limit);
+    return rows.flatMap(({ id, course_id: courseId, title, published, version, updated_at: updatedAt }) => {
+      const survey = seen.get(id);
+      if (survey === undefined) return [];
+      const thing = { id, courseId, title, version, updatedAt, isDraft: published === 0 };
+      const all = survey.assignedDates.length === 0 ? [survey] : survey.assignedDates;
+      return all.map(({ closesAt }) => ({ ...thing, dates: { due: closesAt } }));
+    });
   },
 });
 

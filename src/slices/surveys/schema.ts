@@ -1,7 +1,7 @@
 /** The API's types for surveys, and their limits. */
 import { z } from "zod";
 import { lineField } from "#kernel/declare/line-field.ts";
-import { idField } from "#slices/courses/api.ts";
+import { assignedDatesField, idField } from "#slices/courses/api.ts";
 
 /** In one course. */
 export const surveysMax = 100;
@@ -56,6 +56,7 @@ export const Survey = z
     points: z.number().describe("For taking part. With 0, it isn't in the gradebook."),
     opensAt: z.int().nullable().describe("For you, in milliseconds UTC."),
     closesAt: z.int().nullable().describe("For you, in milliseconds UTC."),
+    assignedDates: assignedDatesField,
     state: z
       .enum(["draft", "upcoming", "open", "closed", "ended"])
       .describe("Its date closes it. Staff end it."),

@@ -6,6 +6,7 @@ import {
   changedBy,
   loadAccessByCourse,
   loadAssigned,
+  loadStaffDates,
   markKey,
   onlyAssigned,
   studies,
@@ -83,10 +84,17 @@ export async function surveysSeenBy(viewing: Viewing, rows: readonly ListedRow[]
     rows.map((row) => row.course_id),
   );
   const ownOf = await loadOwn(database, rows, [personId]);
+  const staffDatesOf = await loadStaffDates(
+    database,
+    [...accessByCourse].map(([courseId, access]) => ({ courseId, access })),
+  );
   return (await onlyAssigned(viewing, rows)).flatMap((row) => {
     const access = accessByCourse.get(row.course_id) ?? { kind: "outsider" };
     return knowsOf(access, row)
-      ? shownSurvey(row, now, studies(access) ? ownOf(row, personId) : undefined)
+      ? {
+          ...shownSurvey(row, now, studies(access) ? ownOf(row, personId) : undefined),
+          assignedDates: staffDatesOf(row, datesOf(row)),
+        }
       : [];
   });
 }
@@ -110,6 +118,7 @@ export function shownSurvey(
     points: row.points_hundredths / 100,
     opensAt: own.opensAt,
     closesAt: own.closesAt,
+    assignedDates: [],
     state: stateOf(row, own, now),
     hasAnswered: own.hasAnswered,
     version: row.version,

@@ -134,6 +134,7 @@ export function handsOf({ assignmentId, quiz, recordingId }: Things): Readonly<R
     "transfers.uploadCourseImport": { by: "teacher", file: text("course.imscc", ["No course"]) },
     "grades.uploadGradeImport": { by: "teacher", file: text("marks.csv", ["email;Oral", "a@b.example;7,5"]) },
     "assignments.addAssignmentAttachment": { by: "teacher", file: office },
+    "assignments.addUnsentAttachment": { by: "teacher", file: office },
     "assignments.replaceAssignmentAttachment": { by: "teacher", file: { ...office, fileName: "Neu.docx" } },
     "assignments.addDraftFile": {
       by: "student",

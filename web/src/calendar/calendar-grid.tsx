@@ -8,7 +8,7 @@ import { useText } from "../ui/text.ts";
 import { type Day, daysLater } from "./days.ts";
 import type { CalendarCourse, Item } from "./event-dialog.tsx";
 import { ItemLink } from "./item-link.tsx";
-import { clockChangeText, clockText, dayText } from "./item-text.ts";
+import { clockChangeText, clockText, dayText, itemKey } from "./item-text.ts";
 import "./calendar.css";
 import "./messages.ts";
 
@@ -126,7 +126,7 @@ function Cell(props: CellProps) {
       {change !== null && <p className="calendar-clocks">{change}</p>}
       <ul className="calendar-items">
         {shown.map((item) => (
-          <li key={`${item.kind}-${item.subjectId}`}>
+          <li key={itemKey(item)}>
             <Chip
               item={item}
               day={ofDay}

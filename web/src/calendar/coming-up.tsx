@@ -7,7 +7,7 @@ import { comingWeek } from "./coming-week.ts";
 import { type Day, dayAt, daysLater, daysShown } from "./days.ts";
 import type { Item } from "./event-dialog.tsx";
 import { ItemLink } from "./item-link.tsx";
-import { dayText, hoursText } from "./item-text.ts";
+import { dayText, hoursText, itemKey } from "./item-text.ts";
 import "./calendar.css";
 import "./messages.ts";
 
@@ -44,7 +44,7 @@ export function ComingUp() {
       ) : (
         <ul className="list">
           {items.slice(0, shownMax).map((item) => (
-            <li key={`${item.kind}-${item.subjectId}`}>
+            <li key={itemKey(item)}>
               <div className="grow">
                 {item.kind === "event" ? (
                   <span className="item-title">{item.title}</span>

@@ -28,7 +28,7 @@ import {
 import { type CalendarCourse, EventDialog, type Item } from "./event-dialog.tsx";
 import { DayDialog, ItemDialog } from "./item-dialog.tsx";
 import { ItemRow } from "./item-row.tsx";
-import { clockChangeText, dayText, firstWeekday } from "./item-text.ts";
+import { clockChangeText, dayText, firstWeekday, itemKey } from "./item-text.ts";
 import { FeedDialog } from "./open-feed.tsx";
 import "./calendar.css";
 import "./messages.ts";
@@ -244,7 +244,7 @@ function Agenda({ days, items, courses, today, month, onEdit }: AgendaProps) {
         <ul className="list">
           {(items.get(day.key) ?? []).map((item) => (
             <ItemRow
-              key={`${item.kind}-${item.subjectId}`}
+              key={itemKey(item)}
               item={item}
               day={day}
               course={courses.find(({ courseId }) => courseId === item.courseId)}

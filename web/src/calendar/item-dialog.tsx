@@ -6,7 +6,7 @@ import { useText } from "../ui/text.ts";
 import type { Day } from "./days.ts";
 import type { CalendarCourse, Item } from "./event-dialog.tsx";
 import { ItemRow, useRemovals } from "./item-row.tsx";
-import { clockChangeText, clockText, dayText, hoursText } from "./item-text.ts";
+import { clockChangeText, clockText, dayText, hoursText, itemKey } from "./item-text.ts";
 import "./calendar.css";
 import "./messages.ts";
 
@@ -97,7 +97,7 @@ export function DayDialog({ day, items, courses, mayAdd, onAdd, onEdit, onClose 
         <ul className="list">
           {items.map((item) => (
             <ItemRow
-              key={`${item.kind}-${item.subjectId}`}
+              key={itemKey(item)}
               item={item}
               day={day}
               course={courses.find(({ courseId }) => courseId === item.courseId)}

@@ -55,3 +55,6 @@ export function firstWeekday(): number {
   };
   return info.getWeekInfo?.().firstDay ?? info.weekInfo?.firstDay ?? 1;
 }
+
+/** Tells the items of a list apart. Staff can have several due dates for the same work. */
+export const itemKey = ({ kind, subjectId, startsAt }: Item) => `${kind}-${subjectId}-${startsAt}`;

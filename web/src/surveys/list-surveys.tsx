@@ -1,8 +1,10 @@
 /** Surveys in the list of quizzes. */
+
 import type { ReadOutput } from "../contract.ts";
-import { dateTimeIn } from "../shared/dates/course-dates.ts";
+import { datesText, dateTimeIn } from "../shared/dates/course-dates.ts";
 import { PlaceLink } from "../shared/links/place-link.tsx";
 import { surveyPath } from "../shared/links/quiz-path.ts";
+import { inOneLine } from "../ui/list-text.ts";
 import { Badge } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import "./messages.ts";
@@ -30,16 +32,21 @@ export function SurveyRow({ survey, timeZone }: ListedProps) {
   );
 }
 
-export function SurveyFacts({ survey: { isAnonymous, points, opensAt, closesAt }, timeZone }: ListedProps) {
+export function SurveyFacts({
+  survey: { isAnonymous, points, opensAt, closesAt, assignedDates },
+  timeZone,
+}: ListedProps) {
   const text = useText();
-  return [
+  return inOneLine(
     text(isAnonymous ? "surveys.anonymous" : "surveys.named"),
     points > 0 && text("surveys.pointsFact", { points }),
-    opensAt !== null && text("surveys.opensAt", { when: dateTimeIn(opensAt, timeZone) }),
-    closesAt !== null && text("surveys.closesAt", { when: dateTimeIn(closesAt, timeZone) }),
-  ]
-    .filter(Boolean)
-    .join(" · ");
+    datesText({ opensAt, closesAt }, assignedDates, ({ opensAt, closesAt }) =>
+      inOneLine(
+        opensAt !== null && text("surveys.opensAt", { when: dateTimeIn(opensAt, timeZone) }),
+        closesAt !== null && text("surveys.closesAt", { when: dateTimeIn(closesAt, timeZone) }),
+      ),
+    ),
+  );
 }
 
 export function SurveyBadge({ survey: { state, hasAnswered } }: Pick<ListedProps, "survey">) {

@@ -36,6 +36,7 @@ export function assignmentOf(
     timeZone,
     mine: null,
     counts: null,
+    assignedDates: [],
     attachments: [],
     isPastDue: isLate(row.due_at, now),
     state: row.published === 1 ? "published" : "draft",

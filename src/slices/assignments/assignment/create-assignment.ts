@@ -11,10 +11,12 @@ import {
   teachesCourse,
 } from "#slices/courses/api.ts";
 import { placeInModule } from "#slices/materials/api.ts";
+import { attachmentIdField } from "../attachments/attachment-policy.ts";
+import { sendAttachments } from "../attachments/unsent-attachments.ts";
 import { assignmentCreated, assignmentPublished } from "../events.ts";
 import { hideNames } from "../grading/grading-settings.ts";
 import { rubricField, withRubric } from "../rubrics/set-rubric.ts";
-import { Assignment, assignmentsMax } from "../schema.ts";
+import { Assignment, assignmentsMax, attachmentsMax } from "../schema.ts";
 import { requireGroupSet } from "../submissions/group-work.ts";
 import { type AssignmentsTable, type AssignmentsTables, operation } from "../tables.ts";
 import { assignmentOf } from "./assignments.ts";
@@ -32,6 +34,11 @@ export const createAssignment = operation({
     ...newSettingsFields,
     published: publishedField.default(false),
     rubric: rubricField,
+    attachmentIds: z
+      .array(attachmentIdField)
+      .max(attachmentsMax)
+      .default([])
+      .describe("Files that you added with `addUnsentAttachment`."),
     moduleId: z.string().max(64).optional().meta({
       description:
         "Adds it to the end of this module. Empty to list it in the contents, outside all modules.",
@@ -47,8 +54,9 @@ export const createAssignment = operation({
   },
   async handle(context) {
     const { tx, now, slices } = context;
-    const { rubric, moduleId, ...input } = context.input;
+    const { rubric, moduleId, attachmentIds, ...input } = context.input;
     const row = await withRubric(context, await insertAssignment(context, input), rubric);
+    await sendAttachments(tx, row, attachmentIds);
     if (moduleId !== undefined)
       await placeInModule(
         { tx, slices, courseId: input.courseId },

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { courseTimeZone, studies, teaches } from "#slices/courses/api.ts";
+import { courseTimeZone, loadStaffDates, studies, teaches } from "#slices/courses/api.ts";
 import { attachmentsOf } from "../attachments/attachments.ts";
 import { seesAssignment } from "../policy.ts";
 import { Assignment, assignmentIdField } from "../schema.ts";
@@ -8,6 +8,7 @@ import { ownStatesOf } from "../submissions/work-states.ts";
 import { operation } from "../tables.ts";
 import { assignmentOf, msUntilNextWindow } from "./assignments.ts";
 import { asAssignedTo, sightOfRow } from "./seen-assignments.ts";
+import { activityOf } from "./settings.ts";
 
 /** Returns an assignment with its instructions. */
 export const getAssignment = operation({
@@ -32,6 +33,7 @@ export const getAssignment = operation({
       ...assignmentOf(row, { now, timeZone, sight }),
       mine: states?.get(row.id) ?? null,
       counts: counts?.get(row.id) ?? null,
+      assignedDates: (await loadStaffDates(db, [found]))(row, activityOf(row).dates),
       attachments: sight === "everything" ? await attachmentsOf(db, row.id) : [],
     };
   },

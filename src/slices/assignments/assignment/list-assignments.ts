@@ -4,6 +4,7 @@ import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/pagin
 import {
   courseIdField,
   courseTimeZone,
+  loadStaffDates,
   onlyAssigned,
   studies,
   teaches,
@@ -17,6 +18,7 @@ import { type AssignmentFacts, factColumns, ownStatesOf } from "../submissions/w
 import { type AssignmentsTables, operation } from "../tables.ts";
 import { assignmentOf, msUntilNextWindow } from "./assignments.ts";
 import { asAssignedTo, sightOfRow } from "./seen-assignments.ts";
+import { activityOf } from "./settings.ts";
 
 /**
  * Lists a course's assignments: for instructors all of them with counts, for students the published ones with their
@@ -68,6 +70,7 @@ export const listAssignments = operation({
     );
     const states = await statesFor(page.items);
     const counts = await countsFor(page.items);
+    const staffDatesOf = await loadStaffDates(db, [{ courseId, access }]);
     const texts = await instructionsOf(db, page.items);
     return {
       items: page.items.map((row) => ({
@@ -77,6 +80,7 @@ export const listAssignments = operation({
         ),
         mine: states.get(row.id) ?? null,
         counts: counts.get(row.id) ?? null,
+        assignedDates: staffDatesOf(row, activityOf(row).dates),
       })),
       nextCursor: page.nextCursor,
     };

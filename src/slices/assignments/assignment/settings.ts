@@ -108,7 +108,9 @@ function requireSensible(settings: SettingsInput): void {
 }
 
 /** The assignment for `saveAssignTo`. */
-export function activityOf(row: AssignmentsTable) {
+export function activityOf(
+  row: Pick<AssignmentsTable, "id" | "course_id" | "group_set_id" | "available_from" | "due_at" | "until_at">,
+) {
   const dates = { opensAt: row.available_from, dueAt: row.due_at, closesAt: row.until_at };
   return { courseId: row.course_id, id: row.id, dates, groupSetId: row.group_set_id };
 }

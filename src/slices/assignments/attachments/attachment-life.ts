@@ -1,9 +1,11 @@
 /** Copies the files of descriptions with a course, and deletes them with it. */
+
 import type { Kysely } from "kysely";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import { attachmentVersions } from "./attachments.ts";
+import { unsent } from "./unsent-attachments.ts";
 
 /** The newest version of each file that wasn't removed. The copy starts with version 1. */
 export const attachmentRows = coursePartFor<AssignmentsTables>()({
@@ -43,6 +45,15 @@ export const attachmentRows = coursePartFor<AssignmentsTables>()({
   },
 });
 
+/** Includes unsent files. The table's index is by assignment, not by course. */
+function attachmentsIn(db: Kysely<AssignmentsTables>, courseIds: readonly string[]) {
+  const assignments = db.selectFrom("assignments").select("id").where("course_id", "in", courseIds);
+  return db
+    .selectFrom("assignment_attachments")
+    .where((each) => each("assignment_id", "in", assignments).or("assignment_id", "=", unsent))
+    .where("course_id", "in", courseIds);
+}
+
 const rowsPurgedAtOnce = 300;
 
 /** Deletes a limited number of files. Returns whether there are more. Must run before the assignments are deleted. */
@@ -50,11 +61,7 @@ export async function purgeAttachments(
   { tx, blobs }: Step<AssignmentsTables>,
   courseId: string,
 ): Promise<boolean> {
-  const ofCourse = tx
-    .selectFrom("assignments")
-    .innerJoin("assignment_attachments", "assignment_attachments.assignment_id", "assignments.id")
-    .select("assignment_attachments.id as id")
-    .where("assignments.course_id", "=", courseId);
+  const ofCourse = attachmentsIn(tx, [courseId]).select("id");
   if ((await attachmentVersions.drop({ tx, blobs }, { attachment_id: ofCourse })) > 0) return true;
   const attachments = await ofCourse.limit(rowsPurgedAtOnce).execute();
   const ids = attachments.map(({ id }) => id);
@@ -67,20 +74,17 @@ export async function attachmentBytes(
   db: Kysely<AssignmentsTables>,
   courseIds: readonly string[],
 ): Promise<ReadonlyMap<string, number>> {
-  const rows = await db
-    .selectFrom("assignments")
-    .innerJoin("assignment_attachments", "assignment_attachments.assignment_id", "assignments.id")
+  const rows = await attachmentsIn(db, courseIds)
     .innerJoin(
       "assignment_attachment_versions",
       "assignment_attachment_versions.attachment_id",
       "assignment_attachments.id",
     )
     .select((each) => [
-      "assignments.course_id as courseId",
+      "course_id as courseId",
       each.fn.sum<number>("assignment_attachment_versions.bytes").as("bytes"),
     ])
-    .where("assignments.course_id", "in", courseIds)
-    .groupBy("assignments.course_id")
+    .groupBy("course_id")
     .execute();
   return new Map(rows.map(({ courseId, bytes }) => [courseId, Number(bytes)]));
 }

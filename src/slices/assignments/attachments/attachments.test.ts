@@ -157,6 +157,7 @@ eachCourse("files of a description", [materialsSlice, assignmentsSlice], (built)
       "assignments.addFeedbackFile": { submissionId },
       "courses.addAnnouncementFile": { courseId },
       "assignments.addAssignmentAttachment": { assignmentId },
+      "assignments.addUnsentAttachment": { courseId },
       "materials.courseMaterialUpload": { courseId, title: "Notes" },
     };
     for (const [operation, input] of Object.entries(kinds)) {

@@ -9,8 +9,10 @@ import type { FileRule } from "#kernel/attachments/attachments.ts";
 import { attachments } from "#kernel/attachments/attachments.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import type { CommandContext } from "#kernel/declare/operation.ts";
 import { fileRefusals } from "#kernel/files/file-kinds.ts";
-import { taskFiles } from "#slices/courses/api.ts";
+import { uploadOf } from "#kernel/files/held-blobs.ts";
+import { changedBy, requireStorage, taskFiles } from "#slices/courses/api.ts";
 import { type Attachment, attachmentBytesMax } from "../schema.ts";
 import type {
   AssignmentAttachmentsTable,
@@ -33,6 +35,23 @@ export const attachmentRule: FileRule = {
   bytesMax: attachmentBytesMax,
   tooLarge: `A description's files can have at most ${attachmentBytesMax / 1024 ** 2} MiB. Add larger ones to the course materials and mention them in the instructions.`,
 };
+
+/** Stores the command's upload as a new file, if the course has room for it. */
+export async function addAttachment(
+  context: CommandContext<AssignmentsTables, unknown, unknown>,
+  courseId: string,
+  assignmentId: string,
+): Promise<Attachment> {
+  const { actor, tx, now, newId } = context;
+  await requireStorage(context, courseId, uploadOf(context).bytes);
+  const id = newId();
+  await tx
+    .insertInto("assignment_attachments")
+    .values({ id, course_id: courseId, assignment_id: assignmentId, version: 1, removed_at: null })
+    .execute();
+  const added = { attachment_id: id, version: 1, added_by: changedBy(actor), added_at: now };
+  return attachmentOf(await attachmentVersions.add(context, added));
+}
 
 /** The current files of an assignment's description, in the order in which they were added. */
 export async function attachmentsOf(db: Db, assignmentId: string): Promise<Attachment[]> {

@@ -9,6 +9,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { hasMigration } from "#kernel/declare/has-migration.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
 import type { HeldBlobs } from "#kernel/files/held-blobs.ts";
+import { keepGroupWork } from "#slices/courses/api.ts";
 import { type AssignmentDates, isLate, windowAt } from "../deadlines/dates.ts";
 import { type Deadline, loadDeadline } from "../deadlines/extensions.ts";
 import { submissionReceived } from "../events.ts";
@@ -165,7 +166,8 @@ export async function takeAttempt(
   });
   for (const [at, file] of further.entries())
     await furtherFiles.insert(step, { ...ofAttempt, place: at + 2, ...fileColumnsOf(file) });
-  if (owner.groupId !== null)
+  if (owner.groupId !== null) {
+    await keepGroupWork({ tx, newId }, assignment, owner.memberIds);
     await tx
       .insertInto("submission_members")
       .values(
@@ -177,6 +179,7 @@ export async function takeAttempt(
         })),
       )
       .execute();
+  }
   emit(submissionReceived, {
     assignmentId: assignment.id,
     courseId: assignment.course_id,

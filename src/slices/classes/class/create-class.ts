@@ -1,5 +1,4 @@
 import { z } from "zod";
-import { Refusal } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { weekly } from "#slices/calendar/api.ts";
 import {
@@ -7,14 +6,11 @@ import {
   changedBy,
   courseIdField,
   courseTimeZone,
-  insertAssignTo,
   requireOnlyOwn,
   splitByTime,
   teachesCourse,
 } from "#slices/courses/api.ts";
-import { classCreated } from "../events.ts";
 import {
-  classesMax,
   descriptionField,
   inRoomField,
   LiveClass,
@@ -22,7 +18,8 @@ import {
   titleField,
   weeksMax,
 } from "../schema.ts";
-import { type ClassRow, operation } from "../tables.ts";
+import { operation } from "../tables.ts";
+import { addClasses } from "./add-classes.ts";
 import { requireTimes, shownClass } from "./classes.ts";
 
 /**
@@ -44,57 +41,30 @@ export const createClass = operation({
     weeks: z.int().min(1).max(weeksMax).default(1).describe("The number of weeks, including the first."),
     assignTo: AssignTo.optional(),
   }),
-  output: z.object({ items: z.array(LiveClass) }),
+  output: z.object({
+    items: z
+      .array(LiveClass)
+      .describe("If there are very many, only the earliest. The rest follow in a moment."),
+  }),
   policy: teachesCourse,
   refusals: { too_many_classes: "failed_precondition" },
   async handle(context) {
-    const { input, actor, tx, now, newId, emit } = context;
-    const { courseId, weeks } = input;
-    await requireOnlyOwn(tx, context.found, input.assignTo);
-    requireTimes(input.startsAt, input.endsAt);
-    const timeZone = await courseTimeZone(tx, courseId);
-    const meetings = (await splitByTime(context, courseId, input.assignTo)).flatMap(({ at, assignTo }) => {
-      const first = at === null ? input : { startsAt: at, endsAt: at + input.endsAt - input.startsAt };
-      return weekly(first, weeks, timeZone).map((times) => ({ ...times, id: newId(), assignTo }));
+    const { input, actor, tx } = context;
+    const { weeks, startsAt, endsAt, assignTo, ...details } = input;
+    await requireOnlyOwn(tx, context.found, assignTo);
+    requireTimes(startsAt, endsAt);
+    const timeZone = await courseTimeZone(tx, input.courseId);
+    const parts = await splitByTime(context, input.courseId, assignTo);
+    const meetings = parts.flatMap(({ at }, audience) => {
+      const first = at === null ? { startsAt, endsAt } : { startsAt: at, endsAt: at + endsAt - startsAt };
+      return weekly(first, weeks, timeZone).map((times) => ({ ...times, audience }));
     });
-    const { count } = await tx
-      .selectFrom("classes")
-      .select(({ fn }) => fn.countAll().as("count"))
-      .where("course_id", "=", courseId)
-      .executeTakeFirstOrThrow();
-    if (Number(count) + meetings.length > classesMax)
-      throw new Refusal("too_many_classes", `A course can have at most ${classesMax} live classes.`);
-    const rows = meetings.map(
-      ({ id, startsAt, endsAt }): ClassRow => ({
-        id,
-        course_id: courseId,
-        title: input.title,
-        description: input.description,
-        meeting_url: input.meetingUrl,
-        in_room: input.isInRoom ? 1 : undefined,
-        starts_at: startsAt,
-        ends_at: endsAt,
-        ...neverHeld,
-        version: 1,
-        updated_by: changedBy(actor),
-        updated_at: now,
-      }),
-    );
-    await tx.insertInto("classes").values(rows).execute();
-    for (const { id, assignTo } of meetings) {
-      await insertAssignTo(context, { courseId, id }, assignTo);
-      emit(classCreated, { classId: id, courseId });
-    }
+    const rows = await addClasses(context, {
+      ...details,
+      by: changedBy(actor),
+      audiences: parts.map((part) => part.assignTo),
+      meetings: meetings.toSorted((a, b) => a.startsAt - b.startsAt),
+    });
     return { items: rows.map(shownClass) };
   },
 });
-
-/** The columns of a class that hasn't taken place. */
-export const neverHeld = {
-  live_since: null,
-  ended_at: null,
-  chat_room_id: null,
-  notes_id: null,
-  recording_id: null,
-  code_secret: undefined,
-} as const;

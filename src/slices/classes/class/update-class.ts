@@ -1,9 +1,17 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
-import { AssignTo, assignToOf, requireOnlyOwn, saveAssignTo, versionField } from "#slices/courses/api.ts";
+import {
+  AssignTo,
+  assignedStudents,
+  assignToOf,
+  requireOnlyOwn,
+  saveAssignTo,
+  versionField,
+} from "#slices/courses/api.ts";
 import { classUpdated } from "../events.ts";
 import { classRows, hostsClass } from "../policy.ts";
+import { dropAbsences } from "../roll-call/record-absences.ts";
 import {
   classIdField,
   descriptionField,
@@ -55,7 +63,12 @@ export const updateClass = operation({
       ends_at: endsAt,
       ended_at: isRescheduled ? null : row.ended_at,
     });
-    await saveAssignTo(context, { courseId: row.course_id, id: row.id }, input.assignTo);
+    if (input.assignTo !== undefined) {
+      const before = await assignedStudents(tx, row.course_id, row.id);
+      await saveAssignTo(context, { courseId: row.course_id, id: row.id }, input.assignTo);
+      const after = await assignedStudents(tx, row.course_id, row.id);
+      await dropAbsences(context, row.id, [...before.difference(after)]);
+    }
     emit(classUpdated, { classId: row.id, courseId: row.course_id });
     return shownClass(updated);
   },

@@ -1,10 +1,12 @@
 /** Absences are stored when a class ends, so that changing sections or enrolling later doesn't rewrite the past. */
+
 import { z } from "zod";
+import { batchesOf } from "#base/batches.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { classesByIds } from "../class/classes.ts";
 import { marksMax } from "../schema.ts";
 import { type ClassesTables, job } from "../tables.ts";
-import { loadRoll, saveMarks } from "./records.ts";
+import { hasRollCall, loadRoll, saveMarks } from "./records.ts";
 
 export const recordAbsencesJob = job({
   name: "classes.recordAbsences",
@@ -32,3 +34,31 @@ async function recordSome({ tx }: Step<ClassesTables>, classId: string): Promise
   );
   return unmarked.length > marksMax;
 }
+
+/** Removes the absences of students that a class is no longer for. */
+export async function dropAbsences(
+  { tx, enqueue }: Step<ClassesTables>,
+  classId: string,
+  studentIds: readonly string[],
+): Promise<void> {
+  if (!(await hasRollCall(tx))) return;
+  for (const batch of batchesOf(studentIds, marksMax))
+    await enqueue(dropAbsencesJob, { classId, personIds: [...batch] });
+}
+
+export const dropAbsencesJob = job({
+  name: "classes.dropAbsences",
+  title: "Remove absences from a class",
+  inputSchema: z.object({ classId: z.string(), personIds: z.array(z.string()) }),
+  async run({ input: { classId, personIds }, write }) {
+    await write(({ tx }) =>
+      tx
+        .deleteFrom("attendance_marks")
+        .where("class_id", "=", classId)
+        .where("person_id", "in", personIds)
+        .where("status", "=", "absent")
+        .execute(),
+    );
+    return {};
+  },
+});

@@ -116,6 +116,22 @@ eachCourse("roll call", [materialsSlice, moderationSlice, chatSlice, classesSlic
     );
   });
 
+  test("students who are taken out of a class lose their absence, but not their attendance", async () => {
+    const { classId, mark, end, showCode, statuses } = await meet();
+    await showCode();
+    await mark("student", "present");
+    await end();
+    const { sectionId: id } = await call<{ sectionId: string }>(
+      "courses.createSection",
+      inCourse({ name: "Empty" }),
+    );
+    const { version } = await call<{ version: number }>("classes.getClass", { classId });
+    const assignTo = { everyoneElse: false, assignees: [{ kind: "section", id }] };
+    await call("classes.updateClass", { classId, version, assignTo });
+    await built().test.kernel.settle();
+    assert.deepEqual(await statuses(), ["present", undefined]);
+  });
+
   test("a photo of the code is useless after 20 seconds, and a latecomer can use a new one", async () => {
     const { showCode, checkIn, end, statuses } = await meet();
     const photo = await showCode();

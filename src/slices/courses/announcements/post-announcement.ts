@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import { Refusal } from "#kernel/declare/errors.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { insertAssignTo, splitByTime } from "../assign/save-assign-to.ts";
 import { AssignTo } from "../assign/schema.ts";
@@ -20,6 +20,9 @@ import {
   pinnedField,
 } from "./announcement-schema.ts";
 import { announcementOf, emitPosted } from "./announcements.ts";
+
+/** Copies and their files together. Each takes three rows, and the command also needs room for the assignees. */
+const copiedMax = 96;
 
 /** Assignees with their own `opensAt` get a copy at that time. Returns the first of the announcements. */
 export const postAnnouncement = operation({
@@ -51,6 +54,11 @@ export const postAnnouncement = operation({
     const { input, actor, tx, now, newId, emit } = context;
     const { courseId } = input;
     const parts = await splitByTime(context, courseId, input.assignTo);
+    if (parts.length * (1 + input.fileIds.length) > copiedMax)
+      throw invalidField(
+        "assignTo",
+        "There are too many different times. Split them over several announcements.",
+      );
     const { posted } = await tx
       .selectFrom("announcements")
       .select((each) => each.fn.countAll<number>().as("posted"))

@@ -21,8 +21,8 @@ export interface Assigned {
   hiddenFrom(studentId: string): string[];
   /** What the owner was assigned, for `decideDates`. Empty if it isn't for them. */
   of(id: string, ownerId: string): readonly Dates[];
-  /** The same for all assignees, and everyone else. */
-  all(id: string): readonly Dates[];
+  /** The same for all assignees or the wanted ones, and everyone else. */
+  all(id: string, isWanted?: (assignee: { readonly id: string }) => boolean): readonly Dates[];
   /** The owner's dates without extensions, given the activity's. */
   datesOf(id: string, ownerId: string, activity: Partial<Dates>): Dates;
   /** The dates of each assignee, and of everyone else. */
@@ -58,7 +58,10 @@ export async function loadAssigned(
     const dates = activities.get(id)?.dates;
     if (dates === undefined) return [everyoneElse];
     if (dates.has(studentId)) return [studentId];
-    const current = sections.get(studentId) ?? [];
+    const isStarted = keptOf(id, studentId).some(
+      (each) => each.isStarted && each.assigneeIds.some((old) => dates.has(old)),
+    );
+    const current = isStarted ? [] : (sections.get(studentId) ?? []);
     const earlier = keptOf(id, studentId).flatMap((each) => each.assigneeIds);
     const hasDates = (each: string) => Object.values(dates.get(each) ?? noDates).some((at) => at !== null);
     // A lecture that is listed without dates would otherwise cancel the dates of all its labs.
@@ -76,7 +79,12 @@ export async function loadAssigned(
   }
 
   const isFor = (id: string, ownerId: string) => of(id, ownerId).length > 0;
-  const all = (id: string) => [...(activities.get(id)?.dates.values() ?? forEveryone)];
+  const all: Assigned["all"] = (id, isWanted = () => true) =>
+    activities
+      .get(id)
+      ?.dates.entries()
+      .flatMap(([each, own]) => (each === everyoneElse || isWanted({ id: each }) ? [own] : []))
+      .toArray() ?? forEveryone;
   return {
     ids: new Set(activities.keys()),
     ownerIds() {

@@ -11,7 +11,7 @@ import { studentIdsOf } from "../members/students.ts";
 import { denyWholeCourse } from "../sections/section-guard.ts";
 import { sectionIdsByPerson, sectionsOf, visibleStudents } from "../sections/sections-of-people.ts";
 import { type Dates, decideDates } from "./dates.ts";
-import type { AssignTo } from "./schema.ts";
+import { type AssignTo, assigneesMax } from "./schema.ts";
 
 /** The names of a course's sections and of the students among the assignees, by id. */
 export async function assigneeNames(database: Database, courseId: string, { assignees }: AssignTo) {
@@ -74,6 +74,8 @@ export async function requireAssignees(
   const assignees = [...given.assignees, ...saved.assignees.filter((each) => !isOwn(each))];
   if (!given.everyoneElse && assignees.length === 0)
     throw invalidField("assignTo", "Choose at least one section or student.");
+  if (assignees.length > assigneesMax)
+    throw invalidField("assignTo", `The list can have at most ${assigneesMax} sections and students.`);
   if (new Set(assignees.map(({ id }) => id)).size < assignees.length)
     throw invalidField("assignTo", "A section or student is listed twice.");
   return { ...given, assignees };

@@ -27,7 +27,7 @@ export async function keepingWork(
   { courseId, studentIds, deletedId }: SectionChange,
   change: () => Promise<unknown>,
 ): Promise<void> {
-  const { tx, now, newId } = step;
+  const { tx, now } = step;
   const before = await loadAssigned(tx, [courseId], studentIds);
   await change();
   if (before.ids.size === 0) return;
@@ -37,23 +37,51 @@ export async function keepingWork(
   function keptOf(id: string, studentId: string): KeptActivity[] {
     if (!before.isFor(id, studentId))
       return after.isFor(id, studentId) ? [{ id, assigneeIds: [], since: now }] : [];
-    const keepsAll =
-      started.has(markKey(id, studentId)) || (after.isFor(id, studentId) && isOverdue(id, studentId));
-    const current = after.assigneeIds(id, studentId);
-    const assigneeIds = before
-      .assigneeIds(id, studentId)
-      .filter((each) => !current.includes(each) && (keepsAll || each === deletedId));
+    const [old, current] = [before.assigneeIds(id, studentId), after.assigneeIds(id, studentId)];
+    if (old.join() === current.join()) return [];
+    // Later dates would extend an exam that is under way, or let a peer reviewer submit again on time.
+    if (started.has(markKey(id, studentId)) && old.length > 0)
+      return [{ id, assigneeIds: old, since: 0, isStarted: true }];
+    const keepsAll = after.isFor(id, studentId) && isOverdue(id, studentId);
+    const assigneeIds = old.filter((each) => !current.includes(each) && (keepsAll || each === deletedId));
     return assigneeIds.length === 0 ? [] : [{ id, assigneeIds, since: 0 }];
   }
 
   for (const studentId of studentIds) {
     const kept = [...before.ids].flatMap((id) => keptOf(id, studentId));
-    if (kept.length === 0) continue;
-    await tablesOf<AssignTables>(tx)
-      .insertInto("kept_activities")
-      .values({ id: newId(), course_id: courseId, student_id: studentId, activities: JSON.stringify(kept) })
-      .execute();
+    if (kept.length > 0) await keep(step, courseId, studentId, kept);
   }
+}
+
+/**
+ * Call it when a group submits. Members may only have the work or its dates through each other, and must not lose them
+ * when the group changes.
+ */
+export async function keepGroupWork(
+  step: Pick<AssignStep, "tx" | "newId">,
+  { id, course_id: courseId }: { readonly id: string; readonly course_id: string },
+  memberIds: readonly string[],
+): Promise<void> {
+  const assigned = await loadAssigned(step.tx, [courseId], memberIds);
+  const assigneeIds = [...new Set(memberIds.flatMap((each) => assigned.assigneeIds(id, each)))];
+  for (const studentId of memberIds) {
+    const own = assigned.assigneeIds(id, studentId);
+    // Dates by name always win, so there is nothing to keep for those students.
+    if (own.length < assigneeIds.length && !own.includes(studentId))
+      await keep(step, courseId, studentId, [{ id, assigneeIds, since: 0, isStarted: true }]);
+  }
+}
+
+async function keep(
+  { tx, newId }: Pick<AssignStep, "tx" | "newId">,
+  courseId: string,
+  studentId: string,
+  kept: readonly KeptActivity[],
+): Promise<void> {
+  await tablesOf<AssignTables>(tx)
+    .insertInto("kept_activities")
+    .values({ id: newId(), course_id: courseId, student_id: studentId, activities: JSON.stringify(kept) })
+    .execute();
 }
 
 /** Which of these activities the students have started, by `markKey`, and whether their deadline has passed. */

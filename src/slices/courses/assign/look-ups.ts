@@ -3,7 +3,6 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { changedBy } from "#kernel/declare/actor.ts";
 import { teaches } from "../access/course-access.ts";
 import { loadAccessByCourse } from "../access/load-course-access.ts";
-import type { CalendarQuestion } from "../contributions/calendar.ts";
 import type { DueDate } from "../contributions/notifications.ts";
 import type { Viewing } from "../contributions/subject.ts";
 import { studentIdsOf } from "../members/students.ts";
@@ -67,29 +66,4 @@ export async function assignedDeadlines(
     .where(column, "<=", to)
     .orderBy(column)
     .execute();
-}
-
-/**
- * Returns the assigned dates that the actor's calendar shows for an activity with this deadline. People who teach see the
- * activity's dates. If it has no deadline, they see the first opening and last deadline of its assignees.
- */
-export async function loadCalendarDates({
-  database,
-  actor,
-  courses,
-}: Pick<CalendarQuestion, "database" | "actor" | "courses">) {
-  const personId = changedBy(actor);
-  const assigned = await loadAssigned(
-    database,
-    courses.map(({ courseId }) => courseId),
-    [personId],
-  );
-  return (
-    { id, course_id }: { readonly id: string; readonly course_id: string },
-    deadline: number | null,
-  ) => {
-    if (!courses.some((course) => course.courseId === course_id && course.teaches))
-      return assigned.of(id, personId);
-    return deadline === null ? assigned.all(id).filter((own) => (own.dueAt ?? own.closesAt) !== null) : [];
-  };
 }

@@ -25,3 +25,13 @@ export const AssignTo = z
   })
   .meta({ id: "AssignTo", description: "Who it's for. New activities are for everyone by default." });
 export type AssignTo = z.output<typeof AssignTo>;
+
+const dateField = z.int().nullable().describe("Milliseconds UTC.");
+
+export const assignedDatesField = z
+  .array(
+    z.object({ opensAt: dateField, dueAt: dateField, closesAt: dateField }).meta({ id: "AssignedDates" }),
+  )
+  .describe(
+    "In reads by people who teach: the distinct dates of the sections and students that it's for. Empty without assignees.",
+  );

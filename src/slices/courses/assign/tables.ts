@@ -24,7 +24,7 @@ export interface AssigneesTable {
   closes_at: number | null;
 }
 
-/** What one change of sections left a student with. */
+/** What one change of sections, or a submission of their group, left a student with. */
 interface KeptActivitiesTable {
   id: string;
   course_id: string;
@@ -37,6 +37,8 @@ export interface KeptActivity {
   readonly id: string;
   /** The assignees whose dates the student still has. */
   readonly assigneeIds: readonly string[];
+  /** They had started it, so their new sections give them no more time. */
+  readonly isStarted?: true;
   /** When the change gave them the activity. 0 if they had it before. */
   readonly since: number;
 }

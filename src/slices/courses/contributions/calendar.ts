@@ -51,6 +51,9 @@ export interface DatedThing {
 /** Puts dates on the calendar and in subscribed calendars. */
 export const calendarDates = contributionPoint<{
   readonly about: Subject;
-  /** Up to `limit` things with a date in the period. Only those that the actor may see. */
+  /**
+   * The things with a date in the period that the actor may see. `limit` different ones are enough. A thing with several
+   * sets of dates is listed once for each.
+   */
   between(question: CalendarQuestion): Promise<readonly DatedThing[]>;
 }>();

@@ -1,19 +1,17 @@
 import { z } from "zod";
-import type { Database } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";
 import { findCourse } from "../course/courses.ts";
 import { Course } from "../schema.ts";
 import { setSections } from "../sections/section-members.ts";
-import { sectionIdsByPerson } from "../sections/sections-of-people.ts";
-import { type CourseLinksTable, type EnrolmentsTable, operation } from "../tables.ts";
+import { operation } from "../tables.ts";
 import { linkTokenField } from "./course-link-schema.ts";
 import { findLink, linkRefusals, usableLink } from "./course-links.ts";
 import { enrol, findEnrolment } from "./enrolments.ts";
 
 /**
  * Enrolls you with the link's role and section. If you're already in the course, nothing changes and the link isn't
- * used up, except that a student without a section gets the link's.
+ * used up. Otherwise students could pick later dates, and assistants could see more students.
  */
 export const joinByLink = operation({
   name: "courses.joinByLink",
@@ -33,8 +31,7 @@ export const joinByLink = operation({
     const found = await findLink(tx, input.linkToken);
     const known = found === null ? null : await findEnrolment(tx, found.course.id, personId);
     // Members can also get to the course with an expired link.
-    if (found !== null && known?.ended_at === null && !(await givesFirstSection(tx, found.link, known)))
-      return findCourse(tx, actor, found.course.id);
+    if (found !== null && known?.ended_at === null) return findCourse(tx, actor, found.course.id);
     const { link, course } = await usableLink(tx, input.linkToken, now);
     if (known?.ended_at != null)
       throw new Refusal("enrolment_ended", "You've left this course. Ask an instructor to enroll you again.");
@@ -56,13 +53,3 @@ export const joinByLink = operation({
     return findCourse(tx, actor, course.id);
   },
 });
-
-/** A link never moves anyone: students could pick later dates, and assistants could see more students. */
-async function givesFirstSection(
-  database: Database,
-  link: CourseLinksTable,
-  { role, person_id }: EnrolmentsTable,
-): Promise<boolean> {
-  if (link.section_id == null || link.role !== "student" || role !== "student") return false;
-  return (await sectionIdsByPerson(database, [link.course_id], [person_id])).size === 0;
-}

@@ -1,9 +1,14 @@
 import { z } from "zod";
+import { jobFor } from "#kernel/declare/job.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import type { AssignStep } from "../assign/keep-work.ts";
 import { managesCourseOfSection } from "../members/member-policy.ts";
-import { operation } from "../tables.ts";
+import { type CoursesTables, operation } from "../tables.ts";
 import { setSections } from "./section-members.ts";
 import { sectionIdField } from "./section-schema.ts";
 import { sectionIdsByPerson } from "./sections-of-people.ts";
+
+const peopleAtOnce = 200;
 
 /** Its links still lead to the course. Its limited assistants stay limited, even if they have no section left. */
 export const deleteSection = operation({
@@ -14,20 +19,42 @@ export const deleteSection = operation({
   output: z.object({}),
   policy: managesCourseOfSection,
   async handle(context) {
-    const { tx } = context;
     const { id, course_id: courseId } = context.found.row;
-    const members = [...(await sectionIdsByPerson(tx, [courseId]))].filter(([, ids]) => ids.includes(id));
-    const remaining = new Map(
-      members.map(([personId, ids]) => [personId, ids.filter((each) => each !== id)]),
-    );
-    await setSections(context, courseId, remaining, id);
-    await tx
-      .updateTable("course_links")
-      .set({ section_id: null })
-      .where("course_id", "=", courseId)
-      .where("section_id", "=", id)
-      .execute();
-    await tx.deleteFrom("sections").where("id", "=", id).execute();
+    if (await deleteSome(context, courseId, id)) await context.enqueue(deleteSectionJob, { courseId, id });
     return {};
   },
 });
+
+export const deleteSectionJob = jobFor<CoursesTables>()({
+  name: "courses.deleteLargeSection",
+  title: "Delete a large section",
+  inputSchema: z.object({ courseId: z.string(), id: z.string() }),
+  async run({ input: { courseId, id }, write, services: { slices } }) {
+    let hasMore = true;
+    while (hasMore) hasMore = await write((step) => deleteSome({ ...step, slices }, courseId, id));
+    return {};
+  },
+});
+
+/** Takes some people out of the section, and deletes it once it's empty. Returns whether there are more. */
+async function deleteSome(
+  step: Step<CoursesTables> & Pick<AssignStep, "slices">,
+  courseId: string,
+  id: string,
+): Promise<boolean> {
+  const { tx } = step;
+  const members = [...(await sectionIdsByPerson(tx, [courseId]))].filter(([, ids]) => ids.includes(id));
+  const remaining = new Map(
+    members.slice(0, peopleAtOnce).map(([personId, ids]) => [personId, ids.filter((each) => each !== id)]),
+  );
+  await setSections(step, courseId, remaining, id);
+  if (members.length > peopleAtOnce) return true;
+  await tx
+    .updateTable("course_links")
+    .set({ section_id: null })
+    .where("course_id", "=", courseId)
+    .where("section_id", "=", id)
+    .execute();
+  await tx.deleteFrom("sections").where("id", "=", id).execute();
+  return false;
+}

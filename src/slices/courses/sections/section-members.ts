@@ -1,39 +1,47 @@
 /** Changes who is in a section. Work belongs to the student, so none of it moves. */
-import { batchesOf } from "#base/batches.ts";
+
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { type AssignStep, keepingWork } from "../assign/keep-work.ts";
+import { sectionsChanged } from "../events.ts";
+import type { Writing } from "../groups/group-members.ts";
 import type { CoursesTables } from "../tables.ts";
 import { sectionIdsByPerson, sectionsOf } from "./sections-of-people.ts";
 
-const rowsAtOnce = 500;
+const rowsMax = 450;
 
 /** Puts each of these people in exactly these sections of the course. `deletedId` is a section that is being deleted. */
 export async function setSections(
-  step: AssignStep,
+  step: AssignStep & Pick<Writing, "emit">,
   courseId: string,
   wanted: ReadonlyMap<string, readonly string[]>,
   deletedId?: string,
 ): Promise<void> {
   const tx = tablesOf<CoursesTables>(step.tx);
   const before = await sectionIdsByPerson(tx, [courseId], [...wanted.keys()]);
-  const changed = [...wanted].filter(
-    ([personId, ids]) => new Set(ids).symmetricDifference(new Set(before.get(personId))).size > 0,
-  );
-  if (changed.length === 0) return;
-  const personIds = changed.map(([personId]) => personId);
-  const rows = changed.flatMap(([person_id, ids]) =>
-    [...new Set(ids)].map((section_id) => ({ section_id, person_id, course_id: courseId })),
-  );
-  await keepingWork(step, { courseId, studentIds: personIds, deletedId }, async () => {
-    await tx
-      .deleteFrom("section_members")
-      .where("course_id", "=", courseId)
-      .where("person_id", "in", personIds)
-      .execute();
-    for (const batch of batchesOf(rows, rowsAtOnce))
-      await tx.insertInto("section_members").values(batch).execute();
+  const changed = [...wanted].flatMap(([personId, ids]) => {
+    const [old, next] = [new Set(before.get(personId)), new Set(ids)];
+    const [left, joined] = [[...old.difference(next)], [...next.difference(old)]];
+    return left.length + joined.length === 0 ? [] : { personId, left, joined };
   });
+  if (changed.length === 0) return;
+  // Each person can also get a row for the work that they keep.
+  if (changed.reduce((sum, { left, joined }) => sum + left.length + joined.length + 1, 0) > rowsMax)
+    throw invalidField("people", "That's too many changes at once. Select fewer people.");
+  const studentIds = changed.map(({ personId }) => personId);
+  const rows = changed.flatMap(({ personId, joined }) =>
+    joined.map((section_id) => ({ section_id, person_id: personId, course_id: courseId })),
+  );
+  await keepingWork(step, { courseId, studentIds, deletedId }, async () => {
+    for (const { personId, left } of changed.filter(({ left }) => left.length > 0))
+      await tx
+        .deleteFrom("section_members")
+        .where("person_id", "=", personId)
+        .where("section_id", "in", left)
+        .execute();
+    if (rows.length > 0) await tx.insertInto("section_members").values(rows).execute();
+  });
+  step.emit(sectionsChanged, { courseId });
 }
 
 /** Refuses the input's `field` unless all of these sections belong to the course. */

@@ -6,7 +6,6 @@ import {
   audienceOfCourse,
   calendarDates,
   courseContents,
-  decideDates,
   launchable,
   loadCalendarDates,
 } from "#slices/courses/api.ts";
@@ -60,18 +59,15 @@ export const indexedQuizzes = searchable({
 /** The closing date is the due date, because nothing is accepted late. */
 export const datedQuizzes = calendarDates({
   about: quizSubject,
-  async between({ database, actor, courses, from, to, limit }) {
+  async between({ database, actor, courses, from, to }) {
     const accessByCourse = new Map(courses.map(({ courseId, access }) => [courseId, access]));
     const quizzes = await quizzesIn(database, [...accessByCourse.keys()]);
     if (quizzes.length === 0) return [];
     const own = await accommodationsOf(database, { studentId: changedBy(actor) });
     const assignedOf = await loadCalendarDates({ database, actor, courses });
     return (await knownQuizzes({ database, actor }, quizzes, (courseId) => accessByCourse.get(courseId)))
-      .map((quiz) => {
-        const assigned = assignedOf(quiz, quiz.closes_at);
-        // Staff see all sittings as one.
-        const isStaff = courses.some((course) => course.courseId === quiz.course_id && course.teaches);
-        const sittings = isStaff ? [decideDates(datesOfQuiz(quiz), assigned)] : assigned;
+      .flatMap((quiz) => assignedOf(quiz, datesOfQuiz(quiz)).map((sittings) => ({ quiz, sittings })))
+      .map(({ quiz, sittings }) => {
         const { opensAt, closesAt, hasOwnDates } = rulesFor(quiz, sittings, own);
         return {
           id: quiz.id,
@@ -83,8 +79,7 @@ export const datedQuizzes = calendarDates({
           updatedAt: Math.max(quiz.updated_at, ...(hasOwnDates ? own.map((row) => row.updated_at) : [])),
         };
       })
-      .filter(({ dates }) => Object.values(dates).some((at) => at !== null && at >= from && at < to))
-      .slice(0, limit);
+      .filter(({ dates }) => Object.values(dates).some((at) => at !== null && at >= from && at < to));
   },
 });
 

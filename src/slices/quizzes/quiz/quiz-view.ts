@@ -4,9 +4,11 @@ import { z } from "zod";
 import { type Actor, changedBy } from "#kernel/declare/actor.ts";
 import { fromHundredths } from "#slices/assignments/api.ts";
 import {
+  assignedDatesField,
   type InCourse,
   isAmong,
   loadAssigned,
+  loadStaffDates,
   onlyAmong,
   studentIdsOf,
   studies,
@@ -14,7 +16,7 @@ import {
   visibleStudents,
   WorkState,
 } from "#slices/courses/api.ts";
-import { QuizRules, rulesFor } from "../accommodations/rules.ts";
+import { datesOfQuiz, QuizRules, rulesFor } from "../accommodations/rules.ts";
 import { pointsOf } from "../results/grade.ts";
 import { loadStudentResults } from "../results/student-results.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
@@ -39,6 +41,7 @@ export const QuizSummary = z
     itemCount: z.int(),
     pointsMax: z.number(),
     rules: QuizRules,
+    assignedDates: assignedDatesField,
     mine: z
       .object({
         state: WorkState,
@@ -60,6 +63,7 @@ export async function summariesOf(
   const personId = changedBy(actor);
   const resultOf = studies(found.access) ? await loadStudentResults(db, quizzes, [personId], now) : null;
   const countsOf = teaches(found.access) ? await loadCounts(db, found, quizzes) : null;
+  const staffDatesOf = await loadStaffDates(db, [found]);
   return quizzes.map((quiz) => {
     const own = resultOf?.(quiz, personId);
     return {
@@ -71,6 +75,7 @@ export async function summariesOf(
       itemCount: quiz.item_count,
       pointsMax: fromHundredths(quiz.points_max_hundredths),
       rules: own?.rules ?? rulesFor(quiz, [], []),
+      assignedDates: staffDatesOf(quiz, datesOfQuiz(quiz)),
       mine:
         own === undefined
           ? null

@@ -21,6 +21,7 @@ import {
   groupJoined,
   isLiveCourse,
   outlineChanged,
+  sectionsChanged,
 } from "#slices/courses/api.ts";
 import { reviewSubmitted } from "../events.ts";
 import { createReviews } from "../migrations/0001-reviews.ts";
@@ -55,7 +56,15 @@ const triggers = [
     ({ assignmentId }) => ({ column: "assignment_id", id: assignmentId }),
   ),
   on(
-    [courseStateChanged, enrolmentEnded, enrolmentRoleChanged, enrolmentStarted, groupJoined, outlineChanged],
+    [
+      courseStateChanged,
+      enrolmentEnded,
+      enrolmentRoleChanged,
+      enrolmentStarted,
+      groupJoined,
+      outlineChanged,
+      sectionsChanged,
+    ],
     ({ courseId }) => ({ column: "course_id", id: courseId }),
   ),
   on([reviewSubmitted], ({ roundId }) => ({ column: "id", id: roundId })),

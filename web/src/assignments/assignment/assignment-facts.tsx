@@ -1,7 +1,7 @@
 /** What both the list and the page of an assignment say about it. */
 import type { Assignment } from "../../contract.ts";
 import { useIsOpen } from "../../shared/course/if-open.tsx";
-import { dateTimeIn } from "../../shared/dates/course-dates.ts";
+import { datesText, dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { Badge, type Tone } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { lateRuleText } from "../deadlines/late-rule.ts";
@@ -44,12 +44,13 @@ export function Counts({ counts }: { readonly counts: NonNullable<Assignment["co
 export function AssignmentFacts({ assignment }: { readonly assignment: Assignment }) {
   const text = useText();
   const { mine, timeZone, availableFrom } = assignment;
-  const dueAt = mine?.dueAt ?? assignment.dueAt;
+  const own = { dueAt: mine?.dueAt ?? assignment.dueAt };
   const lateRule = lateRuleText(assignment, text);
-  const due =
+  const due = datesText(own, assignment.assignedDates, ({ dueAt }) =>
     dueAt === null
       ? text("assignments.noDue")
-      : text("assignments.dueAt", { when: dateTimeIn(dueAt, timeZone) });
+      : text("assignments.dueAt", { when: dateTimeIn(dueAt, timeZone) }),
+  );
   return (
     <>
       {mine?.state === "upcoming" &&

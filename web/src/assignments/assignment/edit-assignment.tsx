@@ -113,7 +113,7 @@ function AssignmentForm({
     parse: criteriaOf,
   });
   const [points, setPoints] = useState(String(assignment?.pointsMax ?? 100));
-  const newFiles = useNewAttachments(draft);
+  const newFiles = useNewAttachments(courseId, draft);
   const moreOptions = useRef<HTMLDetailsElement>(null);
   const wasPublished = assignment?.state === "published";
   const publishes = useRef(wasPublished);
@@ -126,12 +126,12 @@ function AssignmentForm({
     if (moreOptions.current !== null) moreOptions.current.open = true;
   }
 
-  async function submit(fields: Readonly<Record<string, string>>) {
+  async function submit(fields: Readonly<Record<string, string>>, key: string) {
     const settings = settingsSaid(fields, timeZone, assignment);
     const published = publishes.current;
-    const attach = newFiles.files.length > 0 ? newFiles.attach : null;
+    const attachmentIds = newFiles.files.map(({ attachmentId }) => attachmentId);
     const saved = await warnBeforeLeaving(
-      save({ settings, published, criteria, attach, moduleId: moduleId ?? undefined }),
+      save({ settings, published, criteria, attachmentIds, moduleId: moduleId ?? undefined }, key),
     ).catch((error: unknown) => {
       // The error may belong to one of its fields.
       showMoreOptions();
@@ -293,7 +293,7 @@ function Moved({ moved }: { readonly moved: DatesPreview }) {
   );
 }
 
-/** A busy server can ask for another try, and files take requests of their own. Both need the tab. */
+/** A busy server can ask for another try, which needs the tab. */
 function warnBeforeLeaving<Result>(saving: Promise<Result>): Promise<Result> {
   const ask = (event: BeforeUnloadEvent) => event.preventDefault();
   addEventListener("beforeunload", ask);

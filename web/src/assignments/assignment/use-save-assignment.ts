@@ -26,8 +26,8 @@ export interface Edited {
   readonly criteria: readonly CriterionDraft[];
   /** For a new assignment: its module, or an empty text for the contents outside all modules. */
   readonly moduleId: string | undefined;
-  /** For a new assignment with files. Each file is a request, so it stays a draft until they're attached. */
-  readonly attach: ((assignmentId: string) => Promise<void>) | null;
+  /** For a new assignment: its files. */
+  readonly attachmentIds: string[];
 }
 
 /** The rubric that the editor starts with: a proposed change, or else the current one. */
@@ -38,9 +38,8 @@ export function startingCriteria(found: FoundRubric | undefined): CriterionDraft
 export function useSaveAssignment(courseId: string, opened?: Assignment, rubric?: FoundRubric) {
   const create = useCommand("assignments.createAssignment");
   const update = useCommand("assignments.updateAssignment");
-  // What the school had when the form began, or has from an earlier step. New data from the server never changes it.
-  const base = useRef(opened);
   const seenVersion = useRef(opened?.version ?? 1);
+  // What the school had when the form began. New data from the server never changes it.
   const savedRubric = useRef({ version: rubric?.version ?? 0, criteria: inputOf(startingCriteria(rubric)) });
   const [conflict, setConflict] = useState<Conflict | null>(null);
   const [hiding, setHiding] = useState<{ groupSetId: string | null; count: number } | null>(null);
@@ -106,19 +105,17 @@ export function useSaveAssignment(courseId: string, opened?: Assignment, rubric?
   }
 
   /** Returns null if people must decide something first. `needsReview` means that the rubric would change grades. */
-  async function save(edited: Edited) {
-    const { settings, criteria, moduleId, attach } = edited;
-    if (base.current === undefined) {
-      const published = edited.published && attach === null;
-      const added = changedRubric(criteria);
-      base.current = await create.run({ courseId, ...settings, published, moduleId, rubric: added });
-      if (attach === null) return { assignmentId: base.current.assignmentId, needsReview: false };
-      seenVersion.current = base.current.version;
-      if (added) savedRubric.current = { ...added, version: 1 };
-    } else if (await warns(base.current, settings)) return null;
-    const { assignmentId } = base.current;
-    await attach?.(assignmentId);
-    if (!(await saveSettings(base.current, edited))) return null;
+  async function save(edited: Edited, key: string) {
+    const { settings, criteria, ...rest } = edited;
+    if (opened === undefined) {
+      const created = await create.run(
+        { courseId, ...settings, ...rest, rubric: changedRubric(criteria) },
+        key,
+      );
+      return { assignmentId: created.assignmentId, needsReview: false };
+    }
+    if ((await warns(opened, settings)) || !(await saveSettings(opened, edited))) return null;
+    const { assignmentId } = opened;
     const saved = changedRubric(criteria) && (await read("assignments.getRubric", { assignmentId }));
     return { assignmentId, needsReview: saved?.proposal != null };
   }

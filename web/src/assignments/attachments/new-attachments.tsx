@@ -10,18 +10,16 @@ import { attachmentsMax } from "./attachments.tsx";
 import "../../attachments/messages.ts";
 
 interface Uploaded {
-  readonly uploadId: string;
+  readonly attachmentId: string;
   readonly fileName: string;
-  /** Makes sure that it's attached only once. */
-  readonly key: string;
 }
 
-export function useNewAttachments(draft: string) {
+export function useNewAttachments(courseId: string, draft: string) {
   const [files, keepFiles] = useKeptState<readonly Uploaded[]>({
     name: draft,
     field: "files",
     initial: [],
-    parse: textRows<Uploaded>(["uploadId", "fileName", "key"]),
+    parse: textRows<Uploaded>(["attachmentId", "fileName"]),
   });
   // Several files can change before the next render.
   const latest = useRef(files);
@@ -30,15 +28,12 @@ export function useNewAttachments(draft: string) {
     latest.current = next;
     keepFiles(next);
   }
-  const uploads = useUploads(async (uploadId, { name }, key) =>
-    setFiles([...latest.current, { uploadId, fileName: name, key }]),
-  );
-  const remove = (file: Uploaded) => setFiles(latest.current.filter(({ key }) => key !== file.key));
-  async function attach(assignmentId: string): Promise<void> {
-    for (const { uploadId, key } of latest.current)
-      await command("assignments.addAssignmentAttachment", { assignmentId, uploadId }, key);
-  }
-  return { files, uploads, remove, attach };
+  const uploads = useUploads(async (uploadId, { name }, key) => {
+    const { attachmentId } = await command("assignments.addUnsentAttachment", { courseId, uploadId }, key);
+    setFiles([...latest.current, { attachmentId, fileName: name }]);
+  });
+  const remove = (file: Uploaded) => setFiles(latest.current.filter((each) => each !== file));
+  return { files, uploads, remove };
 }
 
 export function NewAttachments({ files, uploads, remove }: ReturnType<typeof useNewAttachments>) {
@@ -48,7 +43,7 @@ export function NewAttachments({ files, uploads, remove }: ReturnType<typeof use
       {files.length > 0 && (
         <ul className="list" aria-label={text("attachments.title")}>
           {files.map((file) => (
-            <li key={file.key}>
+            <li key={file.attachmentId}>
               <span className="grow">{file.fileName}</span>
               <IconButton
                 icon="close"

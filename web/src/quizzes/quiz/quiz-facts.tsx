@@ -1,6 +1,8 @@
 /** What lists and headings say about a quiz. */
-import { dateTimeIn } from "../../shared/dates/course-dates.ts";
+
+import { datesText, dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { pointsText } from "../../shared/grading/points-text.ts";
+import { inOneLine } from "../../ui/list-text.ts";
 import { Badge, type Tone } from "../../ui/pieces.tsx";
 import { text, useText } from "../../ui/text.ts";
 import type { QuizSummary } from "./quiz-context.ts";
@@ -15,15 +17,17 @@ export function sizeText({ itemCount, pointsMax }: QuizSummary): string {
 export function factsText(quiz: QuizSummary, timeZone: string): string {
   const { opensAt, closesAt, timeLimitMinutes } = quiz.rules;
   const now = Date.now();
-  return [
+  const describe = ({ opensAt, closesAt }: Pick<QuizSummary["rules"], "opensAt" | "closesAt">) =>
+    inOneLine(
+      opensAt !== null && opensAt > now && text("quiz.opensOn", { when: dateTimeIn(opensAt, timeZone) }),
+      closesAt !== null &&
+        text(closesAt > now ? "quiz.closesOn" : "quiz.closedOn", { when: dateTimeIn(closesAt, timeZone) }),
+    );
+  return inOneLine(
     sizeText(quiz),
     timeLimitMinutes !== null && text("quiz.minutes", { count: timeLimitMinutes }),
-    opensAt !== null && opensAt > now && text("quiz.opensOn", { when: dateTimeIn(opensAt, timeZone) }),
-    closesAt !== null &&
-      text(closesAt > now ? "quiz.closesOn" : "quiz.closedOn", { when: dateTimeIn(closesAt, timeZone) }),
-  ]
-    .filter(Boolean)
-    .join(" · ");
+    datesText({ opensAt, closesAt }, quiz.assignedDates, describe),
+  );
 }
 
 /** "7.5 of 10". */

@@ -1,6 +1,6 @@
 /** Dates in the reader's time zone, which is named if the course has another. */
 import { instantText, shortInstantText } from "../../ui/instant-text.ts";
-import { locale } from "../../ui/text.ts";
+import { locale, text } from "../../ui/text.ts";
 import { zoneName } from "./local-time.ts";
 
 export function dateTimeIn(at: number, timeZone: string): string {
@@ -10,4 +10,14 @@ export function dateTimeIn(at: number, timeZone: string): string {
 /** With the year and the time in the course, for setting a date and for receipts. */
 export function fullDateTimeIn(at: number, timeZone: string): string {
   return instantText(at, { own: zoneName(), course: timeZone, locale });
+}
+
+/** Describes the dates of some work. For staff, that's "Multiple dates" if the text would differ between sections. */
+export function datesText<Dates>(
+  own: Dates,
+  assigned: readonly NoInfer<Dates>[],
+  describe: (dates: Dates) => string,
+): string {
+  const [first = describe(own), ...others] = new Set(assigned.map(describe));
+  return others.length === 0 ? first : text("multipleDates");
 }
