@@ -27,7 +27,7 @@ export async function setSections(
   if (changed.length === 0) return;
   // Each person can also get a row for the work that they keep.
   if (changed.reduce((sum, { left, joined }) => sum + left.length + joined.length + 1, 0) > rowsMax)
-    throw invalidField("people", "That's too many changes at once. Select fewer people.");
+    throw invalidField("people", "That's too many changes. Select fewer people.");
   const studentIds = changed.map(({ personId }) => personId);
   const rows = changed.flatMap(({ personId, joined }) =>
     joined.map((section_id) => ({ section_id, person_id: personId, course_id: courseId })),
