@@ -17,10 +17,11 @@ const all = {
     ...workSecrets,
     ...reviewSecrets,
     ...teachingSecrets,
-    ...personalSecrets,
     ...assignedSecrets,
     ...sectionSecrets,
     ...participationSecrets,
+    // Last, because one of them mutes `friend`.
+    ...personalSecrets,
   ],
   variesTexts: true,
 };

@@ -61,10 +61,15 @@ export const reviewSecrets = [
     const start = await exchange(scene, [student, classmate]);
     await addNote(student, await start(student), text());
   }),
-  secret("a hidden peer review", staff, async (scene) => {
+  secret("a reported and hidden peer review", staff, async (scene) => {
     const { teacher, student, friend, text } = scene;
     const reviewId = await (await exchange(scene, [student, friend]))(friend);
     await friend.does("reviews.submitReview", { reviewId, comment: text() });
+    await student.does("moderation.reportContent", {
+      kind: "peer_review",
+      contentId: reviewId,
+      reason: "abuse",
+    });
     await teacher.does("reviews.hideReview", { reviewId });
   }),
   secret("a peer review that is turned off", staff, async ({ teacher, text }) => {

@@ -1,6 +1,7 @@
 /** Secrets of sections, and what a teaching assistant must not know once they're limited to theirs. */
 import { type Secret, secret, staff } from "../secret.ts";
 import { participationSecrets } from "./participation.ts";
+import { reviewSecrets } from "./reviews.ts";
 import { essay, exam, question, submit, take, workSecrets } from "./work.ts";
 
 const instructors = ["admin", "teacher"] as const;
@@ -17,7 +18,7 @@ export const sectionSecrets = [
 ];
 
 /** These also differ in the work itself or in its graders, which every assistant may know. */
-const aboutContent = /key of|who marks|tool's draft/;
+const aboutContent = /key of|who marks|tool's draft|review that is turned off/;
 
 /** The assistant's only student is `classmate`, so the usual secrets of `student` and `friend` are closed to them. */
 export const otherSectionSecrets: readonly Secret[] = [
@@ -55,7 +56,11 @@ export const otherSectionSecrets: readonly Secret[] = [
       });
     },
   ),
-  ...[...workSecrets, ...participationSecrets.filter(({ knownTo }) => knownTo.includes("student"))]
+  ...[
+    ...workSecrets,
+    ...reviewSecrets,
+    ...participationSecrets.filter(({ knownTo }) => knownTo.includes("student")),
+  ]
     .filter(({ name }) => !aboutContent.test(name))
     .map((each) => ({ ...each, knownTo: instructors })),
 ];
