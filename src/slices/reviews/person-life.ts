@@ -11,7 +11,7 @@ import { coursesTakenBy } from "#slices/courses/api.ts";
 import { checkAt } from "./allocation/checks.ts";
 import { reviewFiles } from "./files/files.ts";
 import { createReviews } from "./migrations/0001-reviews.ts";
-import { levelsOf, notesOf, receivedReviews, selectReviews } from "./review/reviews.ts";
+import { emptiedReview, levelsOf, notesOf, receivedReviews, selectReviews } from "./review/reviews.ts";
 import { isRunning, roundsWith } from "./rounds/rounds.ts";
 import type { ReviewsTables } from "./tables.ts";
 
@@ -81,10 +81,10 @@ async function moveOrDelete(step: Step<ReviewsTables>, submissionId: string): Pr
     .select("course_id")
     .where("submission_id", "=", submissionId)
     .execute();
-  for (const { id, attempt, round_id, course_id } of reviews) {
-    const place = await newPlaceOf(attempt);
-    if (place === null) await tx.deleteFrom("peer_reviews").where("id", "=", id).execute();
-    else await tx.updateTable("peer_reviews").set(place).where("id", "=", id).execute();
+  for (const { id, attempt, round_id, course_id, submitted_at } of reviews) {
+    const changes = (await newPlaceOf(attempt)) ?? (submitted_at === null ? null : emptiedReview);
+    if (changes === null) await tx.deleteFrom("peer_reviews").where("id", "=", id).execute();
+    else await tx.updateTable("peer_reviews").set(changes).where("id", "=", id).execute();
     await checkAt(tx, { id: round_id, course_id }, now);
   }
 }

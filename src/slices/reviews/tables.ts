@@ -26,6 +26,7 @@ export interface ReviewsTable {
   course_id: string;
   round_id: string;
   reviewer_id: string;
+  /** Empty once the work is erased. */
   submission_id: string;
   /** The attempt that was the latest when the reviewer started. Until then it's null, and the submission can change. */
   attempt: number | null;

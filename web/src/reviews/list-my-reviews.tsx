@@ -76,12 +76,12 @@ function ToWrite({ courseId, reviews }: { readonly courseId: string; readonly re
     <>
       <ErrorNotice error={start.error} />
       <ul className="list">
-        {reviews.map(({ reviewId, state, isExtra }, at) => {
+        {reviews.map(({ reviewId, state, isExtra, isErased }, at) => {
           const title = text("peer.submissionNumber", { number: at + 1 });
           return (
             <li key={reviewId}>
               <div className="grow">
-                {state === "to_do" ? (
+                {state === "to_do" || isErased ? (
                   <p className="item-title">{title}</p>
                 ) : (
                   <PlaceLink className="item-title" href={reviewPath(courseId, reviewId)}>

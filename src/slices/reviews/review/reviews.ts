@@ -23,6 +23,9 @@ const headColumns = [
 export type ReviewHead = Pick<ReviewsTable, (typeof headColumns)[number]>;
 type Note = Omit<Annotation, "author">;
 
+/** What a submitted review becomes when the work is erased. It still earns points, but its words may quote the work. */
+export const emptiedReview = { submission_id: "", comment: "", levels: "[]", scores: "{}", notes: "[]" };
+
 export const selectReviews = (database: Database) =>
   tablesOf<ReviewsTables>(database).selectFrom("peer_reviews").select(headColumns).orderBy("id");
 

@@ -3,7 +3,7 @@ import { personOf } from "#kernel/declare/policy.ts";
 import { msUntilNext } from "#kernel/declare/recheck.ts";
 import { loadSubmitters } from "#slices/assignments/api.ts";
 import { mayReview, takesPartInRound } from "../policy.ts";
-import { progressOf, receivedReviews, selectReviews, stateOf } from "../review/reviews.ts";
+import { emptiedReview, progressOf, receivedReviews, selectReviews, stateOf } from "../review/reviews.ts";
 import { ReviewState, roundIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { loadRound } from "./rounds.ts";
@@ -20,7 +20,14 @@ export const listMyReviews = operation({
     dueAt: z.int().nullable().meta({ description: "When your reviews are due." }),
     toWrite: z.array(
       z
-        .object({ reviewId: z.string(), state: ReviewState, isExtra: z.boolean() })
+        .object({
+          reviewId: z.string(),
+          state: ReviewState,
+          isExtra: z.boolean(),
+          isErased: z
+            .boolean()
+            .meta({ description: "The work was erased. Your review still counts, but can't be opened." }),
+        })
         .meta({ id: "ReviewToWrite" }),
     ),
     receivedIds: z.array(z.string()),
@@ -39,7 +46,12 @@ export const listMyReviews = operation({
       mayReview: own !== undefined && mayReview(own, now),
       opensAt: own?.deadline ?? null,
       dueAt: progressOf(round, reviews, now)?.dueAt ?? null,
-      toWrite: reviews.map((row) => ({ reviewId: row.id, state: stateOf(row), isExtra: row.is_extra === 1 })),
+      toWrite: reviews.map((row) => ({
+        reviewId: row.id,
+        state: stateOf(row),
+        isExtra: row.is_extra === 1,
+        isErased: row.submission_id === emptiedReview.submission_id,
+      })),
       receivedIds: (await receivedReviews(db, own)).map(({ id }) => id),
     };
   },
