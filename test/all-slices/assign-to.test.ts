@@ -342,7 +342,7 @@ test("an assistant can give their section more time for started work, but not le
   const change = (input: JsonObject) =>
     call("assistant", "assignments.updateAssignment", { assignmentId, version: 1, ...input });
   await assert.rejects(change(also(section(late, { dueAt: day(8) }))), /only an instructor/);
-  await assert.rejects(change(only(section(late, { dueAt: day(9) }))), /only an instructor/);
+  await assert.rejects(change(only(section(late, { dueAt: day(9) }))), /limited to your sections/);
   await assert.rejects(change(also(section(early, { dueAt: day(8) }))), /isn't in the course/);
   await change(also(section(late, { dueAt: day(10) })));
   assert.deepEqual(await dueDates(assignmentId), [day(2), day(10), day(5)]);

@@ -8,7 +8,9 @@ import { type BuiltCourse, buildCourse, type Persona } from "#slices/courses/fix
 import { slices } from "../../src/app/slices.ts";
 
 type Ids = Record<
-  `${"section" | "enrolment" | "assignment" | "submission" | "column"}Id` | "address" | "text",
+  | `${"section" | "enrolment" | "assignment" | "submission" | "column" | "quiz" | "announcement" | "groupSet" | "extension"}Id`
+  | "address"
+  | "text",
   string
 >;
 
@@ -44,6 +46,7 @@ async function submit(who: Persona) {
   });
   return String(items[0]?.submissionId);
 }
+const only = (id: string) => ({ assignTo: { everyoneElse: false, assignees: [{ kind: "section", id }] } });
 const essay = { title: "Lab report", pointsMax: 10, published: true };
 
 before(async () => {
@@ -147,7 +150,6 @@ test("a limited assistant is refused what no slice has listed, and can't lift th
 test("a limited assistant can't create, hold or delete the classes of other sections", async () => {
   const startsAt = built.test.clock.now();
   const lab = { courseId, title: "Lab", isInRoom: true, startsAt, endsAt: startsAt + hourMs };
-  const only = (id: string) => ({ assignTo: { everyoneElse: false, assignees: [{ kind: "section", id }] } });
   const create = async (who: Persona, more: JsonObject) => ({
     classId: String((await must(who, "classes.createClass", { ...lab, ...more })).items[0]?.classId),
   });
@@ -165,6 +167,72 @@ test("a limited assistant can't create, hold or delete the classes of other sect
     ["deleteClass", ownLab, "done"],
   ] as const)
     assert.equal(await outcome("assistant", `classes.${name}`, input), expected, name);
+});
+
+test("a limited assistant only creates and changes what is just for their sections", async () => {
+  const limited = "limited_to_sections";
+  for (const [create, update, idField, fields] of [
+    ["assignments.createAssignment", "assignments.updateAssignment", "assignmentId", essay],
+    ["quizzes.createQuiz", "quizzes.updateQuiz", "quizId", { title: "Quiz" }],
+    ["courses.postAnnouncement", "courses.updateAnnouncement", "announcementId", { title: "News" }],
+  ] as const) {
+    const made = async (who: Persona, more: JsonObject) => ({
+      [idField]: (await must(who, create, { courseId, ...fields, ...more }))[idField],
+      version: 1,
+    });
+    const mine = await made("assistant", only(tuesday));
+    const theirs = await made("instructor", only(friday));
+    const shared = await made("instructor", {});
+    const ownPart = { assignTo: { ...only(tuesday).assignTo, everyoneElse: true } };
+    assert.equal(await outcome("assistant", create, { courseId, ...fields }), limited, create);
+    for (const [input, expected] of [
+      [{ ...theirs, title: "New" }, limited],
+      [{ ...theirs, ...only(tuesday) }, limited],
+      [{ ...shared, ...only(tuesday) }, limited],
+      [{ ...shared, ...ownPart, title: "New" }, limited],
+      [{ ...mine, ...ownPart }, limited],
+      [{ ...shared, ...ownPart }, "done"],
+      [{ ...mine, title: "New" }, "done"],
+    ] as const)
+      assert.equal(await outcome("assistant", update, input), expected, JSON.stringify(input));
+  }
+  const { quizId } = await must("instructor", "quizzes.createQuiz", { courseId, title: "Quiz" });
+  assert.equal(await outcome("assistant", "quizzes.deleteQuiz", { quizId }), limited);
+  const graded = { courseId, title: "Debate", body: "Why?", grading: { pointsMax: 5 } };
+  assert.equal(await outcome("assistant", "queries.startDiscussion", graded), limited);
+  assert.equal(
+    await outcome("assistant", "queries.startDiscussion", { ...graded, ...only(tuesday) }),
+    "done",
+  );
+});
+
+test("a limited assistant can't give or take the extension of a group that spans sections", async () => {
+  const { groupSetId } = await must("instructor", "courses.createGroupSet", {
+    courseId,
+    name: "Pairs",
+    groupCount: 1,
+  });
+  const groupId = String((await must("instructor", "courses.listGroups", { groupSetId })).items[0]?.groupId);
+  const join = (who: Persona) =>
+    must("instructor", "courses.setGroupOfPerson", { groupSetId, groupId, personId: built.people[who].id });
+  const project = await must("instructor", "assignments.createAssignment", {
+    courseId,
+    ...essay,
+    groupSetId,
+  });
+  const extension = { assignmentId: project.assignmentId, groupId, extraAttempts: 1 };
+  await join("student");
+  const { extensionId } = await must("assistant", "assignments.grantExtension", extension);
+  await join("classmate");
+  for (const [name, input] of Object.entries({ grantExtension: extension, revokeExtension: { extensionId } }))
+    assert.equal(
+      await outcome("assistant", `assignments.${name}`, { ...input, version: 1 }),
+      "limited_to_sections",
+    );
+});
+
+test("a limited assistant can stop the tutor's answer", async () => {
+  assert.equal(await outcome("assistant", "tutor.stopAnswer", { courseId, stopKey: "first" }), "done");
 });
 
 test("a link only gives a section to people who join with it", async () => {

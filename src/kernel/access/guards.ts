@@ -46,4 +46,8 @@ export interface WithinSections {
   readonly except?: Named;
   /** Whose work it is, by what the policy found. It's refused unless one of them is in the assistant's sections. */
   students?(found: unknown, question: Question<unknown>): readonly string[] | Promise<readonly string[]>;
+  /** Refuses it unless all of those students are. */
+  readonly needsAllStudents?: true;
+  /** For commands that create an activity, or change the one that their policy found. It must be only for the assistant's sections. */
+  readonly changesActivity?: true;
 }

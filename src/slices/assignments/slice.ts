@@ -190,12 +190,13 @@ export const assignmentsSlice = {
     { reason: "Their own comments, and receipts." },
     {
       reason: "The assignment itself.",
+      only: [previewDates, getGrading, getRubric, downloadAssignmentAttachment],
+    },
+    {
+      reason: "Their own assignments.",
       only: [
         createAssignment,
         updateAssignment,
-        previewDates,
-        getGrading,
-        getRubric,
         setRubric,
         copyRubric,
         discardRubric,
@@ -203,8 +204,8 @@ export const assignmentsSlice = {
         addUnsentAttachment,
         replaceAssignmentAttachment,
         removeAssignmentAttachment,
-        downloadAssignmentAttachment,
       ],
+      changesActivity: true,
     },
     {
       reason: "Filtered by `visibleStudents`.",
@@ -242,16 +243,18 @@ export const assignmentsSlice = {
     {
       reason: "The input names the student or group.",
       only: [grantExtension],
+      needsAllStudents: true,
       students: (_found, { database, input }: Question<{ studentId?: string; groupId?: string }>) =>
         input.studentId === undefined ? membersOfGroup(database, input.groupId ?? "") : [input.studentId],
     },
     {
       reason: "The extension of one student or group.",
       only: [revokeExtension],
-      students: async ({ row }: FoundRow<{ owner_key: string }>, { database }) => [
-        row.owner_key,
-        ...(await membersOfGroup(database, row.owner_key)),
-      ],
+      needsAllStudents: true,
+      students: async ({ row }: FoundRow<{ owner_key: string }>, { database }) => {
+        const members = await membersOfGroup(database, row.owner_key);
+        return members.length > 0 ? members : [row.owner_key];
+      },
     },
   ],
   tables: assignmentsTables,

@@ -97,8 +97,9 @@ export const classesSlice = {
       only: [listAttendance, exportAttendance, markAttendance],
     },
     {
-      reason: "These change attendance grades, so they call `requireOnlyOwn`.",
+      reason: "Their own classes.",
       only: [createClass, updateClass, deleteClass],
+      changesActivity: true,
     },
     {
       reason: "Taking attendance at a class that some of their students have.",

@@ -23,7 +23,6 @@ export {
 } from "./access/decide-in-course.ts";
 export { loadAccessByCourse, loadCourseAccess } from "./access/load-course-access.ts";
 export { type Assigned, everyoneElse, loadAssigned } from "./assign/assigned.ts";
-export { requireOnlyOwn } from "./assign/checks.ts";
 export { type Dates, decideDates } from "./assign/dates.ts";
 export { keepGroupWork } from "./assign/keep-work.ts";
 export {
@@ -33,7 +32,6 @@ export {
   onlyAssigned,
 } from "./assign/look-ups.ts";
 export {
-  assignToOf,
   dropAssignTo,
   insertAssignTo,
   postponeClosing,

@@ -281,11 +281,13 @@ export const coursesSlice = {
       ],
     },
     {
+      reason: "Their own announcements.",
+      only: [postAnnouncement, updateAnnouncement, removeAnnouncement],
+      changesActivity: true,
+    },
+    {
       reason: "Announcements.",
       only: [
-        postAnnouncement,
-        updateAnnouncement,
-        removeAnnouncement,
         listAnnouncements,
         getAnnouncement,
         markAnnouncementsRead,

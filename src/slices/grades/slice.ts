@@ -63,10 +63,7 @@ export const gradesSlice = {
   jobs: gradeImporter.jobs,
   schedules: [gradeImporter.forget],
   withinSections: [
-    {
-      reason: "Columns, without grades.",
-      only: [getGradebook, addGradeColumn, updateGradeColumn, removeGradeColumn, updateGradingScheme],
-    },
+    { reason: "Columns, without grades.", only: [getGradebook] },
     { reason: "Filtered by `visibleStudents`.", only: [listGradebookRows, exportGradebook] },
     { reason: "The input names the student.", only: [getStudentGrades, setGradeCells, listGradeChanges] },
   ],

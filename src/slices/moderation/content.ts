@@ -23,6 +23,8 @@ export interface ModeratedContent {
   readonly kind: string;
   /** What the classifier flags in it. */
   readonly looksFor: readonly Concern[];
+  /** It's about students' work, so assistants who are limited to their sections don't moderate it. */
+  readonly isCoursework?: true;
   /** The events after which content is new or edited. One event can name up to 200 ids. */
   readonly written: EventRule<{ readonly courseId: string; readonly ids: readonly string[] }>;
   /** Those of `ids` that exist in the course, by id. `ids` is never empty. */

@@ -5,6 +5,7 @@ import { denyNotFound, isPerson, refusalOfDecision } from "#kernel/declare/polic
 import { teachesCourse } from "#slices/courses/api.ts";
 import { findCase, insertCase, updateCase } from "./cases.ts";
 import { findContent } from "./content.ts";
+import { moderatesKind } from "./policy.ts";
 import { contentFields } from "./schema.ts";
 import { operation } from "./tables.ts";
 
@@ -21,7 +22,8 @@ export const hideContent = operation({
   async handle(context) {
     const { input, actor, tx, slices } = context;
     const found = await findContent(tx, slices, input);
-    if (found === null || found.content.isPrivate) throw refusalOfDecision(denyNotFound("post"));
+    if (found === null || found.content.isPrivate || !moderatesKind(context.found.access, found.source))
+      throw refusalOfDecision(denyNotFound("post"));
     const { source, content } = found;
     if (isPerson(actor, content.authorId))
       throw new Refusal("own_content", "You can't moderate your own post. Ask a colleague.");

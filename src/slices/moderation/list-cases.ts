@@ -21,7 +21,7 @@ export const listCases = operation({
   whileLocked: "open",
   policy: teachesCourse,
   async handle({ input, found, actor, db, slices }) {
-    const { filter } = await loadCaseAccess(db, actor, found);
+    const { filter } = await loadCaseAccess({ database: db, actor, slices }, found);
     const page = await pageById(
       db
         .selectFrom("moderation_cases")

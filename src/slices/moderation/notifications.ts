@@ -21,20 +21,21 @@ import type { ModerationTables } from "./tables.ts";
 const casesWithIds = (database: Database, ids: readonly string[]) =>
   tablesOf<ModerationTables>(database)
     .selectFrom("moderation_cases")
-    .select(["id", "course_id", "concern", "author_id"])
+    .select(["id", "course_id", "concern", "author_id", "kind"])
     .where("id", "in", ids)
     .execute();
 
 const caseSubject: Subject = {
   kind: "moderation_case",
   path: ({ courseId, id }) => `/courses/${courseId}/moderation/${id}`,
-  async seenBy({ database, actor }, ids) {
+  async seenBy(viewing, ids) {
+    const { database, actor } = viewing;
     if (isToldToOthers(actor)) return new Map();
     // Staff can moderate in a locked session too.
     const byCourse = Map.groupBy(await casesWithIds(evenInView(database), ids), (row) => row.course_id);
     const seen = new Map<string, { title: string }>();
     for (const [courseId, access] of await loadAccessByCourse(database, actor, byCourse.keys())) {
-      const { sees } = await loadCaseAccess(database, actor, { courseId, access });
+      const { sees } = await loadCaseAccess(viewing, { courseId, access });
       for (const row of byCourse.get(courseId) ?? [])
         if (sees(row))
           seen.set(row.id, {

@@ -1,27 +1,40 @@
 /** Who may report, and who sees which cases. */
 import type { Expression, ExpressionBuilder, SqlBool } from "kysely";
-import type { Database } from "#engines/store/port.ts";
-import { type Actor, changedBy } from "#kernel/declare/actor.ts";
+import { changedBy } from "#kernel/declare/actor.ts";
 import { allow, denyNotFound } from "#kernel/declare/policy.ts";
-import { type CourseAccess, coursePolicy, courseRow, only, takesPart, teaches } from "#slices/courses/api.ts";
+import {
+  type CourseAccess,
+  coursePolicy,
+  courseRow,
+  isAmong,
+  isLimited,
+  only,
+  takesPart,
+  teaches,
+  type Viewing,
+} from "#slices/courses/api.ts";
+import { type ModeratedContent, moderatedContent } from "./content.ts";
 import { standInsFor, supportContactOf } from "./support-contact.ts";
 import type { CasesTable, ModerationTables } from "./tables.ts";
 
 /** Which of a course's cases someone sees. */
 export interface CaseAccess {
   readonly isSupportContact: boolean;
-  readonly sees: (row: Pick<CasesTable, "concern" | "author_id">) => boolean;
+  readonly sees: (row: Pick<CasesTable, "concern" | "author_id" | "kind">) => boolean;
   /** The same as a condition for queries. */
   readonly filter: (row: ExpressionBuilder<ModerationTables, "moderation_cases">) => Expression<SqlBool>;
 }
 
+/** A peer review involves two students, who are often in different sections. */
+export const moderatesKind = (access: CourseAccess, { isCoursework }: ModeratedContent) =>
+  !(isCoursework && isLimited(access));
+
 /**
- * People who teach see all cases, except for two kinds. Distress is only for the support contact, not even for admins,
- * unless it's about the contact. And no one sees a case about their own words, or they would learn who reported them.
+ * People who teach see the cases of all kinds that they moderate. But distress is only for the support contact, not even for
+ * admins, unless it's about the contact. And no one sees a case about their own words, or they would learn who reported them.
  */
 export async function loadCaseAccess(
-  database: Database,
-  actor: Actor,
+  { database, actor, slices = [] }: Omit<Viewing, "now">,
   { courseId, access }: { readonly courseId: string; readonly access: CourseAccess },
 ): Promise<CaseAccess> {
   if (!teaches(access)) return { isSupportContact: false, sees: () => false, filter: (row) => row.or([]) };
@@ -34,16 +47,24 @@ export async function loadCaseAccess(
     contactId !== null &&
     !isSupportContact &&
     (await standInsFor(database, courseId, contactId)).includes(ownId);
+  const kinds = isLimited(access)
+    ? moderatedContent.of(slices).flatMap((each) => (moderatesKind(access, each) ? each.kind : []))
+    : undefined;
   return {
     isSupportContact,
-    sees: ({ concern, author_id }) =>
+    sees: ({ concern, author_id, kind }) =>
       author_id !== ownId &&
-      (concern !== "distress" || isSupportContact || (isStandIn && author_id === contactId)),
+      (concern === "distress"
+        ? isSupportContact || (isStandIn && author_id === contactId)
+        : (kinds?.includes(kind) ?? true)),
     filter(row) {
-      const isOfOthers = row("author_id", "!=", ownId);
-      if (isSupportContact) return isOfOthers;
-      const ofContact = isStandIn ? [row("author_id", "=", contactId)] : [];
-      return isOfOthers.and(row.or([row("concern", "!=", "distress"), ...ofContact]));
+      const isDistress = row("concern", "=", "distress");
+      const seen: Expression<SqlBool>[] = [
+        row("concern", "!=", "distress").and(isAmong("kind", kinds && new Set(kinds))),
+      ];
+      if (isSupportContact) seen.push(isDistress);
+      if (isStandIn) seen.push(isDistress.and("author_id", "=", contactId));
+      return row("author_id", "!=", ownId).and(row.or(seen));
     },
   };
 }
@@ -63,6 +84,6 @@ const caseRows = courseRow<ModerationTables>()({
 /** People who teach the course. For distress, only its support contact or their stand-in. */
 export const moderatesCase = caseRows.policy(
   "teaches the case's course and isn't the author; for distress, is its support contact or their substitute",
-  async (found, { database, actor }) =>
-    (await loadCaseAccess(database, actor, found)).sees(found.row) ? allow : denyNotFound("case"),
+  async (found, question) =>
+    (await loadCaseAccess(question, found)).sees(found.row) ? allow : denyNotFound("case"),
 );

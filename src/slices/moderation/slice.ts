@@ -26,7 +26,12 @@ export const moderationSlice = {
   migrations: [moderation, backlogAuthors],
   subscribers: [noteNewContent],
   schedules: [classifyBacklog],
-  withinSections: [{ reason: "Anyone who teaches can act on abuse in the forum and chat.", only: "all" }],
+  withinSections: [
+    {
+      reason: "Anyone who teaches can act on abuse in the forum and chat. See `moderatesKind`.",
+      only: "all",
+    },
+  ],
   tables: moderationTables,
   things: [caseNames],
   course: courseLifeFor<ModerationTables>()({

@@ -15,8 +15,8 @@ export const summarizeQueue = operation({
   output: Overview,
   whileLocked: "open",
   policy: teachesCourse,
-  async handle({ input: { courseId }, found, actor, db }) {
-    const { filter, isSupportContact } = await loadCaseAccess(db, actor, found);
+  async handle({ input: { courseId }, found, actor, db, slices }) {
+    const { filter, isSupportContact } = await loadCaseAccess({ database: db, actor, slices }, found);
     const open = await db
       .selectFrom("moderation_cases")
       .select((each) => ["concern", each.fn.countAll<number>().as("count")])

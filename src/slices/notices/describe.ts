@@ -25,7 +25,7 @@ export function readerOf({ id, roles }: Person): Actor {
 }
 
 /** The notifications from the actor's courses or for non-members, and the subjects that the actor can open, by the notification's id. */
-export async function subjectsSeen(viewing: Viewing, rows: readonly NoticeRow[]) {
+export async function subjectsSeen(viewing: Required<Viewing>, rows: readonly NoticeRow[]) {
   const attended = new Set(
     (await coursesOf(viewing.database, viewing.actor)).map(({ courseId }) => courseId),
   );
@@ -45,7 +45,7 @@ export async function describe(
 ): Promise<Notice[]> {
   const { database, actor } = viewing;
   const rows = stored.map((row) => ({ ...row, declared: kindNamed(slices, row.kind) }));
-  const { own, seen } = await subjectsSeen(viewing, rows);
+  const { own, seen } = await subjectsSeen({ ...viewing, slices }, rows);
   const courses = await courseNames(database, [...new Set(own.map((row) => row.course_id))]);
   // Otherwise a classmate could pass answers into an exam in a title.
   const pausable = own.filter(({ id, declared }) => !(declared.about.keepsTitle ?? seen.get(id)?.keepsTitle));

@@ -27,7 +27,7 @@ export async function whoToTell(
   const notice = { id: news.eventKey, course_id: news.courseId, subject_id: news.subjectId, declared };
   const recipients: string[] = [];
   for (const person of people.values()) {
-    const { seen } = await subjectsSeen({ database, actor: readerOf(person), now }, [notice]);
+    const { seen } = await subjectsSeen({ database, actor: readerOf(person), now, slices }, [notice]);
     if (seen.get(notice.id) !== undefined) recipients.push(person.id);
   }
   return recipients;

@@ -104,9 +104,11 @@ export const quizzesSlice = {
   ],
   migrations: [quizzes, keyVersions, roomForAnswers, parts, exams],
   withinSections: [
+    { reason: "The quiz itself.", only: [getQuizSections, previewQuiz, checkPreview] },
     {
-      reason: "The quiz itself.",
-      only: [createQuiz, updateQuiz, deleteQuiz, setQuizSections, getQuizSections, previewQuiz, checkPreview],
+      reason: "Their own quizzes.",
+      only: [createQuiz, updateQuiz, deleteQuiz, setQuizSections],
+      changesActivity: true,
     },
     {
       reason: "Filtered by `visibleStudents`.",

@@ -20,6 +20,7 @@ import { materialsSlice } from "../materials/slice.ts";
 import { moderationSlice } from "../moderation/slice.ts";
 import { noticesSlice } from "../notices/slice.ts";
 import { reviewFiles } from "./files/files.ts";
+import { selectReviews } from "./review/reviews.ts";
 import { reviewsSlice } from "./slice.ts";
 
 interface Mine {
@@ -328,6 +329,15 @@ eachCourse("peer review", slices, (built) => {
     );
     assert.equal(await outcome("assistant", "getReview", { reviewId: reviews.of(ben) }), "not_found");
     assert(!JSON.stringify(await read("assistant", reviews.of(cem))).includes(person(ada).name));
+
+    const content = { ...course(), kind: "peer_review", contentId: reviews.of(ben) };
+    await must(ben, "moderation.reportContent", { ...content, reason: "abuse" });
+    const cases = async (as: Persona) =>
+      (await must<{ items: { caseId: string }[] }>(as, "moderation.listCases", course())).items;
+    assert.deepEqual(await cases("assistant"), []);
+    const { caseId } = (await cases("instructor"))[0] ?? assert.fail();
+    await assert.rejects(must("assistant", "moderation.getCase", { caseId }), /doesn't exist/);
+    await assert.rejects(must("assistant", "moderation.hideContent", content), /doesn't exist/);
   });
 
   test("a student who changes sections gets reviews by the dates that they have then", async () => {
@@ -388,6 +398,11 @@ eachCourse("peer review", slices, (built) => {
     const copy = await readFile(await services.blobs.localPath(sha256));
     assert.deepEqual([copy.includes("/MediaBox"), copy.includes("Bello")], [true, false]);
 
+    const other = await setUp([ada, dee]);
+    await wait(1);
+    const submittedId = (await other.start(ada)).of(dee);
+    await send(ada, submittedId);
+
     await must("admin", "identity.setPersonActive", { personId: person(dee).id, active: false });
     const { id } = await must("admin", "identity.previewErasure", { personId: person(dee).id });
     await wait();
@@ -395,5 +410,11 @@ eachCourse("peer review", slices, (built) => {
     await wait();
     assert.equal(await outcome(ada, "startReview", { reviewId }), "not_found");
     assert.deepEqual((await store.read((db) => reviewFiles.list(tablesOf(db), { sha256 }))).value, []);
+    assert.equal(await other.grade(ada), 6, "a submitted review keeps its points");
+    assert.equal(await outcome(ada, "getReview", { reviewId: submittedId }), "not_found");
+    const kept = await store.read((db) =>
+      selectReviews(db).select("comment").where("id", "=", submittedId).execute(),
+    );
+    assert.equal(kept.value[0]?.comment, "");
   });
 });

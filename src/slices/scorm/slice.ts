@@ -32,7 +32,7 @@ export const scormSlice = {
   withinSections: [
     {
       reason: "Packages, and their own attempt.",
-      only: [getScormPackage, updateScormPackage, openScormPackage, getScormAttempt],
+      only: [getScormPackage, openScormPackage, getScormAttempt],
     },
   ],
   tables: scormTables,

@@ -3,6 +3,7 @@ import { useState } from "react";
 import { numberIn } from "../../../src/base/typed-number.ts";
 import type { ReadOutput } from "../contract.ts";
 import { useCommand } from "../data.ts";
+import { useDefaultAssignTo } from "../shared/assign/default-assign-to.ts";
 import { NoVideoNotice } from "../shared/course/no-video.tsx";
 import { CourseDateField } from "../shared/dates/course-date-field.tsx";
 import { instantOf } from "../shared/dates/course-time.ts";
@@ -53,6 +54,7 @@ function EventForm({ courses, item, day, onClose }: EventDialogProps) {
   const [isLive, setLive] = useState(false);
   const [chosenId, setCourseId] = useState(courses[0]?.courseId ?? "");
   const courseId = item?.courseId ?? chosenId;
+  const assigned = useDefaultAssignTo(courseId);
   const timeZone = courses.find((course) => course.courseId === courseId)?.timeZone ?? "UTC";
 
   async function save(fields: Readonly<Record<string, string>>, key: string) {
@@ -65,7 +67,7 @@ function EventForm({ courses, item, day, onClose }: EventDialogProps) {
     };
     const { place, note: description, ...meeting } = what;
     const weeks = numberIn(fields.weeks ?? "1");
-    if (isLive) await createClass({ courseId, ...meeting, description, weeks }, key);
+    if (isLive) await createClass({ courseId, ...meeting, description, weeks, ...assigned }, key);
     else if (item === null) await create({ courseId, ...what, weeks }, key);
     else await update({ eventId: item.subjectId, version: item.version, ...what }, key);
     onClose();

@@ -8,7 +8,7 @@ import { Loaded, Paged } from "../frame/loaded.tsx";
 import { lazyPart } from "../lazy-part.ts";
 import { useCourse } from "../shared/course/course-context.ts";
 import { everyGroup, GroupFilter } from "../shared/course/group-filter.tsx";
-import { IfOpen, useIsOpen } from "../shared/course/if-open.tsx";
+import { IfOpen, UnlessLimited, useIsLimited, useIsOpen } from "../shared/course/if-open.tsx";
 import { SectionFilter, useSectionFilter } from "../shared/course/section-filter.tsx";
 import { useMedia } from "../ui/media.ts";
 import "../progress/progress.css";
@@ -52,21 +52,25 @@ function Gradebook({ courseId }: { readonly courseId: string }) {
       <div className="row row-apart">
         <h2 id="gradebook">{text("gradebook.title")}</h2>
         <div className="row">
-          <Link
-            to="/courses/$courseId/grades/scheme"
-            params={{ courseId }}
-            className="button"
-            data-look="plain"
-          >
-            {text("gradebook.scheme")}
-          </Link>
+          <UnlessLimited>
+            <Link
+              to="/courses/$courseId/grades/scheme"
+              params={{ courseId }}
+              className="button"
+              data-look="plain"
+            >
+              {text("gradebook.scheme")}
+            </Link>
+          </UnlessLimited>
           <Button icon="download" onPress={() => setOpen("csv")}>
             {text(isOpenCourse ? "csv.button" : "csv.out")}
           </Button>
           <IfOpen>
-            <Button icon="plus" onPress={() => setOpen("column")}>
-              {text("gradebook.addColumn")}
-            </Button>
+            <UnlessLimited>
+              <Button icon="plus" onPress={() => setOpen("column")}>
+                {text("gradebook.addColumn")}
+              </Button>
+            </UnlessLimited>
           </IfOpen>
         </div>
       </div>
@@ -106,6 +110,7 @@ function Lines({ book }: { readonly book: Book }) {
   });
   const saver = useCellSaver(courseId);
   const isNarrow = useMedia(narrow);
+  const isLimited = useIsLimited();
   const isOpenCourse = useIsOpen();
   const [column, setColumn] = useState<Column | null>(null);
   const [open, setOpen] = useState<OpenCell | null>(null);
@@ -148,7 +153,7 @@ function Lines({ book }: { readonly book: Book }) {
                 rows={items}
                 loadRows={(count) => rowsUpTo(rows, count)}
                 saver={saver}
-                {...(isOpenCourse ? { onColumn: setColumn } : {})}
+                {...(isOpenCourse && !isLimited ? { onColumn: setColumn } : {})}
                 onDetails={details}
               />
             </>

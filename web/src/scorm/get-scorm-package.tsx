@@ -6,7 +6,7 @@ import { useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
 import { useMe } from "../frame/me.ts";
 import { HiddenByModule } from "../shared/course/hidden-by-module.tsx";
-import { IfOpen, useIsOpen } from "../shared/course/if-open.tsx";
+import { IfOpen, UnlessLimited, useIsOpen } from "../shared/course/if-open.tsx";
 import { PlaceLink, places } from "../shared/links/place-link.tsx";
 import { Markdown } from "../shared/markdown/markdown.tsx";
 import { useContentHost } from "../shared/use-content-host.ts";
@@ -59,7 +59,15 @@ function Details({ one }: { readonly one: Package }) {
             {!one.published && <Badge tone="warm">{text("scorm.draft")}</Badge>}
           </p>
         }
-        actions={<IfOpen>{mayTeach && <PackageActions one={one} />}</IfOpen>}
+        actions={
+          <IfOpen>
+            {mayTeach && (
+              <UnlessLimited>
+                <PackageActions one={one} />
+              </UnlessLimited>
+            )}
+          </IfOpen>
+        }
       />
       {opened !== null && origin ? (
         <PackageFrame

@@ -2,7 +2,7 @@
 import { useNavigate } from "@tanstack/react-router";
 import { Menu, type MenuAction } from "../ui/menu.tsx";
 import { useText } from "../ui/text.ts";
-import { useIsOpen } from "./course/if-open.tsx";
+import { useIsLimited, useIsOpen } from "./course/if-open.tsx";
 import "./messages.ts";
 
 interface ActionsMenuProps {
@@ -16,7 +16,9 @@ interface ActionsMenuProps {
 export function ActionsMenu({ kind, id, title, actions }: ActionsMenuProps) {
   const text = useText();
   const navigate = useNavigate();
+  const isLimited = useIsLimited();
   const offered = useIsOpen() ? actions : [];
+  if (isLimited && offered.length === 0) return null;
   return (
     <Menu
       label={text("actionsFor", { name: title })}
@@ -28,7 +30,7 @@ export function ActionsMenu({ kind, id, title, actions }: ActionsMenuProps) {
           run: () => void navigate({ to: "/access", search: { kind, id } }),
         },
         ...offered.filter(({ isDangerous }) => isDangerous),
-      ]}
+      ].filter((action) => !isLimited || action.id !== "access")}
     />
   );
 }

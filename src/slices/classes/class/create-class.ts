@@ -6,7 +6,6 @@ import {
   changedBy,
   courseIdField,
   courseTimeZone,
-  requireOnlyOwn,
   splitByTime,
   teachesCourse,
 } from "#slices/courses/api.ts";
@@ -51,7 +50,6 @@ export const createClass = operation({
   async handle(context) {
     const { input, actor, tx } = context;
     const { weeks, startsAt, endsAt, assignTo, ...details } = input;
-    await requireOnlyOwn(tx, context.found, assignTo);
     requireTimes(startsAt, endsAt);
     const timeZone = await courseTimeZone(tx, input.courseId);
     const parts = await splitByTime(context, input.courseId, assignTo);

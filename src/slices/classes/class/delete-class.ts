@@ -3,7 +3,7 @@ import { z } from "zod";
 import { largeRowsAtOnce } from "#kernel/declare/drop-rows.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { removeRoom } from "#slices/chat/api.ts";
-import { assignToOf, dropAssignTo, requireOnlyOwn } from "#slices/courses/api.ts";
+import { dropAssignTo } from "#slices/courses/api.ts";
 import { classDeleted } from "../events.ts";
 import { classRoom } from "../live/room.ts";
 import { hostsClass } from "../policy.ts";
@@ -27,7 +27,6 @@ export const deleteClass = operation({
   async handle(context) {
     const { tx, emit, enqueue } = context;
     const { row, courseId } = context.found;
-    await requireOnlyOwn(tx, context.found, await assignToOf(tx, courseId, row.id));
     requireNotLive(row);
     await dropClass(context, row.id);
     await dropAssignTo(tx, row.id);

@@ -4,8 +4,6 @@ import { instantField } from "#kernel/declare/instant-field.ts";
 import {
   AssignTo,
   assignedStudents,
-  assignToOf,
-  requireOnlyOwn,
   saveAssignTo,
   versionField,
 } from "#slices/courses/api.ts";
@@ -45,8 +43,6 @@ export const updateClass = operation({
   async handle(context) {
     const { input, tx, now, emit } = context;
     const { row } = context.found;
-    await requireOnlyOwn(tx, context.found, await assignToOf(tx, row.course_id, row.id));
-    if (input.assignTo !== undefined) await requireOnlyOwn(tx, context.found, input.assignTo);
     await classRows.requireVersion(tx, row, input.version);
     const { startsAt = row.starts_at, endsAt = row.ends_at } = input;
     requireTimes(startsAt, endsAt);

@@ -2,13 +2,11 @@
 import type { Database } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
-import { refusalOfDecision } from "#kernel/declare/policy.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { isLimited, teaches } from "../access/course-access.ts";
 import type { InCourse } from "../access/decide-in-course.ts";
 import { loadCourseAccess } from "../access/load-course-access.ts";
 import { studentIdsOf } from "../members/students.ts";
-import { denyWholeCourse } from "../sections/section-guard.ts";
 import { sectionIdsByPerson, sectionsOf, visibleStudents } from "../sections/sections-of-people.ts";
 import { type Dates, decideDates } from "./dates.ts";
 import { type AssignTo, assigneesMax } from "./schema.ts";
@@ -34,21 +32,6 @@ export async function loadIsOwn(
     new Set(sections.get(access.limitedId)),
   );
   return ({ id }) => own.has(id);
-}
-
-/** Refuses a limited assistant unless it's only for their own sections and students. Undefined is for everyone. */
-export async function requireOnlyOwn(
-  database: Database,
-  found: InCourse,
-  assignTo: AssignTo | undefined,
-): Promise<void> {
-  if (!isLimited(found.access)) return;
-  if (
-    assignTo === undefined ||
-    assignTo.everyoneElse ||
-    !assignTo.assignees.every(await loadIsOwn(database, found))
-  )
-    throw refusalOfDecision(denyWholeCourse);
 }
 
 /**

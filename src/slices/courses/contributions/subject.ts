@@ -1,6 +1,8 @@
 /** What contributions are about: a kind of thing in a course that has a title and a page, such as an assignment. */
+
 import { z } from "zod";
 import type { Database } from "#engines/store/port.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 
 /** Who is looking, and when. */
@@ -8,6 +10,8 @@ export interface Viewing {
   readonly database: Database;
   readonly actor: Actor;
   readonly now: number;
+  /** Policies and notifications have them. A rule that needs them refuses without. */
+  readonly slices?: Contributors;
 }
 
 export interface SubjectAddress {

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { isLimited, teaches } from "../access/course-access.ts";
+import { ownActivityIds } from "../assign/own-activities.ts";
 import { belongsToCourse } from "../policy.ts";
 import { Course, courseIdField } from "../schema.ts";
 import { sectionsOf } from "../sections/sections-of-people.ts";
@@ -17,6 +18,9 @@ export const getCourse = operation({
   handle: async ({ found: { courseId, access }, actor, db }) => ({
     ...(await findCourse(db, actor, courseId)),
     ...(teaches(access) && (await sectionsOf(db, courseId)).length > 0 && { hasSections: true }),
-    ...(isLimited(access) && { isLimited: true }),
+    ...(isLimited(access) && {
+      isLimited: true,
+      ownActivityIds: await ownActivityIds(db, { courseId, access }),
+    }),
   }),
 });

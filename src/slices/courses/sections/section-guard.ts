@@ -2,8 +2,9 @@
 import { accessGuards } from "#kernel/access/guards.ts";
 import { both, denyForbidden, denyNotFound, isAdministration } from "#kernel/declare/policy.ts";
 import { isLimited } from "../access/course-access.ts";
-import { permittedCourses } from "../access/decide-in-course.ts";
+import { type InCourse, permittedCourses } from "../access/decide-in-course.ts";
 import { loadCourseAccess } from "../access/load-course-access.ts";
+import { staysWithinSections } from "../assign/own-activities.ts";
 import { attendedCourses } from "../members/attended.ts";
 import { courseStaff } from "../members/people-of-course.ts";
 import { visibleStudents } from "./sections-of-people.ts";
@@ -31,6 +32,11 @@ export const sectionGuard = accessGuards(async (decision, question, name) => {
       : (await permittedCourses(decision, question, isLimited)).length > 0;
     return isRefused ? both(decision, denyWholeCourse) : decision;
   }
+  if (rule.changesActivity) {
+    const found = decision.found as InCourse;
+    if (isLimited(found.access) && !(await staysWithinSections(database, found, input ?? {})))
+      return both(decision, denyWholeCourse);
+  }
   const named = peopleNamedIn(input);
   if (named.length === 0 && rule.students === undefined) return decision;
   for (const courseId of await permittedCourses(decision, question, isLimited)) {
@@ -39,6 +45,8 @@ export const sectionGuard = accessGuards(async (decision, question, name) => {
     const owners = await rule.students?.(decision.found, question);
     if (owners !== undefined && !owners.some((id) => visible.has(id)))
       return both(decision, denyNotFound(decision.noun ?? "student"));
+    if (rule.needsAllStudents && !visible.isSupersetOf(new Set(owners)))
+      return both(decision, denyWholeCourse);
     const others = new Set(named).difference(visible);
     if (others.size > 0 && !others.isSubsetOf(new Set(await courseStaff(database, courseId))))
       return both(decision, denyNotFound("student"));

@@ -1,12 +1,16 @@
-/** What teaching assistants can't do to work that students have started. We compare it before and after their commands. */
+/** What teaching assistants can't do to work that is started, or for other sections. We compare it before and after their commands. */
 
 import { isDeepStrictEqual } from "node:util";
 import { changeGuards } from "#kernel/access/guards.ts";
 import { contributionPoint, gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { manages, teaches } from "../access/course-access.ts";
+import { refusalOfDecision } from "#kernel/declare/policy.ts";
+import { isLimited, manages, teaches } from "../access/course-access.ts";
 import { permittedCourses } from "../access/decide-in-course.ts";
+import { loadCourseAccess } from "../access/load-course-access.ts";
 import { type Assigned, everyoneElse, loadAssigned } from "../assign/assigned.ts";
+import { ownActivityIds } from "../assign/own-activities.ts";
+import { denyWholeCourse } from "../sections/section-guard.ts";
 import { type Asking, type DeclaredWork, loadVisibility, workInCourse } from "./course-work.ts";
 
 type ComparedWork = DeclaredWork & { readonly isVisible: boolean; readonly assigned: Assigned };
@@ -24,10 +28,13 @@ async function loadCompared(asking: Asking, courseId: string) {
   const { database, slices } = asking;
   const isVisible = await loadVisibility(asking, courseId);
   const assigned = await loadAssigned(database, [courseId]);
+  const access = await loadCourseAccess(database, asking.actor, courseId);
+  const ownIds = isLimited(access) ? await ownActivityIds(database, { courseId, access }) : null;
   const all = (await workInCourse(asking, courseId)).map((work) => ({
     ...work,
     isVisible: isVisible(work),
     assigned,
+    isForOtherSections: ownIds?.includes(work.activityId) === false,
   }));
   const settings = new Map<string, Settings>();
   for (const [at, load] of (await instructorSettings.ready(database, slices)).entries())
@@ -50,10 +57,11 @@ export const assistantGuard = changeGuards(async (permission, question, { leaves
     );
     async function check() {
       const after = await loadCompared(question, courseId);
+      const changedWork = [...new Map([...after.work, ...before.work]).values()].filter(({ id }) =>
+        needsInstructor(before.work.get(id), after.work.get(id), question.now),
+      );
       const changed = [
-        ...new Map([...after.work, ...before.work])
-          .values()
-          .filter(({ id }) => needsInstructor(before.work.get(id), after.work.get(id), question.now)),
+        ...changedWork,
         ...[...before.settings].flatMap(([key, old]) =>
           isDeepStrictEqual(old.values, (after.settings.get(key) ?? old).values) ? [] : old,
         ),
@@ -64,6 +72,8 @@ export const assistantGuard = changeGuards(async (permission, question, { leaves
             "forbidden",
             `Students have started “${title}”, so only an instructor can make this change.`,
           );
+      // Modules, imports and graded discussions change work without naming it.
+      if (changedWork.some((work) => work.isForOtherSections)) throw refusalOfDecision(denyWholeCourse);
     }
     return [check];
   });

@@ -12,6 +12,7 @@ import type { ReviewsTable, ReviewsTables } from "../tables.ts";
 export const moderatedReviews = moderatedContent({
   kind: "peer_review",
   looksFor: ["abuse", "distress"],
+  isCoursework: true,
   written: on([reviewSubmitted], ({ courseId, reviewId }) => ({ courseId, ids: [reviewId] })),
   load: async (database, courseId, ids) =>
     new Map(

@@ -9,7 +9,7 @@ import { Loaded } from "../../frame/loaded.tsx";
 import { lazyPart } from "../../lazy-part.ts";
 import { AssignedTo } from "../../shared/assign/assigned-to.tsx";
 import { HiddenByModule } from "../../shared/course/hidden-by-module.tsx";
-import { IfOpen, useIsOpen } from "../../shared/course/if-open.tsx";
+import { IfOpen, UnlessLimited, useIsLimited, useIsOpen } from "../../shared/course/if-open.tsx";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { AskTutor } from "../../tutor/chat/ask-button.tsx";
@@ -39,6 +39,7 @@ export function AssignmentPage() {
   const assignment = useRead("assignments.getAssignment", { assignmentId });
   const mayTeach = course.data?.mayTeach === true;
   const isOpenCourse = useIsOpen();
+  const isLimited = useIsLimited(assignmentId);
   return (
     <Loaded of={assignment}>
       {(found) => (
@@ -77,18 +78,20 @@ export function AssignmentPage() {
                   </IfOpen>
                   {found.state === "draft" ? (
                     <IfOpen>
-                      <Button
-                        look="primary"
-                        isPending={update.isPending}
-                        onPress={() =>
-                          void update
-                            .run({ assignmentId, version: found.version, published: true })
-                            .then(() => toast(text("assignments.publishedNow", { title: found.title })))
-                            .catch(() => undefined)
-                        }
-                      >
-                        {text("assignments.publish")}
-                      </Button>
+                      <UnlessLimited activityId={assignmentId}>
+                        <Button
+                          look="primary"
+                          isPending={update.isPending}
+                          onPress={() =>
+                            void update
+                              .run({ assignmentId, version: found.version, published: true })
+                              .then(() => toast(text("assignments.publishedNow", { title: found.title })))
+                              .catch(() => undefined)
+                          }
+                        >
+                          {text("assignments.publish")}
+                        </Button>
+                      </UnlessLimited>
                     </IfOpen>
                   ) : (
                     <PlaceLink
@@ -107,12 +110,16 @@ export function AssignmentPage() {
           <div className="stack-wide">
             <AssignedTo courseId={courseId} id={assignmentId} />
             {mayTeach && <HiddenByModule courseId={courseId} id={assignmentId} />}
-            {mayTeach && isOpenCourse && <LateDeductions assignmentId={assignmentId} />}
+            {mayTeach && isOpenCourse && (
+              <UnlessLimited>
+                <LateDeductions assignmentId={assignmentId} />
+              </UnlessLimited>
+            )}
             {inOrder(
               <Instructions
                 key="instructions"
                 assignment={found}
-                mayChange={mayTeach && isOpenCourse}
+                mayChange={mayTeach && isOpenCourse && !isLimited}
                 mayAsk={course.data?.myRole === "student" && isOpenCourse}
               />,
               course.data?.myRole === "student" ? <MyWork key="work" assignment={found} /> : null,

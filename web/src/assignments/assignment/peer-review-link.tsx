@@ -1,10 +1,11 @@
 /** Leads from an assignment to its peer review. */
 import type { Assignment } from "../../contract.ts";
 import { useRead } from "../../data.ts";
+import { useIsLimited } from "../../shared/course/if-open.tsx";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { useText } from "../../ui/text.ts";
 
-/** People who teach always get the link, to set it up. */
+/** People who teach the whole course always get the link, to set it up. */
 export function PeerReviewLink({
   assignment,
   mayTeach,
@@ -13,11 +14,12 @@ export function PeerReviewLink({
   readonly mayTeach: boolean;
 }) {
   const text = useText();
+  const isLimited = useIsLimited();
   const { courseId, assignmentId } = assignment;
   // The course's header has loaded this, so a course without peer review costs no request.
   const enabled = useRead("courses.listFilledParts", { courseId }).data?.parts.includes("reviews") === true;
   const round = useRead("reviews.findReviewRound", { assignmentId }, { enabled }).data?.round;
-  if (!mayTeach && !round) return null;
+  if ((!mayTeach || isLimited) && !round) return null;
   return (
     <PlaceLink look="plain" href={`${places.assignment(courseId, assignmentId)}/peer-review`}>
       {text("assignments.peerReview")}

@@ -8,7 +8,7 @@ import { useCommand, useRead } from "../../data.ts";
 import { forgetDraft, replaceDraft } from "../../drafts.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { useEditing } from "../../live/editing.ts";
-import { useIsOpen } from "../../shared/course/if-open.tsx";
+import { UnlessLimited, useIsLimited, useIsOpen } from "../../shared/course/if-open.tsx";
 import { pointsText } from "../../shared/grading/points-text.ts";
 import {
   bestOf,
@@ -37,7 +37,8 @@ export function RubricPage() {
   const text = useText();
   const assignment = useRead("assignments.getAssignment", { assignmentId });
   const rubric = useRead("assignments.getRubric", { assignmentId });
-  const isOpenCourse = useIsOpen();
+  const isLimited = useIsLimited(assignmentId);
+  const mayChange = useIsOpen() && !isLimited;
   const [isCopying, setCopying] = useState(false);
   const title = assignment.data?.title ?? "…";
   return (
@@ -54,20 +55,22 @@ export function RubricPage() {
           </Breadcrumbs>
         }
         lead={<p className="soft">{text("rubric.lead")}</p>}
-        actions={isOpenCourse && <Button onPress={() => setCopying(true)}>{text("rubric.copyOpen")}</Button>}
+        actions={mayChange && <Button onPress={() => setCopying(true)}>{text("rubric.copyOpen")}</Button>}
       />
       <Loaded of={rubric}>
         {(found) => (
           <div className="stack-wide">
-            {isOpenCourse && found.proposal !== null && (
-              <RubricProposal assignmentId={assignmentId} proposal={found.proposal} />
+            {mayChange && found.proposal !== null && (
+              <UnlessLimited>
+                <RubricProposal assignmentId={assignmentId} proposal={found.proposal} />
+              </UnlessLimited>
             )}
             <Loaded of={assignment}>
               {({ pointsMax }) =>
-                !isOpenCourse && found.rubric === null ? (
+                !mayChange && found.rubric === null ? (
                   <p className="soft">{text("rubric.none")}</p>
                 ) : (
-                  <fieldset className="bare" disabled={!isOpenCourse}>
+                  <fieldset className="bare" disabled={!mayChange}>
                     <Editor
                       key={found.version}
                       assignmentId={assignmentId}

@@ -6,7 +6,7 @@ import { Loaded } from "../../frame/loaded.tsx";
 import { lazyPart } from "../../lazy-part.ts";
 import { ActionsMenu } from "../../shared/actions-menu.tsx";
 import { AssignedTo } from "../../shared/assign/assigned-to.tsx";
-import { IfOpen } from "../../shared/course/if-open.tsx";
+import { IfOpen, useIsLimited } from "../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
@@ -79,6 +79,7 @@ function ClassActions({ liveClass }: { readonly liveClass: LiveClass }) {
   const text = useText();
   const { history } = useRouter();
   const { classId, courseId, title, state, slides } = liveClass;
+  const isLimited = useIsLimited(classId);
   const [dialog, setDialog] = useState<"edit" | "slides" | "end" | "delete" | null>(null);
   const start = useCommand("classes.startClass");
   const remove = useCommand("classes.deleteClass");
@@ -106,7 +107,7 @@ function ClassActions({ liveClass }: { readonly liveClass: LiveClass }) {
                 isDangerous: true,
                 run: () => setDialog("delete"),
               },
-        ].filter(({ id }) => !liveClass.isInRoom || id === "edit" || id === "delete")}
+        ].filter(({ id }) => (id === "edit" || id === "delete" ? !isLimited : !liveClass.isInRoom))}
       />
       {dialog === "edit" && <ClassForm courseId={courseId} edited={liveClass} onClose={close} />}
       {dialog === "slides" && <AddSlides liveClass={liveClass} onClose={close} />}

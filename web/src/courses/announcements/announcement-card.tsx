@@ -9,6 +9,7 @@ import { useCommand } from "../../data.ts";
 import { lazyPart } from "../../lazy-part.ts";
 import { AssignedTo } from "../../shared/assign/assigned-to.tsx";
 import { isOpen } from "../../shared/course/course-context.ts";
+import { useIsLimited } from "../../shared/course/if-open.tsx";
 import { dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -39,6 +40,7 @@ export function AnnouncementCard({ course, announcement, isAlone = false }: Anno
   const text = useText();
   const { announcementId, courseId, title, body, postedBy, state, removedAt, isPinned, isUnread } =
     announcement;
+  const isLimited = useIsLimited(announcementId);
   const remove = useCommand("courses.removeAnnouncement");
   const update = useCommand("courses.updateAnnouncement");
   const [isEditing, setEditing] = useState(false);
@@ -46,7 +48,7 @@ export function AnnouncementCard({ course, announcement, isAlone = false }: Anno
   const [isNew] = useState(isUnread);
   const mayRead = isUnread && course.myRole !== null && isOpen(course);
   const sight = useReadOnSight(mayRead ? { courseId, announcementId } : null);
-  const mayChange = course.mayTeach && isOpen(course);
+  const mayChange = course.mayTeach && isOpen(course) && !isLimited;
   const isRemoved = removedAt !== null;
   // The error appears above the text.
   const shown = () => {};

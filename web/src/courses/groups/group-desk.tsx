@@ -5,7 +5,7 @@ import { command } from "../../client.ts";
 import type { ReadOutput } from "../../contract.ts";
 import { refresh, useCommand, usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
-import { IfOpen, useIsOpen } from "../../shared/course/if-open.tsx";
+import { IfOpen, UnlessLimited, useIsLimited, useIsOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog, Dialog } from "../../ui/dialog.tsx";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";
@@ -32,6 +32,7 @@ export function GroupDesk({ set }: { readonly set: GroupSet }) {
   const groups = usePages("courses.listGroups", { groupSetId });
   const without = usePages("courses.listPeopleWithoutGroup", { groupSetId });
   const distribute = useCommand("courses.distributeGroupMembers");
+  const isLimited = useIsLimited();
   const [chosen, setChosen] = useState<ReadonlyMap<string, string>>(new Map());
   const [target, setTarget] = useState(nowhere);
   const [isMoving, setMoving] = useState(false);
@@ -116,13 +117,15 @@ export function GroupDesk({ set }: { readonly set: GroupSet }) {
           <Button icon="plus" onPress={() => setOpen({ kind: "add" })}>
             {text("groups.add")}
           </Button>
-          <Button
-            isDisabled={set.memberCount >= set.studentCount}
-            isPending={distribute.isPending}
-            onPress={() => void spread()}
-          >
-            {text("groups.distribute")}
-          </Button>
+          <UnlessLimited>
+            <Button
+              isDisabled={set.memberCount >= set.studentCount}
+              isPending={distribute.isPending}
+              onPress={() => void spread()}
+            >
+              {text("groups.distribute")}
+            </Button>
+          </UnlessLimited>
         </div>
         <ErrorNotice error={distribute.error ?? error} />
         <div className="group-bar row">
@@ -180,7 +183,7 @@ export function GroupDesk({ set }: { readonly set: GroupSet }) {
                           isDangerous: true,
                           run: () => setOpen({ kind: "remove", group }),
                         },
-                      ]}
+                      ].filter(({ id }) => !isLimited || id !== "remove")}
                     />
                   </IfOpen>
                 </div>

@@ -14,6 +14,7 @@ import "../course-pages.css";
 import { GroupDesk } from "./group-desk.tsx";
 import { GroupSetForm } from "./group-set-form.tsx";
 import "../messages.ts";
+import { UnlessLimited } from "../../shared/course/if-open.tsx";
 import { MyGroups } from "./my-groups.tsx";
 
 export type GroupSet = ReadOutput<"courses.listGroupSets">["items"][number];
@@ -62,10 +63,10 @@ function GroupSets({ course, sets }: { readonly course: Course; readonly sets: r
         {isOpen(course) && (
           <div className="row">
             {set !== null && (
-              <>
+              <UnlessLimited>
                 <Button onPress={() => setOpen("update")}>{text("groups.settings")}</Button>
                 <Button onPress={() => setOpen("remove")}>{text("groups.removeSet")}</Button>
-              </>
+              </UnlessLimited>
             )}
             <Button icon="plus" onPress={() => setOpen("create")}>
               {text("groups.createSet")}

@@ -2,7 +2,7 @@
 import { useRouter } from "@tanstack/react-router";
 import { CallError } from "../../client.ts";
 import { useCommand } from "../../data.ts";
-import { IfOpen } from "../../shared/course/if-open.tsx";
+import { IfOpen, UnlessLimited } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
@@ -26,16 +26,18 @@ export function PracticeMissed({ game: { gameId, courseId, canHost } }: { readon
           <p>{refusal.message || text("error.offline")}</p>
         </Notice>
       )}
-      <div>
-        <Button
-          look="primary"
-          icon="again"
-          isPending={isPending}
-          onPress={() => run({ gameId, revealsExam }).then(open, () => {})}
-        >
-          {text(revealsExam ? "games.anyway" : "games.practiceMissed")}
-        </Button>
-      </div>
+      <UnlessLimited>
+        <div>
+          <Button
+            look="primary"
+            icon="again"
+            isPending={isPending}
+            onPress={() => run({ gameId, revealsExam }).then(open, () => {})}
+          >
+            {text(revealsExam ? "games.anyway" : "games.practiceMissed")}
+          </Button>
+        </div>
+      </UnlessLimited>
     </IfOpen>
   );
 }

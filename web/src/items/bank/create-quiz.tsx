@@ -2,6 +2,8 @@
 import { useRouter } from "@tanstack/react-router";
 import { useState } from "react";
 import { useCommand } from "../../data.ts";
+import { useDefaultAssignTo } from "../../shared/assign/default-assign-to.ts";
+import { useIsLimited } from "../../shared/course/if-open.tsx";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { quizPath, surveyPath } from "../../shared/links/quiz-path.ts";
 import { Select } from "../../ui/forms/choices.tsx";
@@ -36,6 +38,8 @@ interface CreateQuizProps {
 export function CreateQuiz({ courseId, items = [], suggestedTitle = "", onClose }: CreateQuizProps) {
   const text = useText();
   const router = useRouter();
+  const isLimited = useIsLimited();
+  const assigned = useDefaultAssignTo(courseId);
   const create = useCommand("quizzes.createQuiz");
   const createSurvey = useCommand("surveys.createSurvey");
   const [preset, setPreset] = useState<(typeof allTypes)[number]>("graded");
@@ -56,7 +60,10 @@ export function CreateQuiz({ courseId, items = [], suggestedTitle = "", onClose 
           );
           return router.history.push(surveyPath(survey));
         }
-        const { quizId } = await create.run({ courseId, title, sections, ...presets[preset] }, key);
+        const { quizId } = await create.run(
+          { courseId, title, sections, ...presets[preset], ...assigned },
+          key,
+        );
         router.history.push(quizPath({ courseId, quizId }));
       }}
     >
@@ -66,7 +73,7 @@ export function CreateQuiz({ courseId, items = [], suggestedTitle = "", onClose 
         name="preset"
         value={preset}
         onChange={setPreset}
-        options={(items.length === 0 ? allTypes : quizTypes).map((value) => ({
+        options={(items.length === 0 && !isLimited ? allTypes : quizTypes).map((value) => ({
           value,
           label: text(`quiz.preset.${value}`),
         }))}

@@ -2,6 +2,7 @@
 import { useState } from "react";
 import type { ReadOutput } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
+import { useIsLimited } from "../../shared/course/if-open.tsx";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
@@ -17,12 +18,13 @@ interface AddLinkProps {
 
 export function AddLinkDialog({ courseId, tools, onClose }: AddLinkProps) {
   const text = useText();
+  const isLimited = useIsLimited();
   const add = useCommand("lti.addToolLink");
   const choose = useCommand("lti.beginDeepLinking");
   const [toolId, setToolId] = useState(tools[0]?.toolId ?? "");
   const [isByHand, setByHand] = useState(false);
   const tool = tools.find((each) => each.toolId === toolId);
-  const isChoosing = tool?.hasDeepLinking === true && !isByHand;
+  const isChoosing = tool?.hasDeepLinking === true && !isByHand && !isLimited;
 
   async function submit({ title = "", url, custom }: Readonly<Record<string, string>>, key: string) {
     if (isChoosing) location.assign((await choose.run({ courseId, toolId }, key)).url);

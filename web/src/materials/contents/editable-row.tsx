@@ -1,6 +1,7 @@
 /** A row of the contents for instructors. They move it by dragging, with the arrow keys, or from its menu. */
 
 import { type KeyboardEvent, memo, useRef } from "react";
+import { UnlessLimited } from "../../shared/course/if-open.tsx";
 import { kindOfMaterial } from "../../shared/files/file-kind.ts";
 import type { UploadQueue } from "../../shared/files/upload-queue.ts";
 import { IconButton } from "../../ui/button.tsx";
@@ -43,6 +44,9 @@ export const EditableRow = memo(function EditableRow(props: EditableRowProps) {
     void editor.step(id, direction).then(() => focusMovedRow(id));
   }
 
+  const publishSwitch = (
+    <PublishSwitch title={title} isOn={isPublished} onChange={(isOn) => editor.publish([id], isOn)} />
+  );
   return (
     <li
       ref={row}
@@ -73,9 +77,12 @@ export const EditableRow = memo(function EditableRow(props: EditableRowProps) {
         />
       </label>
       <ItemSummary {...props} isInRemovedModule={props.moduleId !== shownModuleId} />
-      {isPublishable(props) && (
-        <PublishSwitch title={title} isOn={isPublished} onChange={(isOn) => editor.publish([id], isOn)} />
-      )}
+      {isPublishable(props) &&
+        (props.material === null ? (
+          <UnlessLimited activityId={id}>{publishSwitch}</UnlessLimited>
+        ) : (
+          publishSwitch
+        ))}
       <Menu label={text("actionsFor", { name: title })} actions={actionsOf(editor, props)} />
     </li>
   );

@@ -6,6 +6,7 @@ import { Loaded } from "../../frame/loaded.tsx";
 import { AssignedTo } from "../../shared/assign/assigned-to.tsx";
 import { isOpen } from "../../shared/course/course-context.ts";
 import { HiddenByModule } from "../../shared/course/hidden-by-module.tsx";
+import { useIsLimited } from "../../shared/course/if-open.tsx";
 import { dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { quizPath } from "../../shared/links/quiz-path.ts";
@@ -34,6 +35,7 @@ const tabs = [
 export function QuizPage() {
   const { courseId = "", quizId = "" } = useParams({ strict: false });
   const text = useText();
+  const isLimited = useIsLimited();
   const course = useRead("courses.getCourse", { courseId }).data;
   const found = useRead("quizzes.getQuiz", { quizId });
   return (
@@ -67,7 +69,7 @@ export function QuizPage() {
                 <HiddenByModule courseId={courseId} id={quizId} />
                 <nav className="tabs quiz-tabs" aria-label={text("quiz.tabs")}>
                   {tabs
-                    .filter((tab) => tab !== "statistics" || !course?.isLimited)
+                    .filter((tab) => tab !== "statistics" || !isLimited)
                     .filter((tab) => tab !== "monitor" || quiz.isMonitored)
                     .map((tab) => (
                       <Link

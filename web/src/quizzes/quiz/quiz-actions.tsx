@@ -5,7 +5,8 @@ import { read } from "../../client.ts";
 import { useCommand } from "../../data.ts";
 import { PlayLiveButton } from "../../games/game/create-game.tsx";
 import { ActionsMenu } from "../../shared/actions-menu.tsx";
-import { IfOpen } from "../../shared/course/if-open.tsx";
+import { useDefaultAssignTo } from "../../shared/assign/default-assign-to.ts";
+import { IfOpen, useIsLimited } from "../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { quizPath } from "../../shared/links/quiz-path.ts";
 import { Button } from "../../ui/button.tsx";
@@ -24,6 +25,8 @@ export function QuizActions() {
   const router = useRouter();
   const quiz = useQuiz();
   const { quizId, courseId, version, title, isPublished } = quiz;
+  const isLimited = useIsLimited(quizId);
+  const assigned = useDefaultAssignTo(courseId);
   const [asked, ask] = useState<Action | null>(null);
   const [isPublishing, setPublishing] = useState(false);
   const update = useCommand("quizzes.updateQuiz");
@@ -35,6 +38,7 @@ export function QuizActions() {
       const { sections: parts } = await read("quizzes.getQuizSections", { quizId });
       const copy = {
         ...quiz.settings,
+        ...assigned,
         courseId,
         title: text("quiz.copyOf", { title: title.slice(0, 180) }),
         sections: inputOf(parts),
@@ -47,7 +51,7 @@ export function QuizActions() {
     },
   };
   const more: Action[] = ["duplicate"];
-  if (!hasAttempts(quiz)) more.push(...(isPublished ? ["unpublish" as const] : []), "delete");
+  if (!isLimited && !hasAttempts(quiz)) more.push(...(isPublished ? ["unpublish" as const] : []), "delete");
   return (
     <>
       {quiz.itemCount > 0 && (
@@ -57,7 +61,7 @@ export function QuizActions() {
       )}
       <IfOpen>
         {quiz.itemCount > 0 && <PlayLiveButton courseId={courseId} source={{ quizId }} />}
-        {!isPublished && quiz.itemCount > 0 && (
+        {!isLimited && !isPublished && quiz.itemCount > 0 && (
           <Button look="primary" onPress={() => setPublishing(true)}>
             {text("quiz.publish")}
           </Button>

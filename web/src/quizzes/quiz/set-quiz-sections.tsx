@@ -5,7 +5,7 @@ import type { ReadOutput } from "../../contract.ts";
 import { refresh, useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { ItemTitle } from "../../items/item-title.tsx";
-import { useIsOpen } from "../../shared/course/if-open.tsx";
+import { useIsLimited, useIsOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { InView } from "../../ui/forms/conflict-notice.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
@@ -25,7 +25,8 @@ export function BuilderPage() {
 function Parts({ stored }: { readonly stored: ReadOutput<"quizzes.getQuizSections"> }) {
   const text = useText();
   const quiz = useQuiz();
-  const isLocked = !useIsOpen() || hasAttempts(quiz);
+  const isLimited = useIsLimited(quiz.quizId);
+  const isLocked = !useIsOpen() || isLimited || hasAttempts(quiz);
   const set = useCommand("quizzes.setQuizSections");
   const [error, setError] = useState<unknown>(null);
   const [isAdding, setAdding] = useState(false);

@@ -12,10 +12,8 @@ import { useSections } from "../course/section-filter.tsx";
 import { fieldOf, instantOf } from "../dates/course-time.ts";
 import { Temporal } from "../dates/temporal.ts";
 import { AddStudent, CopyFrom } from "./assignee-sources.tsx";
-import { type Assignee, type AssignTo, type DateName, everyone, isEveryone } from "./assignees.ts";
+import { type Assignee, type AssignTo, type DateName, everyone, isEveryone, noDates } from "./assignees.ts";
 import "./messages.ts";
-
-const noDates = { opensAt: null, dueAt: null, closesAt: null };
 
 interface AssignEditorProps {
   readonly course: Course;

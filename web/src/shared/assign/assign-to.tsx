@@ -4,6 +4,7 @@ import { useRead } from "../../data.ts";
 import { lazyPart } from "../../lazy-part.ts";
 import { useKeptField } from "../../ui/forms/kept-field.tsx";
 import { type Assignee, type AssignTo, type DateName, everyone, isEveryone } from "./assignees.ts";
+import { useOwnSections } from "./default-assign-to.ts";
 
 const Editor = lazyPart(async () => (await import("./assign-editor.tsx")).AssignEditor);
 
@@ -22,7 +23,8 @@ export function AssignToField({ courseId, activityId, dates = [], isAlwaysShown 
   const course = useRead("courses.getCourse", { courseId }).data;
   const enabled = activityId !== undefined && course?.mayTeach === true;
   const loaded = useRead("courses.getAssignTo", { courseId, activityId: activityId ?? "" }, { enabled }).data;
-  const saved = activityId === undefined ? everyone : loaded;
+  const own = useOwnSections(courseId);
+  const saved = activityId === undefined ? (own ?? everyone) : loaded;
   // Empty until people change something, so that the form doesn't overwrite a colleague's changes.
   const [edited, setEdited] = useState("");
   const { change, keeper } = useKeptField({ field: "assignTo", value: edited, onChange: setEdited });
@@ -38,7 +40,7 @@ export function AssignToField({ courseId, activityId, dates = [], isAlwaysShown 
   return (
     <>
       {keeper}
-      {edited !== "" && (
+      {(edited !== "" || (own && saved === own)) && (
         <input type="hidden" name="assignTo" value={JSON.stringify({ ...value, assignees: sent })} />
       )}
       {course?.mayTeach &&

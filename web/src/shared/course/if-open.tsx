@@ -1,4 +1,4 @@
-/** Makes the pages of an archived course read-only. */
+/** Makes the pages of an archived course read-only, and hides what a limited assistant can't do. */
 import { Link, useParams } from "@tanstack/react-router";
 import type { ReactNode } from "react";
 import { useRead } from "../../data.ts";
@@ -21,10 +21,26 @@ export function IfOpen({ children }: { readonly children: ReactNode }) {
   return useIsOpen() ? children : null;
 }
 
-/** Hides what covers the whole course from an assistant who is limited to their sections. */
-export function UnlessLimited({ children }: { readonly children: ReactNode }) {
+/**
+ * Whether to hide something from an assistant who is limited to their sections: what covers the whole course, or changes an
+ * activity that other sections have. It's hidden while the course loads.
+ */
+export function useIsLimited(activityId = ""): boolean {
+  const { courseId } = useParams({ strict: false });
   const course = useCourseOfAddress();
-  return course === undefined || course.isLimited ? null : children;
+  if (course === undefined) return courseId !== undefined;
+  return course.isLimited === true && !course.ownActivityIds?.includes(activityId);
+}
+
+/** Hides its children where `useIsLimited` says so. */
+export function UnlessLimited({
+  activityId,
+  children,
+}: {
+  readonly activityId?: string;
+  readonly children: ReactNode;
+}) {
+  return useIsLimited(activityId) ? null : children;
 }
 
 /** Explains why an archived course can't be changed, with a link to reopen it. */
