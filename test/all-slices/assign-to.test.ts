@@ -33,7 +33,7 @@ const move = (who: Persona, ...sectionIds: string[]) =>
 const day = (count: number) => start + count * dayMs;
 const goTo = (at: number) => school.test.clock.advance(at - school.test.clock.now());
 const section = (id: string, dates: JsonObject = {}) => ({ kind: "section", id, ...dates });
-const only = (...assignees: JsonObject[]) => ({ assignTo: { everyoneElse: false, assignees } });
+const onlyFor = (...assignees: JsonObject[]) => ({ assignTo: { everyoneElse: false, assignees } });
 const also = (...assignees: JsonObject[]) => ({ assignTo: { everyoneElse: true, assignees } });
 const staggered = () => also(section(early, { dueAt: day(2) }), section(late, { dueAt: day(9) }));
 const get = (as: Persona, assignmentId: string) =>
@@ -127,7 +127,7 @@ test("two sections give the later date, a name beats a section, and an extension
 });
 
 test("work for others isn't missing, and students are notified once it's for them", async () => {
-  const assignmentId = await assign(only(section(early)));
+  const assignmentId = await assign(onlyFor(section(early)));
   goTo(day(6));
   assert.deepEqual(await noticesOf("classmate", assignmentId), []);
   assert.deepEqual((await call("classmate", "grades.getStudentGrades", { courseId })).columns, []);
@@ -139,9 +139,9 @@ test("work for others isn't missing, and students are notified once it's for the
 
 test("a student who changes sections keeps started work, and nothing becomes late or missing", async () => {
   const shared = await assign(staggered());
-  const [done, untouched] = [await assign(only(section(late))), await assign(only(section(late)))];
-  const past = await assign(only(section(early, { dueAt: day(1) })));
-  const coming = await assign(only(section(early, { dueAt: day(20) }), section(late, { dueAt: day(27) })));
+  const [done, untouched] = [await assign(onlyFor(section(late))), await assign(onlyFor(section(late)))];
+  const past = await assign(onlyFor(section(early, { dueAt: day(1) })));
+  const coming = await assign(onlyFor(section(early, { dueAt: day(20) }), section(late, { dueAt: day(27) })));
   await submit("classmate", done);
   goTo(day(3));
   await move("classmate", early);
@@ -161,7 +161,7 @@ test("a student who changes sections keeps started work, and nothing becomes lat
 test("answers wait for the last section and its extra time, even after a release", async () => {
   const sitting = (id: string, opensAt: number) => section(id, { opensAt, closesAt: opensAt + hourMs });
   const quizId = await quizFor({
-    ...only(sitting(early, start), sitting(late, day(7))),
+    ...onlyFor(sitting(early, start), sitting(late, day(7))),
     reviewSolutions: "after_submit",
   });
   await teach("quizzes.setAccommodation", { quizId, studentId: school.people.classmate.id, timeFactor: 1.5 });
@@ -202,7 +202,7 @@ test("an exam is closed between a student's sittings, and a section without date
 
 test("an open exam survives a move and the deletion of its section, and stays closed book", async () => {
   await move("classmate", early);
-  const quizId = await quizFor({ ...only(section(early, { closesAt: day(1) })), timeLimitMinutes: 30 });
+  const quizId = await quizFor({ ...onlyFor(section(early, { closesAt: day(1) })), timeLimitMinutes: 30 });
   const attemptId = await buildAttempt(school, quizId, { isOpen: true });
   await move("student", late);
   await call("instructor", "courses.deleteSection", { sectionId: early });
@@ -215,7 +215,7 @@ test("an open exam survives a move and the deletion of its section, and stays cl
 
 test("a move doesn't extend an exam that is under way, or reopen submitted work", async () => {
   const quizId = await quizFor(
-    only(section(early, { closesAt: day(4) }), section(late, { opensAt: day(7), closesAt: day(8) })),
+    onlyFor(section(early, { closesAt: day(4) }), section(late, { opensAt: day(7), closesAt: day(8) })),
   );
   const assignmentId = await assign(staggered());
   await submit("student", assignmentId);
@@ -233,7 +233,7 @@ test("a move doesn't extend an exam that is under way, or reopen submitted work"
 test("staff see each distinct date in lists and on the calendar", async () => {
   await assign({ ...staggered(), availableFrom: day(1) });
   await quizFor({
-    ...only(section(early, { closesAt: day(3) }), section(late, { closesAt: day(3) })),
+    ...onlyFor(section(early, { closesAt: day(3) }), section(late, { closesAt: day(3) })),
     closesAt: day(4),
   });
   const { items } = await teach("calendar.getCalendar", { from: start, to: day(10) });
@@ -262,7 +262,7 @@ test("a group across sections shares the latest date of its members, and keeps w
     });
   const shared = await assign({ ...staggered(), groupSetId });
   assert.deepEqual(await dueDates(shared), [day(9), day(9), day(5)]);
-  const borrowed = await assign({ ...only(section(late)), groupSetId });
+  const borrowed = await assign({ ...onlyFor(section(late)), groupSetId });
   goTo(day(3));
   for (const id of [shared, borrowed]) await submit("student", id);
   await call("instructor", "courses.removeGroup", { groupId: String(group?.groupId) });
@@ -270,7 +270,7 @@ test("a group across sections shares the latest date of its members, and keeps w
 });
 
 test("sections with their own time get their own classes and announcements", async () => {
-  const theirs = { title: "Lab", ...only(section(early), section(late, { opensAt: day(3) })) };
+  const theirs = { title: "Lab", ...onlyFor(section(early), section(late, { opensAt: day(3) })) };
   await teach("classes.createClass", { ...theirs, startsAt: day(1), endsAt: day(1) + hourMs });
   await teach("courses.postAnnouncement", theirs);
   const seen = (name: string, field: string) =>
@@ -292,7 +292,9 @@ test("sections with their own time get their own classes and announcements", asy
 });
 
 test("a copy of the course shifts the dates of sections, and drops named students", async () => {
-  await assign(only(section(early, { dueAt: day(2) }), { kind: "student", id: school.people.outsider.id }));
+  await assign(
+    onlyFor(section(early, { dueAt: day(2) }), { kind: "student", id: school.people.outsider.id }),
+  );
   await teach("courses.copyCourse", { code: "COPY", term: "Next", shiftDays: 7 });
   await school.test.kernel.settle();
   const copy = (await call("instructor", "courses.listCourses", {})).items.find(
@@ -311,11 +313,11 @@ test("bad assignees and dates are refused, and change nothing", async () => {
   const assignmentId = await assign(staggered());
   await submit("student", assignmentId);
   for (const [change, message] of [
-    [only(), /at least one/],
+    [onlyFor(), /at least one/],
     [also(section(early), section(early)), /twice/],
     [also(section(courseId)), /isn't in the course/],
     [{ availableFrom: day(3) }, /“Early” are out of order/],
-    [only(section(late)), /have started it/],
+    [onlyFor(section(late)), /have started it/],
   ] as const)
     await assert.rejects(
       call("instructor", "assignments.updateAssignment", { assignmentId, version: 1, ...change }),
@@ -326,7 +328,7 @@ test("bad assignees and dates are refused, and change nothing", async () => {
       courseId,
       title: "Us",
       body: "Hi",
-      ...only(section(early)),
+      ...onlyFor(section(early)),
     }),
     /who teach/,
   );
@@ -342,7 +344,7 @@ test("an assistant can give their section more time for started work, but not le
   const change = (input: JsonObject) =>
     call("assistant", "assignments.updateAssignment", { assignmentId, version: 1, ...input });
   await assert.rejects(change(also(section(late, { dueAt: day(8) }))), /only an instructor/);
-  await assert.rejects(change(only(section(late, { dueAt: day(9) }))), /limited to your sections/);
+  await assert.rejects(change(onlyFor(section(late, { dueAt: day(9) }))), /limited to your sections/);
   await assert.rejects(change(also(section(early, { dueAt: day(8) }))), /isn't in the course/);
   await change(also(section(late, { dueAt: day(10) })));
   assert.deepEqual(await dueDates(assignmentId), [day(2), day(10), day(5)]);

@@ -46,7 +46,7 @@ async function submit(who: Persona) {
   });
   return String(items[0]?.submissionId);
 }
-const only = (id: string) => ({ assignTo: { everyoneElse: false, assignees: [{ kind: "section", id }] } });
+const onlyFor = (id: string) => ({ assignTo: { everyoneElse: false, assignees: [{ kind: "section", id }] } });
 const essay = { title: "Lab report", pointsMax: 10, published: true };
 
 before(async () => {
@@ -153,13 +153,13 @@ test("a limited assistant can't create, hold or delete the classes of other sect
   const create = async (who: Persona, more: JsonObject) => ({
     classId: String((await must(who, "classes.createClass", { ...lab, ...more })).items[0]?.classId),
   });
-  const ownLab = await create("assistant", only(tuesday));
-  const otherLab = await create("instructor", only(friday));
+  const ownLab = await create("assistant", onlyFor(tuesday));
+  const otherLab = await create("instructor", onlyFor(friday));
   const lecture = await create("instructor", {});
   for (const [name, input, expected] of [
     ["createClass", lab, "limited_to_sections"],
     ["updateClass", { ...ownLab, version: 1, assignTo: { everyoneElse: true } }, "limited_to_sections"],
-    ["updateClass", { ...lecture, version: 1, ...only(tuesday) }, "limited_to_sections"],
+    ["updateClass", { ...lecture, version: 1, ...onlyFor(tuesday) }, "limited_to_sections"],
     ["deleteClass", otherLab, "limited_to_sections"],
     ["startCheckIn", otherLab, "not_found"],
     ["getCheckInCode", otherLab, "not_found"],
@@ -180,15 +180,15 @@ test("a limited assistant only creates and changes what is just for their sectio
       [idField]: (await must(who, create, { courseId, ...fields, ...more }))[idField],
       version: 1,
     });
-    const mine = await made("assistant", only(tuesday));
-    const theirs = await made("instructor", only(friday));
+    const mine = await made("assistant", onlyFor(tuesday));
+    const theirs = await made("instructor", onlyFor(friday));
     const shared = await made("instructor", {});
-    const ownPart = { assignTo: { ...only(tuesday).assignTo, everyoneElse: true } };
+    const ownPart = { assignTo: { ...onlyFor(tuesday).assignTo, everyoneElse: true } };
     assert.equal(await outcome("assistant", create, { courseId, ...fields }), limited, create);
     for (const [input, expected] of [
       [{ ...theirs, title: "New" }, limited],
-      [{ ...theirs, ...only(tuesday) }, limited],
-      [{ ...shared, ...only(tuesday) }, limited],
+      [{ ...theirs, ...onlyFor(tuesday) }, limited],
+      [{ ...shared, ...onlyFor(tuesday) }, limited],
       [{ ...shared, ...ownPart, title: "New" }, limited],
       [{ ...mine, ...ownPart }, limited],
       [{ ...shared, ...ownPart }, "done"],
@@ -201,7 +201,7 @@ test("a limited assistant only creates and changes what is just for their sectio
   const graded = { courseId, title: "Debate", body: "Why?", grading: { pointsMax: 5 } };
   assert.equal(await outcome("assistant", "queries.startDiscussion", graded), limited);
   assert.equal(
-    await outcome("assistant", "queries.startDiscussion", { ...graded, ...only(tuesday) }),
+    await outcome("assistant", "queries.startDiscussion", { ...graded, ...onlyFor(tuesday) }),
     "done",
   );
 });

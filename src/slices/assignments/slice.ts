@@ -160,7 +160,7 @@ export const assignmentsSlice = {
     { reason: "Checking a receipt, and a grader's saved comments. Neither belongs to a course." },
     {
       reason: "The tasks of assignments, which only instructors write.",
-      only: [listAssignments, getAssignment, getRubric, downloadAssignmentAttachment],
+      only: [listAssignments, getAssignment, getRubric, addUnsentAttachment, downloadAssignmentAttachment],
     },
     {
       reason: "Assignments that a student does alone, so that they miss no deadline.",
@@ -190,7 +190,7 @@ export const assignmentsSlice = {
     { reason: "Their own comments, and receipts." },
     {
       reason: "The assignment itself.",
-      only: [previewDates, getGrading, getRubric, downloadAssignmentAttachment],
+      only: [previewDates, getGrading, getRubric, addUnsentAttachment, downloadAssignmentAttachment],
     },
     {
       reason: "Their own assignments.",
@@ -201,7 +201,6 @@ export const assignmentsSlice = {
         copyRubric,
         discardRubric,
         addAssignmentAttachment,
-        addUnsentAttachment,
         replaceAssignmentAttachment,
         removeAssignmentAttachment,
       ],

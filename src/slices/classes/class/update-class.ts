@@ -1,12 +1,7 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
-import {
-  AssignTo,
-  assignedStudents,
-  saveAssignTo,
-  versionField,
-} from "#slices/courses/api.ts";
+import { AssignTo, assignedStudents, saveAssignTo, versionField } from "#slices/courses/api.ts";
 import { classUpdated } from "../events.ts";
 import { classRows, hostsClass } from "../policy.ts";
 import { dropAbsences } from "../roll-call/record-absences.ts";
