@@ -26,7 +26,7 @@ export const getDashboard = operation({
   policy: seesEverybodysProgress,
   async handle({ input: { courseId, sectionId }, found, db, now, slices }) {
     const among = await visibleStudents(db, found, sectionId);
-    const activity = await loadActivity(db, courseId, await loadClass({ db, slices }, courseId, now));
+    const activity = await loadActivity(db, courseId, await loadClass({ db, slices }, found, now));
     const { skills, students } = await classMastery(db, courseId, among);
     const shown = [...activity].filter(([id]) => among?.has(id) ?? true).map(([, days]) => days);
     return {

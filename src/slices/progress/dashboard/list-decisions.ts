@@ -22,7 +22,7 @@ export const listDecisions = operation({
   async handle({ input: { courseId, sectionId }, found, db, now, slices }) {
     const among = await visibleStudents(db, found, sectionId);
     const sources = { db, slices };
-    const { students, record } = await loadClassProgress(sources, courseId, now, among);
+    const { students, record } = await loadClassProgress(sources, found, now, among);
     const studentIds = students.map(({ progress }) => progress.student.personId);
     const items = decisionsFor({
       now,

@@ -1,7 +1,7 @@
 /** All students of a course with what they have done, and who may need help. Every page for instructors starts here. */
 import { foldText } from "#base/folding.ts";
 import { gather } from "#kernel/contributions/point.ts";
-import { lastActive } from "#slices/courses/api.ts";
+import { type InCourse, lastActive } from "#slices/courses/api.ts";
 import { nameKey, peopleByIds } from "#slices/identity/api.ts";
 import { activeVersion } from "#slices/predictions/api.ts";
 import { loadPersonalized } from "#slices/skills/api.ts";
@@ -32,12 +32,12 @@ export interface ClassProgress {
 /** Takes about twenty queries, and a few more for the grades of each 200 students. */
 export async function loadClassProgress(
   sources: Sources,
-  courseId: string,
+  found: InCourse,
   now: number,
   among?: ReadonlySet<string>,
 ): Promise<ClassProgress> {
-  const record = await loadClass(sources, courseId, now);
-  const { facts, unnamed } = await factsOfStudents(sources, courseId, record, now);
+  const record = await loadClass(sources, found, now);
+  const { facts, unnamed } = await factsOfStudents(sources, found.courseId, record, now);
   const people = await peopleByIds(
     sources.db,
     facts.map(({ personId }) => personId),

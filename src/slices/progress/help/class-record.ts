@@ -3,8 +3,10 @@ import { median } from "simple-statistics";
 import {
   courseOffering,
   type GradeStanding,
+  type InCourse,
   type StudentEnrolment,
   studentEnrolments,
+  visibleStudents,
 } from "#slices/courses/api.ts";
 import { type Sources, totalsOf } from "../sources.ts";
 import type { ClassRecord } from "./features.ts";
@@ -14,9 +16,15 @@ export interface GradedClass extends ClassRecord {
   readonly standings: ReadonlyMap<string, GradeStanding>;
 }
 
-/** Students who have left are included, because they belong to the class as it was earlier. */
-export async function loadClass(sources: Sources, courseId: string, now: number): Promise<GradedClass> {
-  const enrolments = await studentEnrolments(sources.db, courseId);
+/**
+ * Students who have left are included, because they belong to the class as it was earlier. A limited assistant's class is
+ * their sections, because comparisons would show how the others do.
+ */
+export async function loadClass(sources: Sources, found: InCourse, now: number): Promise<GradedClass> {
+  const { courseId } = found;
+  const visible = await visibleStudents(sources.db, found);
+  const everyone = await studentEnrolments(sources.db, courseId);
+  const enrolments = everyone.filter(({ personId }) => visible?.has(personId) ?? true);
   const studentIds = enrolments.map(({ personId }) => personId);
   const standings = await totalsOf(sources, { courseId, studentIds, now });
   const termStart = (await courseOffering(sources.db, courseId))?.term?.from;

@@ -42,10 +42,11 @@ export const getInterventionOutcome = operation({
     })
     .meta({ id: "InterventionOutcome" }),
   policy: teachesCourseOfIntervention,
-  async handle({ found: { row }, db, now, slices }) {
+  async handle({ found, db, now, slices }) {
+    const { row } = found;
     const sources = { db, slices };
     const period = { before: row.created_at, after: Math.min(now, row.created_at + followUpMs) };
-    const record = await loadClass(sources, row.course_id, now);
+    const record = await loadClass(sources, found, now);
     const enrolled = record.students
       .filter((student) => isEnrolledAt(student, period.before))
       .map(({ personId }) => personId);
