@@ -821,7 +821,19 @@ const scenarios: readonly Scenario[] = [
   },
 
   ...noOutsiders("identity.setPreferredName"),
-  { operation: "identity.setPreferredName", as: "student", outcome: "done" },
+  { operation: "identity.setPreferredName", as: "student", outcome: "done", events: ["person.updated"] },
+
+  ...adminOnly("identity.getSchoolNetworks"),
+  { operation: "identity.getSchoolNetworks", as: "admin", outcome: "done" },
+  ...adminOnly("identity.setSchoolNetworks"),
+  { operation: "identity.setSchoolNetworks", as: "admin", outcome: "done" },
+  {
+    operation: "identity.setSchoolNetworks",
+    as: "admin",
+    about: "with a host name",
+    input: () => ({ networks: ["campus.example"] }),
+    outcome: "invalid_input",
+  },
 
   ...noOutsiders("identity.setLanguage"),
   { operation: "identity.setLanguage", as: "student", outcome: "done" },

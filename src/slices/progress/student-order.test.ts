@@ -67,7 +67,9 @@ eachCourse("the order of students", slices, (built) => {
 
     const inGradebook = await listed("grades.listGradebookRows", { courseId });
     const { text } = await must<{ text: string }>("grades.exportGradebook", { courseId });
-    const places = inGradebook.map((id) => text.indexOf(id));
+    const enrolled = await must<{ items: { email: string }[] }>("courses.listEnrolments", { courseId });
+    const emails = new Map(enrolled.items.map((item) => [idOf(item), item.email]));
+    const places = inGradebook.map((id) => text.indexOf(`,${emails.get(id)},`));
     assert.deepEqual(
       places.toSorted((one, other) => one - other),
       places,

@@ -114,7 +114,7 @@ test("going on after an error of the database fails as a bug, as it would on Pos
 });
 
 test("a command that ends its transaction fails; the others of its batch are run again", async (t) => {
-  const store = await storeFor(t);
+  const store = await storeFor(t, { limits: { batchMsMax: 10_000 } });
   await store.write((tx) => addNote(tx.database, "a"));
   const runs: string[] = [];
   const before = store.write(async (tx) => {

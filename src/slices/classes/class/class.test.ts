@@ -82,8 +82,8 @@ eachCourse("ending a class", [materialsSlice, moderationSlice, chatSlice, classe
     assert.deepEqual(
       new Set(text.trim().split(/\r?\n/).slice(1)),
       new Set([
-        `${student.name},${student.email},present,${joinedAt},2`,
-        `${classmate.name},${classmate.email},absent,,0`,
+        `,${student.name},${student.email},present,${joinedAt},2`,
+        `,${classmate.name},${classmate.email},absent,,0`,
       ]),
     );
   });
