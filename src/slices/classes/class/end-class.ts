@@ -4,11 +4,12 @@ import { minuteMs } from "#base/time-units.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { setRoomClosed } from "#slices/chat/api.ts";
+import { isLimited } from "#slices/courses/api.ts";
 import { classEnded } from "../events.ts";
 import { classRoom } from "../live/room.ts";
 import { syncMediaJob } from "../media/sync-media.ts";
 import { hostsClass } from "../policy.ts";
-import { recordAbsencesJob } from "../roll-call/record-absences.ts";
+import { type Ending, recordAbsencesJob } from "../roll-call/record-absences.ts";
 import { hasRollCall } from "../roll-call/records.ts";
 import { classDurationMsMax, classIdField, LiveClass } from "../schema.ts";
 import { type ClassesTables, type ClassRow, operation } from "../tables.ts";
@@ -26,7 +27,10 @@ export const endClass = operation({
   input: z.strictObject({ classId: classIdField }),
   output: LiveClass,
   policy: hostsClass,
-  handle: async (context) => shownClass(await end(context, context.found.row)),
+  async handle(context) {
+    const { row, access } = context.found;
+    return shownClass(await end(context, row, isLimited(access) ? { limitedId: access.limitedId } : {}));
+  },
 });
 
 /** Ends classes that their hosts have forgotten. */
@@ -38,7 +42,7 @@ export const endForgottenClasses = scheduleFor<ClassesTables>()({
     for (const { id } of overdue)
       await write(async (step) => {
         const row = await outsideTheirTime(step.tx, now).where("id", "=", id).executeTakeFirst();
-        if (row !== undefined && (await isForgotten(step, row))) await end(step, row);
+        if (row !== undefined && (await isForgotten(step, row))) await end(step, row, { isForgotten: true });
       });
     return false;
   },
@@ -63,7 +67,11 @@ async function isForgotten({ tx, now }: Step<ClassesTables>, row: ClassRow): Pro
   return host === undefined;
 }
 
-async function end(step: Step<ClassesTables>, row: ClassRow): Promise<ClassRow> {
+async function end(
+  step: Step<ClassesTables>,
+  row: ClassRow,
+  how: Omit<Ending, "classId">,
+): Promise<ClassRow> {
   if (row.live_since === null) return row;
   const { tx, now, emit, enqueue } = step;
   const columns = { live_since: null, ended_at: now };
@@ -72,7 +80,7 @@ async function end(step: Step<ClassesTables>, row: ClassRow): Promise<ClassRow> 
   if (row.chat_room_id !== null) await setRoomClosed(step, row.chat_room_id, true);
   await classRoom.reload(tx, row.id);
   await enqueue(syncMediaJob, { classId: row.id });
-  if (await hasRollCall(tx)) await enqueue(recordAbsencesJob, { classId: row.id });
+  if (await hasRollCall(tx)) await enqueue(recordAbsencesJob, { classId: row.id, ...how });
   emit(classEnded, { classId: row.id, courseId: row.course_id });
   return { ...row, ...columns };
 }

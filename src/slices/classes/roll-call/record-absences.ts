@@ -3,29 +3,53 @@
 import { z } from "zod";
 import { batchesOf } from "#base/batches.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { sectionIdsByPerson } from "#slices/courses/api.ts";
 import { classesByIds } from "../class/classes.ts";
 import { marksMax } from "../schema.ts";
 import { type ClassesTables, job } from "../tables.ts";
-import { hasRollCall, loadRoll, saveMarks } from "./records.ts";
+import { hasAttended, hasRollCall, loadRoll, saveMarks } from "./records.ts";
+
+const Ending = z.object({
+  classId: z.string(),
+  /** The limited assistant who ended it. They only decide about their own students. */
+  limitedId: z.string().optional(),
+  /** No one ended it, so we don't know which sections' attendance was taken. */
+  isForgotten: z.boolean().optional(),
+});
+export type Ending = z.output<typeof Ending>;
 
 export const recordAbsencesJob = job({
   name: "classes.recordAbsences",
   title: "Record who missed a class",
-  inputSchema: z.object({ classId: z.string() }),
+  inputSchema: Ending,
   async run({ input, write }) {
     let hasMore = true;
-    while (hasMore) hasMore = await write((step) => recordSome(step, input.classId));
+    while (hasMore) hasMore = await write((step) => recordSome(step, input));
     return {};
   },
 });
 
-async function recordSome({ tx }: Step<ClassesTables>, classId: string): Promise<boolean> {
+async function recordSome(
+  { tx }: Step<ClassesTables>,
+  { classId, limitedId, isForgotten }: Ending,
+): Promise<boolean> {
   const [row] = await classesByIds(tx, [classId]);
   if (row === undefined) return false;
-  const { statuses, attendedCount } = await loadRoll(tx, row);
+  const { statuses, attendedCount } = await loadRoll(
+    tx,
+    row,
+    limitedId === undefined ? undefined : { kind: "member", role: "teaching_assistant", limitedId },
+  );
   // The host was only trying it out.
   if (attendedCount === 0) return false;
-  const unmarked = [...statuses].filter(([, status]) => status === null);
+  const sections = isForgotten ? await sectionIdsByPerson(tx, [row.course_id]) : undefined;
+  const sectionsOf = (personId: string) => sections?.get(personId) ?? [];
+  const met = new Set(
+    [...statuses].flatMap(([id, status]) => (status && hasAttended({ status }) ? sectionsOf(id) : [])),
+  );
+  const unmarked = [...statuses].filter(
+    ([id, status]) => status === null && sectionsOf(id).every((section) => met.has(section)),
+  );
   await saveMarks(
     tx,
     unmarked

@@ -1,4 +1,5 @@
 /** Checking in with a code, marking by hand, and the grade that follows. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
@@ -10,6 +11,7 @@ import { eachCourse } from "#slices/courses/testing.ts";
 import { materialsSlice } from "#slices/materials/slice.ts";
 import { moderationSlice } from "#slices/moderation/slice.ts";
 import { buildClass } from "../fixtures.ts";
+import { classDurationMsMax } from "../schema.ts";
 import { classesSlice } from "../slice.ts";
 import { codeMs } from "./codes.ts";
 
@@ -31,8 +33,8 @@ eachCourse("roll call", [materialsSlice, moderationSlice, chatSlice, classesSlic
         school.must(people[as].token, "classes.checkIn", { classId, code }, { address }),
       mark: (who: Persona, status: string | null, onlyUnmarked = false) =>
         call("classes.markAttendance", { classId, personIds: [people[who].id], status, onlyUnmarked }),
-      async end() {
-        await call("classes.endClass", { classId });
+      async end(as?: Persona) {
+        await call("classes.endClass", { classId }, as);
         await school.kernel.settle();
       },
       /** Of the student and the classmate. Undefined if they aren't listed. */
@@ -173,5 +175,35 @@ eachCourse("roll call", [materialsSlice, moderationSlice, chatSlice, classesSlic
     assert.deepEqual(await statuses(), ["present", "absent"]);
     await mark("classmate", null);
     assert.deepEqual(await statuses(), ["present", null]);
+  });
+
+  test("a limited assistant who ends or forgets a shared check-in leaves other sections unmarked", async () => {
+    const { test: school, people } = built();
+    const { items } = await call<{ items: { personId: string; enrolmentId: string }[] }>(
+      "courses.listEnrolments",
+      inCourse(),
+    );
+    const enrolmentId = items.find(({ personId }) => personId === people.assistant.id)?.enrolmentId ?? "";
+    await call("courses.limitAssistant", { enrolmentId, isLimited: true });
+    async function addSection(name: string, members: Persona[]) {
+      const { sectionId } = await call<{ sectionId: string }>("courses.createSection", inCourse({ name }));
+      const placed = members.map((who) => ({ personId: people[who].id, sectionIds: [sectionId] }));
+      await call("courses.setSectionsOfPeople", inCourse({ people: placed }));
+    }
+    async function classmateAfter(endedBy: Persona | null) {
+      const { showCode, checkIn, end, statuses } = await meet();
+      await checkIn("student", await showCode());
+      if (endedBy !== null) await end(endedBy);
+      else {
+        school.clock.advance(2 * classDurationMsMax);
+        await school.kernel.settle();
+      }
+      return (await statuses())[1];
+    }
+    await addSection("Lab 2", ["assistant", "student", "classmate"]);
+    assert.deepEqual([await classmateAfter("assistant"), await classmateAfter(null)], ["absent", "absent"]);
+    await addSection("Lab 1", ["assistant", "student"]);
+    assert.deepEqual([await classmateAfter("assistant"), await classmateAfter(null)], [null, null]);
+    assert.equal(await classmateAfter("instructor"), "absent");
   });
 });
