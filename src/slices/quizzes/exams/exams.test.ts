@@ -9,6 +9,7 @@ import { codeOf } from "#kernel/testing.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { itemsSlice } from "../../items/slice.ts";
 import { materialsSlice } from "../../materials/slice.ts";
+import type { reviewAttempt } from "../attempts/review-attempt.ts";
 import { buildAttempt, buildItem, buildQuiz } from "../fixtures.ts";
 import { quizzesSlice } from "../slice.ts";
 import { configKeyOf } from "./exam-browser.ts";
@@ -122,6 +123,32 @@ eachCourse("the monitor of an exam", [materialsSlice, itemsSlice, quizzesSlice],
       school.must(assistant.token, "quizzes.addStudentTime", { quizId, studentId, minutes: 5 });
     await add(student.id);
     await assert.rejects(add(classmate.id), { name: "Refusal" });
+  });
+
+  test("an early finisher in a room sees no answers until the exam closes or is released", async () => {
+    const { test: school, people } = built();
+    const { itemId } = await buildItem(built(), {
+      type: "short_text",
+      text: "Ringed?",
+      answers: [{ text: "Saturn" }],
+    });
+    for (const closesAt of [null, school.clock.now() + minuteMs]) {
+      const quizId = await buildQuiz(built(), [{ itemId }], { closesAt });
+      const attemptId = await buildAttempt(built(), quizId);
+      const teach = (name: string, input = {}) =>
+        school.must<{ version: number }>(people.instructor.token, name, { quizId, ...input });
+      const { version } = await teach("quizzes.getQuiz");
+      await teach("quizzes.updateQuiz", { version, requiresExamBrowser: true });
+      const review = () =>
+        school.must<z.output<typeof reviewAttempt.output>>(people.student.token, "quizzes.reviewAttempt", {
+          attemptId,
+        });
+      const { questions, hiddenUntil } = await review();
+      assert.deepEqual([questions.length, hiddenUntil], [0, closesAt === null ? "release" : "close"]);
+      if (closesAt === null) await teach("quizzes.releaseResults");
+      else school.clock.advance(10 * minuteMs);
+      assert.equal((await review()).questions.length, 1);
+    }
   });
 
   test("minutes add up, reopen an attempt that ran out of time, and are refused if they wouldn't help", async () => {

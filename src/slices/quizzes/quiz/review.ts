@@ -15,7 +15,16 @@ export interface Review {
 }
 
 type ReviewedQuiz = RuledQuiz &
-  Pick<QuizzesTable, "graded" | "review_grade" | "review_answers" | "review_solutions" | "released_at">;
+  Pick<
+    QuizzesTable,
+    | "graded"
+    | "review_grade"
+    | "review_answers"
+    | "review_solutions"
+    | "released_at"
+    | "requires_exam_browser"
+    | "requires_school_network"
+  >;
 
 /** What students may see at this time. */
 export async function loadReview(
@@ -78,14 +87,19 @@ export function answersShownFrom(quiz: ReviewedQuiz, rules: ClassRules): number 
   );
 }
 
-/** If a graded quiz opens or closes at different times, its answers wait for the last section, whatever its settings say. */
+/**
+ * Whatever its settings say, a graded quiz's answers wait for the last section if it opens or closes at different times.
+ * In a room, they wait until it closes or is released, because early finishers sit next to students who are still writing.
+ */
 function heldUntil(quiz: ReviewedQuiz, rules: ClassRules): number {
   const sittings = new Set(
     rules.assigned
       .allDates(quiz.id, datesOfQuiz(quiz))
       .map(({ opensAt, closesAt }) => `${opensAt} ${closesAt}`),
   );
-  if (quiz.graded === 0 || sittings.size < 2) return 0;
+  if (quiz.graded === 0) return 0;
+  const isInRoom = quiz.requires_exam_browser === 1 || quiz.requires_school_network === 1;
+  if (sittings.size < 2) return isInRoom ? shownFrom("after_close", quiz, rules) : 0;
   return Math.max(...rules.closingDates(quiz).map((at) => (at === Infinity ? (quiz.released_at ?? at) : at)));
 }
 
