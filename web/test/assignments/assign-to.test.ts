@@ -17,12 +17,14 @@ test("an instructor sets dates by section, reuses them a week later, and announc
   const page = await demo.openAs("ines", `${at}/assignments/new`);
   const press = (name: string) => page.getByRole("button", { name }).last().click();
   const due = page.getByRole("group", { name: "Lab 2" }).getByLabel(say("assign.dueAt"));
+  const mainDue = page.locator("[name=dueAt]");
   async function begin(title: string) {
     await page.getByLabel(say("title"), { exact: true }).fill(title);
     await page.getByText(say("assign.mode.dates")).click();
   }
 
   await begin("First lab report");
+  await mainDue.fill("2040-03-05T09:00");
   await due.fill("2040-03-06T17:00");
   await page.reload();
   await soon(async () => assert.equal(await due.inputValue(), "2040-03-06T17:00"));
@@ -41,6 +43,14 @@ test("an instructor sets dates by section, reuses them a week later, and announc
   await soon(async () => assert.equal(await due.inputValue(), "2040-03-06T17:00"));
   await press(say("assign.later"));
   assert.equal(await due.inputValue(), "2040-03-13T17:00");
+  assert.equal(await mainDue.inputValue(), "2040-03-12T09:00");
+  await page.reload();
+  await soon(async () => assert.equal(await mainDue.inputValue(), "2040-03-12T09:00"));
+  await press(say("assignments.publish"));
+  await page
+    .getByText(/Mar 12|12 Mar/)
+    .first()
+    .waitFor();
 
   await page.goto(`${at}/announcements`);
   await press(say("announcements.post"));

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { teachesCourse } from "../policy.ts";
 import { courseIdField, idField } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { workInCourse } from "../work/course-work.ts";
 import { assigneeNames, loadIsOwn } from "./checks.ts";
 import { assignToOf } from "./save-assign-to.ts";
 import { assigneeKindField } from "./schema.ts";
@@ -19,6 +20,11 @@ const NamedAssignee = z
   })
   .meta({ id: "NamedAssignee" });
 
+const mainDateField = z.int().nullable().describe("Milliseconds UTC.");
+const MainDates = z
+  .object({ opensAt: mainDateField, dueAt: mainDateField, closesAt: mainDateField })
+  .meta({ id: "MainDates" });
+
 /** To change it, send `assignTo` to the operation that updates the activity. */
 export const getAssignTo = operation({
   name: "courses.getAssignTo",
@@ -27,15 +33,27 @@ export const getAssignTo = operation({
   input: z.strictObject({
     courseId: courseIdField,
     activityId: idField("the assignment, quiz, discussion, announcement or class"),
+    withMainDates: z
+      .boolean()
+      .default(false)
+      .describe("Also returns the activity's own dates, if it's work."),
   }),
-  output: z.object({ everyoneElse: z.boolean(), assignees: z.array(NamedAssignee) }),
+  output: z.object({
+    everyoneElse: z.boolean(),
+    assignees: z.array(NamedAssignee),
+    mainDates: MainDates.optional(),
+  }),
   policy: teachesCourse,
-  async handle({ input: { courseId, activityId }, found, db }) {
+  async handle({ input: { courseId, activityId, withMainDates }, found, db, slices }) {
     const isOwn = await loadIsOwn(db, found);
     const saved = await assignToOf(db, courseId, activityId);
     const names = await assigneeNames(db, courseId, saved);
+    const all = withMainDates ? await workInCourse({ database: db, slices }, courseId) : [];
+    const work =
+      all.find(({ id }) => id === activityId) ?? all.find((each) => each.activityId === activityId);
     return {
       ...saved,
+      ...(work && { mainDates: { opensAt: work.opensAt, dueAt: work.dueAt, closesAt: work.closesAt } }),
       assignees: saved.assignees.filter(isOwn).map((each) => ({ ...each, name: names.get(each.id) ?? null })),
     };
   },

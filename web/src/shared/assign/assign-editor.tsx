@@ -1,5 +1,6 @@
 /** Lists every section with its dates, so that no one has to add them one by one. */
-import { useContext } from "react";
+
+import { useContext, useRef } from "react";
 import type { Course } from "../../contract.ts";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
@@ -13,6 +14,7 @@ import { fieldOf, instantOf } from "../dates/course-time.ts";
 import { Temporal } from "../dates/temporal.ts";
 import { AddStudent, CopyFrom } from "./assignee-sources.tsx";
 import { type Assignee, type AssignTo, type DateName, everyone, isEveryone, noDates } from "./assignees.ts";
+import { changeMainDates } from "./main-dates.ts";
 import "./messages.ts";
 
 interface AssignEditorProps {
@@ -85,11 +87,19 @@ function Assignees({
   const put = (changed: Assignee) =>
     set(withAll(rows, [changed]).filter((each) => each === changed || isChosen(each)));
 
+  const tools = useRef<HTMLDivElement>(null);
+
+  function copy({ mainDates, ...copied }: AssignTo) {
+    if (mainDates) changeMainDates(tools.current, timeZone, (_, name) => mainDates[name]);
+    onChange(copied);
+  }
+
   function shift(weeks: number) {
     const moved = (at: number | null) =>
       at &&
       Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(timeZone).add({ weeks })
         .epochMilliseconds;
+    changeMainDates(tools.current, timeZone, moved);
     set(
       value.assignees.map((each) => ({
         ...each,
@@ -108,8 +118,8 @@ function Assignees({
         </p>
       )}
       {hasDeadlines && sections.length > 0 && (
-        <div className="row assign-tools">
-          <CopyFrom courseId={courseId} onCopy={onChange} />
+        <div ref={tools} className="row assign-tools">
+          <CopyFrom courseId={courseId} onCopy={copy} />
           <Button onPress={() => shift(-1)}>{text("assign.earlier")}</Button>
           <Button onPress={() => shift(1)}>{text("assign.later")}</Button>
         </div>

@@ -66,7 +66,7 @@ export function CopyFrom({
   async function copy(activityId: string) {
     setChosen(activityId);
     setError(null);
-    const source = await read("courses.getAssignTo", { courseId, activityId });
+    const source = await read("courses.getAssignTo", { courseId, activityId, withMainDates: true });
     onCopy({
       ...source,
       assignees: source.assignees.filter(({ kind, name }) => kind === "section" && name !== null),
