@@ -216,7 +216,7 @@ eachCourse("imports of a course's members", [], (built) => {
     });
     assert.match(
       csv,
-      /^line,outcome,name,email,role,group,reason,not applied because\r\n2,add,.*changed after/,
+      /^line,outcome,name,email,student ID,section,role,group,reason,not applied because\r\n2,add,.*changed after/,
     );
     assert.match(csv, /'=1\+1/);
   });

@@ -5,7 +5,7 @@
 import type { Kysely } from "kysely";
 import { openCsvTable, type TableRow } from "#kernel/csv/csv-table.ts";
 import type { NewLine, PreviewContext } from "#kernel/imports/spec.ts";
-import { peopleByIds, personIsAdmin } from "#slices/identity/api.ts";
+import { peopleByIds } from "#slices/identity/api.ts";
 import { foldKey } from "../course/keys.ts";
 import { groupsMax } from "../groups/group-schema.ts";
 import { memberCount } from "../members/enrolments.ts";
@@ -53,10 +53,7 @@ export async function previewMembers(
   const members = await read((db) => memberCount(db, row.course_id));
   await save([], { members, new_groups: reading.groups.size - reading.groupsBefore });
   const groupTitle = row.group_set_id === null ? file.titles.get("group") : undefined;
-  const idTitle = (await read((db) => personIsAdmin(db, row.made_by)))
-    ? undefined
-    : file.titles.get("studentNumber");
-  return [...file.ignoredColumns, groupTitle, idTitle].filter((title) => title !== undefined);
+  return [...file.ignoredColumns, groupTitle].filter((title) => title !== undefined);
 }
 
 async function beginReading(db: Db, row: MemberImportsTable): Promise<Reading> {

@@ -131,6 +131,7 @@ function Preview({ one }: { readonly one: MemberImport }) {
         ) : (
           <p className="soft">{text("memberImport.unknownHint", { count: unknown })}</p>
         ))}
+      {!one.mayInvite && <p className="soft">{text("memberImport.idsHint")}</p>}
     </ImportPreview>
   );
 }
