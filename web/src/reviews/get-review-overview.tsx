@@ -74,7 +74,10 @@ export function Overview(props: RoundProps) {
                   {view === "reviewers" ? (
                     <Reviewers {...props} rows={reviewers} />
                   ) : (
-                    <Submissions {...props} rows={submissions} />
+                    <>
+                      <p className="soft">{text("peer.disagreementHint")}</p>
+                      <Submissions {...props} rows={submissions} />
+                    </>
                   )}
                 </>
               )}
