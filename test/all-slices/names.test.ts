@@ -1,12 +1,15 @@
 /** Names and student IDs, from a registrar's roster through the app and back to the registrar. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { OperationName, OutputOf } from "#app/client-types.ts";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
 import { codeOf } from "#kernel/testing.ts";
+import { buildClass } from "#slices/classes/fixtures.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
+import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
 
 const others = slices.filter(({ name }) => !["identity", "courses"].includes(name));
 
@@ -75,6 +78,49 @@ eachCourse("names and student IDs", others, (built) => {
     assert.deepEqual([await find("ash q"), await find("xenia")], [1, 0]);
     assert.equal(await goBy(null), "done");
     assert.equal((await student()).name, "Xenia Quill");
+  });
+
+  test("staff see both names in the monitor, the roll call and the grader", async () => {
+    await importStudent("Robert,Nguyen,78");
+    await goBy("Bobby");
+    const { itemId } = await buildItem(built(), {
+      type: "short_text",
+      text: "Red?",
+      answers: [{ text: "Mars" }],
+    });
+    const quizId = await buildQuiz(built(), [{ itemId }]);
+    const attemptId = await buildAttempt(built(), quizId);
+    const classId = await buildClass(built(), { isInRoom: true });
+    const { assignmentId } = await call(
+      "assignments.createAssignment",
+      inCourse({ title: "Essay", pointsMax: 10, published: true }),
+    );
+    for (const [name, input] of [
+      ["quizzes.monitorExam", { quizId }],
+      ["quizzes.reviewAttempt", { attemptId }],
+      ["classes.listAttendance", { classId }],
+      ["assignments.listSubmissions", { assignmentId }],
+      ["grades.listGradebookRows", inCourse()],
+    ] as const)
+      assert.match(JSON.stringify(await call(name, input, "instructor")), /"Bobby \(Robert Nguyen\)"/, name);
+    assert.equal((await call("quizzes.reviewAttempt", { attemptId }, "student")).studentName, "Bobby");
+  });
+
+  test("IDs and sections survive the list that an instructor sends to an admin", async () => {
+    const file = 'Student Name,Student ID,Email,Section\n"Oz, Ada",0071,oz@late.example,Lab 1';
+    const uploadId = await upload(file, "instructor");
+    const first = await call("courses.uploadRoster", inCourse({ uploadId }), "instructor");
+    await settle();
+    const { csv } = await call(
+      "courses.getRosterReport",
+      { importId: first.importId, outcome: "unknown" },
+      "instructor",
+    );
+    const { importId } = await call("courses.uploadRoster", inCourse({ uploadId: await upload(csv) }));
+    await settle();
+    await call("courses.applyRoster", { importId, inviteUnknown: true });
+    await settle();
+    assert.match(await exported(), /^0071,"Oz, Ada",oz@late.example,.*Lab 1/m);
   });
 
   test("a name can't be used to insult, to pass for another person, or to get around a mute", async () => {

@@ -9,7 +9,7 @@ import { FinalFailure } from "#kernel/declare/job.ts";
 import type { Services, TokenSealer } from "#kernel/declare/services.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { postMail } from "./mail/mails.ts";
-import { foldEmail } from "./people/names.ts";
+import { foldEmail, nameForStaff } from "./people/names.ts";
 import { findPerson, hasPassword, isAdmin, peopleWhere, personIdOfEmail } from "./people/people.ts";
 import type { Person } from "./schema.ts";
 import { findSchool, sealSetUp } from "./school/school.ts";
@@ -52,7 +52,7 @@ export { inviteAgain, inviteNewcomer } from "./invitations/newcomers.ts";
 export { linkCodeMail } from "./mail/mail-texts.ts";
 export { peopleByEmails, peoplePageOf } from "./people/found-people.ts";
 export { languageOf } from "./people/language.ts";
-export { displayNameOf, foldEmail, inOrderOfName, joinName, nameKey } from "./people/names.ts";
+export { displayNameOf, foldEmail, inOrderOfName, joinName, nameForStaff, nameKey } from "./people/names.ts";
 export { fillStudentNumber } from "./people/people.ts";
 export { signedInThemselves } from "./policy.ts";
 export type { Person, TaughtCourse } from "./schema.ts";
@@ -103,6 +103,15 @@ export async function peopleByIds(
   for (const batch of batchesOf(unique, idsPerQuery))
     for (const person of await peopleWhere(db, batch)) found.set(person.id, person);
   return found;
+}
+
+/** Looks up the names of these students as `nameForStaff` writes them. */
+export async function namesForStaff(
+  database: Database,
+  ids: Iterable<string>,
+): Promise<(id: string) => string> {
+  const people = await peopleByIds(database, ids);
+  return (id) => nameForStaff(people.get(id) ?? { name: "", sortName: "" });
 }
 
 /** Looks up the names of these people. Erased people have an empty one. */

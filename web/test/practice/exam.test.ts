@@ -55,6 +55,8 @@ test("a student signs in inside Safe Exam Browser, gets more time from the proct
 
   const row = proctor.getByRole("row").filter({ hasText: people.mira.name });
   await row.getByText(say("monitor.started")).waitFor();
+  await proctor.getByRole("row").nth(1).getByText(people.mira.name).waitFor();
+  await proctor.getByLabel(say("quiz.findStudent")).fill(people.mira.name.split(" ").reverse().join(", "));
   await row.getByRole("button").click();
   await proctor
     .getByRole("dialog")

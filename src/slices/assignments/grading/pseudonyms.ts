@@ -4,7 +4,7 @@
  */
 import { createHmac } from "node:crypto";
 import type { Kysely } from "kysely";
-import { type Person, peopleByIds } from "#slices/identity/api.ts";
+import { namesForStaff, type Person } from "#slices/identity/api.ts";
 import type { AssignmentsTables, GradesTable, SubmissionsTable } from "../tables.ts";
 
 const keyBytes = 32;
@@ -78,7 +78,9 @@ export async function nameView(
   studentIds: Iterable<string>,
 ): Promise<NameView> {
   const key = await pseudonymKeyOf(db, assignmentId);
-  return key === null ? openNames(await peopleByIds(db, studentIds)) : hiddenNames(key);
+  return key === null
+    ? { ...openNames(new Map()), nameOf: await namesForStaff(db, studentIds) }
+    : hiddenNames(key);
 }
 
 export function openNames(people: ReadonlyMap<string, Pick<Person, "name">>): NameView {

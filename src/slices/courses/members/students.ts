@@ -1,7 +1,7 @@
 /** What other slices may ask about the students of a course. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { cutPage, decodeCursor } from "#kernel/declare/paging.ts";
-import { peoplePageOf } from "#slices/identity/api.ts";
+import { nameForStaff, peoplePageOf } from "#slices/identity/api.ts";
 import { limitByCourseState, studies } from "../access/course-access.ts";
 import type { CourseRole, PersonName } from "../schema.ts";
 import type { CoursesTables } from "../tables.ts";
@@ -74,7 +74,7 @@ export async function rolesIn(
 
 /**
  * A page of the active students of a course, by name. Every list of students has this order, because people compare them
- * side by side and paste columns from one into another.
+ * side by side and paste columns from one into another. Only for staff: it has official names.
  */
 export async function studentsByName(
   database: Database,
@@ -101,7 +101,7 @@ export async function studentsByName(
     await peoplePageOf(database, ids, { search, after, limit: limit + 1 }),
     limit,
     ({ nameKey: key, person }) => [key, person.id],
-    ({ person }) => ({ personId: person.id, name: person.name }),
+    ({ person }) => ({ personId: person.id, name: nameForStaff(person) }),
   );
 }
 

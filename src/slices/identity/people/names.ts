@@ -60,6 +60,12 @@ export function preferredNameOf({ name, sort_name }: Named): string | null {
   return sort_name == null || name === displayNameOf(sort_name) ? null : name;
 }
 
+/** Staff compare names with ID cards and class lists, so they get both: `Bobby (Robert Nguyen)`. Never show it to classmates. */
+export function nameForStaff({ name, sortName }: Pick<Person, "name" | "sortName">): string {
+  const official = displayNameOf(sortName);
+  return name === sortName || name === official ? name : `${name} (${official})`;
+}
+
 export interface NameChange {
   readonly sortName?: string | undefined;
   /** Null goes back to the name in the records. */

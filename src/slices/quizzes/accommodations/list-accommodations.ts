@@ -3,7 +3,7 @@ import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { fromHundredths } from "#slices/assignments/api.ts";
 import { courseIdField, idField, isAmong, teachesCourse, visibleStudents } from "#slices/courses/api.ts";
-import { namesOf } from "#slices/identity/api.ts";
+import { namesForStaff } from "#slices/identity/api.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { operation } from "../tables.ts";
 import { accommodationFields } from "./accommodation-schema.ts";
@@ -40,7 +40,7 @@ export const listAccommodations = operation({
       .where("scope_id", "in", [courseId, quizId ?? courseId])
       .$if(studentId !== undefined, (query) => query.where("student_id", "=", studentId ?? ""));
     const { items, nextCursor } = await pageById(select, page, "newest first");
-    const nameOf = await namesOf(
+    const nameOf = await namesForStaff(
       db,
       items.map((row) => row.student_id),
     );

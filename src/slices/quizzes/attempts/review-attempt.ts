@@ -2,7 +2,7 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { ChosenLevel, fromHundredths } from "#slices/assignments/api.ts";
 import { teaches } from "#slices/courses/api.ts";
-import { namesOf } from "#slices/identity/api.ts";
+import { namesForStaff, namesOf } from "#slices/identity/api.ts";
 import { type ItemContent, ItemImage, type Keys, loadKeys, variantOf } from "#slices/items/api.ts";
 import { loadClassRules } from "../accommodations/rules.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
@@ -81,7 +81,7 @@ export const reviewAttempt = operation({
       graderId: answer.manual_hundredths === null ? null : answer.graded_by,
     }));
     const shown = review.answers ? all : [];
-    const nameOf = await namesOf(db, [
+    const nameOf = await (teaches(found.access) ? namesForStaff : namesOf)(db, [
       attempt.student_id,
       ...shown.flatMap(({ graderId }) => graderId ?? []),
     ]);

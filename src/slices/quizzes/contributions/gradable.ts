@@ -4,7 +4,7 @@ import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { isPerson } from "#kernel/declare/policy.ts";
 import { type ChosenLevel, fromHundredths } from "#slices/assignments/api.ts";
 import { changedBy, type GivenGrade, gradableWork } from "#slices/courses/api.ts";
-import { peopleByIds } from "#slices/identity/api.ts";
+import { namesForStaff } from "#slices/identity/api.ts";
 import {
   criteriaOf,
   currentItems,
@@ -67,14 +67,14 @@ export const gradableQuestions = gradableWork(async (database, { courseId, workI
         )
         .$if(ids !== undefined, (all) => all.where("id", "in", ids ?? []))
         .execute();
-      const people = await peopleByIds(
+      const nameOf = await namesForStaff(
         db,
         rows.map((row) => row.student_id),
       );
       return rows.map((row) => ({
         id: row.id,
         authorIds: [row.student_id],
-        label: people.get(row.student_id)?.name ?? "",
+        label: nameOf(row.student_id),
         path: `${path}/grade/${itemId}?answer=${row.id}`,
         edition: editionOf(row),
         // Versions in the API start at 1.

@@ -4,7 +4,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { ChosenLevel, fromHundredths, RubricCriterion } from "#slices/assignments/api.ts";
 import { idField, isAmong, sectionFilterField, visibleStudents } from "#slices/courses/api.ts";
-import { namesOf } from "#slices/identity/api.ts";
+import { namesForStaff } from "#slices/identity/api.ts";
 import {
   criteriaOf,
   ItemImage,
@@ -109,7 +109,10 @@ export const getAnswerToGrade = operation({
       .where("attempt_id", "=", answer.attempt_id)
       .orderBy("id")
       .execute();
-    const nameOf = await namesOf(db, [answer.student_id, ...grades.flatMap((row) => row.graded_by ?? [])]);
+    const nameOf = await namesForStaff(db, [
+      answer.student_id,
+      ...grades.flatMap((row) => row.graded_by ?? []),
+    ]);
     const { modelAnswer, graderNotes } = newest.content;
     const contentOf = await loadContents(db, [answer]);
     const variant = variantOf({ ...contentOf(answer), modelAnswer, graderNotes }, answer.seed);

@@ -1,10 +1,12 @@
 /** Who was in a class. Hosts tap the exceptions, and mark the rest together. */
+
 import { useEffect, useState } from "react";
 import { batchesOf } from "../../../../src/base/batches.ts";
 import { pathOf } from "../../client.ts";
 import type { ReadOutput } from "../../contract.ts";
 import { useCommand, usePages } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { findByName } from "../../shared/course/find-by-name.ts";
 import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
@@ -57,7 +59,7 @@ function Roster({ classId, students }: { readonly classId: string; readonly stud
   const [search, setSearch] = useState("");
   const command = useCommand("classes.markAttendance");
   const rest = students.filter(({ status }) => status === null).map(({ personId }) => personId);
-  const found = students.filter(({ name }) => name.toLowerCase().includes(search.trim().toLowerCase()));
+  const found = findByName(students, search);
 
   async function mark(ids: readonly string[], status: Status | null, onlyUnmarked = false) {
     const changed: string[] = [];

@@ -1,16 +1,18 @@
 /** The proctor's page: who has started, who is offline, and how much time each student has left. */
+
 import { useEffect, useState } from "react";
 import type { ReadOutput } from "../../contract.ts";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { useRoom } from "../../rooms/use-room.ts";
+import { findByName } from "../../shared/course/find-by-name.ts";
 import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Badge, EmptyState } from "../../ui/pieces.tsx";
 import { type Column, Table } from "../../ui/table.tsx";
-import { locale, useText } from "../../ui/text.ts";
+import { useText } from "../../ui/text.ts";
 import { AddStudentTime } from "../accommodations/add-student-time.tsx";
 import { useQuiz } from "../quiz/quiz-context.ts";
 import "../attempts/messages.ts";
@@ -22,7 +24,7 @@ type Student = ReadOutput<"quizzes.monitorExam">["students"][number];
 type Row = Student & { readonly status: (typeof statuses)[number] };
 
 /** Students who may need the proctor come first. */
-const statuses = ["offline", "not_started", "started", "time_up", "submitted"] as const;
+const statuses = ["offline", "started", "time_up", "not_started", "submitted"] as const;
 const tones = {
   offline: "danger",
   not_started: undefined,
@@ -89,10 +91,10 @@ function Students({ rows, search, serverAheadMs }: StudentsProps) {
   }, []);
   const now = Date.now() + serverAheadMs;
   const groups = statuses.map((status) => ({ status, members: rows.filter((row) => row.status === status) }));
-  const wanted = search.trim().toLocaleLowerCase(locale);
-  const shown = groups
-    .flatMap(({ members }) => members)
-    .filter(({ name }) => name.toLocaleLowerCase(locale).includes(wanted));
+  const shown = findByName(
+    groups.flatMap(({ members }) => members),
+    search,
+  );
   const minutes = (count: number) => text("quiz.minutes", { count });
   const columns: Column<Row>[] = [
     { title: text("name"), isLead: true, cell: ({ name }) => <span className="item-title">{name}</span> },
