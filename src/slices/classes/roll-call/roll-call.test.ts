@@ -195,7 +195,9 @@ eachCourse("roll call", [materialsSlice, moderationSlice, chatSlice, classesSlic
       await checkIn("student", await showCode());
       if (endedBy !== null) await end(endedBy);
       else {
-        school.clock.advance(2 * classDurationMsMax);
+        await school.clock.advance(2 * classDurationMsMax);
+        await school.kernel.settle();
+        // The schedule has ended the class, and left the absences to a job.
         await school.kernel.settle();
       }
       return (await statuses())[1];
