@@ -46,7 +46,8 @@ export async function observe(school: School, token: string | null, targets: Tar
     for (const topic of targets.topics) seen.set(`topic ${topic}`, await replay(school, token, topic));
   for (const hello of targets.rooms) {
     const member = await connectMember(test.kernel, hello, token);
-    seen.set(`room ${JSON.stringify(hello)}`, member.ended ?? [member.view, member.me, member.events]);
+    const answer = member.ended ? { failure: member.ended } : [member.view, member.me, member.events];
+    seen.set(`room ${JSON.stringify(hello)}`, answer);
     member.close();
     await test.kernel.rooms.settle();
   }
