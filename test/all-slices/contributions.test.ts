@@ -21,6 +21,7 @@ import {
   news,
   notification,
 } from "#slices/courses/api.ts";
+import { partsCopiedBy } from "#slices/courses/contributions/course-setup.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { kindNames as searchKinds } from "#slices/search/kinds.ts";
@@ -172,7 +173,7 @@ test("the API has exactly the kinds that slices declare, each once", () => {
 });
 
 test("every part of a course is copied by some choice", () => {
-  const offered = copyChoice.of(product).flatMap(({ name, needs = [] }) => [name, ...needs]);
+  const offered = partsCopiedBy(copyChoice.of(product));
   for (const { choice } of product.flatMap(({ course }) => course?.parts ?? []))
     assert(offered.includes(choice), `declare a copyChoice for ${choice}`);
 });

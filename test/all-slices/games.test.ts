@@ -77,7 +77,8 @@ eachCourse(
       await call("quizzes.submitAttempt", { attemptId }, "student");
       await assert.rejects(look(gameId), /paused until some graded work/);
       await assert.rejects(answer(gameId, 1, "11"), /paused until some graded work/);
-      await start(gameId, "classmate");
+      // The exam is still ahead of the classmate.
+      await assert.rejects(start(gameId, "classmate"), /paused until some graded work/);
       await start((await buildGame(built(), { settings })).gameId);
       await buildAttempt(built(), quizId);
       assert.equal((await look(gameId)).stage.phase, "question");

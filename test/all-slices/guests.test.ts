@@ -155,7 +155,11 @@ test("a mute holds wherever classmates would read, also on an open socket, and n
     if (decision.allowed && decision.courseIds.length > 0)
       posts.push(`${name} ${await outcome("student", name)}`);
   }
-  assert.deepEqual(posts, ["queries.startDiscussion muted"], "If it's no post, declare its audience.");
+  assert.deepEqual(
+    posts,
+    ["reviews.submitReview muted", "queries.startDiscussion muted"],
+    "If it's no post, declare its audience.",
+  );
   for (const member of [attendee, player]) member.close();
 });
 

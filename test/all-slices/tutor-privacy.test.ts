@@ -351,7 +351,7 @@ test("an address from a roster locks them too, even after it is changed back", a
   const sync = (email: string) =>
     steps.write((step) =>
       syncedPeople.update({ ...step, slices, by: "system" }, student.id, {
-        studentNumber: null,
+        studentNumber: "",
         name: "Omar",
         email,
         role: "student",

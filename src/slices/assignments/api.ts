@@ -41,5 +41,5 @@ export {
   reviewedAssignments,
   type Submitter,
 } from "./submissions/reviewed-work.ts";
-export { signerOf } from "./submissions/signing.ts";
+export { signerOf } from "./receipts/signing.ts";
 export { feedbackField, feedbackLengthMax, pointsField } from "./submissions/submission-schema.ts";

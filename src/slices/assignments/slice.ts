@@ -84,7 +84,7 @@ import { gradedAssignments } from "./submissions/graded-work.ts";
 import { listObservedWork } from "./submissions/list-observed-work.ts";
 import { listSubmissions } from "./submissions/list-submissions.ts";
 import { submitAssignment } from "./submissions/submit-assignment.ts";
-import { verifyReceipt } from "./submissions/verify-receipt.ts";
+import { verifyReceipt } from "./receipts/verify-receipt.ts";
 import { withdrawSubmission } from "./submissions/withdraw-submission.ts";
 import { workOfCourse, workOfPerson } from "./submissions/work-of-courses.ts";
 import { type AssignmentsTable, assignmentsTables, type SubmissionsTable } from "./tables.ts";

@@ -39,7 +39,8 @@ export const studentNumberField = z
   .string()
   .trim()
   .max(64)
-  .regex(/^\P{C}*$/u, "Remove the control characters.")
+  .regex(/^\P{Cc}*$/u, "Remove the control characters.")
+  .overwrite(cleanLine)
   .meta({ description: "The school's own student ID. Empty for none." });
 
 export const preferredNameField = nameField.max(80).nullable().meta({

@@ -10,7 +10,7 @@ import { isLate, windowAt } from "../deadlines/dates.ts";
 import { assignmentUpdated } from "../events.ts";
 import { assignmentRows, handsInAssignment } from "../policy.ts";
 import { submissionOf } from "../submissions/owners.ts";
-import type { Sign } from "../submissions/receipt.ts";
+import type { Sign } from "../receipts/receipt.ts";
 import { textAnswerLengthMax } from "../submissions/submission-schema.ts";
 import { handInRefusals, loadSubmissionContext, takeAttempt, type Work } from "../submissions/submitting.ts";
 import type { AssignmentsTables } from "../tables.ts";

@@ -6,7 +6,7 @@ import { personOf } from "#kernel/declare/policy.ts";
 import { latePercentAt, requireSeen } from "../deadlines/late-now.ts";
 import { handsInAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
-import { signerOf } from "../submissions/signing.ts";
+import { signerOf } from "../receipts/signing.ts";
 import {
   draftVersionField,
   SubmissionReceipt,

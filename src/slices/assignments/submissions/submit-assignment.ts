@@ -8,7 +8,7 @@ import { requireAccepted } from "../drafts/accepted-files.ts";
 import { audienceOfWork, handsInAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { signerOf } from "./signing.ts";
+import { signerOf } from "../receipts/signing.ts";
 import { SubmissionReceipt } from "./submission-schema.ts";
 import { handInRefusals, loadSubmissionContext, takeAttempt } from "./submitting.ts";
 

@@ -23,7 +23,7 @@ import type {
 } from "../tables.ts";
 import { attemptRows, furtherFiles, requireRoomForFiles } from "./attempts.ts";
 import { type Owner, ownerOf, submissionOf } from "./owners.ts";
-import { type Sign, writeReceipt } from "./receipt.ts";
+import { type Sign, writeReceipt } from "../receipts/receipt.ts";
 import { type Allowance, handIn, type SubmissionState } from "./submission.ts";
 import type { SubmissionReceipt } from "./submission-schema.ts";
 

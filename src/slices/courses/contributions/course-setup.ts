@@ -21,6 +21,11 @@ export interface CopyChoice {
 /** Declares a choice for copies of courses. */
 export const copyChoice = contributionPoint<CopyChoice>();
 
+/** The parts that these choices copy. Sections always come along, because anything can be for some sections only. */
+export function partsCopiedBy(choices: readonly CopyChoice[]): string[] {
+  return [...choices.flatMap(({ name, needs = [] }) => [name, ...needs]), "sections"];
+}
+
 /** All choices, the defaults first. */
 export function copyChoicesOf(slices: Contributors): CopyChoice[] {
   return copyChoice.of(slices).sort((one, other) => Number(other.isDefault) - Number(one.isDefault));

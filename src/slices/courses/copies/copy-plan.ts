@@ -4,7 +4,7 @@ import type { Database } from "#engines/store/port.ts";
 import type { CopyNote, CourseDate, CoursePart } from "#kernel/declare/course-life.ts";
 import { migratedSlices } from "#kernel/declare/has-migration.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import { copyChoice } from "../contributions/course-setup.ts";
+import { copyChoice, partsCopiedBy } from "../contributions/course-setup.ts";
 
 /** One part of one slice, with the rows to copy. */
 export interface PlannedPart {
@@ -21,12 +21,9 @@ export async function planCopy(
     readonly choices: readonly string[];
   },
 ): Promise<PlannedPart[]> {
-  const wanted = copyChoice
-    .of(source.slices)
-    .filter(({ name }) => source.choices.includes(name))
-    .flatMap(({ name, needs = [] }) => [name, ...needs])
-    // Whatever is copied can be for some sections only.
-    .concat("sections");
+  const wanted = partsCopiedBy(
+    copyChoice.of(source.slices).filter(({ name }) => source.choices.includes(name)),
+  );
   const planned: PlannedPart[] = [];
   for (const { course } of await migratedSlices(db, source.slices))
     for (const part of course?.parts ?? [])
