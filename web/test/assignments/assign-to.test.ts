@@ -47,10 +47,9 @@ test("an instructor sets dates by section, reuses them a week later, and announc
   await page.reload();
   await soon(async () => assert.equal(await mainDue.inputValue(), "2040-03-12T09:00"));
   await press(say("assignments.publish"));
-  await page
-    .getByText(/Mar 12|12 Mar/)
-    .first()
-    .waitFor();
+  await page.getByRole("definition").filter({ hasText: "Lab 2" }).waitFor();
+  await page.goto(`${page.url()}/edit`);
+  assert.equal(await mainDue.inputValue(), "2040-03-12T09:00");
 
   await page.goto(`${at}/announcements`);
   await press(say("announcements.post"));

@@ -12,9 +12,9 @@ import { hasAttended, hasRollCall, loadRoll, saveMarks } from "./records.ts";
 const Ending = z.object({
   classId: z.string(),
   /** The limited assistant who ended it. They only decide about their own students. */
-  limitedId: z.string().optional(),
+  limitedId: z.string().exactOptional(),
   /** No one ended it, so we don't know which sections' attendance was taken. */
-  isForgotten: z.boolean().optional(),
+  isForgotten: z.boolean().exactOptional(),
 });
 export type Ending = z.output<typeof Ending>;
 
