@@ -108,7 +108,8 @@ eachEngine("merging two accounts", (engine) => {
     }>(admin, "identity.previewMerge", { fromId, intoId });
     assert.deepEqual(
       preview.conflicts.map(({ code, into, from, result }) => `${code}: ${into} and ${from} → ${result}`),
-      ["both_handed_in: 1 and 1 → 2", "both_graded: 7 and 5 → 7"],
+      // The last is the assignment with peer review.
+      ["both_handed_in: 1 and 1 → 2", "both_graded: 7 and 5 → 7", "both_handed_in: 1 and 1 → 2"],
     );
     assert(preview.shares.some(({ slice, from }) => slice === "assignments" && from > 0));
 

@@ -30,6 +30,7 @@ export {
 export { fromHundredths, hasTwoDecimals, toHundredths } from "./grading/points.ts";
 export { placeOfAttempt } from "./personal-data/merge-work.ts";
 export { seesAssignment, teachesAssignment } from "./policy.ts";
+export { signerOf } from "./receipts/signing.ts";
 export { gradeByRubric } from "./rubrics/grade-by-rubric.ts";
 export { assignmentIdField } from "./schema.ts";
 export {
@@ -41,5 +42,4 @@ export {
   reviewedAssignments,
   type Submitter,
 } from "./submissions/reviewed-work.ts";
-export { signerOf } from "./receipts/signing.ts";
 export { feedbackField, feedbackLengthMax, pointsField } from "./submissions/submission-schema.ts";

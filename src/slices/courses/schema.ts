@@ -151,13 +151,9 @@ export const Course = z
       .boolean()
       .optional()
       .meta({ description: "Only `getCourse` sets it, for assistants who are limited to their sections." }),
-    ownActivityIds: z
-      .array(z.string())
-      .optional()
-      .meta({
-        description:
-          "With `isLimited`: the activities that are only for your sections, which you can change.",
-      }),
+    ownActivityIds: z.array(z.string()).optional().meta({
+      description: "With `isLimited`: the activities that are only for your sections, which you can change.",
+    }),
     joinCode: z.string().nullable().meta({
       description:
         "The code that students use to join. Null if it's turned off or you don't manage the course.",

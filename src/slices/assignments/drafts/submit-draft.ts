@@ -5,8 +5,8 @@ import { instantField } from "#kernel/declare/instant-field.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { latePercentAt, requireSeen } from "../deadlines/late-now.ts";
 import { handsInAssignment } from "../policy.ts";
-import { assignmentIdField } from "../schema.ts";
 import { signerOf } from "../receipts/signing.ts";
+import { assignmentIdField } from "../schema.ts";
 import {
   draftVersionField,
   SubmissionReceipt,

@@ -1,10 +1,10 @@
 import { z } from "zod";
 import { signedIn } from "#kernel/declare/policy.ts";
 import { placeOfAttempt } from "../personal-data/merge-work.ts";
+import { receiptTextField } from "../submissions/submission-schema.ts";
 import { operation } from "../tables.ts";
 import { readReceipt } from "./receipt.ts";
 import { signerOf } from "./signing.ts";
-import { receiptTextField } from "../submissions/submission-schema.ts";
 
 /**
  * Checks whether the school issued exactly this receipt. The answer contains nothing that isn't in the receipt, so

@@ -6,9 +6,9 @@ import { fileRefusals, pagesOf } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { requireAccepted } from "../drafts/accepted-files.ts";
 import { audienceOfWork, handsInAssignment } from "../policy.ts";
+import { signerOf } from "../receipts/signing.ts";
 import { assignmentIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { signerOf } from "../receipts/signing.ts";
 import { SubmissionReceipt } from "./submission-schema.ts";
 import { handInRefusals, loadSubmissionContext, takeAttempt } from "./submitting.ts";
 

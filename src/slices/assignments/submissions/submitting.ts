@@ -15,6 +15,7 @@ import { type Deadline, loadDeadline } from "../deadlines/extensions.ts";
 import { submissionReceived } from "../events.ts";
 import { pseudonymKeyOf } from "../grading/pseudonyms.ts";
 import { queuedAttempts } from "../migrations/0007-queued-attempts.ts";
+import { type Sign, writeReceipt } from "../receipts/receipt.ts";
 import type {
   AssignmentExtensionsTable,
   AssignmentsTable,
@@ -23,7 +24,6 @@ import type {
 } from "../tables.ts";
 import { attemptRows, furtherFiles, requireRoomForFiles } from "./attempts.ts";
 import { type Owner, ownerOf, submissionOf } from "./owners.ts";
-import { type Sign, writeReceipt } from "../receipts/receipt.ts";
 import { type Allowance, handIn, type SubmissionState } from "./submission.ts";
 import type { SubmissionReceipt } from "./submission-schema.ts";
 

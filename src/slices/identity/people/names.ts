@@ -39,7 +39,10 @@ const familyFirst = /^[\p{scx=Han}\p{scx=Hangul}\p{scx=Hiragana}\p{scx=Katakana}
  * is the family name, so a name without one stays as it is (W3C, "Personal names around the world").
  */
 export function displayNameOf(sortName: string): string {
-  const parts = sortName.split(/\s*[,，،]\s*/u).filter((part) => !placeholder.test(part));
+  const parts = sortName
+    .split(/[,，،]/u)
+    .map((part) => part.trim())
+    .filter((part) => !placeholder.test(part));
   const [family, ...given] = parts.filter((part) => !suffix.test(part));
   if (family === undefined) return sortName;
   const joined = [family, ...given].join("");
