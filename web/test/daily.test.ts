@@ -181,7 +181,7 @@ test("a quiz from the bank keeps the order of its questions, and isn't published
   await press(say("quiz.create"));
   await page.getByRole("dialog").getByLabel(say("title")).fill("Exam");
   await page.keyboard.press("Enter");
-  await page.getByText(say("builder.addSection")).waitFor();
+  await page.getByText(say("builder.addPart")).waitFor();
   assert.deepEqual(await questions(), ["One", "Two", "Three"]);
 
   await press(say("actionsFor", { name: "One" }));

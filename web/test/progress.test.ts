@@ -136,9 +136,10 @@ test("marks leave as CSV, come back changed, and a conflict is decided", async (
   of("Mira Osei")[column] = "10";
   of("Amina Haddad")[column] = "7";
   const columnId = /\[([^\]]+)\]$/.exec(rows[0]?.[column] ?? "")?.[1];
+  const { person } = await demo.call<{ person: { id: string } }>("amina", "identity.whoAmI", {});
   await demo.call("tomas", "grades.setGradeCells", {
     courseId,
-    cells: [{ columnId, studentId: of("Amina Haddad")[0], version: 2, points: 3, excused: false }],
+    cells: [{ columnId, studentId: person.id, version: 2, points: 3, excused: false }],
   });
   const csv = rows.map((row) => row.map((field) => `"${field}"`).join(",")).join("\r\n");
   await page

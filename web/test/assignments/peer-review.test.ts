@@ -13,6 +13,8 @@ const follow = (page: Page, name: string) => page.getByRole("link", { name, exac
 
 async function shows(page: Page, text: string): Promise<void> {
   await page.getByText(text).first().waitFor();
+  // React Aria announces a busy button for a few seconds, even after its dialog has closed.
+  await page.locator("[data-live-announcer] [role=img]").first().waitFor({ state: "detached" });
   assert.deepEqual(await findings(page), []);
 }
 
