@@ -4,7 +4,6 @@ export type Excuses = Readonly<Record<string, readonly string[]>>;
 /** Tables that no secret changes. */
 export const uncoveredTables: Excuses = {
   "Rules for the whole school, which everyone is meant to notice.": [
-    "school",
     "terms",
     "course_defaults",
     "consent_defaults",
@@ -116,6 +115,7 @@ export const unansweredReads: Excuses = {
     "transfers.listCourseImportLines",
   ],
   "Only Lyceum itself calls them.": [
+    "quizzes.getExamConfig",
     "lti.listKeys",
     "lti.listLineItems",
     "lti.listResults",

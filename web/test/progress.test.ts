@@ -204,13 +204,13 @@ test("an edit stays with its student and its version when the table changes unde
   const page = await demo.openAs("ines", `${at}/grades`);
   await cell(page, /^Jonas Weber, Oral exam/).click();
   await page.keyboard.type("17");
+  const typing = Promise.withResolvers<void>();
+  await page.route("**/list-gradebook-rows?*", (route) => typing.promise.then(() => route.continue()));
   await demo.call("ines", "courses.endEnrolment", { enrolmentId: named("Amina Haddad").enrolmentId });
   await demo.call("tomas", "grades.setGradeCells", {
     courseId,
     cells: [{ columnId, studentId: named("Lena Fischer").personId, version: 1, points: 19, excused: false }],
   });
-  const typing = Promise.withResolvers<void>();
-  await page.route("**/list-gradebook-rows?*", (route) => typing.promise.then(() => route.continue()));
   await page.keyboard.press("Enter");
   await page.keyboard.type("5");
   typing.resolve();

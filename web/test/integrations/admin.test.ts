@@ -34,7 +34,7 @@ test("a roster is previewed and applied, and one that removes many people needs 
 
   await page.getByRole("link", { name: say("integration.rosters") }).click();
   await upload(["bo"]);
-  await page.getByText("Berg, cy in Biology a").waitFor();
+  await page.getByText("cy Berg in Biology a").waitFor();
   await soon(async () => assert(await apply.isDisabled()));
   await page.getByLabel(say("import.brake", { count: 4 })).fill("4");
   await apply.click();

@@ -92,7 +92,8 @@ export const downloadSubmissions = operation({
         list.push([
           folder,
           line.studentName,
-          names.hidesNames ? line.studentId : (people.get(studentId)?.studentNumber ?? ""),
+          // Without a student ID, our own id still tells namesakes apart.
+          names.hidesNames ? line.studentId : (people.get(studentId)?.studentNumber ?? line.studentId),
           String(line.attempt),
           names.hidesNames ? "" : new Date(modifiedAt).toISOString(),
           line.isLate ? "late" : "",

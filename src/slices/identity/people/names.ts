@@ -47,7 +47,7 @@ export function displayNameOf(sortName: string): string {
   if (family === undefined) return sortName;
   const joined = [family, ...given].join("");
   const name = familyFirst.test(joined) ? joined : [...given, family].join(" ");
-  return [name, ...parts.filter((part) => suffix.test(part))].join(" ");
+  return [name, ...parts.filter((part) => suffix.test(part))].join(", ");
 }
 
 /** The name to sort by, from the two fields of a file. Either may be empty. */

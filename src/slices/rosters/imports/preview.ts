@@ -2,6 +2,7 @@
 import type { Kysely } from "kysely";
 import { dayMs } from "#base/time-units.ts";
 import type { PreviewContext } from "#kernel/imports/spec.ts";
+import { displayNameOf } from "#slices/identity/api.ts";
 import { loadRecords, recordIdOf, selectExternalIds } from "../external-ids.ts";
 import type { Kind } from "../schema.ts";
 import type { ExternalIdsTable, RosterSyncLinesTable, RosterSyncsTable, RostersTables } from "../tables.ts";
@@ -147,7 +148,7 @@ async function addKnown(
 }
 
 const enrolmentName = (person: Known["fields"] | undefined, course: Known["fields"] | undefined) => ({
-  name: [person?.name, course?.title].filter(Boolean).join(" in "),
+  name: [displayNameOf(person?.name ?? ""), course?.title].filter(Boolean).join(" in "),
   email: person?.email ?? "",
 });
 

@@ -3,7 +3,14 @@ import { z } from "zod";
 import type { TableRow } from "#kernel/csv/csv-table.ts";
 import type { PreviewContext } from "#kernel/imports/spec.ts";
 import { codeField, dayField, termField, termLengthMax, titleField } from "#slices/courses/api.ts";
-import { emailField, foldEmail, joinName, nameField, studentNumberField } from "#slices/identity/api.ts";
+import {
+  displayNameOf,
+  emailField,
+  foldEmail,
+  joinName,
+  nameField,
+  studentNumberField,
+} from "#slices/identity/api.ts";
 import type { Fields } from "../external-ids.ts";
 import { externalIdField } from "../schema.ts";
 import type { Roster } from "./archive.ts";
@@ -192,7 +199,7 @@ export async function readPeople(roster: Roster, inChunks: InChunks, today: stri
     );
     const status = /^(false|0)$/i.test(cells.enabledUser) ? "removed" : "active";
     // Without a role, people keep theirs.
-    const record = recordOf(row, name, Person, {
+    const record = recordOf(row, displayNameOf(name), Person, {
       name,
       email: cells.email,
       // The identifier is the one that people use. Without it, the student information system knows its own id.
