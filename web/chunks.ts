@@ -7,9 +7,9 @@ import { normalizePath, type Plugin, type Rolldown } from "vite";
 
 const source = (path: string) => normalizePath(fileURLToPath(new URL(path, import.meta.url)));
 const entries = {
-  headStart: source("./src/head-start/run.ts"),
-  signIn: source("./src/identity/sessions/sign-in-entry.tsx"),
-  app: source("./src/app.tsx"),
+  headStart: source("./src/app/head-start/run.ts"),
+  signIn: source("./src/features/identity/sessions/sign-in-entry.tsx"),
+  app: source("./src/app/app.tsx"),
 };
 /** A module with less source code than this isn't worth a file of its own. */
 const smallCharactersMax = 4_000;

@@ -18,7 +18,7 @@ export function serviceWorkerBuild(): Plugin {
     configResolved({ root, logLevel = "info", build: { outDir, target } }) {
       const rolldownOptions = {
         checks: { bundlerTimings: false },
-        input: `${root}/src/service-worker/main.ts`,
+        input: `${root}/src/app/service-worker/main.ts`,
         output: { format: "iife", entryFileNames: "service-worker.js" },
       } as const;
       const output = { outDir, target, emptyOutDir: false, modulePreload: false, rolldownOptions };

@@ -1,5 +1,5 @@
 /** What the web app reads and watches on a student's common pages. `web/test/navigation/crowd.test.ts` compares this with a browser. */
-import { comingWeek } from "../../web/src/calendar/coming-week.ts";
+import { comingWeek } from "../../web/src/features/calendar/coming-week.ts";
 import { contentsPaging } from "../../web/src/shared/course/contents-paging.ts";
 
 export interface Read {

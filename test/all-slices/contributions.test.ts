@@ -178,7 +178,7 @@ test("every part of a course is copied by some choice", () => {
     assert(offered.includes(choice), `declare a copyChoice for ${choice}`);
 });
 
-const webFiles = (pattern: string) => globSync(join(import.meta.dirname, "../../web/src", pattern));
+const webFiles = (pattern: string) => globSync(join(import.meta.dirname, "../../web/src/features", pattern));
 
 test("the web app has a label for every kind and tab, and declares the same kinds", async () => {
   type Entry = { readonly searchOrder?: number; readonly isDefault?: boolean };

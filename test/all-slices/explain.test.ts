@@ -24,7 +24,9 @@ before(async () => {
 });
 after(() => kernel.close());
 
-const catalogs = globSync(join(import.meta.dirname, "../../web/src/{messages/en/access,*/en/labels}.json"));
+const catalogs = globSync(
+  join(import.meta.dirname, "../../web/src/features/{access/en/access,*/en/labels}.json"),
+);
 const messages: Record<string, string> = Object.assign(
   {},
   ...catalogs.map((file) => JSON.parse(readFileSync(file, "utf8"))),

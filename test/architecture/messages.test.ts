@@ -75,8 +75,10 @@ test("a page loads the catalog of each message that it names, whichever page was
     }
   }
   // The app finds these files by their names.
-  const features = [...modules.keys()].filter((file) => /^web\/src\/[^/]+\/(feature|routes)\.ts$/.test(file));
-  open(["web/src/app.tsx", ...features], new Set());
+  const features = [...modules.keys()].filter((file) =>
+    /^web\/src\/features\/[^/]+\/(feature|routes)\.ts$/.test(file),
+  );
+  open(["web/src/app/app.tsx", ...features], new Set());
   assert.deepEqual([...missing], [], "Import the file that adds the catalog, or move the message.");
 });
 

@@ -37,10 +37,11 @@ const featureMayUse: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** These files put the app together, so they know every feature. */
-const assembly = [/^web\/src\/frame\//, /^web\/src\/app\.tsx$/];
+const assembly = [/^web\/src\/app\/frame\//, /^web\/src\/app\/app\.tsx$/];
 
-const features = readdirSync(join(root, "src/slices"));
-const folderOf = (file: string) => file.split("/")[2] ?? "";
+/** The pages for working offline are the only ones without a slice. */
+const features = [...readdirSync(join(root, "src/slices")), "offline"];
+const folderOf = (file: string) => /^web\/src\/features\/([^/]+)/.exec(file)?.[1] ?? "";
 
 const importsOfFeatures = filesUnder("web/src")
   .filter((file) => !/\.test\.tsx?$/.test(file) && !assembly.some((pattern) => pattern.test(file)))
@@ -55,6 +56,15 @@ test("a feature only imports the features that the table allows, and shared code
       .map(({ from, to }) => `${from} imports ${to}`),
     [],
     "Move what is shared to web/src/shared. To embed a part of another feature, allow it in featureMayUse.",
+  );
+});
+
+test("the web app has five folders, and each feature is named after its slice", () => {
+  const namesIn = (folder: string) => readdirSync(join(root, folder)).filter((name) => !name.startsWith("."));
+  assert.deepEqual(namesIn("web/src"), ["app", "client", "features", "shared", "ui"]);
+  assert.deepEqual(
+    namesIn("web/src/features").filter((name) => !features.includes(name)),
+    [],
   );
 });
 

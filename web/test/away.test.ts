@@ -43,10 +43,10 @@ test("every page comes by itself when the first answer to each of its requests i
   concurrency,
 }, async (t) => {
   const texts = JSON.parse(
-    await readFile(join(import.meta.dirname, "../src/messages/en/basic.json"), "utf8"),
+    await readFile(join(import.meta.dirname, "../src/ui/en/basic.json"), "utf8"),
   ) as Record<string, string>;
   const reader = JSON.parse(
-    await readFile(join(import.meta.dirname, "../src/messages/en/materials.json"), "utf8"),
+    await readFile(join(import.meta.dirname, "../src/features/materials/en/materials.json"), "utf8"),
   ) as Record<string, string>;
   const failures = [
     ...["error.offline", "error.busy", "error.bug"].map((key) => texts[key]),

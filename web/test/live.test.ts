@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, afterEach, before, test } from "node:test";
 import type { Page } from "playwright-core";
-import type { ReadOutput } from "../src/contract.ts";
+import type { ReadOutput } from "../src/client/contract.ts";
 import { say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";
 import { openSettled } from "./settled.ts";

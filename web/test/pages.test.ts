@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import type { Page } from "playwright-core";
-import { isAppPage } from "../src/service-worker/app-pages.ts";
+import { isAppPage } from "../src/app/service-worker/app-pages.ts";
 import { pagesOf } from "./all-pages.ts";
 import { findings } from "./axe.ts";
 import { type Demo, openDemo } from "./demo.ts";
@@ -50,7 +50,7 @@ test("the service worker opens every page of people who are signed in", async ()
   assert.deepEqual(
     paths.filter((path) => !isAppPage(path) && path !== "/nowhere"),
     [],
-    "Add them to web/src/service-worker/app-pages.ts, or the browser shows its own error page offline.",
+    "Add them to web/src/app/service-worker/app-pages.ts, or the browser shows its own error page offline.",
   );
 });
 

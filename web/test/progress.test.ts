@@ -4,7 +4,7 @@ import { readFile } from "node:fs/promises";
 import { after, afterEach, before, test } from "node:test";
 import { parse } from "csv-parse/sync";
 import type { Page } from "playwright-core";
-import type { ReadOutput } from "../src/contract.ts";
+import type { ReadOutput } from "../src/client/contract.ts";
 import { beginningOf, say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";
 import { soon } from "./soon.ts";

@@ -16,7 +16,7 @@ const englishPaths = [
   ...globSync("*.json", { cwd: serverCatalogs }).map((name) => join(serverCatalogs, name)),
 ].sort();
 
-const marksPath = (language: Language) => join(root, "docs/translating/marks", `${language}.json`);
+const marksPath = (language: Language) => join(root, "src/app/translations/marks", `${language}.json`);
 const print = (line: string) => process.stdout.write(`${line}\n`);
 
 function catalogsOf(language: Language) {

@@ -1,5 +1,5 @@
 /** Shows an error next to the field that caused it. */
-import { CallError } from "../client.ts";
+import { CallError } from "../client/client.ts";
 
 export function refusedField(
   { status, code, requestId }: CallError,

@@ -1,5 +1,5 @@
 /** The color for each state of a material or assignment. */
-import type { ReadOutput } from "../contract.ts";
+import type { ReadOutput } from "../client/contract.ts";
 import type { Tone } from "../ui/pieces.tsx";
 
 type State = ReadOutput<"progress.getCourseProgress">["modules"][number]["items"][number]["state"];

@@ -4,8 +4,8 @@ import { type ReactNode, useRef, useState } from "react";
 import { Dialog as AriaDialog } from "react-aria-components/Dialog";
 import { Heading } from "react-aria-components/Heading";
 import { Modal, ModalOverlay } from "react-aria-components/Modal";
-import { isRefusal } from "../client.ts";
-import { useEditing, useOpenDialog } from "../live/editing.ts";
+import { isRefusal } from "../client/client.ts";
+import { useEditing, useOpenDialog } from "../client/live/editing.ts";
 import { Button } from "./button.tsx";
 import { ErrorNotice } from "./notice.tsx";
 

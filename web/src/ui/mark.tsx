@@ -1,5 +1,5 @@
 import { useLayoutEffect } from "react";
-import type { School } from "../contract.ts";
+import type { School } from "../client/contract.ts";
 import { accentColors } from "./school-colors.ts";
 
 /** The school's logo. It also gives the page the school's color. */

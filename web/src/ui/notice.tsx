@@ -1,6 +1,6 @@
 /** Messages within a page. Screen readers announce them when they appear. */
 import type { ReactNode } from "react";
-import { CallError } from "../client.ts";
+import { CallError } from "../client/client.ts";
 import { Button } from "./button.tsx";
 import { problemText } from "./forms/field-errors.ts";
 import { Icon } from "./icon.tsx";

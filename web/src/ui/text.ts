@@ -6,9 +6,9 @@
 import { createInstance } from "i18next";
 import { useSyncExternalStore } from "react";
 import { directionOf, isolated } from "../../../src/base/languages.ts";
-import { language } from "../language.ts";
-import { Listeners } from "../listeners.ts";
-import basic from "../messages/en/basic.json";
+import { language } from "../client/language.ts";
+import { Listeners } from "../client/listeners.ts";
+import basic from "./en/basic.json";
 
 type PluralFree<Key extends string> =
   Key extends `${infer Stem}_${"zero" | "one" | "two" | "few" | "many" | "other"}` ? Stem : Key;

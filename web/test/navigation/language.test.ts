@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { people } from "../../../src/app/demo/school.ts";
 import { translator } from "../../../src/engines/translations/translations.ts";
-import arabic from "../../src/messages/ar/basic.json" with { type: "json" };
+import arabic from "../../src/ui/ar/basic.json" with { type: "json" };
 import { say } from "../app-text.ts";
 import { type Demo, demoPassword, openDemo } from "../demo.ts";
 import { soon } from "../soon.ts";

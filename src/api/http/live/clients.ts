@@ -7,7 +7,7 @@ import { Unavailable } from "#kernel/declare/errors.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import type { RoomWire } from "#kernel/rooms/outbox.ts";
 
-/** Pages leave a node whose heartbeat is missing (`web/src/live/link.ts`). */
+/** Pages leave a node whose heartbeat is missing (`web/src/client/live/link.ts`). */
 export const heartbeatMs = 10_000;
 /** A lost client is less urgent than a lost node, so not every heartbeat comes with a ping. */
 export const heartbeatsPerPing = 2;

@@ -1,7 +1,7 @@
 /** Lists every section with its dates, so that no one has to add them one by one. */
 
 import { useContext, useRef } from "react";
-import type { Course } from "../../contract.ts";
+import type { Course } from "../../client/contract.ts";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { DraftContext } from "../../ui/forms/kept-field.tsx";

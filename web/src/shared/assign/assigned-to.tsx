@@ -1,6 +1,6 @@
 /** Shows people who teach a course with sections who an activity is for. */
-import { useRead } from "../../data.ts";
-import { lazyPart } from "../../lazy-part.ts";
+import { useRead } from "../../client/data.ts";
+import { lazyPart } from "../lazy-part.ts";
 
 const List = lazyPart(async () => (await import("./assignee-list.tsx")).AssigneeList);
 

@@ -1,6 +1,6 @@
 /** The sections and students of an activity, with their dates. */
-import type { Course } from "../../contract.ts";
-import { useRead } from "../../data.ts";
+import type { Course } from "../../client/contract.ts";
+import { useRead } from "../../client/data.ts";
 import { listText } from "../../ui/list-text.ts";
 import { useText } from "../../ui/text.ts";
 import { dateTimeIn } from "../dates/course-dates.ts";

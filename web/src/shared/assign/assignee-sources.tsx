@@ -1,7 +1,7 @@
 /** Ways to add assignees: by a student's name, and from other work. */
 import { useState } from "react";
-import { read } from "../../client.ts";
-import { useRead } from "../../data.ts";
+import { read } from "../../client/client.ts";
+import { useRead } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";

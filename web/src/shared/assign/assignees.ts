@@ -1,5 +1,5 @@
 /** Who an activity is for, as forms and lists hold it. */
-import type { ReadOutput } from "../../contract.ts";
+import type { ReadOutput } from "../../client/contract.ts";
 
 export type AssignTo = ReadOutput<"courses.getAssignTo">;
 export type Assignee = AssignTo["assignees"][number];

@@ -1,5 +1,5 @@
 /** What a limited assistant creates is for their sections, because they can't assign it to everyone. */
-import { useRead } from "../../data.ts";
+import { useRead } from "../../client/data.ts";
 import { type AssignTo, noDates } from "./assignees.ts";
 
 /** Undefined for everyone but limited assistants. */

@@ -1,6 +1,6 @@
 /** The course of the current page. */
 import { createContext, useContext } from "react";
-import type { Course } from "../../contract.ts";
+import type { Course } from "../../client/contract.ts";
 
 export const CourseContext = createContext<Course | null>(null);
 

@@ -1,6 +1,6 @@
 /** Filters students by group. Hidden if the course has no groups. */
 import { useQueries } from "@tanstack/react-query";
-import { readQuery, useRead } from "../../data.ts";
+import { readQuery, useRead } from "../../client/data.ts";
 import { Select } from "../../ui/forms/choices.tsx";
 import { useText } from "../../ui/text.ts";
 import "../messages.ts";

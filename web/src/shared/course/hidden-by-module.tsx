@@ -1,5 +1,5 @@
 /** Tells instructors that a published assignment or quiz is hidden, which its own page wouldn't show otherwise. */
-import { useRead } from "../../data.ts";
+import { useRead } from "../../client/data.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
 

@@ -1,7 +1,7 @@
 /** Makes the pages of an archived course read-only, and hides what a limited assistant can't do. */
 import { Link, useParams } from "@tanstack/react-router";
 import type { ReactNode } from "react";
-import { useRead } from "../../data.ts";
+import { useRead } from "../../client/data.ts";
 import { useText } from "../../ui/text.ts";
 import { isOpen } from "./course-context.ts";
 

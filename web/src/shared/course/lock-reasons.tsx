@@ -1,5 +1,5 @@
 /** Explains why a material is locked and how to unlock it. */
-import type { Material } from "../../contract.ts";
+import type { Material } from "../../client/contract.ts";
 import { dateTimeText } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { PlaceLink, places } from "../links/place-link.tsx";

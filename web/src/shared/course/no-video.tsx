@@ -1,5 +1,5 @@
 /** Warns an instructor who schedules a live class in a school without audio and video. */
-import { usePages } from "../../data.ts";
+import { usePages } from "../../client/data.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
 import "../messages.ts";

@@ -1,7 +1,7 @@
 /** Filters students by section. The choice holds for all pages of the course, until the tab is reloaded. */
 import { useSyncExternalStore } from "react";
-import { useRead } from "../../data.ts";
-import { Listeners } from "../../listeners.ts";
+import { useRead } from "../../client/data.ts";
+import { Listeners } from "../../client/listeners.ts";
 import { Select } from "../../ui/forms/choices.tsx";
 import { useText } from "../../ui/text.ts";
 import "../messages.ts";

@@ -1,5 +1,5 @@
 /** Images in the texts that instructors write for a course, such as instructions and announcements. */
-import { command } from "../../client.ts";
+import { command } from "../../client/client.ts";
 import type { ImageStore } from "./surface.ts";
 
 /** For `images` of a `RichTextField`. `Markdown` shows them without further props. */

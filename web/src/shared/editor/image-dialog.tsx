@@ -1,6 +1,6 @@
 /** Uploads an image, and asks for its description for people who can't see it. */
 import { useEffect, useState } from "react";
-import { UploadField } from "../../attachments/upload-field.tsx";
+import { UploadField } from "../attachments/upload-field.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { useText } from "../../ui/text.ts";

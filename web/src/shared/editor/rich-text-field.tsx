@@ -12,7 +12,7 @@ import {
   useRef,
   useState,
 } from "react";
-import { lazyPart } from "../../lazy-part.ts";
+import { lazyPart } from "../lazy-part.ts";
 import { useKeptField } from "../../ui/forms/kept-field.tsx";
 import { FieldErrorsContext } from "../../ui/forms/plain-form.tsx";
 import { Icon } from "../../ui/icon.tsx";

@@ -2,8 +2,8 @@
  * Loads the bytes of a file for the page. If the server dies or the file's link expires, this retries or gets a new link, so
  * that readers never have to reload.
  */
-import { CallError, offline, patiently, problemOf } from "../../client.ts";
-import { callPausesMs, pause } from "../../patience.ts";
+import { CallError, offline, patiently, problemOf } from "../../client/client.ts";
+import { callPausesMs, pause } from "../../client/patience.ts";
 
 /** From `begin`, up to but not including `end`. */
 export interface ByteSpan {

@@ -1,6 +1,6 @@
 /** An image that loads again if it fails. Browsers only try once, and the server may have been down at that moment. */
 import { type ComponentProps, useEffect, useState } from "react";
-import { callPausesMs, pause, spread } from "../../patience.ts";
+import { callPausesMs, pause, spread } from "../../client/patience.ts";
 
 export interface PatientImageProps extends Omit<ComponentProps<"img">, "onError"> {
   readonly src: string;

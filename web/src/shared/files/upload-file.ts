@@ -1,4 +1,4 @@
-import { offline } from "../../client.ts";
+import { offline } from "../../client/client.ts";
 import { UploadQueue } from "./upload-queue.ts";
 
 /** Uploads one file without showing it, and then runs the command that it's for. Fails if the connection is lost. */

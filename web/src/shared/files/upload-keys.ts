@@ -2,7 +2,7 @@
  * The idempotency keys of files whose command has no answer yet. They outlive the page, so choosing such a file again
  * doesn't add it twice.
  */
-import { attempt, uploadPrefix } from "../../drafts.ts";
+import { attempt, uploadPrefix } from "../../client/drafts.ts";
 
 /** A file, and the path of the page where it was chosen. On another page, the same file is a new upload. */
 export interface ChosenFile {

@@ -1,7 +1,7 @@
 /** What went wrong with an upload, and whether to try again. */
 import { DetailedError, type HttpRequest, type HttpResponse } from "tus-js-client";
-import { CallError } from "../../client.ts";
-import { findNode, originInUse } from "../../nodes.ts";
+import { CallError } from "../../client/client.ts";
+import { findNode, originInUse } from "../../client/nodes.ts";
 import "../messages.ts";
 
 /** How often to retry if the server responds with an error. Then the connection isn't the problem. */

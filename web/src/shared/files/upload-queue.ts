@@ -5,10 +5,10 @@
 import { useEffect, useRef, useSyncExternalStore } from "react";
 import { defaultOptions, Upload } from "tus-js-client";
 import { uploadMissing } from "../../../../src/kernel/audit/final-refusal.ts";
-import { CallError, isRefusal, sessionHeaders } from "../../client.ts";
-import { Listeners } from "../../listeners.ts";
-import { atNode, findNode, hasMoved, originInUse } from "../../nodes.ts";
-import { callPausesMs, spread } from "../../patience.ts";
+import { CallError, isRefusal, sessionHeaders } from "../../client/client.ts";
+import { Listeners } from "../../client/listeners.ts";
+import { atNode, findNode, hasMoved, originInUse } from "../../client/nodes.ts";
+import { callPausesMs, spread } from "../../client/patience.ts";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { isAtNode } from "./upload-address.ts";

@@ -1,6 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
-import { read } from "../../client.ts";
-import { atNode } from "../../nodes.ts";
+import { read } from "../../client/client.ts";
+import { atNode } from "../../client/nodes.ts";
 import { bytesOf } from "./file-bytes.ts";
 
 type Address = { readonly materialId: string; readonly revision?: number };

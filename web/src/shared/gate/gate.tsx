@@ -1,9 +1,9 @@
 /** The layout of all pages before sign-in: the logo on one side, a form on the other. */
 
 import { type ReactNode, useEffect, useState } from "react";
-import { read } from "../../client.ts";
-import type { School } from "../../contract.ts";
-import { showLanguage } from "../../language.ts";
+import { read } from "../../client/client.ts";
+import type { School } from "../../client/contract.ts";
+import { showLanguage } from "../../client/language.ts";
 import { SchoolMark } from "../../ui/mark.tsx";
 import { useText } from "../../ui/text.ts";
 import { LanguagePicker } from "./language-picker.tsx";

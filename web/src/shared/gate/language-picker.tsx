@@ -1,6 +1,6 @@
 /** Lets people choose a language before they sign in. The browser's own select keeps the sign-in page small. */
 import { isLanguage } from "../../../../src/base/languages.ts";
-import { language, showLanguage } from "../../language.ts";
+import { language, showLanguage } from "../../client/language.ts";
 import { languageOptions } from "../../ui/language-names.ts";
 import { useText } from "../../ui/text.ts";
 

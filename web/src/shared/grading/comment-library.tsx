@@ -1,5 +1,5 @@
 /** Saved comments that a grader can reuse in feedback. */
-import { useCommand, usePages } from "../../data.ts";
+import { useCommand, usePages } from "../../client/data.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";

@@ -1,8 +1,8 @@
 /** What a grader has entered for one submission. The browser keeps it until it's saved. */
 import { useEffect, useState } from "react";
 import { readNumber } from "../../../../src/base/typed-number.ts";
-import type { SubmittedWork } from "../../contract.ts";
-import { draftOf, forgetDraft, keepField, onReplaced } from "../../drafts.ts";
+import type { SubmittedWork } from "../../client/contract.ts";
+import { draftOf, forgetDraft, keepField, onReplaced } from "../../client/drafts.ts";
 
 export interface ChosenLevel {
   readonly levelId: string;

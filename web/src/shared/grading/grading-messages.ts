@@ -1,4 +1,4 @@
-import grading from "../../messages/en/grading.json";
+import grading from "../en/grading.json";
 import { addMessages } from "../../ui/text.ts";
 
 addMessages(grading);

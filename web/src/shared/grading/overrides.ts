@@ -1,5 +1,5 @@
 /** Grades that were changed in the gradebook, for pages that show an assignment's own grade. They must say the same. */
-import { useRead } from "../../data.ts";
+import { useRead } from "../../client/data.ts";
 
 /** The points that count instead of the assignment's own grade, by assignment. As the student sees them. */
 export function useOverrides(courseId: string, studentId?: string): ReadonlyMap<string, number> {

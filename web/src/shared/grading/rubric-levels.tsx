@@ -1,6 +1,6 @@
 /** Choose a level for each criterion, with the mouse, the arrow keys or the number keys. */
 import { type KeyboardEvent, type ReactNode, useRef } from "react";
-import type { Rubric } from "../../contract.ts";
+import type { Rubric } from "../../client/contract.ts";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { useText } from "../../ui/text.ts";
 import type { ChosenLevel } from "./grade-draft.ts";

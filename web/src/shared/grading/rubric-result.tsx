@@ -1,5 +1,5 @@
 /** The rubric levels that a student got. */
-import type { Grade } from "../../contract.ts";
+import type { Grade } from "../../client/contract.ts";
 import { useText } from "../../ui/text.ts";
 import { pointsText } from "./points-text.ts";
 import "../messages.ts";

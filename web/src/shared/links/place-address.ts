@@ -1,5 +1,5 @@
 import { placeAddress } from "../../../../src/base/place-address.ts";
-import type { SearchPlace, SearchResult } from "../../contract.ts";
+import type { SearchPlace, SearchResult } from "../../client/contract.ts";
 
 /** The address of a search result, or of one place in it. A material opens with the excerpt highlighted. */
 export function addressOf({ kind, path }: SearchResult, found?: SearchPlace): string {

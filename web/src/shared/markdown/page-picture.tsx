@@ -1,9 +1,9 @@
 /** A part of a page of a PDF, such as a formula, drawn from the file itself. */
 import { useQuery } from "@tanstack/react-query";
 import type { readPagePicture } from "../../../../src/base/place-address.ts";
-import { read } from "../../client.ts";
-import { useRead } from "../../data.ts";
-import { atNode } from "../../nodes.ts";
+import { read } from "../../client/client.ts";
+import { useRead } from "../../client/data.ts";
+import { atNode } from "../../client/nodes.ts";
 import { bytesOf } from "../files/file-bytes.ts";
 import type { PDFDocumentLoadingTask } from "../files/pdf-open.ts";
 

@@ -1,5 +1,5 @@
 /** A stored picture, or its description if there's no address for it. */
-import { atNode } from "../../nodes.ts";
+import { atNode } from "../../client/nodes.ts";
 import { PatientImage } from "../files/patient-image.tsx";
 
 export function Picture({ url, alt }: { readonly url: string | null | undefined; readonly alt: string }) {

@@ -1,6 +1,6 @@
 /** A picture that has to be fetched: one of the course's own, or one from a page, a document or a PDF in a quotation. */
 import { readPagePicture } from "../../../../src/base/place-address.ts";
-import { useRead } from "../../data.ts";
+import { useRead } from "../../client/data.ts";
 import { useDocumentHtml } from "../files/use-document-html.ts";
 import { PagePicture } from "./page-picture.tsx";
 import { imageUrlOf, Picture } from "./picture.tsx";

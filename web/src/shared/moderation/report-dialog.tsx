@@ -1,7 +1,7 @@
 /** Reports a post or message to the people who teach the course. */
 import { useState } from "react";
-import type { CommandInput } from "../../contract.ts";
-import { useCommand } from "../../data.ts";
+import type { CommandInput } from "../../client/contract.ts";
+import { useCommand } from "../../client/data.ts";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { addMessages, useText } from "../../ui/text.ts";

@@ -1,7 +1,7 @@
 /** Lets admins search for anyone in the school by name or email. */
 import { useState } from "react";
-import type { ReadOutput } from "../../contract.ts";
-import { useRead } from "../../data.ts";
+import type { ReadOutput } from "../../client/contract.ts";
+import { useRead } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { useSettled } from "../../ui/settled.ts";

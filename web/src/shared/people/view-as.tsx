@@ -1,6 +1,6 @@
 /** Lets people see the school as someone else. A dialog explains what that means. */
 import { useState } from "react";
-import { useCommand } from "../../data.ts";
+import { useCommand } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { useText } from "../../ui/text.ts";

@@ -1,9 +1,9 @@
 /** The card on the home pages: the next thing to do, why, and how long it takes. */
 import { type ReactNode, useEffect } from "react";
-import { command } from "../../client.ts";
-import type { ReadOutput } from "../../contract.ts";
-import { useCommand, useRead } from "../../data.ts";
-import { useMe } from "../../frame/me.ts";
+import { command } from "../../client/client.ts";
+import type { ReadOutput } from "../../client/contract.ts";
+import { useCommand, useRead } from "../../client/data.ts";
+import { useMe } from "../../app/frame/me.ts";
 import { Button } from "../../ui/button.tsx";
 import { Icon, type IconName } from "../../ui/icon.tsx";
 import { relativeText } from "../../ui/pieces.tsx";

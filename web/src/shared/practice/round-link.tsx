@@ -1,8 +1,8 @@
 /** Links that start a round. */
 import { Link } from "@tanstack/react-router";
 import type { ReactNode } from "react";
-import { useRead } from "../../data.ts";
-import { useMe } from "../../frame/me.ts";
+import { useRead } from "../../client/data.ts";
+import { useMe } from "../../app/frame/me.ts";
 import type { Look } from "../../ui/button.tsx";
 import { useText } from "../../ui/text.ts";
 import { isOpen, useCourse } from "../course/course-context.ts";

@@ -1,5 +1,5 @@
 /** The time practiced in the last 7 days. It only ever shows what was done, never what is missing. */
-import type { ReadOutput } from "../../contract.ts";
+import type { ReadOutput } from "../../client/contract.ts";
 import { useText } from "../../ui/text.ts";
 import "./messages.ts";
 

@@ -3,7 +3,14 @@
  * by name. A line above them says if something was restored, and lets people discard it.
  */
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
-import { type DraftFields, draftOf, forgetDraft, keepField, onReplaced, replaceDraft } from "../../drafts.ts";
+import {
+  type DraftFields,
+  draftOf,
+  forgetDraft,
+  keepField,
+  onReplaced,
+  replaceDraft,
+} from "../../client/drafts.ts";
 import { Button } from "../button.tsx";
 import { useText } from "../text.ts";
 import { type DraftAround, DraftContext, type KeptFieldProps } from "./kept-field.tsx";

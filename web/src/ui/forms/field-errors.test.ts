@@ -1,7 +1,7 @@
 /** Errors name the field on the screen, never a part of the API's input. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CallError } from "../../client.ts";
+import { CallError } from "../../client/client.ts";
 import { besideFields, problemText } from "./field-errors.ts";
 
 test("an error of a part is shown beside the field it came from", () => {

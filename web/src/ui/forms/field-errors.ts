@@ -1,5 +1,5 @@
 /** Shows errors next to the field that people filled in, also if the server names a part of what was sent. */
-import { CallError, type FieldProblem } from "../../client.ts";
+import { CallError, type FieldProblem } from "../../client/client.ts";
 
 /** For example, an error of `cells.0.points` belongs to the field `points`. */
 export function besideFields(error: unknown, names: readonly string[]): unknown {

@@ -1,8 +1,8 @@
 /** A form that runs one command, and keeps what people type until it's sent. */
 
-import { isRefusal } from "../../client.ts";
-import { draftOf, forgetDraft, keepField, sentKeyField } from "../../drafts.ts";
-import { useEditing } from "../../live/editing.ts";
+import { isRefusal } from "../../client/client.ts";
+import { draftOf, forgetDraft, keepField, sentKeyField } from "../../client/drafts.ts";
+import { useEditing } from "../../client/live/editing.ts";
 import { Draft, hasDraft } from "./draft.tsx";
 import { besideFields } from "./field-errors.ts";
 import { PlainForm, type PlainFormProps } from "./plain-form.tsx";

@@ -11,7 +11,7 @@ import {
 } from "react";
 import { Form as AriaForm } from "react-aria-components/Form";
 import { flushSync } from "react-dom";
-import { CallError, isRefusal } from "../../client.ts";
+import { CallError, isRefusal } from "../../client/client.ts";
 import { ErrorNotice } from "../notice.tsx";
 
 export interface PlainFormProps {

@@ -1,0 +1,59 @@
+/** What people see while a restored school is still closed, and how admins open it. */
+
+import { useState } from "react";
+import { lazyPart } from "../../shared/lazy-part.ts";
+import { releaseDevice } from "../../client/offline/device.ts";
+import { Gate } from "../../shared/gate/gate.tsx";
+import { beginSignOut, finishSignOut } from "../../client/sign-out.ts";
+import { Button } from "../../ui/button.tsx";
+import { ErrorNotice } from "../../ui/notice.tsx";
+import { DateTime } from "../../ui/pieces.tsx";
+import { useText } from "../../ui/text.ts";
+import { useMe } from "./me.ts";
+
+const OpenSchool = lazyPart(async () => (await import("./open-school.tsx")).OpenSchool);
+
+/** The only page for everyone except admins. */
+export function ClosedSchool() {
+  const text = useText();
+  const [error, setError] = useState<unknown>(null);
+
+  async function signOut() {
+    try {
+      beginSignOut();
+      // This page can't warn about unsent work, so that stays, hidden until they sign in again.
+      await releaseDevice().catch(() => {});
+      await finishSignOut();
+      location.assign("/sign-in");
+    } catch (failure) {
+      setError(failure);
+    }
+  }
+
+  return (
+    <Gate>
+      <h1>{text("closed.title")}</h1>
+      <p>{text("closed.why")}</p>
+      <ErrorNotice error={error} />
+      <Button onPress={() => void signOut()}>{text("closed.signOut")}</Button>
+    </Gate>
+  );
+}
+
+export function ClosedBanner() {
+  const text = useText();
+  const { closedSince } = useMe().school;
+  const [isOpening, setOpening] = useState(false);
+  if (closedSince === null) return null;
+  return (
+    <section className="connection" aria-label={text("closed.title")}>
+      <div className="row" style={{ justifyContent: "center" }}>
+        <span>
+          {text("closed.banner")} <DateTime at={closedSince} />
+        </span>
+        <Button onPress={() => setOpening(true)}>{text("closed.open")}</Button>
+      </div>
+      {isOpening && <OpenSchool onClose={() => setOpening(false)} />}
+    </section>
+  );
+}

@@ -1,0 +1,17 @@
+/** Says which courses a new demo school is still adding. */
+import { locale, useText } from "../../ui/text.ts";
+import { useMe } from "./me.ts";
+
+export function DemoBanner() {
+  const text = useText();
+  const { school } = useMe();
+  // An answer that an older version saved for offline use has no such list.
+  const { missingDemoCourses = [] } = school;
+  const titles = missingDemoCourses.filter(({ hasFailed }) => !hasFailed).map(({ title }) => title);
+  if (titles.length === 0) return null;
+  return (
+    <p className="demo-banner" role="status">
+      {text("demo.adding", { courses: new Intl.ListFormat(locale).format(titles) })}
+    </p>
+  );
+}

@@ -1,0 +1,139 @@
+/** All pages by address. A page's code loads when it's opened, or when the pointer is over a link to it. */
+
+import { type AnyRoute, createRoute, createRouter } from "@tanstack/react-router";
+import { accessRoutes } from "../../features/access/routes.ts";
+import { assignmentsRoutes } from "../../features/assignments/routes.ts";
+import { calendarRoutes } from "../../features/calendar/routes.ts";
+import { chatRoutes } from "../../features/chat/routes.ts";
+import { classesRoutes } from "../../features/classes/routes.ts";
+import { clusterRoutes } from "../../features/cluster/routes.ts";
+import { consentRoutes } from "../../features/consent/routes.ts";
+import { coursesRoutes } from "../../features/courses/routes.ts";
+import { decksRoutes } from "../../features/decks/routes.ts";
+import { gamesRoutes } from "../../features/games/routes.ts";
+import { gradesRoutes } from "../../features/grades/routes.ts";
+import { identityRoutes } from "../../features/identity/routes.ts";
+import { bankRoutes } from "../../features/items/bank/routes.ts";
+import { itemFileRoutes } from "../../features/items/files/routes.ts";
+import { generationRoutes } from "../../features/items/generation/routes.ts";
+import { ltiRoutes } from "../../features/lti/routes.ts";
+import { materialsRoutes } from "../../features/materials/routes.ts";
+import { modelsRoutes } from "../../features/models/routes.ts";
+import { moderationRoutes } from "../../features/moderation/routes.ts";
+import { noticesRoutes } from "../../features/notices/routes.ts";
+import { observersRoutes } from "../../features/observers/routes.ts";
+import { offlineRoutes } from "../../features/offline/routes.ts";
+import { practiceRoutes } from "../../features/practice/routes.ts";
+import { predictionsRoutes } from "../../features/predictions/routes.ts";
+import { progressRoutes } from "../../features/progress/routes.ts";
+import { proposalsRoutes } from "../../features/proposals/routes.ts";
+import { queriesRoutes } from "../../features/queries/routes.ts";
+import { quizzesRoutes } from "../../features/quizzes/routes.ts";
+import { recommendationsRoutes } from "../../features/recommendations/routes.ts";
+import { reviewsRoutes } from "../../features/reviews/routes.ts";
+import { rostersRoutes } from "../../features/rosters/routes.ts";
+import { scormRoutes } from "../../features/scorm/routes.ts";
+import { searchRoutes } from "../../features/search/routes.ts";
+import { skillsRoutes } from "../../features/skills/routes.ts";
+import { ssoRoutes } from "../../features/sso/routes.ts";
+import { surveysRoutes } from "../../features/surveys/routes.ts";
+import { systemRoutes } from "../../features/system/routes.ts";
+import { transfersRoutes } from "../../features/transfers/routes.ts";
+import { tutorRoutes } from "../../features/tutor/routes.ts";
+import { ErrorNotice } from "../../ui/notice.tsx";
+import { PageHead, Skeleton } from "../../ui/pieces.tsx";
+import { useText } from "../../ui/text.ts";
+import { webhooksRoutes } from "../../features/webhooks/routes.ts";
+import { websitesRoutes } from "../../features/websites/routes.ts";
+import { Home } from "./home.tsx";
+import { column, course, desk, frame, integrations, root } from "./layouts.tsx";
+
+const home = createRoute({ getParentRoute: () => column, path: "/", component: Home });
+
+const routes = [
+  frame,
+  desk,
+  column,
+  course,
+  integrations,
+  home,
+  ...accessRoutes,
+  ...assignmentsRoutes,
+  ...calendarRoutes,
+  ...chatRoutes,
+  ...clusterRoutes,
+  ...consentRoutes,
+  ...coursesRoutes,
+  ...gradesRoutes,
+  ...identityRoutes,
+  ...bankRoutes,
+  ...generationRoutes,
+  ...itemFileRoutes,
+  ...ltiRoutes,
+  ...rostersRoutes,
+  ...webhooksRoutes,
+  ...materialsRoutes,
+  ...modelsRoutes,
+  ...predictionsRoutes,
+  ...noticesRoutes,
+  ...observersRoutes,
+  ...offlineRoutes,
+  ...progressRoutes,
+  ...proposalsRoutes,
+  ...moderationRoutes,
+  ...queriesRoutes,
+  ...quizzesRoutes,
+  ...recommendationsRoutes,
+  ...searchRoutes,
+  ...skillsRoutes,
+  ...ssoRoutes,
+  ...systemRoutes,
+  ...tutorRoutes,
+  ...decksRoutes,
+  ...reviewsRoutes,
+  ...scormRoutes,
+  ...surveysRoutes,
+  ...websitesRoutes,
+  ...transfersRoutes,
+  ...gamesRoutes,
+  ...classesRoutes,
+  ...practiceRoutes,
+] as const;
+
+// The types of links only need the list. The router needs each route below its parent.
+const routeTree = root.addChildren(routes);
+const all: readonly AnyRoute[] = routes;
+for (const parent of new Set<AnyRoute>(all.map(({ options }) => options.getParentRoute())))
+  parent.addChildren(all.filter(({ options }) => options.getParentRoute() === parent));
+
+export const router = createRouter({
+  routeTree,
+  defaultPreload: "intent",
+  // The query cache keeps the data; the router only loads code.
+  defaultPreloadStaleTime: 0,
+  // The reader and the grader restore their own position.
+  scrollRestoration: ({ location }) => !/\/(materials|grade)(\/|$)/.test(location.pathname),
+  defaultPendingComponent: Pending,
+  defaultPendingMinMs: 0,
+  defaultErrorComponent: Stumbled,
+});
+
+declare module "@tanstack/react-router" {
+  interface Register {
+    router: typeof router;
+  }
+}
+
+function Pending() {
+  return <Skeleton lines={4} />;
+}
+
+function Stumbled({ error }: { readonly error: unknown }) {
+  const text = useText();
+  return (
+    <div className="page stack">
+      <PageHead title={text("crash.title")} />
+      <ErrorNotice error={error} onRetry={() => location.reload()} />
+    </div>
+  );
+}

@@ -1,0 +1,49 @@
+/** Sends the reads that a page starts at the same moment as one request. */
+import { batchesOf, batchPath, readsPerBatchMax } from "../../../../src/base/batches.ts";
+import { type Fetched, fetchRead, isNotFound, problemIn } from "../../client/client.ts";
+
+interface Waiting {
+  readonly address: string;
+  readonly resolve: (answer: Promise<Fetched>) => void;
+}
+
+interface Batch {
+  readonly answers: readonly { status: number; digest: string | null; body: unknown }[];
+}
+
+const waiting: Waiting[] = [];
+
+/** Like `fetchRead`, but the read leaves with all others that the running code starts. */
+export function fetchInBatch(address: string): Promise<Fetched> {
+  if (waiting.length === 0)
+    queueMicrotask(() => {
+      for (const reads of batchesOf(waiting.splice(0), readsPerBatchMax)) send(reads);
+    });
+  return new Promise((resolve) => waiting.push({ address, resolve }));
+}
+
+function send(reads: readonly Waiting[]): void {
+  const batch = fetchAll(reads.map(({ address }) => address));
+  for (const [at, { address, resolve }] of reads.entries())
+    resolve(
+      batch.then((answers) => {
+        const answer = answers[at];
+        if (answer === undefined) return fetchRead(address);
+        if (answer.status !== 200) throw problemIn(answer.body, { status: answer.status, statusText: "" });
+        return { output: answer.body, digest: answer.digest };
+      }),
+    );
+}
+
+/** Empty if the reads should be sent on their own. */
+async function fetchAll(addresses: readonly string[]): Promise<Batch["answers"]> {
+  if (addresses.length === 1) return [];
+  const query = new URLSearchParams(addresses.map((address) => ["read", address]));
+  try {
+    return ((await fetchRead(`${batchPath}?${query}`)).output as Batch).answers;
+  } catch (error) {
+    // During an upgrade, an older node doesn't know batches. That says nothing about the reads.
+    if (isNotFound(error)) return [];
+    throw error;
+  }
+}

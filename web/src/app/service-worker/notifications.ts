@@ -1,0 +1,34 @@
+/** Shows push messages, and opens what they are about. */
+import type { PushMessage } from "../../../../src/base/push-message.ts";
+
+export function showNotification(
+  { registration }: ServiceWorkerGlobalScope,
+  message: PushMessage,
+): Promise<void> {
+  const { title, body, tag } = message;
+  return registration.showNotification(title, { body, tag, icon: "/icons/192.png", data: message });
+}
+
+/** Never navigates a tab that is open, because someone may be taking a quiz in it. */
+export async function openNotification(
+  { clients, location }: ServiceWorkerGlobalScope,
+  notification: Notification,
+): Promise<void> {
+  const { path, noticeId } = notification.data as PushMessage;
+  const { href } = new URL(path, location.origin);
+  notification.close();
+  const shown = (await clients.matchAll({ type: "window" })).find(({ url }) => url === href);
+  await Promise.allSettled([
+    shown?.focus() ?? clients.openWindow(href),
+    noticeId !== null && markRead(noticeId),
+  ]);
+}
+
+/** If this fails, the page marks it when it opens. */
+function markRead(noticeId: string): Promise<Response> {
+  return fetch("/api/v1/notices/mark-notices-read", {
+    method: "POST",
+    headers: { "content-type": "application/json", "lyceum-session": "cookie" },
+    body: JSON.stringify({ noticeIds: [noticeId] }),
+  });
+}

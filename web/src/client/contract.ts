@@ -1,0 +1,68 @@
+/** The types of all operations. This is the only file that imports from the server, and only types. */
+import type {
+  CommandName as AnyCommandName,
+  ReadName as AnyReadName,
+  StreamName as AnyStreamName,
+  FileLink,
+  InputOf,
+  LiveMessage,
+  LiveRequest,
+  Operations,
+  OutputOf,
+  RoomMessage,
+  RoomRequest,
+  Rooms,
+} from "../../../src/app/client-types.ts";
+
+export type { LiveMessage, LiveRequest, RoomMessage, RoomRequest, Rooms };
+export type RoomName = keyof Rooms;
+export type ReadName = AnyReadName;
+export type CommandName = AnyCommandName;
+export type ReadInput<Name extends ReadName> = InputOf<Name>;
+export type CommandInput<Name extends CommandName> = InputOf<Name>;
+export type CommandOutput<Name extends CommandName> = OutputOf<Name>;
+export type StreamName = AnyStreamName;
+export type StreamInput<Name extends StreamName> = InputOf<Name>;
+export type StreamPiece<Name extends StreamName> = OutputOf<Name>;
+/** Over HTTP, a file is a link. */
+export type ReadOutput<Name extends ReadName> = Operations[Name]["returns"] extends "blob"
+  ? FileLink
+  : Operations[Name]["returns"] extends "archive"
+    ? OutputOf<Name> & { readonly url: string }
+    : OutputOf<Name>;
+
+type ItemOf<Name extends ReadName> = OutputOf<Name> extends { items: (infer Item)[] } ? Item : never;
+
+export type ClusterState = OutputOf<"cluster.getCluster">;
+export type School = OutputOf<"identity.getSchool">;
+export type Person = ItemOf<"identity.listPeople">;
+export type SchoolRole = Person["roles"][number];
+export type Course = OutputOf<"courses.getCourse">;
+export type Enrolment = ItemOf<"courses.listEnrolments">;
+export type CourseRole = Enrolment["role"];
+export type Announcement = ItemOf<"courses.listAnnouncements">;
+export type Material = OutputOf<"materials.getMaterial">;
+export type MaterialFile = NonNullable<Material["file"]>;
+export type Outline = OutputOf<"courses.getOutline">;
+export type Assignment = OutputOf<"assignments.getAssignment">;
+export type SubmissionReceipt = OutputOf<"assignments.submitAssignment">;
+export type DatesPreview = OutputOf<"assignments.previewDates">;
+export type Extension = OutputOf<"assignments.grantExtension">;
+export type MySubmission = OutputOf<"assignments.getMySubmission">;
+export type SubmittedWork = OutputOf<"assignments.getSubmittedAssignment">["blobs"][string];
+export type SubmissionToGrade = OutputOf<"assignments.getSubmission">;
+export type Rubric = OutputOf<"assignments.setRubric">;
+export type Appeal = OutputOf<"assignments.openAppeal">;
+export type SubmissionListLine = ItemOf<"assignments.listSubmissions">;
+export type GradeEntry = ItemOf<"assignments.getGrades">;
+export type Grade = GradeEntry["grade"];
+export type Query = ItemOf<"queries.getQueries">;
+export type SearchResult = ItemOf<"search.search">;
+export type SearchPlace = SearchResult["places"][number];
+export type ChatMessage = OutputOf<"chat.listMessages">["messages"][number];
+export type QueryThread = OutputOf<"queries.getQuery">;
+
+/** Reads that return a list page by page. */
+export type PagedName = {
+  [Name in ReadName]: ReadOutput<Name> extends { nextCursor: string | null } ? Name : never;
+}[ReadName];

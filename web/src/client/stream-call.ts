@@ -1,0 +1,20 @@
+/** Streamed operations. They aren't in `client.ts`, so that the sign-in page doesn't load them. */
+import { eventsOf } from "../../../src/base/stream-events.ts";
+import { CallError, pathOf, patiently, post, problemIn, readFrom, responseTo } from "./client.ts";
+import type { StreamInput, StreamName, StreamPiece } from "./contract.ts";
+
+/** The pieces of a streamed answer. It's retried until it starts. After that, losing the node is an error. */
+export async function* stream<Name extends StreamName>(
+  name: Name,
+  input: StreamInput<Name>,
+  signal: AbortSignal,
+): AsyncGenerator<StreamPiece<Name>> {
+  const init = { ...post(input, crypto.randomUUID(), "text/event-stream"), signal };
+  const response = await patiently(() => responseTo(pathOf(name), init), signal);
+  for await (const { event, data } of eventsOf<StreamPiece<Name>>(response)) {
+    if (event === "end") return readFrom(data.position);
+    if (event === "error") throw problemIn(data, { status: data.status, statusText: "" });
+    yield data;
+  }
+  throw new CallError({ status: 0, code: "cut_off", message: "" });
+}

@@ -1,9 +1,0 @@
-/** What this feature adds to shared pages. */
-import type { Feature } from "../feature.ts";
-
-export const feature: Feature = {
-  pages: {
-    privacy: { path: "/privacy", shownTo: "everyone" },
-    schoolPrivacy: { path: "/school-privacy", shownTo: "admins" },
-  },
-};

@@ -1,0 +1,77 @@
+/** Submitted work with its notes. Everyone sees the same view, and only graders and peer reviewers get the tools. */
+import { type ReactNode, useState } from "react";
+import { useRead } from "../../../client/data.ts";
+import { Select } from "../../../ui/forms/choices.tsx";
+import { ErrorNotice } from "../../../ui/notice.tsx";
+import { useText } from "../../../ui/text.ts";
+import { AnnotatedPaper } from "./annotated-paper.tsx";
+import { type Annotation, idOfTarget, numberAnnotations, type Paper, type Target } from "./annotation.ts";
+import { applyChanges, useOutbox } from "./outbox.ts";
+import "./messages.ts";
+
+interface PapersProps {
+  /** The latest attempt first. Papers of earlier ones are only offered if they have notes. */
+  readonly papers: readonly Paper[];
+  readonly mayAnnotate: boolean;
+}
+
+/** A submission with the graders' notes. */
+export function AnnotatedWork({ submissionId, ...props }: PapersProps & { readonly submissionId: string }) {
+  const saved = useRead("assignments.listAnnotations", { submissionId });
+  return (
+    <AnnotatedPapers {...props} target={{ submissionId }} saved={saved.data?.annotations ?? []}>
+      <ErrorNotice error={saved.error} onRetry={() => void saved.refetch()} />
+    </AnnotatedPapers>
+  );
+}
+
+interface AnnotatedPapersProps extends PapersProps {
+  readonly target: Target;
+  readonly saved: readonly Annotation[];
+  readonly children?: ReactNode;
+}
+
+/** The same with notes that the caller has loaded. */
+export function AnnotatedPapers({ target, saved, papers, mayAnnotate, children }: AnnotatedPapersProps) {
+  const text = useText();
+  const changes = useOutbox().changes.filter((change) => idOfTarget(change) === idOfTarget(target));
+  const annotations = applyChanges(saved, changes);
+  const isLatest = ({ attempt }: Paper) => attempt === papers[0]?.attempt;
+  const options = papers
+    .filter(({ sha256 }, at) => papers.findIndex((each) => each.sha256 === sha256) === at)
+    .map((paper) => ({ paper, notes: numberAnnotations(annotations, paper.sha256) }))
+    .filter(({ paper, notes }) => isLatest(paper) || notes.length > 0);
+  const [chosen, setChosen] = useState("");
+  const shown = options.find(({ paper }) => paper.sha256 === chosen) ?? options[0];
+  if (shown === undefined) return null;
+  const name = (paper: Paper) => ("text" in paper ? text("notes.text") : paper.file.fileName);
+  return (
+    <div className="annotated-work">
+      {children}
+      {options.length > 1 && (
+        <Select
+          label={text("notes.file", { count: options.length })}
+          value={shown.paper.sha256}
+          onChange={setChosen}
+          options={options.map(({ paper, notes }) => {
+            const parts = [
+              name(paper),
+              !isLatest(paper) && text("notes.attempt", { attempt: paper.attempt }),
+              notes.length > 0 && text("notes.count", { count: notes.length }),
+            ];
+            return { value: paper.sha256, label: parts.filter(Boolean).join(" · ") };
+          })}
+        />
+      )}
+      <AnnotatedPaper
+        key={shown.paper.sha256}
+        target={target}
+        paper={shown.paper}
+        title={name(shown.paper)}
+        annotations={shown.notes}
+        changes={changes}
+        mayAnnotate={mayAnnotate}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,213 @@
+/** Where students write and upload their work before they submit it. */
+
+import { useState } from "react";
+import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx";
+import { UploadField } from "../../../shared/attachments/upload-field.tsx";
+import { command, offline, read } from "../../../client/client.ts";
+import type { Assignment, MySubmission, SubmissionReceipt } from "../../../client/contract.ts";
+import { refresh, useCommand } from "../../../client/data.ts";
+import { isOffline } from "../../../client/offline/device.ts";
+import { UnsentEntries } from "../../../client/offline/outbox/entry-list.tsx";
+import { sendOrQueue } from "../../../client/offline/outbox/outbox.ts";
+import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
+import { useUploads } from "../../../shared/files/upload-queue.ts";
+import { Button } from "../../../ui/button.tsx";
+import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
+import { timeText } from "../../../ui/pieces.tsx";
+import { locale, useText } from "../../../ui/text.ts";
+import { lateRuleText } from "../deadlines/late-rule.ts";
+import { AddPhotos } from "../photos/add-photos.tsx";
+import { acceptOf, acceptsPdf, takenText } from "./accepted.ts";
+import { type DraftText, useDraftText } from "./draft-text.ts";
+import { hasLeftovers, Leftovers } from "./leftovers.tsx";
+import {
+  assignmentPath,
+  queueSubmission,
+  seenLatePercent,
+  useQueuedUploads,
+  useQueuedWork,
+} from "./queued-work.ts";
+import { useUnfinishedFiles } from "./unfinished-files.ts";
+
+export interface DraftDeskProps {
+  readonly assignment: Assignment;
+  readonly mine: MySubmission;
+  /** True while someone views the page as this student. */
+  readonly isReadOnly: boolean;
+  readonly onReceipt: (receipt: SubmissionReceipt | null) => void;
+}
+
+export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDeskProps) {
+  const text = useText();
+  const { assignmentId, filesMax, acceptsText } = assignment;
+  const { draft, terms, submission } = mine;
+  const written = useDraftText(assignment, draft);
+  const [isHandingIn, setHandingIn] = useState(false);
+  const [error, setError] = useState<unknown>(null);
+  const uploads = useUploads(async (uploadId, _file, key) => {
+    await command("assignments.addDraftFile", { assignmentId, uploadId }, key);
+    await refresh();
+  });
+  const { queue, items, pending: waiting } = uploads;
+  const notQueued = useQueuedUploads(assignment, uploads);
+  const queuedFiles = useQueuedWork(assignment).files;
+  const room = filesMax - draft.files.length - queuedFiles.length - waiting;
+  const unfinished = useUnfinishedFiles(assignmentId, items, draft.files);
+  const isEmpty = draft.files.length + queuedFiles.length === 0 && written.text.trim() === "";
+  const isIncomplete =
+    waiting > 0 || unfinished.names.length > 0 || hasLeftovers({ assignment, draft, written });
+
+  async function submitNow(signal?: AbortSignal) {
+    if ((await written.flush()) === null) {
+      if (isOffline()) throw offline();
+      return;
+    }
+    const { draft: newest } = await read("assignments.getMySubmission", { assignmentId }, signal);
+    // If it has become late in the meantime, the server asks first.
+    const input = { assignmentId, version: newest.version, seenLatePercent: seenLatePercent(terms) };
+    onReceipt(await command("assignments.submitDraft", input, undefined, signal));
+    for (const { id } of items) queue.dismiss(id);
+  }
+
+  async function handIn() {
+    setHandingIn(true);
+    setError(null);
+    onReceipt(null);
+    const submitLater = () => queueSubmission(assignment, { mine, text: written.text, queuedFiles });
+    try {
+      // It must not overtake its own files.
+      await (queuedFiles.length > 0 ? submitLater() : sendOrQueue(submitNow, submitLater));
+    } catch (failure) {
+      setError(failure);
+    } finally {
+      setHandingIn(false);
+      await refresh();
+    }
+  }
+
+  return (
+    <div className="stack">
+      {acceptsText && <Answer written={written} isReadOnly={isReadOnly} />}
+      <Leftovers assignment={assignment} draft={draft} written={written} isReadOnly={isReadOnly} />
+      <DraftFiles assignmentId={assignmentId} draft={draft} isReadOnly={isReadOnly} />
+      <UnsentEntries path={assignmentPath(assignment)} />
+      <UploadField
+        uploads={uploads}
+        label={text("submit.dropMany", { count: filesMax })}
+        hint={takenText(assignment, text)}
+        accept={acceptOf(assignment)}
+        room={room}
+        isDisabled={isReadOnly}
+      />
+      {room > 0 && !isReadOnly && acceptsPdf(assignment) && (
+        <AddPhotos bytesMax={assignment.fileBytesMax} onPdf={(file) => queue.add([file])} />
+      )}
+      {unfinished.names.map((name) => (
+        <Notice key={name} tone="warm" title={text("submit.unfinished", { file: name })}>
+          <p>{text("submit.unfinishedHint")}</p>
+          <div>
+            <Button onPress={() => unfinished.forget(name)}>{text("submit.leaveOut")}</Button>
+          </div>
+        </Notice>
+      ))}
+      <ErrorNotice error={error ?? notQueued} />
+      {terms.window === "late" && (
+        <Notice
+          tone="warm"
+          title={
+            terms.latePercentNow > 0
+              ? text("submit.costsNow", { percent: terms.latePercentNow })
+              : text("submit.lateFree")
+          }
+        >
+          {lateRuleText(assignment, text) !== null && <p>{lateRuleText(assignment, text)}</p>}
+        </Notice>
+      )}
+      <div className="row">
+        <Button
+          look="primary"
+          isPending={isHandingIn}
+          isDisabled={isReadOnly || isEmpty || isIncomplete || written.theirs !== null}
+          onPress={() => void handIn()}
+        >
+          {text(submission?.isHandedIn ? "submit.handInAgain" : "submit.handIn")}
+        </Button>
+        <span className="faint">
+          {isEmpty
+            ? text("submit.nothingYet")
+            : terms.attemptsMax !== null &&
+              text("submit.attemptOf", {
+                attempt: new Intl.NumberFormat(locale).format(terms.attemptsUsed + 1),
+                count: terms.attemptsMax,
+              })}
+        </span>
+      </div>
+    </div>
+  );
+}
+
+interface AnswerProps {
+  readonly written: DraftText;
+  readonly isReadOnly: boolean;
+}
+
+function Answer({ written, isReadOnly }: AnswerProps) {
+  const text = useText();
+  const { state, savedAt, theirs } = written;
+  const savedText =
+    savedAt === null || written.text === ""
+      ? text("submit.answerHint")
+      : text("submit.savedAt", { time: timeText(savedAt) });
+  return (
+    <div className="stack-tight">
+      {theirs !== null && (
+        <Notice tone="warm" title={text("submit.otherWindow")}>
+          <p>{text("submit.otherWindowHint")}</p>
+          <blockquote className="draft-theirs">
+            {theirs === "" ? text("submit.emptyText") : theirs}
+          </blockquote>
+          <div className="row">
+            <Button onPress={written.keepMine}>{text("submit.keepMine")}</Button>
+            <Button onPress={written.takeTheirs}>{text("submit.takeTheirs")}</Button>
+          </div>
+        </Notice>
+      )}
+      <RichTextField
+        label={text("submit.answer")}
+        value={written.text}
+        onChange={written.write}
+        rows={10}
+        isRequired
+        isReadOnly={isReadOnly}
+      />
+      <p className="faint" role="status">
+        {state === "saved" ? savedText : text(state === "waiting" ? "submit.saving" : `submit.${state}`)}
+      </p>
+      {state === "refused" && <ErrorNotice error={written.error} />}
+    </div>
+  );
+}
+
+interface DraftFilesProps {
+  readonly assignmentId: string;
+  readonly draft: MySubmission["draft"];
+  readonly isReadOnly: boolean;
+}
+
+function DraftFiles({ assignmentId, draft, isReadOnly }: DraftFilesProps) {
+  const text = useText();
+  const remove = useCommand("assignments.removeDraftFile");
+  if (draft.files.length === 0) return null;
+  return (
+    <div className="stack-tight">
+      <h3>{text("submit.draftFiles")}</h3>
+      <AttachmentList
+        items={draft.files}
+        keyOf={({ fileId }) => fileId}
+        noteOf={() => text("submit.notYet")}
+        linkOf={({ fileId }) => read("assignments.downloadDraftFile", { assignmentId, fileId })}
+        onRemove={isReadOnly ? undefined : ({ fileId }) => remove.run({ assignmentId, fileId })}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,156 @@
+/**
+ * Saves the text of a draft to the server while the student types. Unsaved text is kept in the browser, so a lost
+ * connection or a closed window loses nothing. If another window has changed the text, the student sees both versions.
+ */
+import { useQueryClient } from "@tanstack/react-query";
+import { useEffect, useRef, useState } from "react";
+import { CallError, command, read } from "../../../client/client.ts";
+import type { Assignment, MySubmission } from "../../../client/contract.ts";
+import { isOffline } from "../../../client/offline/device.ts";
+import {
+  conflictsWith,
+  findUnsavedText,
+  forgetUnsavedText,
+  keepUnsavedText,
+} from "../../../client/offline/outbox/unsaved-text.ts";
+import { useIsOffline } from "../../../client/offline/use-device.ts";
+import { queueText, unqueueText } from "./queued-work.ts";
+
+type Draft = MySubmission["draft"];
+export type SaveState = "saved" | "waiting" | "saving" | "offline" | "refused";
+
+const pauseMs = 1_200;
+const retryMs = 5_000;
+
+export interface DraftText {
+  readonly text: string;
+  readonly state: SaveState;
+  readonly savedAt: number | null;
+  /** The text from another window, if it differs. */
+  readonly theirs: string | null;
+  readonly error: unknown;
+  readonly write: (text: string) => void;
+  readonly keepMine: () => void;
+  readonly takeTheirs: () => void;
+  /** Saves now and returns the saved draft; null if that failed. */
+  readonly flush: () => Promise<Draft | null>;
+}
+
+export function useDraftText(assignment: Assignment, draft: Draft): DraftText {
+  const { assignmentId } = assignment;
+  const queries = useQueryClient();
+  const isWithoutNetwork = useIsOffline();
+  const [unsaved] = useState(() => findUnsavedText(assignmentId));
+  const [text, setText] = useState(unsaved?.text ?? draft.text);
+  const [state, setState] = useState<SaveState>(unsaved === null ? "saved" : "waiting");
+  const [theirs, setTheirs] = useState(unsaved !== null && conflictsWith(unsaved, draft) ? draft.text : null);
+  const [error, setError] = useState<unknown>(null);
+  // The last version from the server that this window knows.
+  const server = useRef(draft);
+  const latest = useRef(text);
+
+  useEffect(() => {
+    if (draft.version <= server.current.version) return;
+    const isUntouched = latest.current === server.current.text;
+    const isChanged = draft.text !== server.current.text && draft.text !== latest.current;
+    server.current = draft;
+    if (isUntouched) {
+      latest.current = draft.text;
+      setText(draft.text);
+    } else if (isChanged) setTheirs(draft.text);
+  }, [draft]);
+
+  function write(next: string) {
+    latest.current = next;
+    setText(next);
+    // Until the student has chosen between two texts, the conflict must outlast a reload.
+    keepUnsavedText(assignmentId, next, theirs === null ? server.current : undefined);
+    setState("waiting");
+  }
+
+  function resolve(chosen: string) {
+    write(chosen);
+    keepUnsavedText(assignmentId, chosen, server.current);
+    setTheirs(null);
+  }
+
+  // If the outbox can't be changed, the text is still in the browser's draft and is saved from this page.
+  function markSaved() {
+    forgetUnsavedText(assignmentId);
+    unqueueText(assignmentId).catch(() => {});
+    setState("saved");
+  }
+
+  function markOffline() {
+    queueText(assignment).catch(() => {});
+    setState("offline");
+  }
+
+  async function save(): Promise<Draft | null> {
+    const sent = latest.current;
+    if (sent === server.current.text) {
+      markSaved();
+      return server.current;
+    }
+    if (isOffline()) {
+      markOffline();
+      return null;
+    }
+    setState("saving");
+    try {
+      const { version } = server.current;
+      server.current = await command("assignments.saveDraft", { assignmentId, text: sent, version });
+      setError(null);
+      if (latest.current === sent) markSaved();
+      else write(latest.current);
+      await queries.invalidateQueries({ queryKey: ["assignments.getMySubmission", { assignmentId }] });
+      return server.current;
+    } catch (failure) {
+      if (failure instanceof CallError && failure.status === 409) return meet();
+      setError(failure);
+      if (failure instanceof CallError && failure.isPassing) markOffline();
+      else setState("refused");
+      return null;
+    }
+  }
+
+  /** The draft has changed on the server: saves again if only its files differ, or else shows both texts. */
+  async function meet(): Promise<Draft | null> {
+    const { draft: newest } = await read("assignments.getMySubmission", { assignmentId });
+    const isSameText = newest.text === server.current.text || newest.text === latest.current;
+    server.current = newest;
+    if (isSameText) return save();
+    setTheirs(newest.text);
+    setState("waiting");
+    return null;
+  }
+
+  const flush = () => (theirs === null ? save() : Promise.resolve(null));
+  const saveRef = useRef(flush);
+  saveRef.current = flush;
+  useEffect(() => {
+    if (theirs !== null || (state !== "waiting" && state !== "offline")) return;
+    if (state === "offline" && isWithoutNetwork) return;
+    const timer = setTimeout(() => void saveRef.current(), state === "offline" ? retryMs : pauseMs);
+    return () => clearTimeout(timer);
+  }, [text, state, theirs, isWithoutNetwork]);
+  // Save when people leave the page before the pause is over.
+  useEffect(
+    () => () => {
+      if (latest.current !== server.current.text) void saveRef.current();
+    },
+    [],
+  );
+
+  return {
+    text,
+    state,
+    savedAt: server.current.savedAt,
+    theirs,
+    error,
+    write,
+    keepMine: () => resolve(text),
+    takeTheirs: () => resolve(theirs ?? ""),
+    flush,
+  };
+}

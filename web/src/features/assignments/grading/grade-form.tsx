@@ -1,0 +1,282 @@
+/**
+ * The form for points, rubric levels and feedback. Nothing typed is lost, even if two people grade at the same time.
+ */
+
+import { type KeyboardEvent, useState } from "react";
+import { CallError } from "../../../client/client.ts";
+import type { CommandInput, SubmissionToGrade, SubmittedWork } from "../../../client/contract.ts";
+import { useCommand } from "../../../client/data.ts";
+import { replaceDraft } from "../../../client/drafts.ts";
+import { useEditing } from "../../../client/live/editing.ts";
+import { IfOpen, useIsOpen } from "../../../shared/course/if-open.tsx";
+import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
+import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
+import { CommentLibrary } from "../../../shared/grading/comment-library.tsx";
+import {
+  type GradeDraft,
+  gradeDraftName,
+  pointsOf,
+  savedGrade,
+  useGradeDraft,
+} from "../../../shared/grading/grade-draft.ts";
+import { pointsText } from "../../../shared/grading/points-text.ts";
+import { openCriteria, RubricLevels } from "../../../shared/grading/rubric-levels.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { Checkbox } from "../../../ui/forms/choices.tsx";
+import { DraftLine, useKeptState } from "../../../ui/forms/draft.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { Icon } from "../../../ui/icon.tsx";
+import { listText } from "../../../ui/list-text.ts";
+import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
+import { useText } from "../../../ui/text.ts";
+import { GradeConflict } from "./grade-conflict.tsx";
+import { adjustmentsOf, MemberPoints, memberPointsOf, typedPointsOf } from "./member-points.tsx";
+import "../../../shared/grading/grading-messages.ts";
+
+export interface GradeFormProps {
+  readonly found: SubmissionToGrade;
+  /** Whose points to show if two people grade. */
+  readonly graderId: string;
+  /** Reloads the submission after someone else has changed it. */
+  readonly onStale: () => Promise<unknown>;
+  /** Opens the next student; null for the last one. */
+  readonly onNext: (() => void) | null;
+}
+
+export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) {
+  const text = useText();
+  const isOpenCourse = useIsOpen();
+  const { work, rubric, grading, marks, marksGiven } = found;
+  const isShared = grading.marking !== "single";
+  const isAgreeing = isShared && marksGiven === 2;
+  const own = marks.find(({ marker }) => marker.personId === graderId);
+  const saved =
+    isShared && work.grade === null && own !== undefined ? markDraft(own, work) : savedGrade(work);
+  const { draft: shown, isDirty, change, settle } = useGradeDraft(work.submissionId, work.attempt, saved);
+  const give = useCommand("assignments.gradeSubmission");
+  const agree = useCommand("assignments.agreeGrade");
+  const save = isAgreeing ? agree : give;
+  const [isTold, setTold] = useState(false);
+  const [isWrong, setWrong] = useState(false);
+  const name = gradeDraftName(work.submissionId);
+  const [waives, setWaives] = useKeptState<boolean>({
+    name,
+    field: "waives",
+    initial: false,
+    parse: (kept) => (typeof kept === "boolean" ? kept : null),
+  });
+  const { memberPoints } = found;
+  const [typedPoints, setTypedPoints] = useKeptState({
+    name,
+    field: "memberPoints",
+    parse: typedPointsOf,
+    initial: () => memberPointsOf(memberPoints, work.grade?.rawPoints ?? null),
+  });
+  const max = found.assignment.pointsMax;
+  // The work must not change while someone reads it to give a grade.
+  useEditing(true);
+  const isStale = isDirty && shown.version !== work.version;
+  const isRefusedAsStale = save.error instanceof CallError && save.error.code === "stale_version";
+  const missing = rubric === null ? [] : openCriteria(rubric, shown.levels);
+
+  function type(part: Partial<GradeDraft>) {
+    setTold(false);
+    setWrong(false);
+    const { version, attempt } = isDirty ? shown : work;
+    change({ version, attempt, ...part });
+  }
+
+  async function submit(goOn: boolean) {
+    const points = pointsOf(shown.points, max);
+    const adjustments = adjustmentsOf(typedPoints, max);
+    if (adjustments === null) return;
+    if (rubric === null ? points === null : missing.length > 0) {
+      setWrong(true);
+      return;
+    }
+    const { submissionId, studentId } = work;
+    const input: CommandInput<"assignments.gradeSubmission"> = {
+      submissionId,
+      // With this, the server refuses points that were meant for another student.
+      studentId,
+      feedback: shown.feedback,
+      reason: shown.reason,
+      waivesLateness: waives,
+      ...(adjustments.length === 0 ? {} : { adjustments }),
+      version: isDirty ? shown.version : work.version,
+      ...(rubric === null ? { points: points ?? 0 } : { levels: levelsOf(shown) }),
+    };
+    try {
+      await save.run(input);
+      settle();
+      setTold(true);
+      if (goOn) onNext?.();
+    } catch (error) {
+      if (error instanceof CallError && error.code === "stale_version") await onStale();
+    }
+  }
+
+  function onKeyDown(event: KeyboardEvent) {
+    if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
+    event.preventDefault();
+    void submit(event.shiftKey && onNext !== null);
+  }
+
+  if (found.isWithdrawn) return <Notice tone="warm" title={text("grading.withdrawn")} />;
+  return (
+    <form
+      className="stack"
+      onKeyDown={onKeyDown}
+      onSubmit={(event) => {
+        event.preventDefault();
+        void submit(false);
+      }}
+    >
+      <DraftLine name={name} />
+      {isStale && (
+        <GradeConflict
+          work={work}
+          seenAttempt={shown.attempt}
+          isShared={isShared}
+          onKeepMine={() => change({ version: work.version, attempt: work.attempt })}
+          onTakeTheirs={() => {
+            replaceDraft(name, {});
+          }}
+        />
+      )}
+      {!isRefusedAsStale && <ErrorNotice error={save.error} />}
+      {isAgreeing && <Notice title={text("grading.agreeHint")} />}
+      {rubric === null ? (
+        <TextField
+          label={text("grading.points")}
+          hint={text("grading.pointsHint", { max: pointsText(max) })}
+          inputMode="decimal"
+          autoComplete="off"
+          value={shown.points}
+          onChange={(points) => type({ points })}
+          isRequired
+          validationBehavior="aria"
+          validate={() => (isWrong ? text("grading.pointsWrong", { max: pointsText(max) }) : null)}
+        />
+      ) : (
+        <>
+          <RubricLevels rubric={rubric} chosen={shown.levels} onChange={(levels) => type({ levels })} />
+          {isWrong && missing.length > 0 && (
+            <Notice tone="danger" title={text("grading.levelsOpen", { criteria: listText(missing) })} />
+          )}
+        </>
+      )}
+      {memberPoints.length > 1 && !(isShared && !isAgreeing) && (
+        <MemberPoints
+          members={memberPoints}
+          pointsMax={max}
+          typed={typedPoints}
+          onChange={(next) => {
+            setTypedPoints(next);
+            type({});
+          }}
+        />
+      )}
+      {found.latePercent > 0 && (
+        <div className="stack-tight">
+          <p className="soft">{text("grading.lateCosts", { percent: waives ? 0 : found.latePercent })}</p>
+          <Checkbox isSelected={waives} onChange={setWaives}>
+            {text("grading.waive")}
+          </Checkbox>
+        </div>
+      )}
+      <RichTextField
+        label={text("grading.feedback")}
+        {...(isOpenCourse ? { hint: text("grading.feedbackHint") } : {})}
+        rows={6}
+        maxLength={10_000}
+        value={shown.feedback}
+        onChange={(feedback) => type({ feedback })}
+      />
+      <IfOpen>
+        <CommentLibrary
+          feedback={shown.feedback}
+          onAdd={(comment) =>
+            type({ feedback: shown.feedback === "" ? comment : `${shown.feedback}\n\n${comment}` })
+          }
+        />
+      </IfOpen>
+      {work.grade !== null && isDirty && (
+        <TextField
+          label={text("grading.reason")}
+          hint={text("onlyInstructors")}
+          maxLength={2_000}
+          value={shown.reason}
+          onChange={(reason) => type({ reason })}
+        />
+      )}
+      <div className="row">
+        <Button
+          type="submit"
+          look={onNext ? "plain" : "primary"}
+          isPending={save.isPending}
+          isDisabled={isStale || !isOpenCourse}
+        >
+          {text(isAgreeing ? "grading.agree" : isShared ? "grading.saveMark" : "save")}
+        </Button>
+        {onNext && (
+          <Button
+            look="primary"
+            isDisabled={isStale || !isOpenCourse || save.isPending}
+            onPress={() => void submit(true)}
+          >
+            {text("grading.saveNext")}
+          </Button>
+        )}
+        <span role="status" className="row">
+          {isTold && !isDirty && (
+            <>
+              <Icon name="check" />
+              {text("grading.saved")}
+            </>
+          )}
+          {isDirty && <span className="faint">{text("grading.draft")}</span>}
+        </span>
+      </div>
+      {work.grade !== null && <GivenGrade grade={work.grade} timeZone={found.assignment.timeZone} />}
+      <p className="faint">
+        {isOpenCourse && text("grading.keys")} {text("grading.studentKeys")}{" "}
+        {isOpenCourse && rubric !== null && text("grading.rubricKeys")}
+      </p>
+    </form>
+  );
+}
+
+type Given = NonNullable<SubmittedWork["grade"]>;
+
+function GivenGrade({ grade, timeZone }: { readonly grade: Given; readonly timeZone: string }) {
+  const text = useText();
+  return (
+    <p className="faint">
+      {text("grading.gradedBy", { name: grade.gradedBy.name })}, {dateTimeIn(grade.gradedAt, timeZone)}
+      {grade.latePercent > 0 &&
+        ` · ${text("grading.reduced", { points: pointsText(grade.points), percent: grade.latePercent })}`}
+      {grade.releasedAt !== null && ` · ${text("grading.visible")}`}
+    </p>
+  );
+}
+
+function levelsOf({ levels }: GradeDraft) {
+  return Object.entries(levels).map(([criterionId, { levelId, note }]) => ({ criterionId, levelId, note }));
+}
+
+function markDraft(
+  mark: SubmissionToGrade["marks"][number],
+  { version, attempt }: SubmittedWork,
+): GradeDraft {
+  return {
+    points: String(mark.points),
+    levels: Object.fromEntries(
+      mark.levels.map(({ criterionId, levelId, note }) => [criterionId, { levelId, note }]),
+    ),
+    feedback: mark.feedback,
+    reason: "",
+    version,
+    attempt,
+  };
+}

@@ -1,0 +1,187 @@
+/** The grader: a student's work next to the grading form. */
+import { useParams, useRouter, useSearch } from "@tanstack/react-router";
+import type { KeyboardEvent } from "react";
+import { isNotFound } from "../../../client/client.ts";
+import type { SubmissionToGrade, SubmittedWork } from "../../../client/contract.ts";
+import { useRead } from "../../../client/data.ts";
+import { useMe } from "../../../app/frame/me.ts";
+import { useIsOpen } from "../../../shared/course/if-open.tsx";
+import { useSectionFilter } from "../../../shared/course/section-filter.tsx";
+import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
+import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
+import { IconButton } from "../../../ui/button.tsx";
+import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
+import { Avatar, Badge, EmptyState, PageTitle, Skeleton } from "../../../ui/pieces.tsx";
+import { useText } from "../../../ui/text.ts";
+import { AnnotatedWork } from "../annotations/annotated-work.tsx";
+import { usePapers } from "../annotations/annotation.ts";
+import { UnsentNotes } from "../annotations/unsent-notes.tsx";
+import { AnswerAppeal } from "../appeals/appeals.tsx";
+import { FeedbackFiles } from "./feedback-files.tsx";
+import { GradeForm } from "./grade-form.tsx";
+import { GradeHistory } from "./grade-history.tsx";
+import { Marks } from "./marks.tsx";
+import "../../materials/messages.ts";
+import "../../../shared/grading/grading-messages.ts";
+import "../../../shared/files/reader.css";
+import "../../../shared/grading/grading.css";
+
+/** Opens the submission from `?submission=`, or else the first ungraded one. */
+export function GradePage() {
+  const { courseId = "", assignmentId = "" } = useParams({ strict: false });
+  const { submission } = useSearch({ strict: false });
+  const section = useSectionFilter(courseId);
+  const first = useRead(
+    "assignments.listSubmissions",
+    { assignmentId, filter: "work", limit: 1, ...section },
+    { enabled: submission === undefined, live: false },
+  );
+  const submissionId = submission ?? first.data?.items[0]?.submissionId ?? null;
+  if (submissionId === null && first.data !== undefined)
+    return <NotHere courseId={courseId} assignmentId={assignmentId} />;
+  if (submissionId === null) return <Waiting error={first.error} onRetry={() => void first.refetch()} />;
+  // The key resets everything below for each student.
+  return <OneSubmission key={submissionId} submissionId={submissionId} />;
+}
+
+function OneSubmission({ submissionId }: { readonly submissionId: string }) {
+  const { courseId = "", assignmentId = "" } = useParams({ strict: false });
+  const section = useSectionFilter(courseId);
+  const found = useRead("assignments.getSubmission", { submissionId, filter: "work", ...section });
+  const { data } = found;
+  const isElsewhere =
+    isNotFound(found.error) || (data !== undefined && data.assignment.assignmentId !== assignmentId);
+  if (isElsewhere) return <NotHere courseId={courseId} assignmentId={assignmentId} />;
+  // Never show the previous student's work while the next one loads.
+  if (data === undefined || data.work.submissionId !== submissionId)
+    return <Waiting error={found.error} onRetry={() => void found.refetch()} />;
+  return <Desk found={data} onStale={found.refetch} />;
+}
+
+function Waiting({ error, onRetry }: { readonly error: unknown; readonly onRetry: () => void }) {
+  return (
+    <div className="page grader">
+      <UnsentNotes />
+      <ErrorNotice error={error} onRetry={onRetry} />
+      {error === null && <Skeleton lines={6} />}
+    </div>
+  );
+}
+
+function NotHere({ courseId, assignmentId }: { readonly courseId: string; readonly assignmentId: string }) {
+  const text = useText();
+  return (
+    <div className="page">
+      <EmptyState icon="grade" title={text("grading.notFound")} hint={text("grading.notFoundHint")}>
+        <PlaceLink look="plain" href={places.submissions(courseId, assignmentId)}>
+          {text("grading.back")}
+        </PlaceLink>
+      </EmptyState>
+    </div>
+  );
+}
+
+interface DeskProps {
+  readonly found: SubmissionToGrade;
+  readonly onStale: () => Promise<unknown>;
+}
+
+function Desk({ found, onStale }: DeskProps) {
+  const text = useText();
+  const isOpenCourse = useIsOpen();
+  const router = useRouter();
+  const me = useMe();
+  const { assignment, grading, work, appeals } = found;
+  const { courseId, assignmentId } = assignment;
+  const goTo = (other: string | null) =>
+    other === null ? null : () => router.history.push(places.grade(courseId, assignmentId, other));
+  const previous = goTo(found.previousSubmissionId);
+  const next = goTo(found.nextSubmissionId);
+
+  function onKeyDown(event: KeyboardEvent) {
+    const step = event.key === "PageDown" ? next : event.key === "PageUp" ? previous : null;
+    if (!event.altKey || step === null) return;
+    event.preventDefault();
+    step();
+  }
+
+  return (
+    // The keys are shortcuts for the buttons inside.
+    <div className="grade-page grader" onKeyDownCapture={onKeyDown}>
+      <header className="reader-head">
+        <PlaceLink look="quiet" icon="back" href={places.submissions(courseId, assignmentId)}>
+          {text("grading.back")}
+        </PlaceLink>
+        <div className="grow">
+          <p className="faint">{assignment.title}</p>
+          <PageTitle
+            title={work.studentName}
+            documentTitle={`${text("grading.gradeOf", { name: work.studentName })} · ${assignment.title}`}
+          />
+        </div>
+        <UnsentNotes />
+        <div className="row">
+          <IconButton
+            icon="back"
+            label={text("grading.previous")}
+            isDisabled={previous === null}
+            onPress={() => previous?.()}
+          />
+          <span className="number">{text("grading.place", { at: found.place, count: found.count })}</span>
+          <IconButton
+            icon="next"
+            label={text("grading.next")}
+            isDisabled={next === null}
+            onPress={() => next?.()}
+          />
+        </div>
+      </header>
+      <div className="grade-desk">
+        <Work work={work} mayAnnotate={isOpenCourse && !found.isWithdrawn} />
+        <aside className="grade-side stack" aria-label={text("grading.gradeOf", { name: work.studentName })}>
+          <div className="grade-who">
+            <Avatar name={work.studentName} />
+            <div className="grow">
+              <p className="item-title">{work.studentName}</p>
+              <p className="faint">
+                {!grading.hidesNames && text("grading.attempt", { count: work.attempt })}
+                {work.receivedAt !== 0 && ` · ${dateTimeIn(work.receivedAt, assignment.timeZone)}`}
+              </p>
+            </div>
+            {work.late && <Badge tone="danger">{text("grading.late")}</Badge>}
+          </div>
+          {typeof work.queuedAt === "number" && (
+            <Notice
+              title={text("grading.queuedAt", { when: dateTimeIn(work.queuedAt, assignment.timeZone) })}
+            >
+              <p>{text("grading.queuedAtHint")}</p>
+            </Notice>
+          )}
+          {appeals.map((appeal) => (
+            <AnswerAppeal key={appeal.appealId} appeal={appeal} timeZone={assignment.timeZone} />
+          ))}
+          <Marks found={found} />
+          <fieldset className="bare" disabled={!isOpenCourse}>
+            <GradeForm found={found} graderId={me.person.id} onStale={onStale} onNext={next} />
+          </fieldset>
+          <FeedbackFiles
+            submissionId={work.submissionId}
+            studentId={work.studentId}
+            files={found.feedbackFiles}
+          />
+          <GradeHistory submissionId={work.submissionId} />
+        </aside>
+      </div>
+    </div>
+  );
+}
+
+/** The graded attempt: its text or one of its files, with the notes on it. */
+function Work({ work, mayAnnotate }: { readonly work: SubmittedWork; readonly mayAnnotate: boolean }) {
+  const papers = usePapers([work]);
+  return (
+    <div className="grade-work">
+      {papers && <AnnotatedWork submissionId={work.submissionId} papers={papers} mayAnnotate={mayAnnotate} />}
+    </div>
+  );
+}

@@ -1,0 +1,126 @@
+/** A student's released grade with feedback, and the way to request a regrade. */
+import { useParams } from "@tanstack/react-router";
+import type { MySubmission } from "../../../client/contract.ts";
+import { useRead } from "../../../client/data.ts";
+import { GradeOrigin } from "../../proposals/decisions/get-grade-origin.tsx";
+import { IfOpen } from "../../../shared/course/if-open.tsx";
+import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
+import { pointsText } from "../../../shared/grading/points-text.ts";
+import { RubricResult } from "../../../shared/grading/rubric-result.tsx";
+import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
+import { Markdown } from "../../../shared/markdown/markdown.tsx";
+import { Notice } from "../../../ui/notice.tsx";
+import { useText } from "../../../ui/text.ts";
+import { AppealThread, OpenAppeal } from "../appeals/appeals.tsx";
+import { FileLinks } from "./feedback-files.tsx";
+import "../messages.ts";
+import "../assignments.css";
+import "../../../shared/grading/grading.css";
+import "../../../shared/messages.ts";
+
+/** The points that count, in large type. */
+function Points({ points, pointsMax }: { readonly points: number; readonly pointsMax: number }) {
+  const text = useText();
+  return (
+    <>
+      <strong>{pointsText(points)}</strong>
+      <span className="soft">{text("grade.of", { pointsMax: pointsText(pointsMax) })}</span>
+    </>
+  );
+}
+
+/** A grade from the gradebook for an assignment without a released grade of its own. */
+export function GradebookGrade(props: { readonly points: number; readonly pointsMax: number }) {
+  const text = useText();
+  return (
+    <div className="card grade-card">
+      <p className="grade-points">
+        <Points {...props} />
+      </p>
+      <p className="soft">{text("grade.fromGradebook")}</p>
+    </div>
+  );
+}
+
+export interface MyGradeProps {
+  /** The points from the gradebook, if they were changed there. */
+  readonly override: number | undefined;
+  readonly submission: NonNullable<MySubmission["submission"]>;
+  readonly timeZone: string;
+  /** True while someone views the page as this student. */
+  readonly isReadOnly: boolean;
+}
+
+export function MyGrade({ override, submission, timeZone, isReadOnly }: MyGradeProps) {
+  const text = useText();
+  const { grade, attempts, appeals, appealUntil, submissionId } = submission;
+  if (grade === null) return null;
+  return (
+    <div className="card grade-card">
+      <p className="grade-points">
+        <Points points={override ?? grade.points} pointsMax={grade.pointsMax} />
+        {override !== undefined && <span className="soft">{text("grade.changedInGradebook")}</span>}
+        {override === undefined && grade.latePercent > 0 && (
+          <span className="soft">
+            {text("grade.late", {
+              raw: pointsText(grade.rawPoints),
+              percent: grade.latePercent,
+              due: grade.lateDueAt === null ? "" : dateTimeIn(grade.lateDueAt, timeZone),
+            })}
+          </span>
+        )}
+      </p>
+      <div className="stack grow">
+        <div className="stack-tight">
+          <h3>{text("grade.feedback")}</h3>
+          {grade.feedback.trim() === "" ? (
+            <p className="soft">{text("grade.noFeedback")}</p>
+          ) : (
+            <Markdown source={grade.feedback} />
+          )}
+          <NotesLink submissionId={submissionId} />
+          {grade.feedbackFiles.length > 0 && <FileLinks files={grade.feedbackFiles} />}
+          <p className="faint">
+            {text("grade.by", { name: grade.gradedBy.name, when: dateTimeIn(grade.gradedAt, timeZone) })}
+            {grade.attempt !== attempts[0]?.attempt &&
+              ` · ${text("grade.oldAttempt", { attempt: grade.attempt })}`}
+          </p>
+          <GradeOrigin answerId={submissionId} />
+        </div>
+        {grade.levels.length > 0 && (
+          <div className="stack-tight">
+            <h3>{text("grade.rubric")}</h3>
+            <RubricResult levels={grade.levels} />
+          </div>
+        )}
+        {appeals.map((appeal) => (
+          <Notice
+            key={appeal.appealId}
+            title={text(appeal.state === "open" ? "appeal.mineWaiting" : "appeal.mineAnswered")}
+          >
+            <AppealThread appeal={appeal} timeZone={timeZone} />
+          </Notice>
+        ))}
+        {appealUntil !== null && !isReadOnly && (
+          <IfOpen>
+            <OpenAppeal submissionId={submissionId} until={appealUntil} timeZone={timeZone} />
+          </IfOpen>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function NotesLink({ submissionId }: { readonly submissionId: string }) {
+  const { courseId = "", assignmentId = "" } = useParams({ strict: false });
+  const text = useText();
+  const count = useRead("assignments.listAnnotations", { submissionId }).data?.annotations.length ?? 0;
+  if (count === 0) return null;
+  return (
+    <div>
+      <PlaceLink look="primary" href={`${places.assignment(courseId, assignmentId)}/notes`}>
+        {text("grade.notes", { count })}
+      </PlaceLink>
+    </div>
+  );
+}

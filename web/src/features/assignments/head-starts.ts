@@ -1,0 +1,20 @@
+/** What these pages load while the app is still loading. */
+import { loadCourseHeader } from "../courses/load-layout.ts";
+import { headStart } from "../../app/head-start/head-start.ts";
+
+export const headStarts = [
+  headStart("/courses/$courseId/assignments/$assignmentId", ({ courseId, assignmentId }, { read }) => [
+    ...loadCourseHeader(courseId, { read }),
+    read("courses.getCourse", { courseId }).then(async ({ myRole }) => {
+      if (myRole === "student")
+        await Promise.all([
+          read("assignments.getMySubmission", { assignmentId }),
+          read("grades.getStudentGrades", { courseId }),
+        ]);
+    }),
+    read("assignments.getAssignment", { assignmentId }),
+    read("assignments.getRubric", { assignmentId }),
+    read("tutor.listWorkModes", { courseId }),
+    import("./assignment/get-assignment.tsx"),
+  ]),
+];

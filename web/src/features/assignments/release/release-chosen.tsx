@@ -1,0 +1,82 @@
+/** Releases or hides the grades of the selected students. */
+import { useState } from "react";
+import type { SubmissionListLine } from "../../../client/contract.ts";
+import { useCommand } from "../../../client/data.ts";
+import { Button } from "../../../ui/button.tsx";
+import { ConfirmDialog, Dialog } from "../../../ui/dialog.tsx";
+import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { Form } from "../../../ui/forms/form.tsx";
+import { useText } from "../../../ui/text.ts";
+import { toast } from "../../../ui/toast.tsx";
+import "../../../shared/grading/grading-messages.ts";
+
+export interface ChosenBarProps {
+  readonly assignmentId: string;
+  /** Students without a grade are skipped. */
+  readonly chosen: readonly SubmissionListLine[];
+  readonly onDone: () => void;
+}
+
+export function ChosenBar({ assignmentId, chosen, onDone }: ChosenBarProps) {
+  const text = useText();
+  const [open, setOpen] = useState<"release" | "hide" | null>(null);
+  const release = useCommand("assignments.releaseGrades");
+  const hide = useCommand("assignments.hideGrades");
+  const idsOf = (state: SubmissionListLine["state"]) =>
+    chosen.flatMap((line) => (line.state === state && line.submissionId !== null ? [line.submissionId] : []));
+  const graded = idsOf("graded");
+  const released = idsOf("released");
+  const undo = (releaseId: string | null) =>
+    releaseId === null ? undefined : () => void hide.run({ assignmentId, releaseId }).catch(() => undefined);
+  if (chosen.length === 0) return null;
+  return (
+    <div className="row chosen-bar" role="toolbar" aria-label={text("grading.chosen")}>
+      <span role="status">{text("grading.chosenCount", { count: chosen.length })}</span>
+      <Button isDisabled={graded.length === 0} onPress={() => setOpen("release")}>
+        {text("grading.releaseChosen", { count: graded.length })}
+      </Button>
+      <Button isDisabled={released.length === 0} onPress={() => setOpen("hide")}>
+        {text("grading.hideChosen", { count: released.length })}
+      </Button>
+      <Button look="quiet" onPress={onDone}>
+        {text("grading.chooseNone")}
+      </Button>
+      <ConfirmDialog
+        title={text("grading.releaseTitle")}
+        isOpen={open === "release"}
+        onClose={() => setOpen(null)}
+        confirmLabel={text("grading.releaseConfirm")}
+        cancelLabel={text("cancel")}
+        onConfirm={async (key) => {
+          const done = await release.run({ assignmentId, submissionIds: graded }, key);
+          toast(text("grading.releaseDone", { count: done.released }), undo(done.releaseId));
+          onDone();
+        }}
+      >
+        <p>{text("grading.releaseText", { count: graded.length })}</p>
+      </ConfirmDialog>
+      <Dialog title={text("grading.hideTitle")} isOpen={open === "hide"} onClose={() => setOpen(null)}>
+        <Form
+          draft={`hide-grades:${assignmentId}`}
+          onSubmit={async ({ reason = "" }, key) => {
+            const { hidden } = await hide.run({ assignmentId, submissionIds: released, reason }, key);
+            toast(text("grading.hidden", { count: hidden }));
+            setOpen(null);
+            onDone();
+          }}
+        >
+          {({ isPending }) => (
+            <>
+              <p>{text("grading.hideText")}</p>
+              <TextField label={text("reason")} name="reason" maxLength={2_000} isRequired />
+              <DialogActions isPending={isPending} onCancel={() => setOpen(null)}>
+                {text("grading.hide")}
+              </DialogActions>
+            </>
+          )}
+        </Form>
+      </Dialog>
+    </div>
+  );
+}

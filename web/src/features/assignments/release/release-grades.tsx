@@ -1,0 +1,37 @@
+/** The dialog that releases grades. It says how many students will see theirs, and how to undo it. */
+import type { ReadOutput } from "../../../client/contract.ts";
+import { useCommand } from "../../../client/data.ts";
+import { ConfirmDialog } from "../../../ui/dialog.tsx";
+import { useText } from "../../../ui/text.ts";
+import { toast } from "../../../ui/toast.tsx";
+import "../../../shared/grading/grading-messages.ts";
+
+export interface ReleaseGradesDialogProps {
+  readonly assignmentId: string;
+  readonly counts: ReadOutput<"assignments.listSubmissions">["counts"];
+  readonly onClose: () => void;
+}
+
+export function ReleaseGradesDialog({ assignmentId, counts, onClose }: ReleaseGradesDialogProps) {
+  const text = useText();
+  const release = useCommand("assignments.releaseGrades");
+  return (
+    <ConfirmDialog
+      title={text("grading.releaseTitle")}
+      isOpen
+      isLive
+      onClose={onClose}
+      confirmLabel={text("grading.releaseConfirm")}
+      cancelLabel={text("cancel")}
+      onConfirm={async (key) => {
+        const { released } = await release.run({ assignmentId }, key);
+        toast(text("grading.releaseDone", { count: released }));
+      }}
+    >
+      <p>{text("grading.releaseText", { count: counts.graded })}</p>
+      {counts.toGrade > 0 && (
+        <p className="soft">{text("grading.releaseUngraded", { count: counts.toGrade })}</p>
+      )}
+    </ConfirmDialog>
+  );
+}

@@ -1,0 +1,178 @@
+/** The rubric editor. Before a change takes effect, it shows whose grades would change. */
+
+import { useParams } from "@tanstack/react-router";
+import { useState } from "react";
+import { CallError } from "../../../client/client.ts";
+import type { ReadOutput } from "../../../client/contract.ts";
+import { useCommand, useRead } from "../../../client/data.ts";
+import { forgetDraft, replaceDraft } from "../../../client/drafts.ts";
+import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useEditing } from "../../../client/live/editing.ts";
+import { UnlessLimited, useIsLimited, useIsOpen } from "../../../shared/course/if-open.tsx";
+import { pointsText } from "../../../shared/grading/points-text.ts";
+import {
+  bestOf,
+  type CriterionDraft,
+  criteriaOf,
+  draftsOf,
+  inputOf,
+} from "../../../shared/grading/rubric-draft.ts";
+import { RubricGrid } from "../../../shared/grading/rubric-grid.tsx";
+import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
+import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { Checkbox } from "../../../ui/forms/choices.tsx";
+import { DraftLine, useKeptState } from "../../../ui/forms/draft.tsx";
+import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
+import { PageHead } from "../../../ui/pieces.tsx";
+import { useText } from "../../../ui/text.ts";
+import { toast } from "../../../ui/toast.tsx";
+import { CopyRubricDialog } from "./copy-rubric.tsx";
+import { RubricProposal } from "./rubric-proposal.tsx";
+import "../../../shared/grading/grading-messages.ts";
+import "../../../shared/grading/grading.css";
+
+export function RubricPage() {
+  const { courseId = "", assignmentId = "" } = useParams({ strict: false });
+  const text = useText();
+  const assignment = useRead("assignments.getAssignment", { assignmentId });
+  const rubric = useRead("assignments.getRubric", { assignmentId });
+  const isLimited = useIsLimited(assignmentId);
+  const mayChange = useIsOpen() && !isLimited;
+  const [isCopying, setCopying] = useState(false);
+  const title = assignment.data?.title ?? "…";
+  return (
+    <>
+      <PageHead
+        title={text("rubric.title")}
+        documentTitle={`${text("rubric.title")} · ${title}`}
+        path={
+          <Breadcrumbs>
+            <PlaceLink href={places.assignment(courseId, assignmentId)}>{title}</PlaceLink>
+            <PlaceLink href={places.submissions(courseId, assignmentId)}>
+              {text("grading.submissions")}
+            </PlaceLink>
+          </Breadcrumbs>
+        }
+        lead={<p className="soft">{text("rubric.lead")}</p>}
+        actions={mayChange && <Button onPress={() => setCopying(true)}>{text("rubric.copyOpen")}</Button>}
+      />
+      <Loaded of={rubric}>
+        {(found) => (
+          <div className="stack-wide">
+            {mayChange && found.proposal !== null && (
+              <UnlessLimited>
+                <RubricProposal assignmentId={assignmentId} proposal={found.proposal} />
+              </UnlessLimited>
+            )}
+            <Loaded of={assignment}>
+              {({ pointsMax }) =>
+                !mayChange && found.rubric === null ? (
+                  <p className="soft">{text("rubric.none")}</p>
+                ) : (
+                  <fieldset className="bare" disabled={!mayChange}>
+                    <Editor
+                      key={found.version}
+                      assignmentId={assignmentId}
+                      found={found}
+                      pointsMax={pointsMax}
+                      onStale={() => void rubric.refetch()}
+                    />
+                  </fieldset>
+                )
+              }
+            </Loaded>
+          </div>
+        )}
+      </Loaded>
+      {isCopying && rubric.data !== undefined && (
+        <CopyRubricDialog
+          courseId={courseId}
+          assignmentId={assignmentId}
+          version={rubric.data.version}
+          onClose={() => setCopying(false)}
+        />
+      )}
+    </>
+  );
+}
+
+interface EditorProps {
+  readonly assignmentId: string;
+  readonly found: ReadOutput<"assignments.getRubric">;
+  readonly pointsMax: number;
+  readonly onStale: () => void;
+}
+
+function Editor({ assignmentId, found, pointsMax, onStale }: EditorProps) {
+  const text = useText();
+  const save = useCommand("assignments.setRubric");
+  const shown = found.proposal ?? found.rubric;
+  const draft = `rubric:${assignmentId}`;
+  const [criteria, setCriteria, version] = useKeptState<readonly CriterionDraft[]>({
+    name: draft,
+    version: found.version,
+    field: "criteria",
+    initial: () => (shown === null ? [] : draftsOf(shown)),
+    parse: criteriaOf,
+  });
+  const [takesPoints, setTakes] = useState(false);
+  const best = bestOf(criteria);
+  useEditing(found.proposal?.state !== "applying");
+  const isStale = save.error instanceof CallError && save.error.code === "stale_version";
+
+  function submit() {
+    void save
+      .run({ assignmentId, version, criteria: inputOf(criteria), takesPoints })
+      .then(({ state }) => {
+        forgetDraft(draft);
+        toast(text(state === "current" ? "rubric.saved" : "rubric.proposed"));
+      })
+      .catch(() => undefined);
+  }
+
+  return (
+    <form
+      className="stack"
+      onSubmit={(event) => {
+        event.preventDefault();
+        submit();
+      }}
+    >
+      <DraftLine name={draft} version={found.version} />
+      {criteria.length === 0 && <p className="faint">{text("rubric.templatesHint")}</p>}
+      <RubricGrid criteria={criteria} onChange={setCriteria} points={pointsMax} />
+      {criteria.length > 0 && (
+        <p role="status" className={best === pointsMax ? "soft" : ""}>
+          {text("rubric.sum", { best: pointsText(best), max: pointsText(pointsMax) })}
+        </p>
+      )}
+      {criteria.length > 0 && best !== pointsMax && (
+        <Checkbox isSelected={takesPoints} onChange={setTakes}>
+          {text("rubric.takesPoints", { best: pointsText(best) })}
+        </Checkbox>
+      )}
+      {isStale ? (
+        <Notice tone="warm" title={text("rubric.stale")}>
+          <div>
+            <Button
+              onPress={() => {
+                replaceDraft(draft, {});
+                onStale();
+              }}
+            >
+              {text("rubric.reload")}
+            </Button>
+          </div>
+        </Notice>
+      ) : (
+        <ErrorNotice error={save.error} />
+      )}
+      <div className="row">
+        <Button type="submit" look="primary" isPending={save.isPending}>
+          {text(criteria.length === 0 ? "rubric.saveNone" : "rubric.save")}
+        </Button>
+      </div>
+    </form>
+  );
+}

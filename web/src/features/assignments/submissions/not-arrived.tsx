@@ -1,0 +1,37 @@
+/** Says that a submission is still on the device. No one should go away thinking that it's done. */
+import { useEffect, useRef } from "react";
+import type { MySubmission } from "../../../client/contract.ts";
+import type { Entry } from "../../../client/offline/outbox/outbox.ts";
+import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
+import { Notice } from "../../../ui/notice.tsx";
+import { useText } from "../../../ui/text.ts";
+
+interface NotArrivedProps {
+  readonly entry: Entry;
+  readonly terms: MySubmission["terms"];
+  readonly timeZone: string;
+}
+
+export function NotArrived({ entry, terms, timeZone }: NotArrivedProps) {
+  const text = useText();
+  const { dueAt } = terms;
+  const notice = useRef<HTMLDivElement>(null);
+  // It replaces a form that was much taller.
+  useEffect(() => {
+    notice.current?.scrollIntoView({ block: "center" });
+  }, []);
+  return (
+    <div ref={notice}>
+      <Notice tone={entry.problem === null ? "warm" : "danger"} title={text("submit.notArrived")}>
+        <p>{text(entry.problem === null ? "submit.notArrivedHint" : "submit.notArrivedRefused")}</p>
+        {dueAt !== null && terms.window !== "closed" && (
+          <p>
+            {text(dueAt < Date.now() ? "submit.notArrivedLate" : "submit.notArrivedDue", {
+              when: dateTimeIn(dueAt, timeZone),
+            })}
+          </p>
+        )}
+      </Notice>
+    </div>
+  );
+}

@@ -1,0 +1,322 @@
+/** A student's own work: the draft, the attempts, the receipt and the grade. */
+import type { UseQueryResult } from "@tanstack/react-query";
+import { useEffect, useRef, useState } from "react";
+import { read } from "../../../client/client.ts";
+import type { Assignment, MySubmission, SubmissionReceipt } from "../../../client/contract.ts";
+import { useCommand, useRead } from "../../../client/data.ts";
+import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useMe } from "../../../app/frame/me.ts";
+import { UnsentEntries } from "../../../client/offline/outbox/entry-list.tsx";
+import { submissionDraftName } from "../../../client/offline/outbox/unsaved-text.ts";
+import { useIsOpen } from "../../../shared/course/if-open.tsx";
+import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
+import { useOverrides } from "../../../shared/grading/overrides.ts";
+import { Markdown } from "../../../shared/markdown/markdown.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { ConfirmDialog } from "../../../ui/dialog.tsx";
+import { hasDraft } from "../../../ui/forms/draft.tsx";
+import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
+import { Badge, bytesText } from "../../../ui/pieces.tsx";
+import { locale, useText } from "../../../ui/text.ts";
+import { toast } from "../../../ui/toast.tsx";
+import { DraftDesk } from "../drafts/draft-desk.tsx";
+import { assignmentPath, useQueuedWork } from "../drafts/queued-work.ts";
+import { GradebookGrade, MyGrade } from "../grading/my-grade.tsx";
+import { NotArrived } from "./not-arrived.tsx";
+import { Receipt, SignedReceipt } from "./receipt.tsx";
+import "../messages.ts";
+import "../assignments.css";
+
+const waitMsMax = 24 * 3_600_000;
+const justAfterMs = 100;
+type Submission = NonNullable<MySubmission["submission"]>;
+
+export function MyWork({ assignment }: { readonly assignment: Assignment }) {
+  const text = useText();
+  const { assignmentId, timeZone } = assignment;
+  const mine = useRead("assignments.getMySubmission", { assignmentId });
+  useReadAtDates(mine);
+  const override = useOverrides(assignment.courseId).get(assignmentId);
+  const isOpenCourse = useIsOpen();
+  const [receipt, setReceipt] = useState<SubmissionReceipt | null>(null);
+  const [isAgain, setAgain] = useState(false);
+  const section = useRef<HTMLElement>(null);
+  // The receipt appears far above the button.
+  useEffect(() => {
+    if (receipt !== null) section.current?.scrollIntoView({ block: "start" });
+  }, [receipt]);
+  const isLooking = useMe().view !== null;
+  const queued = useQueuedWork(assignment);
+  const unsent = <UnsentEntries path={assignmentPath(assignment)} />;
+  return (
+    <section ref={section} className="section" aria-labelledby="my-work">
+      <h2 id="my-work">{text(mine.data?.submission?.grade ? "grade.title" : "submit.title")}</h2>
+      {isLooking && <Notice>{text("submit.looking")}</Notice>}
+      <Loaded of={mine}>
+        {(found) => (
+          <>
+            {found.submission?.grade ? (
+              <MyGrade
+                override={override}
+                submission={found.submission}
+                timeZone={timeZone}
+                isReadOnly={isLooking}
+              />
+            ) : (
+              override !== undefined && <GradebookGrade points={override} pointsMax={assignment.pointsMax} />
+            )}
+            {receipt !== null ? (
+              <Receipt receipt={receipt} timeZone={timeZone} />
+            ) : (
+              queued.submission === undefined && <Received mine={found} timeZone={timeZone} />
+            )}
+            <Terms terms={found.terms} assignment={assignment} />
+            {queued.submission !== undefined ? (
+              <>
+                <NotArrived entry={queued.submission} terms={found.terms} timeZone={timeZone} />
+                {unsent}
+              </>
+            ) : found.terms.mayHandIn && isOpenCourse ? (
+              isAgain || queued.files.length > 0 || !isAllHandedIn(found, assignmentId) ? (
+                <DraftDesk
+                  assignment={assignment}
+                  mine={found}
+                  isReadOnly={isLooking}
+                  onReceipt={(next) => {
+                    setReceipt(next);
+                    if (next !== null) setAgain(false);
+                  }}
+                />
+              ) : (
+                <div>
+                  <Button onPress={() => setAgain(true)}>{text("submit.handInAgain")}</Button>
+                </div>
+              )
+            ) : (
+              <>
+                <Closed mine={found} />
+                {unsent}
+              </>
+            )}
+            {found.submission !== null && (
+              <Attempts
+                assignment={assignment}
+                submission={found.submission}
+                terms={found.terms}
+                mayWithdraw={found.terms.mayWithdraw && !isLooking && isOpenCourse}
+                onWithdrawn={() => setReceipt(null)}
+              />
+            )}
+          </>
+        )}
+      </Loaded>
+    </section>
+  );
+}
+
+/** Loads the terms again as soon as the assignment opens, is due or closes. */
+function useReadAtDates({ data, dataUpdatedAt, refetch }: UseQueryResult<MySubmission>): void {
+  const { availableFrom = null, dueAt = null, untilAt = null } = data?.terms ?? {};
+  useEffect(() => {
+    const waits = [availableFrom, dueAt, untilAt].map((at) => (at ?? 0) + justAfterMs - Date.now());
+    const next = Math.min(...waits.filter((wait) => wait > 0));
+    if (!Number.isFinite(next) || dataUpdatedAt === 0) return;
+    const timer = setTimeout(() => void refetch(), Math.min(next, waitMsMax));
+    return () => clearTimeout(timer);
+  }, [availableFrom, dueAt, untilAt, dataUpdatedAt, refetch]);
+}
+
+/** If everything is submitted, an empty form would look as if something were missing. */
+function isAllHandedIn({ submission, draft }: MySubmission, assignmentId: string): boolean {
+  const isEmpty =
+    draft.text === "" && draft.files.length === 0 && !hasDraft(submissionDraftName(assignmentId));
+  return submission?.isHandedIn === true && isEmpty;
+}
+
+/** Confirms that the work arrived, until there's a grade. */
+function Received(props: { readonly mine: MySubmission; readonly timeZone: string }) {
+  const text = useText();
+  const { submission } = props.mine;
+  const latest = submission?.attempts[0];
+  if (!submission?.isHandedIn || submission.grade !== null || latest === undefined) return null;
+  const when = dateTimeIn(latest.receivedAt, props.timeZone);
+  return (
+    <Notice tone="good" title={text("submit.receipt")}>
+      <p className="soft">{text("submit.receiptLine", { attempt: latest.attempt, when })}</p>
+    </Notice>
+  );
+}
+
+/** The student's own dates and group. */
+function Terms(props: { readonly terms: MySubmission["terms"]; readonly assignment: Assignment }) {
+  const text = useText();
+  const { terms, assignment } = props;
+  const { timeZone } = assignment;
+  const names = new Intl.ListFormat(locale).format(terms.members.map(({ name }) => name));
+  return (
+    <div className="stack-tight">
+      {terms.isOwnDate && terms.dueAt !== null && (
+        <Notice title={text("submit.yourDate", { when: dateTimeIn(terms.dueAt, timeZone) })}>
+          {assignment.dueAt !== null && (
+            <p>{text("submit.othersDate", { when: dateTimeIn(assignment.dueAt, timeZone) })}</p>
+          )}
+        </Notice>
+      )}
+      {terms.untilAt !== null && terms.window !== "closed" && (
+        <p className="soft">{text("submit.until", { when: dateTimeIn(terms.untilAt, timeZone) })}</p>
+      )}
+      {assignment.groupSetId !== null && terms.mayHandIn && (
+        <p className="soft">{text("submit.group", { names })}</p>
+      )}
+    </div>
+  );
+}
+
+/** Says why nothing can be submitted. */
+function Closed({ mine }: { readonly mine: MySubmission }) {
+  const text = useText();
+  const { draft, submission, terms } = mine;
+  const hasDraft = draft.files.length > 0 || draft.text !== "";
+  if (submission?.grade && !hasDraft) return null;
+  // No reason means that the course is archived, and the banner already says so.
+  if (terms.whyNot === null && !hasDraft)
+    return submission === null ? <p className="soft">{text("submit.none")}</p> : null;
+  return (
+    <Notice>
+      {terms.whyNot !== null && <p>{terms.whyNot}</p>}
+      {hasDraft && <p className="soft">{text("submit.draftKept")}</p>}
+    </Notice>
+  );
+}
+
+interface AttemptsProps {
+  readonly assignment: Assignment;
+  readonly submission: Submission;
+  readonly terms: MySubmission["terms"];
+  readonly mayWithdraw: boolean;
+  readonly onWithdrawn: () => void;
+}
+
+function Attempts({ assignment, submission, terms, mayWithdraw, onWithdrawn }: AttemptsProps) {
+  const text = useText();
+  const [isAsking, setAsking] = useState(false);
+  const withdraw = useCommand("assignments.withdrawSubmission");
+  const { assignmentId } = assignment;
+  const latest = submission.attempts[0]?.attempt ?? 1;
+  return (
+    <div className="stack-tight">
+      {submission.grade === null && (
+        <p className="soft">{text(submission.isHandedIn ? "submit.waiting" : "submit.withdrawnNow")}</p>
+      )}
+      <div className="row row-apart">
+        <h3>{text("submit.attempts")}</h3>
+        {mayWithdraw && <Button onPress={() => setAsking(true)}>{text("submit.withdraw")}</Button>}
+      </div>
+      <ul className="list">
+        {submission.attempts.map((each) => (
+          <Attempt
+            key={each.attempt}
+            assignment={assignment}
+            submissionId={submission.submissionId}
+            attempt={each}
+          />
+        ))}
+      </ul>
+      <ConfirmDialog
+        title={text("submit.withdrawTitle")}
+        confirmLabel={text("submit.withdraw")}
+        cancelLabel={text("cancel")}
+        isOpen={isAsking}
+        onClose={() => setAsking(false)}
+        onConfirm={async () => {
+          await withdraw.run({ assignmentId, attempt: latest });
+          onWithdrawn();
+          toast(text("submit.withdrawn"));
+        }}
+      >
+        <p>{text("submit.withdrawHint")}</p>
+        {terms.window === "late" && (
+          <p>
+            {terms.latePercentNow > 0
+              ? text("submit.withdrawCosts", { percent: terms.latePercentNow })
+              : text("submit.withdrawLate")}
+          </p>
+        )}
+      </ConfirmDialog>
+    </div>
+  );
+}
+
+interface AttemptProps {
+  readonly assignment: Assignment;
+  readonly submissionId: string;
+  readonly attempt: Submission["attempts"][number];
+}
+
+function Attempt({ assignment, submissionId, attempt: each }: AttemptProps) {
+  const text = useText();
+  const [error, setError] = useState<unknown>(null);
+  const { attempt, files, receivedAt, late, withdrawnAt, receipt } = each;
+  const when = dateTimeIn(receivedAt, assignment.timeZone);
+  return (
+    <li className="attempt">
+      <div className="grow stack-tight">
+        <div className="row">
+          <p className="item-title">{text("submit.attempt", { attempt })}</p>
+          {withdrawnAt !== null ? (
+            <Badge>{text("submit.takenBack")}</Badge>
+          ) : (
+            assignment.dueAt !== null && (
+              <Badge tone={late ? "warm" : "good"}>{text(late ? "submit.late" : "submit.onTime")}</Badge>
+            )
+          )}
+        </div>
+        <p className="faint">
+          {assignment.groupSetId === null ? when : text("submit.by", { name: each.handedInBy.name, when })}
+        </p>
+        {typeof each.queuedAt === "number" && (
+          <p className="faint">
+            {text("submit.queuedAt", { when: dateTimeIn(each.queuedAt, assignment.timeZone) })}
+          </p>
+        )}
+        <ErrorNotice error={error} />
+        {files.length > 0 && (
+          <div className="row">
+            {files.map(({ fileName, bytes }, at) => (
+              <Button
+                key={`${fileName} ${files.slice(0, at).length}`}
+                look="quiet"
+                icon="download"
+                aria-label={`${text("submit.download", { file: fileName })}, ${bytesText(bytes)}`}
+                onPress={() =>
+                  void read("assignments.downloadSubmission", {
+                    submissionId,
+                    attempt,
+                    place: at + 1,
+                  }).then(({ url }) => location.assign(url), setError)
+                }
+              >
+                {fileName} · {bytesText(bytes)}
+              </Button>
+            ))}
+          </div>
+        )}
+        {(each.text !== null || receipt !== null) && (
+          <details>
+            <summary>{text(each.text === null ? "submit.showReceipt" : "submit.showText")}</summary>
+            <div className="stack-tight">
+              {each.text !== null && (
+                <div className="card">
+                  <Markdown source={each.text} />
+                </div>
+              )}
+              {receipt !== null && (
+                <SignedReceipt receipt={receipt} name={`receipt-${submissionId}-${attempt}`} />
+              )}
+            </div>
+          </details>
+        )}
+      </div>
+    </li>
+  );
+}

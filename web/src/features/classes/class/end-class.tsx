@@ -1,0 +1,23 @@
+/** Asks before a class ends for everyone. */
+import { useCommand } from "../../../client/data.ts";
+import { ConfirmDialog } from "../../../ui/dialog.tsx";
+import { useText } from "../../../ui/text.ts";
+
+export function EndClass({ classId, onClose }: { readonly classId: string; readonly onClose: () => void }) {
+  const text = useText();
+  const end = useCommand("classes.endClass");
+  return (
+    <ConfirmDialog
+      title={text("classes.endTitle")}
+      isOpen
+      isLive
+      isDanger
+      onClose={onClose}
+      confirmLabel={text("classes.end")}
+      cancelLabel={text("cancel")}
+      onConfirm={async (key) => void (await end.run({ classId }, key))}
+    >
+      <p>{text("classes.endHint")}</p>
+    </ConfirmDialog>
+  );
+}

@@ -1,0 +1,74 @@
+/** Before joining: the device check, and the button that starts or joins the class. */
+import { useCommand } from "../../../client/data.ts";
+import { Button } from "../../../ui/button.tsx";
+import { Icon } from "../../../ui/icon.tsx";
+import { ErrorNotice } from "../../../ui/notice.tsx";
+import { useText } from "../../../ui/text.ts";
+import type { LiveClass } from "../classes.ts";
+import { DeviceCheck } from "../media/device-check.tsx";
+
+export function Lobby({ liveClass, onJoin }: { readonly liveClass: LiveClass; readonly onJoin: () => void }) {
+  const text = useText();
+  const { classId, state, canHost, hasVideo, meetingUrl, slides } = liveClass;
+  const start = useCommand("classes.startClass");
+  const isLive = state === "live";
+  return (
+    <div className="class-lobby">
+      <section className="card stack" aria-labelledby="way-in">
+        <h2 id="way-in" aria-live="polite">
+          {text(isLive ? "classes.lobby.live" : canHost ? "classes.lobby.ready" : "classes.lobby.waiting")}
+        </h2>
+        <p className="soft">
+          {text(
+            isLive
+              ? "classes.lobby.liveHint"
+              : canHost
+                ? "classes.lobby.readyHint"
+                : "classes.lobby.waitingHint",
+          )}
+        </p>
+        {canHost && slides !== null && (
+          <p className="soft">{text("classes.slides.ready", { name: slides.fileName })}</p>
+        )}
+        {canHost && !hasVideo && meetingUrl === "" && <p className="soft">{text("classes.lobby.noVideo")}</p>}
+        <ErrorNotice error={start.error} />
+        <div className="row">
+          {isLive && (
+            <Button look="primary" onPress={onJoin}>
+              {text("classes.join")}
+            </Button>
+          )}
+          {!isLive && canHost && (
+            <Button
+              look="primary"
+              isPending={start.isPending}
+              onPress={() => void start.run({ classId }).then(onJoin, () => {})}
+            >
+              {text("classes.start")}
+            </Button>
+          )}
+          {/* Otherwise, students who go straight to the meeting would count as absent. */}
+          <MeetingLink url={meetingUrl} onOpen={isLive ? onJoin : undefined} />
+        </div>
+      </section>
+      {hasVideo && <DeviceCheck />}
+    </div>
+  );
+}
+
+interface MeetingLinkProps {
+  readonly url: string;
+  readonly onOpen?: (() => void) | undefined;
+}
+
+/** Opens the meeting in another program, if the class has one. */
+export function MeetingLink({ url, onOpen }: MeetingLinkProps) {
+  const text = useText();
+  if (url === "") return null;
+  return (
+    <a className="button" data-look="plain" href={url} target="_blank" rel="noreferrer" onClick={onOpen}>
+      <Icon name="camera" />
+      <span>{text("classes.openMeeting", { host: new URL(url).hostname })}</span>
+    </a>
+  );
+}

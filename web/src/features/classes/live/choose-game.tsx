@@ -1,0 +1,55 @@
+/** Puts one of the course's live games on the stage, or a new one. */
+import { useState } from "react";
+import { useRead } from "../../../client/data.ts";
+import { Loaded } from "../../../app/frame/loaded.tsx";
+import { CreateGame } from "../../games/game/create-game.tsx";
+import type { Game } from "../../games/game-types.ts";
+import { Button } from "../../../ui/button.tsx";
+import { Dialog } from "../../../ui/dialog.tsx";
+import { useText } from "../../../ui/text.ts";
+import { useClass } from "./class-context.ts";
+
+export function ChooseGame({ onClose }: { readonly onClose: () => void }) {
+  const text = useText();
+  const { liveClass, send } = useClass();
+  const { courseId } = liveClass;
+  const [isCreating, setCreating] = useState(false);
+  const list = useRead("games.listGames", { courseId });
+  function play({ gameId, code }: Game) {
+    if (code !== null) void send("setStage", { shows: "game", game: { gameId, code } });
+    onClose();
+  }
+  if (isCreating) return <CreateGame courseId={courseId} onLive={play} onClose={onClose} />;
+  return (
+    <Dialog title={text("classes.game.choose")} isOpen isLive onClose={onClose}>
+      <Loaded of={list}>
+        {({ games }) => {
+          const open = games.filter(({ code, isOver }) => code !== null && !isOver);
+          if (open.length === 0) return <p className="soft">{text("classes.game.none")}</p>;
+          return (
+            <ul className="list">
+              {open.map((game) => (
+                <li key={game.gameId}>
+                  <span className="grow item-title">{game.title}</span>
+                  <Button
+                    icon="play"
+                    aria-label={text("classes.game.playTitle", { title: game.title })}
+                    onPress={() => play(game)}
+                  >
+                    {text("classes.game.play")}
+                  </Button>
+                </li>
+              ))}
+            </ul>
+          );
+        }}
+      </Loaded>
+      <div className="dialog-actions">
+        <Button onPress={onClose}>{text("cancel")}</Button>
+        <Button icon="plus" onPress={() => setCreating(true)}>
+          {text("classes.game.new")}
+        </Button>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,45 @@
+/** Gives attendance a column in the gradebook. */
+import { numberIn } from "../../../../../src/base/typed-number.ts";
+import { useCommand, useRead } from "../../../client/data.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
+import { NumberField } from "../../../ui/forms/number-field.tsx";
+import { useText } from "../../../ui/text.ts";
+import { toast } from "../../../ui/toast.tsx";
+
+export function AttendanceGrading({
+  courseId,
+  onClose,
+}: {
+  readonly courseId: string;
+  readonly onClose: () => void;
+}) {
+  const text = useText();
+  const grading = useRead("classes.getAttendanceGrading", { courseId }).data;
+  const set = useCommand("classes.setAttendanceGrading");
+  if (grading === undefined) return null;
+  return (
+    <FormDialog
+      title={text("classes.grading")}
+      draft={`attendance:${courseId}`}
+      onClose={onClose}
+      onSubmit={async ({ points = "" }, key) => {
+        await set.run(
+          { courseId, title: grading.title ?? text("classes.attendance"), points: numberIn(points) },
+          key,
+        );
+        toast(text("classes.grading.saved"));
+      }}
+    >
+      <NumberField
+        label={text("classes.grading.points")}
+        hint={text("classes.grading.hint")}
+        name="points"
+        min={0}
+        max={1_000}
+        defaultValue={String(grading.points)}
+        isRequired
+        autoFocus
+      />
+    </FormDialog>
+  );
+}

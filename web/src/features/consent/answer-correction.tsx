@@ -1,0 +1,99 @@
+/** The school's answer to a request for a correction, and what people can do if it's no. */
+import { useState } from "react";
+import type { ReadOutput } from "../../client/contract.ts";
+import { useCommand } from "../../client/data.ts";
+import { FormDialog } from "../../shared/form-dialog.tsx";
+import { Button } from "../../ui/button.tsx";
+import { ConfirmDialog } from "../../ui/dialog.tsx";
+import { Select } from "../../ui/forms/choices.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { useText } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
+
+export type Correction = ReadOutput<"consent.listCorrections">["items"][number];
+
+const decisions = ["corrected", "declined"] as const;
+
+export function AnswerCorrection({ correction }: { readonly correction: Correction }) {
+  const text = useText();
+  const { run } = useCommand("consent.answerCorrection");
+  const [isOpen, setOpen] = useState(false);
+  const [decision, setDecision] = useState<(typeof decisions)[number]>("corrected");
+  const { correctionId, person, state } = correction;
+  return (
+    <>
+      <Button onPress={() => setOpen(true)}>{text("privacy.answer")}</Button>
+      {isOpen && (
+        <FormDialog
+          title={text(state === "hearing" ? "privacy.answerHearingTitle" : "privacy.answerTitle", person)}
+          submitLabel={text("privacy.answerSend")}
+          draft={`answer-correction ${correctionId}`}
+          onSubmit={async ({ answer = "" }, key) => {
+            await run({ correctionId, isCorrected: decision === "corrected", answer }, key);
+            toast(text("privacy.answered"));
+          }}
+          onClose={() => setOpen(false)}
+        >
+          <p className="soft">{text("privacy.answerText")}</p>
+          <Select
+            label={text("privacy.decision")}
+            options={decisions.map((value) => ({ value, label: text(`privacy.state.${value}`) }))}
+            value={decision}
+            onChange={setDecision}
+          />
+          <TextField name="answer" label={text("privacy.answerLabel")} rows={4} maxLength={2000} isRequired />
+        </FormDialog>
+      )}
+    </>
+  );
+}
+
+export function ContestCorrection({ correction }: { readonly correction: Correction }) {
+  const text = useText();
+  const hearing = useCommand("consent.requestHearing");
+  const comment = useCommand("consent.setCorrectionStatement");
+  const [open, setOpen] = useState<"hearing" | "statement" | null>(null);
+  const { correctionId, state } = correction;
+  const statementTitle = text(
+    correction.statement === null ? "privacy.addStatement" : "privacy.editStatement",
+  );
+  return (
+    <div className="row">
+      {state === "declined" && <Button onPress={() => setOpen("hearing")}>{text("privacy.hearing")}</Button>}
+      <Button onPress={() => setOpen("statement")}>{statementTitle}</Button>
+      <ConfirmDialog
+        title={text("privacy.hearingTitle")}
+        isOpen={open === "hearing"}
+        onClose={() => setOpen(null)}
+        confirmLabel={text("privacy.hearing")}
+        cancelLabel={text("cancel")}
+        onConfirm={async (key) => {
+          await hearing.run({ correctionId }, key);
+        }}
+      >
+        <p>{text("privacy.hearingText")}</p>
+      </ConfirmDialog>
+      {open === "statement" && (
+        <FormDialog
+          title={statementTitle}
+          draft={`correction-statement ${correctionId}`}
+          onSubmit={async ({ statement = "" }, key) => {
+            await comment.run({ correctionId, statement }, key);
+          }}
+          onClose={() => setOpen(null)}
+        >
+          <TextField
+            name="statement"
+            label={text("privacy.statement")}
+            hint={text("privacy.statementHint")}
+            defaultValue={correction.statement ?? ""}
+            rows={5}
+            maxLength={2000}
+            isRequired
+            autoFocus
+          />
+        </FormDialog>
+      )}
+    </div>
+  );
+}

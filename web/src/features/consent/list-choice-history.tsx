@@ -1,0 +1,53 @@
+/** Every time that consent was given or withdrawn. It's folded away, because few people need it. */
+import { useState } from "react";
+import { usePages } from "../../client/data.ts";
+import { Paged } from "../../app/frame/loaded.tsx";
+import { dateTimeText } from "../../ui/pieces.tsx";
+import { useText } from "../../ui/text.ts";
+
+export function ChoiceHistory({ personId }: { readonly personId: string }) {
+  const text = useText();
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>{text("privacy.history")}</summary>
+      {isOpen && <Entries personId={personId} />}
+    </details>
+  );
+}
+
+function Entries({ personId }: { readonly personId: string }) {
+  const text = useText();
+  return (
+    <Paged of={usePages("consent.listChoiceHistory", { personId, limit: 20 })}>
+      {(entries) =>
+        entries.length === 0 ? (
+          <p className="soft">{text("privacy.noHistory")}</p>
+        ) : (
+          <ul className="list">
+            {entries.map(({ entryId, purpose, isGiven, source, chosenBy, chosenAt, note }) => (
+              <li key={entryId}>
+                <div className="grow">
+                  <p>
+                    {text(isGiven ? "privacy.given" : "privacy.withdrawn", {
+                      purpose: text(`privacy.purpose.${purpose}`),
+                    })}
+                  </p>
+                  <p className="faint privacy-text">
+                    {[
+                      chosenAt !== null && dateTimeText(chosenAt),
+                      text(`privacy.source.${source}`, { name: chosenBy || text("privacy.erased") }),
+                      note,
+                    ]
+                      .filter(Boolean)
+                      .join(" · ")}
+                  </p>
+                </div>
+              </li>
+            ))}
+          </ul>
+        )
+      }
+    </Paged>
+  );
+}

@@ -1,0 +1,79 @@
+/** The home of a course: what to continue, what is due and new, and what waits for its instructors. */
+import { Link } from "@tanstack/react-router";
+import type { Course } from "../../../client/contract.ts";
+import { usePages, useRead } from "../../../client/data.ts";
+import { Loaded } from "../../../app/frame/loaded.tsx";
+import { lazyPart } from "../../../shared/lazy-part.ts";
+import { LiveNow, News, ToDo } from "../../progress/get-today.tsx";
+import { ModuleProgress } from "../../progress/module-progress.tsx";
+import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
+import { Markdown } from "../../../shared/markdown/markdown.tsx";
+import { NextStep } from "../../../shared/practice/next-step.tsx";
+import { useText } from "../../../ui/text.ts";
+import { AnnouncementCard } from "../announcements/announcement-card.tsx";
+import { RoleBadge } from "../members/role-badge.tsx";
+import { FirstSteps } from "./first-steps.tsx";
+import "../messages.ts";
+
+const TopDecisions = lazyPart(
+  async () => (await import("../../progress/dashboard/list-decisions.tsx")).TopDecisions,
+);
+
+export function CourseHomePage() {
+  const text = useText();
+  const course = useCourse();
+  const { courseId } = course;
+  const today = useRead("progress.getToday", { courseId });
+  return (
+    <Loaded of={today}>
+      {(data) => (
+        <div className="today">
+          <div className="stack-wide">
+            <LiveNow today={data} isInCourse />
+            {course.mayManage && isOpen(course) && <FirstSteps course={course} />}
+            <NextStep courseId={courseId} />
+            <ToDo today={data} isInCourse />
+            {data.teaches && <TopDecisions courseId={courseId} />}
+            <LatestAnnouncement course={course} />
+          </div>
+          <div className="stack-wide">
+            <section className="section" aria-labelledby="about">
+              <h2 id="about">{text("course.about")}</h2>
+              <p className="row soft">
+                <strong>{course.code}</strong>
+                <span>{course.term}</span>
+                <RoleBadge role={course.myRole} />
+              </p>
+              {course.summary !== "" && (
+                <div className="course-summary">
+                  <Markdown source={course.summary} />
+                </div>
+              )}
+            </section>
+            {course.myRole === "student" && <ModuleProgress courseId={courseId} />}
+            {data.studies && <News today={data} isInCourse />}
+          </div>
+        </div>
+      )}
+    </Loaded>
+  );
+}
+
+/** A pinned announcement comes before newer ones, as it does in the list. */
+function LatestAnnouncement({ course }: { readonly course: Course }) {
+  const text = useText();
+  const { courseId } = course;
+  const first = usePages("courses.listAnnouncements", { courseId, list: "posted" }).data?.pages[0]?.items[0];
+  if (first === undefined) return null;
+  return (
+    <section className="section" aria-labelledby="announcement">
+      <div className="row row-apart">
+        <h2 id="announcement">{text("announcements.heading")}</h2>
+        <Link to="/courses/$courseId/announcements" params={{ courseId }}>
+          {text("course.allAnnouncements")}
+        </Link>
+      </div>
+      <AnnouncementCard key={first.announcementId} course={course} announcement={first} />
+    </section>
+  );
+}

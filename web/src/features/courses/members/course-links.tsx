@@ -1,0 +1,284 @@
+/** Invitation links to a course. */
+
+import { Link } from "@tanstack/react-router";
+import { useState } from "react";
+import { dayMs } from "../../../../../src/base/time-units.ts";
+import { numberIn } from "../../../../../src/base/typed-number.ts";
+import type { Course, ReadOutput } from "../../../client/contract.ts";
+import { useCommand, usePages } from "../../../client/data.ts";
+import { Paged } from "../../../app/frame/loaded.tsx";
+import { CopyField } from "../../../shared/copy-field.tsx";
+import { useCourse } from "../../../shared/course/course-context.ts";
+import { useSections } from "../../../shared/course/section-filter.tsx";
+import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
+import { instantOf } from "../../../shared/dates/course-time.ts";
+import { Button } from "../../../ui/button.tsx";
+import { ConfirmDialog, Dialog } from "../../../ui/dialog.tsx";
+import { Select } from "../../../ui/forms/choices.tsx";
+import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { Form } from "../../../ui/forms/form.tsx";
+import { NumberField } from "../../../ui/forms/number-field.tsx";
+import { Menu, type MenuAction } from "../../../ui/menu.tsx";
+import { Badge, DateTime } from "../../../ui/pieces.tsx";
+import { type Column, Table } from "../../../ui/table.tsx";
+import { useText } from "../../../ui/text.ts";
+import { toast } from "../../../ui/toast.tsx";
+import "../course-pages.css";
+import "../messages.ts";
+
+type CourseLink = ReadOutput<"courses.listCourseLinks">["items"][number];
+type Open =
+  | { readonly kind: "make" }
+  | { readonly kind: "revoke"; readonly link: CourseLink }
+  | { readonly kind: "shown"; readonly label: string; readonly address: string }
+  | null;
+
+const roles = ["student", "teaching_assistant", "observer"] as const;
+const daysDefault = 14;
+
+export function CourseLinks({
+  course,
+  onWho,
+}: {
+  readonly course: Course;
+  readonly onWho: (link: CourseLink) => void;
+}) {
+  const text = useText();
+  const { courseId } = course;
+  const links = usePages("courses.listCourseLinks", { courseId });
+  const { run: show } = useCommand("courses.showCourseLink");
+  const { run: revoke } = useCommand("courses.revokeCourseLink");
+  const [open, setOpen] = useState<Open>(null);
+  const close = () => setOpen(null);
+
+  function showAddress({ linkId, label }: CourseLink) {
+    show({ linkId }).then(
+      ({ address }) => setOpen({ kind: "shown", label, address }),
+      () => toast(text("links.notShown")),
+    );
+  }
+
+  return (
+    <section className="section stack">
+      <div className="row row-apart">
+        <h2>{text("links.title")}</h2>
+        <Button icon="plus" onPress={() => setOpen({ kind: "make" })}>
+          {text("links.make")}
+        </Button>
+      </div>
+      <Paged of={links}>
+        {(items) =>
+          items.length === 0 ? (
+            <p className="soft prose">{text("links.none")}</p>
+          ) : (
+            <LinkTable
+              courseId={courseId}
+              links={items}
+              onShow={showAddress}
+              onRevoke={(link) => setOpen({ kind: "revoke", link })}
+              onWho={onWho}
+            />
+          )
+        }
+      </Paged>
+      <Dialog title={text("links.make")} isOpen={open?.kind === "make"} onClose={close}>
+        <LinkForm
+          courseId={courseId}
+          onClose={close}
+          onMade={(label, address) => setOpen({ kind: "shown", label, address })}
+        />
+      </Dialog>
+      <Dialog
+        title={open?.kind === "shown" ? open.label : ""}
+        isOpen={open?.kind === "shown"}
+        onClose={close}
+      >
+        {open?.kind === "shown" && (
+          <>
+            <p className="soft">{text("links.shownHint")}</p>
+            <CopyField label={text("links.address")} value={open.address} action={text("links.show")} />
+            <div className="dialog-actions">
+              <Button onPress={close}>{text("close")}</Button>
+            </div>
+          </>
+        )}
+      </Dialog>
+      <ConfirmDialog
+        title={text("links.revokeTitle", { label: open?.kind === "revoke" ? open.link.label : "" })}
+        isOpen={open?.kind === "revoke"}
+        onClose={close}
+        confirmLabel={text("links.revoke")}
+        cancelLabel={text("cancel")}
+        isDanger
+        onConfirm={async (key) => {
+          if (open?.kind !== "revoke") return;
+          await revoke({ linkId: open.link.linkId }, key);
+          toast(text("links.revoked"));
+        }}
+      >
+        <p>{text("links.revokeText")}</p>
+      </ConfirmDialog>
+    </section>
+  );
+}
+
+interface LinkTableProps {
+  readonly courseId: string;
+  readonly links: readonly CourseLink[];
+  readonly onShow: (link: CourseLink) => void;
+  readonly onRevoke: (link: CourseLink) => void;
+  readonly onWho: (link: CourseLink) => void;
+}
+
+function LinkTable({ courseId, links, onShow, onRevoke, onWho }: LinkTableProps) {
+  const text = useText();
+  const sections = useSections(courseId);
+  const columns: readonly Column<CourseLink>[] = [
+    {
+      title: text("name"),
+      isLead: true,
+      cell: ({ label, madeBy, linkId, state }) => (
+        <span className="person-lines">
+          {state === "open" ? (
+            <Link
+              className="item-title"
+              to="/courses/$courseId/qr"
+              params={{ courseId }}
+              search={{ link: linkId }}
+            >
+              {label}
+            </Link>
+          ) : (
+            <span className="item-title">{label}</span>
+          )}
+          <span className="faint">{text("links.madeBy", { name: madeBy })}</span>
+        </span>
+      ),
+    },
+    {
+      title: text("role"),
+      cell: ({ role, sectionId }) =>
+        [
+          text(`courseRole.${role}`),
+          ...sections.flatMap((each) => (each.sectionId === sectionId ? each.name : [])),
+        ].join(" · "),
+    },
+    {
+      title: text("status"),
+      cell: ({ state }) => (
+        <Badge {...(state === "open" ? { tone: "good" as const } : {})}>{text(`links.state.${state}`)}</Badge>
+      ),
+    },
+    {
+      title: text("links.uses"),
+      cell: ({ uses, usesMax }) =>
+        usesMax === null ? String(uses) : text("links.usesOf", { uses, max: usesMax }),
+    },
+    { title: text("links.expires"), cell: ({ expiresAt }) => <DateTime at={expiresAt} /> },
+    {
+      title: text("actions"),
+      align: "end",
+      cell: (link) => {
+        const who: MenuAction = { id: "who", label: text("links.who"), run: () => onWho(link) };
+        const actions: MenuAction[] = [
+          { id: "show", icon: "copy", label: text("links.show"), run: () => onShow(link) },
+          who,
+          { id: "revoke", label: text("links.revoke"), isDangerous: true, run: () => onRevoke(link) },
+        ];
+        return (
+          <Menu
+            label={text("actionsFor", { name: link.label })}
+            actions={link.state === "open" ? actions : [who]}
+          />
+        );
+      },
+    },
+  ];
+  return (
+    <Table caption={text("links.title")} columns={columns} rows={links} keyOf={({ linkId }) => linkId} />
+  );
+}
+
+interface LinkFormProps {
+  readonly courseId: string;
+  readonly onClose: () => void;
+  readonly onMade: (label: string, address: string) => void;
+}
+
+function LinkForm({ courseId, onClose, onMade }: LinkFormProps) {
+  const { timeZone } = useCourse();
+  const text = useText();
+  const { run } = useCommand("courses.createCourseLink");
+  const [role, setRole] = useState<(typeof roles)[number]>("student");
+  const sections = useSections(courseId).map((each) => ({ value: each.sectionId, label: each.name }));
+  const [sectionId, setSectionId] = useState("none");
+
+  async function make(fields: Readonly<Record<string, string>>, key: string) {
+    const expiresAt = instantOf(fields.expiresAt ?? "", timeZone);
+    const { link, address } = await run(
+      {
+        courseId,
+        role,
+        ...(sectionId === "none" ? {} : { sectionId }),
+        label: fields.label ?? "",
+        ...(expiresAt === null ? {} : { expiresAt }),
+        usesMax: fields.usesMax === undefined || fields.usesMax === "" ? null : numberIn(fields.usesMax),
+      },
+      key,
+    );
+    onMade(link.label, address);
+  }
+
+  return (
+    <Form draft={`course-link:${courseId}`} onSubmit={make}>
+      {({ isPending }) => (
+        <>
+          <TextField
+            label={text("name")}
+            hint={text("links.labelHint")}
+            name="label"
+            maxLength={80}
+            isRequired
+            autoFocus
+          />
+          <Select
+            label={text("role")}
+            name="role"
+            options={roles.map((value) => ({ value, label: text(`courseRole.${value}`) }))}
+            value={role}
+            onChange={setRole}
+          />
+          <p className="faint">{text(`people.may.${role}`)}</p>
+          {sections.length > 0 && (
+            <Select
+              label={text("sections.section")}
+              name="sectionId"
+              options={[{ value: "none", label: text("sections.none") }, ...sections]}
+              value={sectionId}
+              onChange={setSectionId}
+            />
+          )}
+          <CourseDateField
+            label={text("links.expires")}
+            name="expiresAt"
+            at={Date.now() + daysDefault * dayMs}
+            timeZone={timeZone}
+            isRequired
+          />
+          <NumberField
+            label={text("links.usesMax")}
+            hint={text("unlimited")}
+            name="usesMax"
+            min={1}
+            max={5_000}
+            step={1}
+          />
+          <DialogActions isPending={isPending} onCancel={onClose}>
+            {text("links.make")}
+          </DialogActions>
+        </>
+      )}
+    </Form>
+  );
+}

@@ -1,0 +1,19 @@
+import announcements from "./en/announcements.json";
+import courseLife from "./en/course-life.json";
+import coursePeople from "./en/course-people.json";
+import courses from "./en/courses.json";
+import { addMessages } from "../../ui/text.ts";
+
+addMessages(announcements);
+addMessages(courses);
+addMessages(courseLife);
+addMessages(coursePeople);
+
+declare module "../../ui/text.ts" {
+  interface Catalogs {
+    announcements: typeof announcements;
+    courses: typeof courses;
+    courseLife: typeof courseLife;
+    coursePeople: typeof coursePeople;
+  }
+}

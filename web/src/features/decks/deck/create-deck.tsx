@@ -1,0 +1,97 @@
+/** Starts a deck from materials, an outline or a prompt. */
+import { useNavigate } from "@tanstack/react-router";
+import { useState } from "react";
+import { numberIn } from "../../../../../src/base/typed-number.ts";
+import { useCommand } from "../../../client/data.ts";
+import { MaterialPicker } from "../../materials/contents/material-picker.tsx";
+import { ModelNotice } from "../../models/get-course-model.tsx";
+import { useCourse } from "../../../shared/course/course-context.ts";
+import { Button } from "../../../ui/button.tsx";
+import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { Form } from "../../../ui/forms/form.tsx";
+import { NumberField } from "../../../ui/forms/number-field.tsx";
+import { useText } from "../../../ui/text.ts";
+import { type Deck, themeOptions } from "./decks.ts";
+
+export function NewDeckPage() {
+  const text = useText();
+  const navigate = useNavigate();
+  const { courseId } = useCourse();
+  const create = useCommand("decks.createDeck");
+  const [materialIds, setMaterialIds] = useState<readonly string[]>([]);
+  const [theme, setTheme] = useState<Deck["theme"]>("ocean");
+  const [hasOutline, setHasOutline] = useState(false);
+
+  async function send(
+    { title = "", prompt, outline, slideCount }: Readonly<Record<string, string>>,
+    key: string,
+  ) {
+    const count = slideCount === undefined ? undefined : numberIn(slideCount);
+    const { deckId } = await create.run(
+      { courseId, title, prompt, outline, theme, materialIds: [...materialIds], slideCount: count },
+      key,
+    );
+    await navigate({ to: "/courses/$courseId/slides/$deckId", params: { courseId, deckId } });
+  }
+
+  return (
+    <section className="stack prose">
+      <h2>{text("decks.new")}</h2>
+      <ModelNotice courseId={courseId} ability="slides" without={text("decks.withoutModel")} />
+      <Form draft={`deck:${courseId}`} onSubmit={send}>
+        {({ isPending }) => (
+          <>
+            <TextField name="title" label={text("title")} maxLength={150} isRequired />
+            <MaterialPicker courseId={courseId} value={materialIds} onChange={setMaterialIds} />
+            <TextField
+              name="prompt"
+              label={text("decks.prompt")}
+              hint={text("decks.promptHint")}
+              rows={2}
+              maxLength={2_000}
+            />
+            <Checkbox isSelected={hasOutline} onChange={setHasOutline}>
+              {text("decks.ownOutline")}
+            </Checkbox>
+            {hasOutline && (
+              <TextField
+                name="outline"
+                label={text("decks.outline")}
+                placeholder={text("decks.outlineExample")}
+                hint={text("decks.outlineHint")}
+                rows={10}
+                maxLength={100_000}
+                isRequired
+              />
+            )}
+            <div className="deck-pair">
+              {!hasOutline && (
+                <NumberField
+                  name="slideCount"
+                  label={text("decks.slideCount")}
+                  defaultValue="12"
+                  min={2}
+                  max={500}
+                  isRequired
+                />
+              )}
+              <Select
+                name="theme"
+                label={text("decks.theme")}
+                options={themeOptions()}
+                value={theme}
+                onChange={setTheme}
+              />
+            </div>
+            <div>
+              <Button type="submit" look="primary" isPending={isPending}>
+                {text("decks.create")}
+              </Button>
+            </div>
+          </>
+        )}
+      </Form>
+    </section>
+  );
+}

@@ -1,0 +1,58 @@
+/** The slide decks of a course. */
+import { Link } from "@tanstack/react-router";
+import { usePages } from "../../../client/data.ts";
+import { Paged } from "../../../app/frame/loaded.tsx";
+import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
+import { Icon } from "../../../ui/icon.tsx";
+import { Badge, DateTime, EmptyState } from "../../../ui/pieces.tsx";
+import { useText } from "../../../ui/text.ts";
+import "../messages.ts";
+
+export function DecksPage() {
+  const text = useText();
+  const course = useCourse();
+  const { courseId } = course;
+  const decks = usePages("decks.listDecks", { courseId });
+  const add = isOpen(course) && (
+    <Link to="/courses/$courseId/slides/new" params={{ courseId }} className="button" data-look="primary">
+      <Icon name="plus" />
+      {text("decks.new")}
+    </Link>
+  );
+  return (
+    <Paged of={decks}>
+      {(items) =>
+        items.length === 0 ? (
+          <EmptyState icon="slides" title={text("decks.none")} hint={text("decks.noneHint")}>
+            {add}
+          </EmptyState>
+        ) : (
+          <div className="stack">
+            <div className="row row-apart">
+              <p className="soft">{text("decks.private")}</p>
+              {add}
+            </div>
+            <ul className="list" aria-label={text("decks.all")}>
+              {items.map(({ deckId, title, stage, updatedAt }) => (
+                <li key={deckId}>
+                  <Icon name="slides" />
+                  <Link
+                    to="/courses/$courseId/slides/$deckId"
+                    params={{ courseId, deckId }}
+                    className="grow item-title"
+                  >
+                    {title}
+                  </Link>
+                  {stage === "outline" && <Badge tone="warm">{text("decks.outline")}</Badge>}
+                  <span className="faint">
+                    <DateTime at={updatedAt} dateOnly />
+                  </span>
+                </li>
+              ))}
+            </ul>
+          </div>
+        )
+      }
+    </Paged>
+  );
+}

@@ -1,0 +1,40 @@
+/** Asks what should be different before slides are written again. */
+import { useCommand } from "../../../client/data.ts";
+import { ModelNotice, useHasChatModel } from "../../models/get-course-model.tsx";
+import { Dialog } from "../../../ui/dialog.tsx";
+import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { Form } from "../../../ui/forms/form.tsx";
+import { useText } from "../../../ui/text.ts";
+import type { Deck } from "../deck/decks.ts";
+
+interface RegenerateProps {
+  readonly deck: Deck;
+  readonly slideIds: string[];
+  readonly onClose: () => void;
+}
+
+export function RegenerateDialog({ deck: { deckId, courseId }, slideIds, onClose }: RegenerateProps) {
+  const text = useText();
+  const regenerate = useCommand("decks.regenerateSlides");
+  const hasModel = useHasChatModel(courseId, "slides");
+  return (
+    <Dialog title={text("decks.regenerateSome", { count: slideIds.length })} isOpen onClose={onClose}>
+      <Form
+        draft={`deck-wish:${deckId}`}
+        onSubmit={({ wish }, key) => regenerate.run({ deckId, slideIds, wish }, key).then(onClose)}
+      >
+        {({ isPending }) => (
+          <>
+            <p>{text("decks.regenerateHint")}</p>
+            {hasModel && <TextField name="wish" label={text("decks.wish")} maxLength={500} autoFocus />}
+            <ModelNotice courseId={courseId} ability="slides" without={text("decks.withoutModel")} />
+            <DialogActions isPending={isPending} onCancel={onClose}>
+              {text("decks.regenerate")}
+            </DialogActions>
+          </>
+        )}
+      </Form>
+    </Dialog>
+  );
+}

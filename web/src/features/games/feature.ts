@@ -1,0 +1,14 @@
+/** What this feature adds to shared pages. */
+import type { Feature } from "../../shared/feature.ts";
+
+export const feature: Feature = {
+  tabs: {
+    games: { path: "/quizzes/games", place: "work", order: 30, shownTo: "participants", needs: ["games"] },
+  },
+  pages: { games: { path: "/games", shownTo: "everyone" } },
+  things: { game: { icon: "play", searchOrder: 37, beforeId: "/games/" } },
+  notifications: {
+    game_assigned: { icon: "play", role: "student" },
+    game_due_soon: { icon: "clock", role: "student" },
+  },
+};

@@ -1,0 +1,97 @@
+/** Play again, edit and delete. */
+import { useRouter } from "@tanstack/react-router";
+import { useState } from "react";
+import { useCommand, useRead } from "../../../client/data.ts";
+import { ActionsMenu } from "../../../shared/actions-menu.tsx";
+import { IfOpen } from "../../../shared/course/if-open.tsx";
+import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
+import { instantOf } from "../../../shared/dates/course-time.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { ConfirmDialog } from "../../../ui/dialog.tsx";
+import { Checkbox } from "../../../ui/forms/choices.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { useText } from "../../../ui/text.ts";
+import { toast } from "../../../ui/toast.tsx";
+import type { Game } from "../game-types.ts";
+import { gamesPath } from "../paths.ts";
+import { CreateGame } from "./create-game.tsx";
+
+export function GameActions({ game }: { readonly game: Game }) {
+  const text = useText();
+  const { history } = useRouter();
+  const { gameId, courseId, title, settings } = game;
+  const [asked, ask] = useState<"again" | "edit" | "delete" | null>(null);
+  const remove = useCommand("games.deleteGame");
+  const close = () => ask(null);
+  return (
+    <>
+      <IfOpen>
+        <Button icon="again" onPress={() => ask("again")}>
+          {text(game.isOver ? "games.playAgain" : "games.copy")}
+        </Button>
+      </IfOpen>
+      <ActionsMenu
+        kind="game"
+        id={gameId}
+        title={title}
+        actions={[
+          { id: "edit", label: text("games.edit"), run: () => ask("edit") },
+          { id: "delete", label: text("games.delete"), isDangerous: true, run: () => ask("delete") },
+        ]}
+      />
+      {asked === "again" && (
+        <CreateGame courseId={courseId} source={{ replayOf: gameId }} settings={settings} onClose={close} />
+      )}
+      {asked === "edit" && <UpdateGame game={game} onClose={close} />}
+      <ConfirmDialog
+        title={text("games.deleteTitle", { title })}
+        isOpen={asked === "delete"}
+        onClose={close}
+        confirmLabel={text("games.delete")}
+        cancelLabel={text("cancel")}
+        isDanger
+        onConfirm={async (key) => {
+          await remove.run({ gameId }, key);
+          history.replace(gamesPath(courseId));
+          toast(text("games.deleted"));
+        }}
+      >
+        <p>{text("games.deleteHint")}</p>
+      </ConfirmDialog>
+    </>
+  );
+}
+
+function UpdateGame({ game, onClose }: { readonly game: Game; readonly onClose: () => void }) {
+  const text = useText();
+  const { gameId, courseId, version, closesAt, isPractice } = game;
+  const update = useCommand("games.updateGame");
+  const timeZone = useRead("courses.getCourse", { courseId }).data?.timeZone;
+  if (timeZone === undefined) return null;
+  return (
+    <FormDialog
+      title={text("games.edit")}
+      draft={`game:${gameId}`}
+      onClose={onClose}
+      onSubmit={(fields, key) => {
+        const changes = {
+          title: fields.title ?? "",
+          isGraded: "isGraded" in fields,
+          closesAt: instantOf(fields.closesAt ?? "", timeZone, closesAt),
+        };
+        return update.run({ gameId, version, ...changes }, key);
+      }}
+    >
+      <TextField label={text("title")} name="title" defaultValue={game.title} isRequired />
+      {game.settings.pace === "homework" && (
+        <CourseDateField name="closesAt" label={text("games.closesAt")} at={closesAt} timeZone={timeZone} />
+      )}
+      {!isPractice && (
+        <Checkbox name="isGraded" defaultSelected={game.isGraded}>
+          {text("games.isGraded")}
+        </Checkbox>
+      )}
+    </FormDialog>
+  );
+}

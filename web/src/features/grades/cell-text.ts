@@ -1,0 +1,63 @@
+/** Reads what people type or paste into the gradebook, and finds where the keys lead. Pure functions. */
+import { readNumber } from "../../../../src/base/typed-number.ts";
+
+export type Typed =
+  | { readonly points: number | null; readonly excused: boolean }
+  | { readonly problem: "number" | "range" | "ambiguous" };
+
+const excusedWords = ["ex", "excused"];
+
+/** Accepts a number with a point or a comma, "EX" for excused, or nothing. */
+export function readTyped(text: string, pointsMax: number): Typed {
+  const typed = text.trim();
+  if (typed === "" || typed === "-" || typed === "–") return { points: null, excused: false };
+  if (excusedWords.includes(typed.toLowerCase())) return { points: null, excused: true };
+  const read = readNumber(typed);
+  if (read.kind === "ambiguous") return { problem: "ambiguous" };
+  if (read.kind === "none" || read.value < 0 || !hasTwoDecimals(read.value)) return { problem: "number" };
+  const points = read.value;
+  if (points > 10_000 || (pointsMax > 0 && points > 2 * pointsMax)) return { problem: "range" };
+  return { points, excused: false };
+}
+
+function hasTwoDecimals(value: number): boolean {
+  return Math.abs(value * 100 - Math.round(value * 100)) < 1e-6;
+}
+
+/** Splits text copied from a spreadsheet into rows and cells. */
+export function readPasted(text: string): string[][] {
+  const lines = text.replace(/(?<![\r\n])(\r?\n)+$/, "").split(/\r?\n|\r/);
+  return lines.map((line) => line.split("\t"));
+}
+
+export interface Spot {
+  readonly row: number;
+  readonly column: number;
+}
+
+/** The cell that a key leads to; null if there is none. */
+export function moveBy(
+  key: string,
+  { row, column }: Spot,
+  size: { readonly rows: number; readonly columns: number },
+  isWide = false,
+): Spot | null {
+  const lastRow = size.rows - 1;
+  const lastColumn = size.columns - 1;
+  const to: Readonly<Record<string, Spot>> = {
+    ArrowUp: { row: Math.max(0, row - 1), column },
+    ArrowDown: { row: Math.min(lastRow, row + 1), column },
+    ArrowLeft: { row, column: Math.max(0, column - 1) },
+    ArrowRight: { row, column: Math.min(lastColumn, column + 1) },
+    Home: { row: isWide ? 0 : row, column: 0 },
+    End: { row: isWide ? lastRow : row, column: lastColumn },
+    PageUp: { row: Math.max(0, row - 10), column },
+    PageDown: { row: Math.min(lastRow, row + 10), column },
+  };
+  return to[key] ?? null;
+}
+
+/** Whether the key starts typing in a cell. */
+export function beginsTyping(key: string): boolean {
+  return /^[\d.,eE]$/.test(key);
+}

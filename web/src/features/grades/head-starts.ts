@@ -1,0 +1,20 @@
+/** What these pages load while the app is still loading. */
+
+import { loadCourseLayout } from "../courses/load-layout.ts";
+import { headStart } from "../../app/head-start/head-start.ts";
+
+export const headStarts = [
+  headStart("/courses/$courseId/grades", ({ courseId }, { read, pages }) => [
+    ...loadCourseLayout(courseId, { read, pages }),
+    read("courses.getCourse", { courseId }).then<unknown>(({ mayTeach }) =>
+      mayTeach
+        ? Promise.all([
+            read("grades.getGradebook", { courseId }),
+            pages("grades.listGradebookRows", { courseId, search: "" }),
+            read("courses.listGroupSets", { courseId }),
+          ])
+        : read("grades.getStudentGrades", { courseId }),
+    ),
+    import("./get-gradebook.tsx"),
+  ]),
+];

@@ -1,0 +1,154 @@
+/** Edits one grade in the gradebook and shows its history. */
+import { useState } from "react";
+import { numberIn } from "../../../../src/base/typed-number.ts";
+import type { ReadOutput } from "../../client/contract.ts";
+import { useCommand, usePages } from "../../client/data.ts";
+import { Paged } from "../../app/frame/loaded.tsx";
+import { IfOpen } from "../../shared/course/if-open.tsx";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { Checkbox } from "../../ui/forms/choices.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { Form } from "../../ui/forms/form.tsx";
+import { NumberField } from "../../ui/forms/number-field.tsx";
+import { DateTime } from "../../ui/pieces.tsx";
+import { useText } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
+import "./messages.ts";
+import { pointsText } from "../../shared/numbers.ts";
+
+type Column = ReadOutput<"grades.getGradebook">["columns"][number];
+type Row = ReadOutput<"grades.listGradebookRows">["items"][number];
+type Change = ReadOutput<"grades.listGradeChanges">["items"][number];
+
+export interface OpenCell {
+  readonly cell: Row["cells"][number];
+  readonly column: Column;
+  readonly student: Row["student"];
+}
+
+export function SetGradeCellDialog({
+  courseId,
+  open: { cell, column, student },
+  onClose,
+}: {
+  readonly courseId: string;
+  readonly open: OpenCell;
+  readonly onClose: () => void;
+}) {
+  const text = useText();
+  const { run } = useCommand("grades.setGradeCells");
+  const [excused, setExcused] = useState(cell.isExcused);
+  const isAssignment = column.assignmentId !== null;
+  // People can change the override here, but not the assignment's own grade.
+  const own = isAssignment && !cell.isOverride ? null : cell.points;
+
+  async function save({ points = "", reason = "" }: Readonly<Record<string, string>>, key: string) {
+    const cellChange = {
+      columnId: column.columnId,
+      studentId: student.personId,
+      version: cell.version,
+      points: points.trim() === "" ? null : numberIn(points),
+      excused,
+    };
+    await run({ courseId, cells: [cellChange], reason }, key);
+    onClose();
+    toast(text("cell.saved"));
+  }
+
+  return (
+    <Dialog
+      title={text("cell.title", { student: student.name, column: column.title })}
+      isOpen={true}
+      onClose={onClose}
+    >
+      {column.work != null && (
+        <p className="row row-apart">
+          <span>
+            {cell.points === null ? text("gradebook.noMark") : pointsText(cell.points)}
+            {cell.isOverride && ` (${text("gradebook.override")})`}
+          </span>
+          <PlaceLink href={column.work.gradingPath}>{text("cell.open")}</PlaceLink>
+        </p>
+      )}
+      <IfOpen>
+        <Form
+          draft={`grade-cell:${column.columnId}:${student.personId}`}
+          version={cell.version}
+          onSubmit={save}
+        >
+          {({ isPending }) => (
+            <>
+              <NumberField
+                label={
+                  column.pointsMax === 0
+                    ? text("cell.extraPoints")
+                    : text("cell.points", { points: pointsText(column.pointsMax) })
+                }
+                name="points"
+                min={0}
+                step={0.01}
+                defaultValue={own === null ? "" : String(own)}
+                hint={text(isAssignment ? "cell.overrideHint" : "cell.pointsHint")}
+                autoFocus
+              />
+              <Checkbox isSelected={excused} onChange={setExcused}>
+                {text("cell.excused")}
+              </Checkbox>
+              <TextField
+                label={text("reason")}
+                name="reason"
+                hint={text("onlyInstructors")}
+                maxLength={500}
+              />
+              <DialogActions isPending={isPending} onCancel={onClose}>
+                {text("cell.save")}
+              </DialogActions>
+            </>
+          )}
+        </Form>
+      </IfOpen>
+      <History courseId={courseId} columnId={column.columnId} studentId={student.personId} />
+    </Dialog>
+  );
+}
+
+function History(of: { readonly courseId: string; readonly columnId: string; readonly studentId: string }) {
+  const text = useText();
+  const changes = usePages("grades.listGradeChanges", of);
+  const words = (points: number | null, excused: boolean) =>
+    [
+      points === null ? text("gradebook.noMark") : pointsText(points),
+      ...(excused ? [text("gradebook.excused")] : []),
+    ].join(", ");
+  return (
+    <section className="stack-tight" aria-label={text("cell.history")}>
+      <h3>{text("cell.history")}</h3>
+      <Paged of={changes}>
+        {(items: readonly Change[]) =>
+          items.length === 0 ? (
+            <p className="soft">{text("cell.historyNone")}</p>
+          ) : (
+            <ul className="plain-list stack-tight">
+              {items.map((change) => (
+                <li key={change.changedAt}>
+                  <p>
+                    {text("cell.change", {
+                      before: words(change.pointsBefore, change.excusedBefore),
+                      after: words(change.pointsAfter, change.excusedAfter),
+                    })}
+                  </p>
+                  {change.reason !== "" && <p>{change.reason}</p>}
+                  <p className="faint">
+                    {change.changedBy.name} · <DateTime at={change.changedAt} />
+                  </p>
+                </li>
+              ))}
+            </ul>
+          )
+        }
+      </Paged>
+    </section>
+  );
+}

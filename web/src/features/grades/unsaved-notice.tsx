@@ -1,0 +1,63 @@
+/** Grades that weren't saved. People decide whether to send them again. */
+import { Button } from "../../ui/button.tsx";
+import { ErrorNotice, Notice } from "../../ui/notice.tsx";
+import { useText } from "../../ui/text.ts";
+import type { Row } from "./get-gradebook.tsx";
+import { wordsOf } from "./gradebook-grid.tsx";
+import { type Cell, type CellSaver, isConflict, placeOf, type Unsaved } from "./use-cells.ts";
+
+/** A pasted column can have hundreds. */
+const namedMax = 5;
+
+interface Props {
+  readonly unsaved: Unsaved;
+  readonly saver: CellSaver;
+  readonly rows: readonly Row[];
+}
+
+export function UnsavedNotice({ unsaved, saver, rows }: Props) {
+  const text = useText();
+  const { cellChanges, error } = unsaved;
+
+  /** The table already shows the other person's value, so people know what they replace. */
+  function overwrite() {
+    const seen = new Map<string, Cell>(
+      rows.flatMap((row) => row.cells.map((cell) => [`${cell.columnId} ${row.student.personId}`, cell])),
+    );
+    void saver.save(cellChanges.map((each) => ({ ...each, cell: seen.get(placeOf(each)) ?? each.cell })));
+  }
+
+  if (isConflict(error))
+    return (
+      <Notice tone="danger" title={text("grid.conflict")}>
+        <p>{error.message}</p>
+        <div className="row">
+          <Button onPress={() => saver.drop(unsaved)}>{text("grid.keepTheirs")}</Button>
+          <Button onPress={overwrite}>{text("grid.setMine")}</Button>
+        </div>
+      </Notice>
+    );
+  return (
+    <ErrorNotice error={error}>
+      <p>{text("grid.failed", { count: cellChanges.length })}</p>
+      <ul>
+        {cellChanges.slice(0, namedMax).map((each) => (
+          <li key={placeOf(each)}>
+            {text("gradebook.cellLabel", {
+              student: each.student.name,
+              column: each.column.title,
+              mark: wordsOf(each.cell, each, text) || text("gradebook.noMark"),
+            })}
+          </li>
+        ))}
+        {cellChanges.length > namedMax && (
+          <li>{text("grid.more", { count: cellChanges.length - namedMax })}</li>
+        )}
+      </ul>
+      <div className="row">
+        <Button onPress={() => void saver.save(cellChanges)}>{text("retry")}</Button>
+        <Button onPress={() => saver.drop(unsaved)}>{text("draft.discard")}</Button>
+      </div>
+    </ErrorNotice>
+  );
+}

@@ -1,0 +1,148 @@
+/**
+ * Saves grades in the gradebook. Each is sent with the version that people saw, so they never overwrite someone else's
+ * grade without knowing. New values appear immediately, can be undone, and wait for a decision if they can't be saved.
+ */
+import { useQueryClient } from "@tanstack/react-query";
+import { useRef, useState } from "react";
+import { batchesOf } from "../../../../src/base/batches.ts";
+import { CallError } from "../../client/client.ts";
+import type { ReadOutput } from "../../client/contract.ts";
+import { useCommand } from "../../client/data.ts";
+import { useText } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
+import { ownPoints, type Table } from "./paste.ts";
+
+type Column = ReadOutput<"grades.getGradebook">["columns"][number];
+type Row = ReadOutput<"grades.listGradebookRows">["items"][number];
+export type Cell = Row["cells"][number];
+
+export interface CellChange {
+  readonly column: Column;
+  readonly student: Row["student"];
+  readonly cell: Cell;
+  readonly points: number | null;
+  readonly excused: boolean;
+}
+
+/** Grades that weren't saved, and why. */
+export interface Unsaved {
+  readonly cellChanges: readonly CellChange[];
+  readonly error: unknown;
+}
+
+/** Whether someone else changed the grade first. The message says who changed what. */
+export function isConflict(error: unknown): error is CallError {
+  return error instanceof CallError && error.code === "stale_version";
+}
+
+export interface CellSaver {
+  /** `left` says what else was pasted and can't be saved. It joins the message about what was saved. */
+  readonly save: (cellChanges: readonly CellChange[], left?: string) => Promise<void>;
+  /** The value that's being saved, or undefined. */
+  readonly pendingOf: (columnId: string, studentId: string) => CellChange | undefined;
+  /** An earlier table with what was saved here since, so that people are never in conflict with themselves. */
+  readonly withOwnChanges: (table: Table) => Table;
+  /** Each stays until people decide or save its cells again, because they may be typing in the next cell already. */
+  readonly unsaved: readonly Unsaved[];
+  readonly drop: (unsaved: Unsaved) => void;
+}
+
+/** The most cells that fit into one call. */
+const cellsPerCallMax = 100;
+
+export function useCellSaver(courseId: string): CellSaver {
+  const text = useText();
+  const client = useQueryClient();
+  const { run } = useCommand("grades.setGradeCells");
+  const [pending, setPending] = useState<readonly CellChange[]>([]);
+  const [unsaved, setUnsaved] = useState<readonly Unsaved[]>([]);
+  /** The last cell that was saved in each place, and the version that it replaced. */
+  const saved = useRef(new Map<string, { readonly replaced: number; readonly cell: Cell }>());
+
+  function withOwnChange(cell: Cell, { personId }: Row["student"]): Cell {
+    const own = saved.current.get(keyOf(cell.columnId, personId));
+    return own?.replaced === cell.version ? own.cell : cell;
+  }
+
+  async function save(cellChanges: readonly CellChange[], left = ""): Promise<void> {
+    setUnsaved((all) => without(all, cellChanges));
+    setPending((all) => [...all, ...cellChanges]);
+    const undone: CellChange[] = [];
+    const say = (said: string) =>
+      toast(`${said}${left === "" ? "" : `. ${left}`}`, () => void save(undone), { stays: left !== "" });
+    try {
+      for (const some of batchesOf(cellChanges, cellsPerCallMax)) {
+        const { cells } = await run({
+          courseId,
+          reason: "",
+          cells: some.map(({ column, student, cell, points, excused }) => ({
+            columnId: column.columnId,
+            studentId: student.personId,
+            version: cell.version,
+            points,
+            excused,
+          })),
+        });
+        for (const [at, cellChange] of some.entries()) {
+          const now = cells[at];
+          if (now === undefined) continue;
+          const key = keyOf(now.columnId, cellChange.student.personId);
+          saved.current.set(key, { replaced: cellChange.cell.version, cell: now });
+          undone.push({
+            ...cellChange,
+            cell: now,
+            points: ownPoints(cellChange.cell, cellChange.column),
+            excused: cellChange.cell.isExcused,
+          });
+        }
+      }
+      const [only] = cellChanges;
+      say(
+        cellChanges.length === 1 && only !== undefined
+          ? text("grid.savedOne", { student: only.student.name, column: only.column.title })
+          : text("grid.saved", { count: cellChanges.length }),
+      );
+    } catch (error) {
+      // Earlier calls have saved their grades.
+      if (undone.length > 0) say(text("grid.saved", { count: undone.length }));
+      else if (left !== "") toast(left, undefined, { stays: true });
+      const rest = cellChanges.slice(undone.length);
+      setUnsaved((all) => [...without(all, rest), { cellChanges: rest, error }]);
+      // Load the other person's value and version before people decide.
+      if (isConflict(error)) await client.invalidateQueries({ queryKey: ["grades.listGradebookRows"] });
+    } finally {
+      const ended = new Set(cellChanges);
+      setPending((all) => all.filter((cellChange) => !ended.has(cellChange)));
+    }
+  }
+
+  const pendingByPlace = new Map(pending.map((cellChange) => [placeOf(cellChange), cellChange]));
+  return {
+    save,
+    pendingOf: (columnId, studentId) => pendingByPlace.get(keyOf(columnId, studentId)),
+    withOwnChanges: ({ columns, rows }) => ({
+      columns,
+      rows: rows.map((row) => ({ ...row, cells: row.cells.map((cell) => withOwnChange(cell, row.student)) })),
+    }),
+    unsaved,
+    drop: (dropped) => setUnsaved((all) => without(all, dropped.cellChanges)),
+  };
+}
+
+/** What is still unsaved in other cells. */
+function without(all: readonly Unsaved[], cellChanges: readonly CellChange[]): Unsaved[] {
+  const places = new Set(cellChanges.map(placeOf));
+  return all.flatMap((unsaved) => {
+    const open = unsaved.cellChanges.filter((cellChange) => !places.has(placeOf(cellChange)));
+    return open.length === 0 ? [] : { ...unsaved, cellChanges: open };
+  });
+}
+
+/** A key for the cell that a change is for. */
+export function placeOf({ column, student }: CellChange): string {
+  return keyOf(column.columnId, student.personId);
+}
+
+function keyOf(columnId: string, studentId: string): string {
+  return `${columnId} ${studentId}`;
+}

@@ -1,0 +1,142 @@
+/** An import of people: first its preview, then its progress and result. */
+
+import { useParams } from "@tanstack/react-router";
+import { useState } from "react";
+import { command, read } from "../../../client/client.ts";
+import type { ReadOutput } from "../../../client/contract.ts";
+import { usePages, useRead } from "../../../client/data.ts";
+import { Loaded } from "../../../app/frame/loaded.tsx";
+import { ImportPreview } from "../../../shared/imports/import-preview.tsx";
+import {
+  AnotherFile,
+  type ImportDownload,
+  ImportState,
+  ImportView,
+  inPieces,
+} from "../../../shared/imports/import-view.tsx";
+import { hasLines, PersonLines } from "../../../shared/imports/person-lines.tsx";
+import { useJob } from "../../../shared/job.tsx";
+import { Checkbox } from "../../../ui/forms/choices.tsx";
+import { listText } from "../../../ui/list-text.ts";
+import { Notice } from "../../../ui/notice.tsx";
+import { PageHead } from "../../../ui/pieces.tsx";
+import { useText } from "../../../ui/text.ts";
+import "../messages.ts";
+import "../people/people-messages.ts";
+import "../people/people.css";
+import { PeoplePath } from "../people/people-path.tsx";
+
+type PeopleImport = ReadOutput<"identity.getPeopleImport">;
+type Row = ReadOutput<"identity.listPeopleImportRows">["items"][number];
+type Outcome = Row["outcome"];
+
+export function PeopleImportPage() {
+  const { importId = "" } = useParams({ strict: false });
+  const one = useJob("identity.getPeopleImport", { importId });
+  return <Loaded of={one}>{(data) => <View one={data} />}</Loaded>;
+}
+
+function View({ one }: { readonly one: PeopleImport }) {
+  const text = useText();
+  const { id: importId, state, adds, changes, deactivations, skipped } = one;
+  const downloads: ImportDownload[] = [
+    {
+      label: text("import.report"),
+      load: inPieces(one, "report", (cursor) =>
+        read("identity.getPeopleImportReport", { importId, ...cursor }),
+      ),
+    },
+  ];
+  if (state === "done" && adds > 0)
+    downloads.push({
+      label: text("import.links"),
+      hint: text("import.linksHint"),
+      load: inPieces(one, "links", (cursor) =>
+        command("identity.issueImportInvitations", { importId, ...cursor }),
+      ),
+    });
+  return (
+    <>
+      <PageHead
+        title={one.fileName}
+        path={<PeoplePath isInImports />}
+        lead={
+          <p>
+            <ImportState state={state} />
+          </p>
+        }
+      />
+      <div className="stack-wide">
+        <ImportView
+          one={one}
+          linesRead={one.rowsRead}
+          preview={<Preview one={one} />}
+          downloads={downloads}
+          another={<AnotherFile path="/people/imports" />}
+          result={
+            <Notice tone={skipped + one.invalid > 0 ? "warm" : "good"} title={text("import.doneTitle")}>
+              <p>{text("import.done", { adds, changes, deactivations })}</p>
+              {skipped > 0 && <p>{text("import.skipped", { count: skipped })}</p>}
+            </Notice>
+          }
+        />
+        {hasLines(one) && <Rows one={one} />}
+      </div>
+    </>
+  );
+}
+
+function Preview({ one }: { readonly one: PeopleImport }) {
+  const text = useText();
+  const sendsMail = useRead("identity.getSchool", {}).data?.sendsMail === true;
+  const [wantsMail, setWantsMail] = useState(true);
+  const { id: importId, adds, changes, deactivations, invalid } = one;
+  const byMail = sendsMail && wantsMail && adds > 0;
+  return (
+    <ImportPreview
+      apply={["identity.applyPeopleImport", { importId, byMail, confirmDeactivations: deactivations }]}
+      cancel={["identity.cancelPeopleImport", { importId }]}
+      canApply={adds + changes + deactivations + one.same > 0}
+      confirm={
+        one.mustConfirm && {
+          title: text("import.brakeTitle", { count: deactivations }),
+          count: deactivations,
+        }
+      }
+    >
+      <p>{text("import.preview", { adds, changes, deactivations, rest: one.same + one.kept, invalid })}</p>
+      {adds > 0 &&
+        (sendsMail ? (
+          <Checkbox isSelected={wantsMail} onChange={setWantsMail}>
+            {text("import.byMail", { count: adds })}
+          </Checkbox>
+        ) : (
+          <p className="soft">{text("import.noMail")}</p>
+        ))}
+    </ImportPreview>
+  );
+}
+
+function Rows({ one }: { readonly one: PeopleImport }) {
+  const text = useText();
+  const [outcome, setOutcome] = useState<Outcome | "all">("all");
+  const rows = usePages("identity.listPeopleImportRows", {
+    importId: one.id,
+    ...(outcome === "all" ? {} : { outcome }),
+  });
+  const { invalid, kept, same } = one;
+  return (
+    <PersonLines<Row>
+      rows={rows}
+      counts={{ add: one.adds, change: one.changes, deactivate: one.deactivations, invalid, kept, same }}
+      outcome={outcome}
+      onOutcome={setOutcome}
+      more={[
+        {
+          title: text("person.roles"),
+          cell: (row) => listText(row.roles.map((role) => text(`role.${role}`))),
+        },
+      ]}
+    />
+  );
+}

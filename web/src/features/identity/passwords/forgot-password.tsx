@@ -1,0 +1,70 @@
+/** Requests a link to reset the password. The answer never tells whether the account exists. */
+import { useEffect, useState } from "react";
+import { command, read } from "../../../client/client.ts";
+import type { School } from "../../../client/contract.ts";
+import { Gate } from "../../../shared/gate/gate.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { Form } from "../../../ui/forms/form.tsx";
+import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
+import { useText } from "../../../ui/text.ts";
+import "../../../shared/gate/gate-messages.ts";
+
+export function ForgotPasswordPage() {
+  const text = useText();
+  const [school, setSchool] = useState<School | null>(null);
+  const [error, setError] = useState<unknown>(null);
+  const [asked, setAsked] = useState<string | null>(null);
+  const title = text("forgot.title");
+
+  useEffect(() => {
+    read("identity.getSchool", {}).then(setSchool, setError);
+  }, []);
+  useEffect(() => {
+    document.title = `${title} · ${school?.name || "Lyceum"}`;
+  }, [title, school]);
+
+  async function ask({ email = "" }: Readonly<Record<string, string>>, key: string) {
+    await command("identity.requestPasswordReset", { email }, key);
+    setAsked(email);
+  }
+
+  return (
+    <Gate school={school}>
+      <h1>{title}</h1>
+      <ErrorNotice error={error} />
+      {school !== null && !school.sendsMail && <Notice tone="warm">{text("forgot.noMail")}</Notice>}
+      {school?.sendsMail === true &&
+        (asked === null ? (
+          <>
+            <p className="soft">{text("forgot.lead")}</p>
+            <Form draft="forgot-password" onSubmit={ask}>
+              {({ isPending }) => (
+                <>
+                  <TextField
+                    label={text("signIn.email")}
+                    name="email"
+                    type="email"
+                    autoComplete="username"
+                    isRequired
+                  />
+                  <Button type="submit" look="primary" isPending={isPending}>
+                    {text("forgot.submit")}
+                  </Button>
+                </>
+              )}
+            </Form>
+          </>
+        ) : (
+          <div role="status">
+            <Notice tone="good" title={text("forgot.doneTitle")}>
+              <p>{text("forgot.done", { email: asked })}</p>
+            </Notice>
+          </div>
+        ))}
+      <p>
+        <a href="/sign-in">{text("forgot.back")}</a>
+      </p>
+    </Gate>
+  );
+}

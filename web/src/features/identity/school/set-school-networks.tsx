@@ -1,0 +1,51 @@
+/** The networks to which instructors can limit a quiz. */
+import { useCommand, useRead } from "../../../client/data.ts";
+import { Loaded } from "../../../app/frame/loaded.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { Form } from "../../../ui/forms/form.tsx";
+import { useText } from "../../../ui/text.ts";
+import { toast } from "../../../ui/toast.tsx";
+import "../messages.ts";
+
+export function SchoolNetworks() {
+  const text = useText();
+  const stored = useRead("identity.getSchoolNetworks", {});
+  const set = useCommand("identity.setSchoolNetworks");
+  async function save({ networks = "" }: Readonly<Record<string, string>>, key: string) {
+    await set.run({ networks: networks.split(/[\s,]+/).filter(Boolean) }, key);
+    toast(text("school.saved"));
+  }
+  return (
+    <section className="section" aria-labelledby="networks">
+      <h2 id="networks">{text("networks.title")}</h2>
+      <Loaded of={stored}>
+        {({ networks, address, isInside }) => (
+          <div className="card prose">
+            <Form draft="school-networks" onSubmit={save}>
+              {({ isPending }) => (
+                <>
+                  <TextField
+                    name="networks"
+                    label={text("networks.field")}
+                    hint={text("networks.hint")}
+                    rows={3}
+                    defaultValue={networks.join("\n")}
+                  />
+                  <p className="soft">
+                    {text(isInside ? "networks.inside" : "networks.outside", { address: address ?? "" })}
+                  </p>
+                  <div>
+                    <Button type="submit" isPending={isPending}>
+                      {text("networks.save")}
+                    </Button>
+                  </div>
+                </>
+              )}
+            </Form>
+          </div>
+        )}
+      </Loaded>
+    </section>
+  );
+}

@@ -1,0 +1,158 @@
+/** The sign-in form. In a demo school, people can choose an account to fill it in. */
+import { useEffect, useRef, useState } from "react";
+import { command, nextAddress, read } from "../../../client/client.ts";
+import type { School } from "../../../client/contract.ts";
+import { lazyPart } from "../../../shared/lazy-part.ts";
+import { Gate } from "../../../shared/gate/gate.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { PlainForm } from "../../../ui/forms/plain-form.tsx";
+import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
+import { useText } from "../../../ui/text.ts";
+import type { SecondStepProps } from "../two-step/second-step.tsx";
+import type { SignInOption } from "./sign-in-choices.tsx";
+
+/** Loaded when needed, because most people have no second step and the sign-in page should stay small. */
+const SecondStep = lazyPart(async () => (await import("../two-step/second-step.tsx")).SecondStep);
+const ProviderLinks = lazyPart(async () => (await import("./sign-in-choices.tsx")).ProviderLinks);
+const DemoAccounts = lazyPart(async () => (await import("./sign-in-choices.tsx")).DemoAccounts);
+
+/** Loaded after the page, so that the form appears sooner. */
+const passkeySignIn = () => import("../passkeys/passkey-sign-in.ts");
+
+/** Where the browser keeps the token by which the school recognizes this device. */
+export const deviceKey = "lyceum-device";
+
+export interface SignInProps {
+  /** Why people need to sign in, if they didn't open this page themselves. */
+  readonly lead?: string;
+  /** What happens next. By default, people go to the page in the address. */
+  readonly onSignedIn?: () => void;
+  /** Asks for this account's own password or passkey, without single sign-on. */
+  readonly onlyEmail?: string;
+}
+
+export function SignIn({ lead, onSignedIn, onlyEmail }: SignInProps) {
+  const text = useText();
+  const [school, setSchool] = useState<School | null>(null);
+  const [error, setError] = useState<unknown>(null);
+  const [email, setEmail] = useState(onlyEmail ?? "");
+  const [options, setOptions] = useState<readonly SignInOption[]>([]);
+  const [due, setDue] = useState<Pick<SecondStepProps, "step" | "challengeToken"> | null>(null);
+  const [isByPasskey, setByPasskey] = useState(false);
+  const title = text("signIn.title");
+  const enter = useRef((deviceToken: string) => {
+    localStorage.setItem(deviceKey, deviceToken);
+    if (onSignedIn) onSignedIn();
+    else location.assign(nextAddress(location.search));
+  }).current;
+
+  useEffect(() => {
+    read("identity.getSchool", {}).then(setSchool, setError);
+  }, []);
+  useEffect(() => {
+    // Passwords must work even if this fails, such as on the node of an older release.
+    if (onlyEmail === undefined)
+      read("sso.listSignInOptions", {}).then(
+        ({ items }) => setOptions(items),
+        () => {},
+      );
+  }, [onlyEmail]);
+  useEffect(() => {
+    document.title = school?.name ? `${title} · ${school.name}` : `${title} · Lyceum`;
+  }, [school, title]);
+
+  // Aborted when people press the button, because a device can only handle one request.
+  const offer = useRef(new AbortController());
+  useEffect(() => {
+    passkeySignIn()
+      .then(({ offerPasskey }) => offerPasskey(offer.current.signal))
+      .then((deviceToken) => deviceToken !== null && enter(deviceToken), setError);
+  }, [enter]);
+
+  async function signInByPasskey() {
+    offer.current.abort();
+    setError(null);
+    setByPasskey(true);
+    try {
+      const { signInWithPasskey } = await passkeySignIn();
+      enter(await signInWithPasskey());
+    } catch (failure) {
+      setError(failure);
+      setByPasskey(false);
+    }
+  }
+
+  async function signIn(fields: Readonly<Record<string, string>>, key: string) {
+    const deviceToken = localStorage.getItem(deviceKey);
+    const signedIn = await command(
+      "identity.signIn",
+      { email, password: fields.password ?? "", ...(deviceToken === null ? {} : { deviceToken }) },
+      key,
+    );
+    const { secondStep, challengeToken } = signedIn;
+    if (secondStep !== null && challengeToken !== null) setDue({ step: secondStep, challengeToken });
+    else enter(signedIn.deviceToken);
+  }
+
+  function fillIn(address: string) {
+    setEmail(address);
+    document.querySelector<HTMLInputElement>("input[type=password]")?.focus();
+  }
+
+  const next = onSignedIn ? `${location.pathname}${location.search}` : nextAddress(location.search);
+  if (due !== null)
+    return (
+      <Gate school={school}>
+        <SecondStep {...due} onSignedIn={enter} onAgain={() => setDue(null)} />
+      </Gate>
+    );
+  return (
+    <Gate school={school}>
+      <h1>{school?.name ? text("signIn.welcome", { school: school.name }) : title}</h1>
+      {lead !== undefined && <Notice title={lead} />}
+      <ErrorNotice error={error} />
+      {school !== null && !school.isSetUp && <Notice tone="warm">{text("signIn.notSetUp")}</Notice>}
+      {school !== null && school.closedSince !== null && <Notice tone="warm">{text("signIn.closed")}</Notice>}
+      {options.length > 0 && <ProviderLinks options={options} next={next} />}
+      <PlainForm onSubmit={signIn}>
+        {({ isPending }) => (
+          <>
+            <TextField
+              label={text("signIn.email")}
+              name="email"
+              type="email"
+              autoComplete="username webauthn"
+              value={email}
+              onChange={setEmail}
+              isRequired
+            />
+            <TextField
+              label={text("signIn.password")}
+              name="password"
+              type="password"
+              autoComplete="current-password"
+              isRequired
+            />
+            <Button type="submit" look={options.length === 0 ? "primary" : "plain"} isPending={isPending}>
+              {text("signIn.title")}
+            </Button>
+          </>
+        )}
+      </PlainForm>
+      {typeof PublicKeyCredential !== "undefined" && (
+        <Button icon="key" isPending={isByPasskey} onPress={() => void signInByPasskey()}>
+          {text("signIn.passkey")}
+        </Button>
+      )}
+      <p>
+        <a href="/forgot-password">{text("signIn.forgot")}</a>
+      </p>
+      {school?.isDemo === true ? (
+        <DemoAccounts accounts={school.demoAccounts} onChoose={fillIn} />
+      ) : (
+        options.length === 0 && onlyEmail === undefined && <p className="soft">{text("signIn.noAccount")}</p>
+      )}
+    </Gate>
+  );
+}

@@ -1,0 +1,78 @@
+/** Unlocks private data after a change to sign-in that the person didn't make. */
+import { useState } from "react";
+import { useCommand } from "../../../client/data.ts";
+import { useMe } from "../../../app/frame/me.ts";
+import { Button } from "../../../ui/button.tsx";
+import { ConfirmDialog } from "../../../ui/dialog.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { Form } from "../../../ui/forms/form.tsx";
+import { useText } from "../../../ui/text.ts";
+import { toast } from "../../../ui/toast.tsx";
+import { besideField } from "../field-problems.ts";
+import { useHasPassword } from "../passwords/current-password.tsx";
+
+export function UnlockSection() {
+  const text = useText();
+  const { person, isLocked } = useMe();
+  const command = useCommand("identity.unlockPrivateData");
+  const hasPassword = useHasPassword();
+  const [isAsking, setAsking] = useState(false);
+  if (!isLocked) return null;
+
+  async function unlock(input: Parameters<typeof command.run>[0], key: string) {
+    await besideField(
+      { wrong_password: "password", password_untrusted: "password" },
+      command.run(input, key),
+    );
+    toast(text("unlock.done"));
+  }
+
+  return (
+    <section className="section" aria-labelledby="unlock">
+      <h2 id="unlock">{text("unlock.title")}</h2>
+      <p className="soft prose">{text("unlock.lead", { email: person.email })}</p>
+      <div className="card prose stack">
+        {hasPassword && (
+          <Form
+            draft={null}
+            onSubmit={({ password = "" }, key) => unlock({ currentPassword: password }, key)}
+          >
+            {({ isPending }) => (
+              <>
+                <TextField
+                  label={text("unlock.password")}
+                  name="password"
+                  type="password"
+                  autoComplete="current-password"
+                  isRequired
+                />
+                <div>
+                  <Button type="submit" look="primary" isPending={isPending}>
+                    {text("locked.unlock")}
+                  </Button>
+                </div>
+              </>
+            )}
+          </Form>
+        )}
+        <p>
+          {text("unlock.noPassword")} <a href="/forgot-password">{text("unlock.byMail")}</a>
+        </p>
+        <div>
+          <Button onPress={() => setAsking(true)}>{text("unlock.startOver")}</Button>
+        </div>
+      </div>
+      <ConfirmDialog
+        title={text("unlock.startOver")}
+        isOpen={isAsking}
+        isDanger
+        onClose={() => setAsking(false)}
+        confirmLabel={text("unlock.startOver")}
+        cancelLabel={text("cancel")}
+        onConfirm={(key) => unlock({ startsOver: true }, key)}
+      >
+        <p>{text("unlock.startOverText")}</p>
+      </ConfirmDialog>
+    </section>
+  );
+}

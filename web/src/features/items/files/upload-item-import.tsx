@@ -1,0 +1,56 @@
+/** Where an import of questions starts. */
+import { useMutation } from "@tanstack/react-query";
+import { useNavigate, useParams } from "@tanstack/react-router";
+import { command, read } from "../../../client/client.ts";
+import { usePages } from "../../../client/data.ts";
+import { csvTypes, EarlierImports, ImportUpload } from "../../../shared/imports/start-import.tsx";
+import { IfOpen } from "../../../shared/course/if-open.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { saveCsv } from "../../../ui/csv-pieces.ts";
+import { ErrorNotice } from "../../../ui/notice.tsx";
+import { PageHead } from "../../../ui/pieces.tsx";
+import { useText } from "../../../ui/text.ts";
+import { BankPath } from "../bank/bank-path.tsx";
+import "./messages.ts";
+
+const accepted = [".xml", ".zip", ".imscc", ".qti", ".gift", ".aiken", ...csvTypes];
+
+export function ItemImportsPage() {
+  const { courseId = "" } = useParams({ strict: false });
+  const text = useText();
+  const navigate = useNavigate();
+  const imports = usePages("items.listItemImports", { courseId });
+  const template = useMutation({
+    mutationFn: () => read("items.getItemImportTemplate", { courseId }),
+    onSuccess: (file) => saveCsv(file.fileName, file.text),
+  });
+  async function start(uploadId: string, key: string) {
+    const { importId } = await command("items.uploadItemImport", { courseId, uploadId }, key);
+    await navigate({ to: "/courses/$courseId/items/imports/$importId", params: { courseId, importId } });
+  }
+  return (
+    <>
+      <PageHead title={text("itemFiles.importTitle")} path={<BankPath courseId={courseId} />} />
+      <div className="stack">
+        {imports.data && (
+          <IfOpen>
+            <div className="stack">
+              <p className="soft">{text("itemFiles.importLead")}</p>
+              <ImportUpload accept={accepted} hint={text("itemFiles.dropHint")} onUploaded={start} />
+              <div className="row">
+                <Button icon="download" isPending={template.isPending} onPress={() => template.mutate()}>
+                  {text("itemFiles.template")}
+                </Button>
+              </div>
+              <ErrorNotice error={template.error} />
+            </div>
+          </IfOpen>
+        )}
+        <EarlierImports
+          of={imports}
+          pathOf={({ importId }) => `/courses/${courseId}/items/imports/${importId}`}
+        />
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,51 @@
+/** The courses in other LMSs that are connected to this one. Shows nothing if there are none. */
+import { useState } from "react";
+import type { ReadOutput } from "../../../client/contract.ts";
+import { useCommand, useRead } from "../../../client/data.ts";
+import { Button } from "../../../ui/button.tsx";
+import { ConfirmDialog } from "../../../ui/dialog.tsx";
+import { Notice } from "../../../ui/notice.tsx";
+import { useText } from "../../../ui/text.ts";
+
+type Connection = ReadOutput<"lti.listConnections">["items"][number];
+
+export function Connections({ courseId }: { readonly courseId: string }) {
+  const text = useText();
+  const items = useRead("lti.listConnections", { courseId }).data?.items ?? [];
+  const { run } = useCommand("lti.disconnectCourse");
+  const [asked, setAsked] = useState<Connection | null>(null);
+  if (items.length === 0) return null;
+  return (
+    <section className="section" aria-labelledby="connections">
+      <h2 id="connections">{text("lti.connections.title")}</h2>
+      <p className="soft prose">{text("lti.connections.lead")}</p>
+      <ul className="list">
+        {items.map((connection) => (
+          <li key={connection.connectionId}>
+            <div className="lti-line stack-tight">
+              <p>{connection.title}</p>
+              <p className="faint">{connection.platformName}</p>
+              {connection.problem !== null && (
+                <Notice tone="warm">
+                  {text("lti.connections.problem", { problem: connection.problem })}
+                </Notice>
+              )}
+            </div>
+            <Button onPress={() => setAsked(connection)}>{text("lti.connections.disconnect")}</Button>
+          </li>
+        ))}
+      </ul>
+      <ConfirmDialog
+        title={text("lti.connections.disconnectTitle", { name: asked?.title ?? "" })}
+        isOpen={asked !== null}
+        onClose={() => setAsked(null)}
+        confirmLabel={text("lti.connections.disconnect")}
+        cancelLabel={text("cancel")}
+        isDanger
+        onConfirm={async (key) => void (await run({ connectionId: asked?.connectionId ?? "" }, key))}
+      >
+        <p>{text("lti.connections.disconnectText")}</p>
+      </ConfirmDialog>
+    </section>
+  );
+}

@@ -1,0 +1,71 @@
+/** Adds something from a tool: chosen in the tool if it can do that, or by its address. */
+import { useState } from "react";
+import type { ReadOutput } from "../../../client/contract.ts";
+import { useCommand } from "../../../client/data.ts";
+import { useIsLimited } from "../../../shared/course/if-open.tsx";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { Select } from "../../../ui/forms/choices.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { useText } from "../../../ui/text.ts";
+import { parametersIn } from "../typed-lists.ts";
+
+interface AddLinkProps {
+  readonly courseId: string;
+  readonly tools: ReadOutput<"lti.listToolLinks">["tools"];
+  readonly onClose: () => void;
+}
+
+export function AddLinkDialog({ courseId, tools, onClose }: AddLinkProps) {
+  const text = useText();
+  const isLimited = useIsLimited();
+  const add = useCommand("lti.addToolLink");
+  const choose = useCommand("lti.beginDeepLinking");
+  const [toolId, setToolId] = useState(tools[0]?.toolId ?? "");
+  const [isByHand, setByHand] = useState(false);
+  const tool = tools.find((each) => each.toolId === toolId);
+  const isChoosing = tool?.hasDeepLinking === true && !isByHand && !isLimited;
+
+  async function submit({ title = "", url, custom }: Readonly<Record<string, string>>, key: string) {
+    if (isChoosing) location.assign((await choose.run({ courseId, toolId }, key)).url);
+    else await add.run({ courseId, toolId, title, url: url || null, custom: parametersIn(custom) }, key);
+  }
+
+  return (
+    <FormDialog
+      title={text("lti.links.add")}
+      submitLabel={text(isChoosing ? "lti.links.choose" : "lti.links.addLink")}
+      draft={`lti-link new ${courseId}`}
+      onSubmit={submit}
+      onClose={onClose}
+    >
+      <Select
+        label={text("lti.links.tool")}
+        options={tools.map((each) => ({ value: each.toolId, label: each.name }))}
+        value={toolId}
+        onChange={setToolId}
+      />
+      {isChoosing ? (
+        <>
+          <p className="soft">{text("lti.links.chooseHint", { name: tool.name })}</p>
+          <div>
+            <Button look="link" onPress={() => setByHand(true)}>
+              {text("lti.links.byAddress")}
+            </Button>
+          </div>
+        </>
+      ) : (
+        <>
+          <TextField name="title" label={text("lti.links.title")} maxLength={200} isRequired />
+          <TextField name="url" type="url" label={text("lti.links.url")} hint={text("lti.links.urlHint")} />
+          <TextField
+            name="custom"
+            label={text("lti.tools.custom")}
+            hint={text("lti.tools.customHint")}
+            rows={2}
+          />
+        </>
+      )}
+    </FormDialog>
+  );
+}

@@ -1,0 +1,95 @@
+/** The page of a link to a tool: what the tool is told, the button that opens it, and your grade. */
+import { useParams } from "@tanstack/react-router";
+import type { ReadOutput } from "../../../client/contract.ts";
+import { useCommand, useRead } from "../../../client/data.ts";
+import { Loaded } from "../../../app/frame/loaded.tsx";
+import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
+import { Button } from "../../../ui/button.tsx";
+import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
+import { Badge, EmptyState } from "../../../ui/pieces.tsx";
+import { locale, text, useText } from "../../../ui/text.ts";
+import "../lti.css";
+import "../messages.ts";
+
+export type ToolLink = ReadOutput<"lti.listToolLinks">["links"][number];
+
+/** "8 of 10", or "10 points" without a grade. */
+export function gradeText({ points, pointsMax }: ToolLink["grades"][number]): string {
+  if (points === null) return text("lti.links.points", { count: pointsMax });
+  return text("lti.links.grade", {
+    points: points.toLocaleString(locale),
+    pointsMax: pointsMax.toLocaleString(locale),
+  });
+}
+
+export function LinkPage() {
+  const text = useText();
+  const { courseId } = useCourse();
+  const { linkId } = useParams({ strict: false });
+  return (
+    <Loaded of={useRead("lti.listToolLinks", { courseId })}>
+      {({ links }) => {
+        const link = links.find((each) => each.linkId === linkId);
+        return link ? <Launcher link={link} /> : <EmptyState icon="link" title={text("lti.links.missing")} />;
+      }}
+    </Loaded>
+  );
+}
+
+function Launcher({ link }: { readonly link: ToolLink }) {
+  const text = useText();
+  const course = useCourse();
+  const { run, isPending, error } = useCommand("lti.beginLaunch");
+  const { linkId, toolName: name, grades } = link;
+
+  /** In its own tab, a tool works even if the browser blocks third-party cookies. */
+  function open() {
+    // Opened before the call, because browsers only allow that during a click.
+    const tab = window.open();
+    if (tab !== null) tab.opener = null;
+    run({ linkId }).then(
+      ({ url }) => (tab ?? window).location.assign(url),
+      () => tab?.close(),
+    );
+  }
+
+  return (
+    <section className="card stack" aria-labelledby="link">
+      <div className="row">
+        <h2 id="link">{link.title}</h2>
+        {!link.isPublished && <Badge tone="warm">{text("lti.links.draft")}</Badge>}
+      </div>
+      {link.isAvailable ? (
+        <>
+          <p className="soft">
+            {text(link.sharesIdentity ? "lti.links.opensNamed" : "lti.links.opensAnonymous", { name })}
+          </p>
+          <ErrorNotice error={error} />
+          <div>
+            <Button look="primary" isPending={isPending} isDisabled={!isOpen(course)} onPress={open}>
+              {text("lti.links.open", { name })}
+            </Button>
+          </div>
+        </>
+      ) : (
+        <Notice tone="warm">{text("lti.links.unavailable", { name })}</Notice>
+      )}
+      {grades.length > 0 && (
+        <ul className="list" aria-live="polite">
+          {grades.map((grade) => (
+            <li key={grade.lineItemId}>
+              <div className="lti-line">
+                <p>{grade.label}</p>
+                {grade.comment !== null && <p className="soft preserve">{grade.comment}</p>}
+              </div>
+              {grade.points === null && course.myRole === "student" && (
+                <Badge>{text("lti.links.notGraded")}</Badge>
+              )}
+              <span className="number">{gradeText(grade)}</span>
+            </li>
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}

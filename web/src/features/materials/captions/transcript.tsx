@@ -1,0 +1,49 @@
+/** Subtitles as text to read, with the time of each sentence. */
+import { useMemo } from "react";
+import { speechOf } from "../../../../../src/base/subtitles.ts";
+import { placeLabel } from "../../../shared/links/place-label.ts";
+import { useText } from "../../../ui/text.ts";
+import "../messages.ts";
+
+export interface TranscriptProps {
+  readonly subtitles: string;
+  /** If there is a recording, plays it from there. */
+  readonly onPlay?: (second: number) => void;
+}
+
+/** A text area's content is never read as elements. */
+const decode = (innerHTML: string) => Object.assign(document.createElement("textarea"), { innerHTML }).value;
+
+export function Transcript({ subtitles, onPlay }: TranscriptProps) {
+  const text = useText();
+  const speech = useMemo(
+    () => [...Map.groupBy(speechOf(subtitles, decode), ({ second }) => second)],
+    [subtitles],
+  );
+  if (speech.length === 0) return <div className="reader-text">{subtitles}</div>;
+  return (
+    <ol className="speech">
+      {speech.map(([second, said]) => {
+        const id = `time=${second}`;
+        const time = placeLabel(id) ?? "";
+        return (
+          <li key={id} id={id}>
+            {onPlay ? (
+              <button
+                type="button"
+                className="speech-time number"
+                aria-label={text("media.playFrom", { time })}
+                onClick={() => onPlay(second)}
+              >
+                {time}
+              </button>
+            ) : (
+              <span className="speech-time number">{time}</span>
+            )}
+            <span>{said.map((each) => each.text).join(" ")}</span>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}

@@ -1,0 +1,43 @@
+/** One answer of the tutor without and with a chat model, so that an admin sees what they are choosing. */
+import { Markdown } from "../../shared/markdown/markdown.tsx";
+import { useStream } from "../../client/stream.ts";
+import { Button } from "../../ui/button.tsx";
+import { ErrorNotice, Notice } from "../../ui/notice.tsx";
+import { useText } from "../../ui/text.ts";
+import "./messages.ts";
+
+export function AnswerSample({ model }: { readonly model: string | null }) {
+  const text = useText();
+  const { start, pieces, state, error } = useStream("tutor.answerSample");
+  const [question, passage] = [text("models.sample.question"), text("models.sample.passage")];
+  const { explanation, failure } = pieces.at(-1) ?? {};
+  return (
+    <section className="section" aria-labelledby="answer-sample">
+      <h2 id="answer-sample">{text("models.sample.title")}</h2>
+      <p className="soft prose">{text("models.sample.lead", { question })}</p>
+      <div className="model-sample">
+        <div className="stack-tight">
+          <h3>{text("models.sample.without")}</h3>
+          <Markdown source={`> ${passage}`} />
+        </div>
+        <div className="stack-tight" aria-live="polite">
+          <h3>{text("models.sample.with")}</h3>
+          {explanation === undefined ? (
+            <p className="soft">{text(model === null ? "models.sample.choose" : "models.sample.hint")}</p>
+          ) : (
+            <Markdown source={explanation} />
+          )}
+          {failure !== undefined && <Notice tone="warm" title={failure} />}
+          <ErrorNotice error={error} />
+          {model !== null && (
+            <div>
+              <Button isPending={state === "running"} onPress={() => start({ question, passage })}>
+                {text("models.sample.ask")}
+              </Button>
+            </div>
+          )}
+        </div>
+      </div>
+    </section>
+  );
+}

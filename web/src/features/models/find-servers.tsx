@@ -1,0 +1,63 @@
+/** Offers the models that are already running on the school's server. */
+import { useEffect, useEffectEvent } from "react";
+import { useStream } from "../../client/stream.ts";
+import { Button } from "../../ui/button.tsx";
+import { ErrorNotice } from "../../ui/notice.tsx";
+import { Badge } from "../../ui/pieces.tsx";
+import { useText } from "../../ui/text.ts";
+import "./messages.ts";
+import type { Server, ServerStart } from "./set-server.tsx";
+
+interface FoundServersProps {
+  readonly saved: Server | undefined;
+  readonly onChoose: (start: ServerStart) => void;
+}
+
+export function FoundServers({ saved, onChoose }: FoundServersProps) {
+  const text = useText();
+  const { state, pieces, error, start } = useStream("models.findServers");
+  const onOpen = useEffectEvent(() => start({}));
+  useEffect(() => onOpen(), []);
+  const found = pieces.flatMap(({ server }) => server.models.map((name) => ({ ...server, name })));
+  const program = pieces[0]?.server.program;
+  const nothing = program === undefined ? text("models.find.none") : text("models.find.empty", { program });
+  return (
+    <>
+      <div className="row row-apart">
+        <p className="soft" role="status">
+          {state === "running" && text("models.find.running")}
+          {state === "done" &&
+            (found.length === 0 ? nothing : text("models.find.found", { count: found.length }))}
+        </p>
+        <Button look="quiet" icon="search" isPending={state === "running"} onPress={() => start({})}>
+          {text("models.find.again")}
+        </Button>
+      </div>
+      <ErrorNotice error={error} />
+      {found.length > 0 && (
+        <ul className="list">
+          {found.map(({ url, name, ...server }) => (
+            <li key={`${url} ${name}`}>
+              <div className="grow model-text">
+                <p className="item-title">{name}</p>
+                <p className="faint">
+                  {server.program} · {new URL(url).host}
+                </p>
+              </div>
+              {saved?.url === url && saved.name === name ? (
+                <Badge tone="accent">{text("models.find.inUse")}</Badge>
+              ) : (
+                <Button
+                  aria-label={text("models.find.useOf", { name })}
+                  onPress={() => onChoose({ kind: "chat", url, name })}
+                >
+                  {text("models.find.use")}
+                </Button>
+              )}
+            </li>
+          ))}
+        </ul>
+      )}
+    </>
+  );
+}

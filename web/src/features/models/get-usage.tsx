@@ -1,0 +1,62 @@
+/** Answers and costs by month, and by course for this month. */
+import { useRead } from "../../client/data.ts";
+import { Loaded } from "../../app/frame/loaded.tsx";
+import { type Column, Table } from "../../ui/table.tsx";
+import { locale, useText } from "../../ui/text.ts";
+import { moneyText, numberText } from "./amounts.ts";
+import "./messages.ts";
+import type { Rules } from "./update-rules.tsx";
+
+interface Line {
+  readonly label: string;
+  readonly answers: number;
+  readonly cost: number;
+}
+
+export function UsageSection({ rules: { currency } }: { readonly rules: Rules }) {
+  const text = useText();
+  const usage = useRead("models.getUsage", {});
+
+  function table(title: string, lines: readonly Line[]) {
+    const columns: readonly Column<Line>[] = [
+      { title, isLead: true, cell: ({ label }) => label },
+      { title: text("models.usage.answers"), align: "end", cell: ({ answers }) => numberText(answers) },
+      { title: text("models.cost"), align: "end", cell: ({ cost }) => moneyText(cost, currency) },
+    ];
+    return (
+      lines.length > 0 && (
+        <Table caption={title} columns={columns} rows={lines} keyOf={({ label }) => label} />
+      )
+    );
+  }
+
+  return (
+    <section className="section" aria-labelledby="model-usage">
+      <h2 id="model-usage">{text("models.usage.title")}</h2>
+      <Loaded of={usage}>
+        {({ months, courses }) => (
+          <>
+            <p className="soft prose">
+              {text(months.length === 0 ? "models.usage.none" : "models.usage.lead")}
+            </p>
+            {table(
+              text("models.usage.month"),
+              months.map(({ month, ...used }) => ({ ...used, label: monthText(month) })),
+            )}
+            {table(
+              text("models.usage.courses"),
+              courses.map(({ course, ...used }) => ({
+                ...used,
+                label: `${course.code} ${course.title}, ${course.term}`,
+              })),
+            )}
+          </>
+        )}
+      </Loaded>
+    </section>
+  );
+}
+
+function monthText(month: string): string {
+  return new Date(month).toLocaleDateString(locale, { month: "long", year: "numeric", timeZone: "UTC" });
+}

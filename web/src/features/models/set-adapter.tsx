@@ -1,0 +1,64 @@
+/** The LoRA adapter of the downloaded model that the school uses. */
+import { useState } from "react";
+import { UploadField } from "../../shared/attachments/upload-field.tsx";
+import { useCommand } from "../../client/data.ts";
+import { useUploads } from "../../shared/files/upload-queue.ts";
+import { Button } from "../../ui/button.tsx";
+import { ConfirmDialog, Dialog } from "../../ui/dialog.tsx";
+import { useText } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
+import type { OpenModel } from "./list-models.tsx";
+import "./messages.ts";
+
+export function AdapterButton({ model: { title, adapter } }: { readonly model: OpenModel }) {
+  const text = useText();
+  const [dialog, setDialog] = useState<"add" | "remove" | null>(null);
+  const remove = useCommand("models.removeAdapter");
+  const action = adapter === null ? "add" : "remove";
+  return (
+    <>
+      <Button look="quiet" onPress={() => setDialog(action)}>
+        {text(`models.adapter.${action}`)}
+      </Button>
+      {dialog === "add" && <AdapterDialog name={title} onClose={() => setDialog(null)} />}
+      <ConfirmDialog
+        title={text("models.removeTitle", { name: adapter?.fileName ?? "" })}
+        isOpen={dialog === "remove"}
+        onClose={() => setDialog(null)}
+        confirmLabel={text("models.adapter.remove")}
+        cancelLabel={text("cancel")}
+        isDanger
+        onConfirm={async (key) => {
+          await remove.run({}, key);
+          toast(text("models.adapter.removed"));
+        }}
+      >
+        <p>{text("models.adapter.removeText", { name: title })}</p>
+      </ConfirmDialog>
+    </>
+  );
+}
+
+function AdapterDialog({ name, onClose }: { readonly name: string; readonly onClose: () => void }) {
+  const text = useText();
+  const { run } = useCommand("models.setAdapter");
+  const uploads = useUploads(async (uploadId, _file, key) => {
+    await run({ uploadId }, key);
+    toast(text("models.adapter.added"));
+    onClose();
+  });
+  return (
+    <Dialog title={text("models.adapter.title")} isOpen onClose={onClose}>
+      <div className="stack">
+        <p className="soft">{text("models.adapter.lead", { name })}</p>
+        <UploadField
+          uploads={uploads}
+          room={1 - uploads.pending}
+          label={text("models.adapter.drop")}
+          hint={text("models.adapter.hint")}
+          accept={[".gguf"]}
+        />
+      </div>
+    </Dialog>
+  );
+}

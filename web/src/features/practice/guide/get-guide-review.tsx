@@ -1,0 +1,150 @@
+/** The instructor's study guide: what students have reported, and a module's topics to review. */
+import { Link } from "@tanstack/react-router";
+import { useState } from "react";
+import { useRead } from "../../../client/data.ts";
+import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useCourse } from "../../../shared/course/course-context.ts";
+import { IfOpen } from "../../../shared/course/if-open.tsx";
+import { PlaceLink } from "../../../shared/links/place-link.tsx";
+import { Markdown } from "../../../shared/markdown/markdown.tsx";
+import { RemovedSkills } from "../../skills/map/set-skill-removed.tsx";
+import { type CourseMap, SkillDialog } from "../../skills/map/skill-dialog.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { Notice } from "../../../ui/notice.tsx";
+import { EmptyState } from "../../../ui/pieces.tsx";
+import { useText } from "../../../ui/text.ts";
+import { TermDialog } from "./dialogs.tsx";
+import { type GuideAddress, GuideHead } from "./pieces.tsx";
+import { ReviewedTopic } from "./reviewed-topic.tsx";
+import { type Changes, isIncluded, type Review, useChanges } from "./use-changes.ts";
+
+/** One round. A larger module needs a question for each topic. */
+const questionsMin = 5;
+
+export function GuideReview(address: GuideAddress) {
+  const review = useRead("practice.getGuideReview", address);
+  const skills = useRead("skills.getSkillMap", { courseId: address.courseId });
+  return (
+    <Loaded of={review}>
+      {(guide) => <Loaded of={skills}>{(map) => <Chapter guide={guide} map={map} />}</Loaded>}
+    </Loaded>
+  );
+}
+
+function Chapter({ guide, map }: { readonly guide: Review; readonly map: CourseMap }) {
+  const text = useText();
+  const { courseId } = useCourse();
+  const changes = useChanges();
+  const [isAdding, setAdding] = useState(false);
+  const { topics, moduleId, reports } = guide;
+  const waiting = topics
+    .flatMap(({ terms }) => terms)
+    .filter((term) => isIncluded(term) && term.status === "automatic");
+  const questions = [...topics, ...map.skills.filter((skill) => skill.moduleId === moduleId)].reduce(
+    (sum, each) => sum + each.questions,
+    0,
+  );
+  return (
+    <div className="stack-wide guide">
+      {reports.length > 0 && (
+        <section className="stack" aria-labelledby="reports">
+          <h2 id="reports">{text("guide.reports")}</h2>
+          <ul className="list">
+            {reports.map((report) => (
+              <Report key={report.subjectId} report={report} changes={changes} />
+            ))}
+          </ul>
+        </section>
+      )}
+      <GuideHead guide={guide} lead={text(waiting.length > 0 ? "guide.reviewLead" : "guide.editsStay")}>
+        <IfOpen>
+          <Button icon="plus" onPress={() => setAdding(true)}>
+            {text("guide.addTopic")}
+          </Button>
+          {waiting.length > 0 && (
+            <Button look="primary" icon="check" onPress={() => changes.approve(waiting)}>
+              {text("guide.approve")}
+            </Button>
+          )}
+        </IfOpen>
+      </GuideHead>
+      {topics.length === 0 ? (
+        <EmptyState
+          icon="book"
+          title={text(map.isUpdating ? "skills.updating" : "guide.none")}
+          hint={text("guide.noneForStaff")}
+        />
+      ) : (
+        <IfOpen>
+          {questions < Math.max(questionsMin, topics.length) && (
+            <Notice tone="warm" title={text("guide.little")}>
+              <p>{text("guide.littleHint")}</p>
+              <p className="row">
+                <Link to="/courses/$courseId/items/generate" params={{ courseId }}>
+                  {text("guide.generate")}
+                </Link>
+                <Link to="/courses/$courseId/practice/setup" params={{ courseId }}>
+                  {text("guide.allow")}
+                </Link>
+              </p>
+            </Notice>
+          )}
+          <p className="faint guide-keys">{text("guide.keys")}</p>
+        </IfOpen>
+      )}
+      {topics.map((topic, at) => (
+        <ReviewedTopic key={topic.skillId} topic={topic} above={topics[at - 1]} map={map} changes={changes} />
+      ))}
+      <RemovedSkills removed={map.removed} title={text("guide.removedTopics")} />
+      {isAdding && (
+        <SkillDialog
+          map={map}
+          inGuide={{ title: text("guide.addTopic"), moduleId }}
+          onClose={() => setAdding(false)}
+        />
+      )}
+    </div>
+  );
+}
+
+function Report({
+  report: { subjectId, students, question, term },
+  changes,
+}: {
+  readonly report: Review["reports"][number];
+  readonly changes: Changes;
+}) {
+  const text = useText();
+  const { courseId } = useCourse();
+  const [isEditing, setEditing] = useState(false);
+  const id = `report-${subjectId}`;
+  return (
+    <li className="guide-report">
+      <div className="grow stack-tight" dir="auto" id={id}>
+        <PlaceLink href={term?.path ?? `/courses/${courseId}/items/${subjectId}`}>
+          {question ?? term?.term}
+        </PlaceLink>
+        {term !== null && (
+          <Markdown source={question === null ? term.definition : text("guide.key", { answer: term.term })} />
+        )}
+        <p className="faint">{text("guide.reporters", { number: students })}</p>
+      </div>
+      <IfOpen>
+        {term !== null && (
+          <>
+            <Button aria-describedby={id} onPress={() => setEditing(true)}>
+              {text("guide.editTerm")}
+            </Button>
+            <Button aria-describedby={id} onPress={() => changes.drop(subjectId)}>
+              {text("guide.drop")}
+            </Button>
+          </>
+        )}
+        <Button aria-describedby={id} onPress={() => changes.dismiss(subjectId)}>
+          {text("guide.dismiss")}
+        </Button>
+      </IfOpen>
+      {isEditing && term !== null && <TermDialog of={term} onClose={() => setEditing(false)} />}
+    </li>
+  );
+}

@@ -1,0 +1,156 @@
+/** One topic on the instructor's page: its terms, those that students don't get, and sample questions. */
+import { useState } from "react";
+import { IfOpen } from "../../../shared/course/if-open.tsx";
+import { Markdown } from "../../../shared/markdown/markdown.tsx";
+import { ShortText } from "../../../shared/markdown/short-text.tsx";
+import { type CourseMap, SkillDialog } from "../../skills/map/skill-dialog.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { Badge } from "../../../ui/pieces.tsx";
+import { useText } from "../../../ui/text.ts";
+import { SplitDialog, TermDialog } from "./dialogs.tsx";
+import { Objectives, SourceLink } from "./pieces.tsx";
+import { type RowAction, RowMenu, RowName } from "./row-actions.tsx";
+import { type Changes, isIncluded, type Term, type Topic } from "./use-changes.ts";
+
+interface TopicProps {
+  readonly topic: Topic;
+  readonly above: Topic | undefined;
+  readonly map: CourseMap;
+  readonly changes: Changes;
+}
+
+export function ReviewedTopic({ topic, above, map, changes }: TopicProps) {
+  const text = useText();
+  const [dialog, setDialog] = useState<"edit" | "add" | "split" | null>(null);
+  const close = () => setDialog(null);
+  const { skillId, title, terms, samples } = topic;
+  const skill = map.skills.find((each) => each.skillId === skillId);
+  const actions: RowAction[] = [
+    { id: "E", label: text("guide.editTopic"), run: () => setDialog("edit") },
+    { id: "A", label: text("guide.addTerm"), run: () => setDialog("add") },
+    ...(above
+      ? [{ id: "M", label: text("guide.merge"), removesRow: true, run: () => changes.merge(skillId, above) }]
+      : []),
+    ...(skill?.sections.length
+      ? [{ id: "S", label: text("guide.split"), run: () => setDialog("split") }]
+      : []),
+    {
+      id: "D",
+      label: text("guide.drop"),
+      isDangerous: true,
+      removesRow: true,
+      run: () => changes.dropTopic(skillId),
+    },
+  ];
+  const list = (some: readonly Term[]) =>
+    some.length > 0 && (
+      <ul className="guide-rows">
+        {some.map((term) => (
+          <TermRow key={term.termId} term={term} changes={changes} />
+        ))}
+      </ul>
+    );
+  const others = terms.filter((term) => !isIncluded(term));
+  return (
+    <section className="card stack-tight">
+      <div className="guide-line">
+        <h3 className="grow">
+          {skill === undefined ? (
+            title || text("guide.otherTerms")
+          ) : (
+            <RowName title={title} actions={actions} />
+          )}
+        </h3>
+        <SourceLink path={topic.path} title={title} />
+        {skill !== undefined && <RowMenu title={title} actions={actions} />}
+      </div>
+      <Objectives of={topic.objectives} />
+      {list(terms.filter(isIncluded)) || <p className="faint">{text("guide.noTerms")}</p>}
+      {others.length > 0 && (
+        <details>
+          <summary>{text("guide.others", { number: others.length })}</summary>
+          {list(others)}
+        </details>
+      )}
+      {samples.length > 0 && <Samples topic={topic} changes={changes} />}
+      {dialog === "add" && <TermDialog of={{ skillId }} onClose={close} />}
+      {dialog === "split" && skill && <SplitDialog skill={skill} onClose={close} />}
+      {dialog === "edit" && skill && (
+        <SkillDialog
+          map={map}
+          skill={skill}
+          inGuide={{ title: text("guide.editTopic"), moduleId: skill.moduleId }}
+          onClose={close}
+        />
+      )}
+    </section>
+  );
+}
+
+function TermRow({ term, changes }: { readonly term: Term; readonly changes: Changes }) {
+  const text = useText();
+  const [isEditing, setEditing] = useState(false);
+  const actions: RowAction[] = [
+    { id: "E", label: text("guide.editTerm"), run: () => setEditing(true) },
+    isIncluded(term)
+      ? {
+          id: "D",
+          label: text("guide.drop"),
+          isDangerous: true,
+          removesRow: true,
+          run: () => changes.drop(term.termId),
+        }
+      : { id: "A", label: text("guide.include"), removesRow: true, run: () => changes.include(term) },
+  ];
+  return (
+    <li className="guide-term">
+      <div>
+        <RowName title={term.term} actions={actions} />
+        {term.isDropped ? (
+          <Badge>{text("guide.dropped")}</Badge>
+        ) : (
+          term.status === "approved" && <Badge tone="good">{text("guide.approved")}</Badge>
+        )}
+      </div>
+      <div dir="auto">
+        <Markdown source={term.definition} />
+      </div>
+      <div className="guide-line">
+        <SourceLink path={term.path} title={term.term} />
+        <RowMenu title={term.term} actions={actions} />
+      </div>
+      {isEditing && <TermDialog of={term} onClose={() => setEditing(false)} />}
+    </li>
+  );
+}
+
+function Samples({ topic: { samples, questions }, changes }: Pick<TopicProps, "topic" | "changes">) {
+  const text = useText();
+  return (
+    <details>
+      <summary>{text("guide.samples", { number: samples.length, total: questions })}</summary>
+      <ul className="list">
+        {samples.map(({ questionId, text: asked, key, wrong }) => (
+          <li key={questionId}>
+            <div className="grow stack-tight" dir="auto" id={questionId}>
+              <Markdown source={asked} />
+              <p>
+                <strong>
+                  <ShortText source={text("guide.key", { answer: key })} />
+                </strong>
+                <span className="soft">
+                  <ShortText source={wrong.join(" · ")} />
+                </span>
+              </p>
+            </div>
+            <IfOpen>
+              <Button look="quiet" aria-describedby={questionId} onPress={() => changes.drop(questionId)}>
+                {text("guide.drop")}
+              </Button>
+            </IfOpen>
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}

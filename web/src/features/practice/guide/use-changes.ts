@@ -1,0 +1,60 @@
+/** The changes to the study guide that need no dialog. Each says what it did, and offers to undo it. */
+import type { ReadOutput } from "../../../client/contract.ts";
+import { useCommand } from "../../../client/data.ts";
+import { useCourse } from "../../../shared/course/course-context.ts";
+import { useText } from "../../../ui/text.ts";
+import { reasonOf, toast } from "../../../ui/toast.tsx";
+
+export type Review = ReadOutput<"practice.getGuideReview">;
+export type Topic = Review["topics"][number];
+export type Term = Topic["terms"][number];
+export type Changes = ReturnType<typeof useChanges>;
+
+/** As many as the server takes in one call. */
+const termsAtOnce = 100;
+
+/** Whether students get it. */
+export const isIncluded = ({ status, isDropped }: Term): boolean => status !== "suggested" && !isDropped;
+
+function announce(change: Promise<unknown>, message: string, undo?: () => Promise<unknown>): void {
+  const complain = (error: unknown) => toast(reasonOf(error));
+  change.then(() => toast(message, undo && (() => void undo().catch(complain))), complain);
+}
+
+export function useChanges() {
+  const text = useText();
+  const { courseId } = useCourse();
+  const setRule = useCommand("practice.setRule");
+  const approveTerms = useCommand("practice.approveTerms");
+  const dismissReports = useCommand("practice.dismissReports");
+  const setRemoved = useCommand("skills.setSkillRemoved");
+  const mergeSkill = useCommand("skills.mergeSkill");
+  const exclude = (id: string, rule: "excluded" | null) =>
+    setRule.run({ courseId, kind: "extract", subjectIds: [id], rule });
+  const restore = (skillId: string) => () => setRemoved.run({ skillId, isRemoved: false });
+  async function approve(ids: readonly string[]) {
+    for (let start = 0; start < ids.length; start += termsAtOnce)
+      await approveTerms.run({ courseId, termIds: ids.slice(start, start + termsAtOnce) });
+  }
+  return {
+    approve: (terms: readonly Term[]) =>
+      announce(approve(terms.map(({ termId }) => termId)), text("guide.approved")),
+    include: ({ termId }: Term) =>
+      announce(
+        exclude(termId, null).then(() => approve([termId])),
+        text("guide.included"),
+        () => exclude(termId, "excluded"),
+      ),
+    drop: (id: string) => announce(exclude(id, "excluded"), text("guide.dropped"), () => exclude(id, null)),
+    dismiss: (subjectId: string) =>
+      announce(dismissReports.run({ courseId, subjectId }), text("guide.dismissed")),
+    dropTopic: (skillId: string) =>
+      announce(setRemoved.run({ skillId, isRemoved: true }), text("guide.dropped"), restore(skillId)),
+    merge: (skillId: string, into: Topic) =>
+      announce(
+        mergeSkill.run({ skillId, intoId: into.skillId }),
+        text("guide.merged", { title: into.title }),
+        restore(skillId),
+      ),
+  };
+}

@@ -1,0 +1,136 @@
+/** What practice is made of, for instructors: they pin skills, and choose which questions and cards students get. */
+import { useState } from "react";
+import type { CommandInput, ReadOutput } from "../../../client/contract.ts";
+import { useCommand, usePages } from "../../../client/data.ts";
+import { Paged } from "../../../app/frame/loaded.tsx";
+import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
+import { Button } from "../../../ui/button.tsx";
+import { Checkbox } from "../../../ui/forms/choices.tsx";
+import { ErrorNotice } from "../../../ui/notice.tsx";
+import { Badge, EmptyState } from "../../../ui/pieces.tsx";
+import { Segments } from "../../../ui/segments.tsx";
+import { useText } from "../../../ui/text.ts";
+import { toast } from "../../../ui/toast.tsx";
+import "../messages.ts";
+
+type Subject = ReadOutput<"practice.listSubjects">["items"][number];
+type Rule = Subject["rule"];
+
+const kinds = {
+  skills: "skill",
+  bank: "question",
+  generated: "extract",
+  materials: "material",
+} as const satisfies Record<string, CommandInput<"practice.setRule">["kind"]>;
+type List = keyof typeof kinds;
+/** As many as the server takes in one call. */
+const subjectsMax = 100;
+
+export function PracticeSetupPage() {
+  const text = useText();
+  const course = useCourse();
+  const { courseId } = course;
+  const [list, setList] = useState<List>("skills");
+  const pages = usePages("practice.listSubjects", { courseId, list });
+  const command = useCommand("practice.setRule");
+  const set = (subjectIds: string[], rule: Rule) =>
+    command.run({ courseId, kind: kinds[list], subjectIds, rule }).catch(() => null);
+  async function allow(subjects: readonly Subject[]) {
+    const ids = subjects.map(({ subjectId }) => subjectId);
+    if ((await set(ids, "allowed")) !== null)
+      toast(text("practice.setup.allowed", { count: ids.length }), () => void set(ids, null));
+  }
+  return (
+    <section className="section" aria-labelledby="setup">
+      <h2 id="setup">{text("practice.setup.title")}</h2>
+      <div className="practice-lists">
+        <Segments
+          label={text("practice.setup.lists")}
+          options={(Object.keys(kinds) as List[]).map((value) => ({
+            value,
+            label: text(`practice.setup.${value}`),
+          }))}
+          value={list}
+          onChange={setList}
+        />
+      </div>
+      <p className="soft prose">{text(`practice.setup.${list}.hint`)}</p>
+      <ErrorNotice error={command.error} />
+      <Paged of={pages}>
+        {(subjects) => {
+          const unused = subjects
+            .filter(({ availability }) => availability === "unused")
+            .slice(0, subjectsMax);
+          if (subjects.length === 0)
+            return <EmptyState icon="again" title={text(`practice.setup.${list}.none`)} />;
+          return (
+            <>
+              {unused.length > 1 && isOpen(course) && (
+                <div>
+                  <Button onPress={() => void allow(unused)}>
+                    {text("practice.setup.allowAll", { count: unused.length })}
+                  </Button>
+                </div>
+              )}
+              <ul className="list">
+                {subjects.map((subject) => (
+                  <Row
+                    key={subject.subjectId}
+                    list={list}
+                    subject={subject}
+                    onSet={(rule) => void set([subject.subjectId], rule)}
+                  />
+                ))}
+              </ul>
+            </>
+          );
+        }}
+      </Paged>
+    </section>
+  );
+}
+
+interface RowProps {
+  readonly list: List;
+  readonly subject: Subject;
+  readonly onSet: (rule: Rule) => void;
+}
+
+function Row({ list, subject: { title, detail, rule, availability }, onSet }: RowProps) {
+  const text = useText();
+  const isLocked = availability === "reserved" || availability === "manual";
+  const isIncluded =
+    availability === null ? rule !== "excluded" : availability === "revealed" || availability === "allowed";
+  const isPinned = rule === "pinned";
+  return (
+    <li>
+      <div className="grow">
+        {isLocked ? (
+          <bdi className="item-title">{title}</bdi>
+        ) : (
+          <Checkbox
+            isKept={false}
+            isSelected={isIncluded}
+            onChange={(isOn) => onSet(!isOn ? "excluded" : list === "bank" ? "allowed" : null)}
+          >
+            <bdi className="item-title">{title}</bdi>
+          </Checkbox>
+        )}
+        <p className="faint">
+          {availability === null ? detail : text(`practice.setup.why.${availability}`, { title: detail })}
+        </p>
+      </div>
+      {isLocked && <Badge>{text("practice.setup.locked")}</Badge>}
+      {isPinned && <Badge tone="warm">{text("practice.setup.pinned")}</Badge>}
+      {list === "skills" && isIncluded && (
+        <Button
+          look="quiet"
+          aria-label={text(isPinned ? "practice.setup.unpinOf" : "practice.setup.pinOf", { title })}
+          onPress={() => onSet(isPinned ? null : "pinned")}
+        >
+          {text(isPinned ? "practice.setup.unpin" : "practice.setup.pin")}
+        </Button>
+      )}
+    </li>
+  );
+}

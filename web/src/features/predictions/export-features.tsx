@@ -1,0 +1,140 @@
+/** Exports of a model's features, for research or for the school's own training. */
+import { useState } from "react";
+import { read } from "../../client/client.ts";
+import type { ReadOutput } from "../../client/contract.ts";
+import { useCommand, useRead } from "../../client/data.ts";
+import { Loaded } from "../../app/frame/loaded.tsx";
+import { JobProgress } from "../../shared/job.tsx";
+import { FormDialog } from "../../shared/form-dialog.tsx";
+import { Button } from "../../ui/button.tsx";
+import { Select } from "../../ui/forms/choices.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { ErrorNotice } from "../../ui/notice.tsx";
+import { Badge, dateTimeText } from "../../ui/pieces.tsx";
+import { useText } from "../../ui/text.ts";
+import { countText, type Model } from "./figures.ts";
+import "./messages.ts";
+
+type FeatureExport = ReadOutput<"predictions.listFeatureExports">["exports"][number];
+const kinds: readonly FeatureExport["kind"][] = ["research", "training"];
+
+export function ExportsSection({ models }: { readonly models: readonly Model[] }) {
+  const text = useText();
+  const list = useRead("predictions.listFeatureExports", {});
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <section className="section" aria-labelledby="exports">
+      <h2 id="exports">{text("predictions.exports.title")}</h2>
+      <Loaded of={list}>
+        {({ exports, consentCount, groupSizeMin }) => (
+          <>
+            <p className="soft prose">{text("predictions.exports.lead", { count: groupSizeMin })}</p>
+            <div>
+              <Button onPress={() => setOpen(true)}>{text("predictions.exports.new")}</Button>
+            </div>
+            {exports.length > 0 && (
+              <ul className="list">
+                {exports.map((each) => (
+                  <ExportLine
+                    key={each.exportId}
+                    of={each}
+                    title={models.find(({ model }) => model === each.model)?.title ?? each.model}
+                  />
+                ))}
+              </ul>
+            )}
+            {isOpen && (
+              <ExportDialog models={models} consentCount={consentCount} onClose={() => setOpen(false)} />
+            )}
+          </>
+        )}
+      </Loaded>
+    </section>
+  );
+}
+
+function ExportLine({ of: made, title }: { readonly of: FeatureExport; readonly title: string }) {
+  const text = useText();
+  const [error, setError] = useState<unknown>(null);
+  const { exportId, state, rowCount, suppressedCount } = made;
+  const facts = [
+    title,
+    text(`predictions.exports.kind.${made.kind}`),
+    made.createdBy,
+    dateTimeText(made.createdAt),
+    rowCount > 0 &&
+      text("predictions.exports.size", { rows: countText(rowCount), students: countText(made.studentCount) }),
+    made.isSample && text("predictions.exports.sample"),
+    suppressedCount > 0 && text("predictions.exports.suppressed", { rows: countText(suppressedCount) }),
+  ];
+  const download = () =>
+    read("predictions.downloadFeatures", { exportId }).then(
+      ({ url, fileName }) =>
+        Object.assign(document.createElement("a"), { href: url, download: fileName }).click(),
+      setError,
+    );
+  return (
+    <li>
+      <div className="prediction-line stack-tight">
+        <p>{made.purpose}</p>
+        <p className="faint">{facts.filter(Boolean).join(" · ")}</p>
+        {state === "working" && <JobProgress job={made.job} label={text("predictions.exports.working")} />}
+        <ErrorNotice error={error} />
+      </div>
+      {state === "ready" && made.isOwn ? (
+        <Button icon="download" onPress={() => void download()}>
+          {text("predictions.exports.download")}
+        </Button>
+      ) : (
+        state !== "working" && <Badge>{text(`predictions.exports.state.${state}`)}</Badge>
+      )}
+    </li>
+  );
+}
+
+interface ExportDialogProps {
+  readonly models: readonly Model[];
+  readonly consentCount: number;
+  readonly onClose: () => void;
+}
+
+function ExportDialog({ models, consentCount, onClose }: ExportDialogProps) {
+  const text = useText();
+  const { run } = useCommand("predictions.exportFeatures");
+  const [model, setModel] = useState(models[0]?.model ?? "");
+  const [kind, setKind] = useState<FeatureExport["kind"]>("research");
+  return (
+    <FormDialog
+      title={text("predictions.exports.new")}
+      submitLabel={text("predictions.exports.new")}
+      draft="export-features"
+      onClose={onClose}
+      onSubmit={async (fields, key) => void (await run({ model, kind, purpose: fields.purpose ?? "" }, key))}
+    >
+      <Select
+        label={text("predictions.exports.model")}
+        options={models.map(({ model: value, title }) => ({ value, label: title }))}
+        value={model}
+        onChange={setModel}
+      />
+      <div className="stack-tight">
+        <Select
+          label={text("predictions.exports.kind")}
+          options={kinds.map((value) => ({ value, label: text(`predictions.exports.kind.${value}`) }))}
+          value={kind}
+          onChange={setKind}
+        />
+        <p className="field-hint" role="status">
+          {text(`predictions.exports.hint.${kind}`, { count: consentCount })}
+        </p>
+      </div>
+      <TextField
+        name="purpose"
+        label={text("predictions.exports.purpose")}
+        hint={text("predictions.exports.purposeHint")}
+        maxLength={200}
+        isRequired
+      />
+    </FormDialog>
+  );
+}

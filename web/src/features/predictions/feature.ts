@@ -1,0 +1,6 @@
+/** What this feature adds to shared pages. */
+import type { Feature } from "../../shared/feature.ts";
+
+export const feature: Feature = {
+  pages: { predictions: { path: "/predictions", shownTo: "admins" } },
+};

@@ -1,0 +1,127 @@
+/** Each student's level in each skill, as a heat map. It's a real table, so screen readers can move through it. */
+import { Link } from "@tanstack/react-router";
+import { useDeferredValue, useState } from "react";
+import type { ReadOutput } from "../../../client/contract.ts";
+import { usePages, useRead } from "../../../client/data.ts";
+import { Paged } from "../../../app/frame/loaded.tsx";
+import { RefreshButton } from "../../../app/frame/refresh-button.tsx";
+import { useSectionFilter } from "../../../shared/course/section-filter.tsx";
+import { Select } from "../../../ui/forms/choices.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { EmptyState } from "../../../ui/pieces.tsx";
+import { useText } from "../../../ui/text.ts";
+import { LevelLegend, LevelMark } from "./levels.tsx";
+
+type Listed = ReadOutput<"progress.listStudentMastery">;
+
+/** With more skills, their titles only fit sideways. */
+const uprightTitlesMax = 10;
+const everyModule = "all";
+/** The general contents have an empty id, which a select can't show. */
+const general = "general";
+
+export function StudentMastery({ courseId }: { readonly courseId: string }) {
+  const text = useText();
+  const [module, setModule] = useState(everyModule);
+  const [typed, setTyped] = useState("");
+  const search = useDeferredValue(typed);
+  const ofModule = module === everyModule ? {} : { moduleId: module === general ? "" : module };
+  const section = useSectionFilter(courseId);
+  const rows = usePages("progress.listStudentMastery", { courseId, search, ...ofModule, ...section });
+  const allSkills = useRead("progress.getDashboard", { courseId, ...section }).data?.skills ?? [];
+  const modules = new Map(
+    allSkills.map(({ moduleId, moduleTitle }) => [
+      moduleId || general,
+      moduleTitle || text("progress.general"),
+    ]),
+  );
+  const skills = rows.data?.pages[0]?.skills ?? [];
+  return (
+    <section className="stack" aria-labelledby="heat-map">
+      <div className="row row-apart">
+        <h2 id="heat-map">{text("classSkills.byStudent")}</h2>
+        <RefreshButton of={rows} />
+      </div>
+      <div className="progress-filters">
+        <TextField label={text("progress.search")} type="search" value={typed} onChange={setTyped} />
+        <Select
+          label={text("classSkills.module")}
+          options={[
+            { value: everyModule, label: text("classSkills.allModules") },
+            ...[...modules].map(([value, label]) => ({ value, label })),
+          ]}
+          value={module}
+          onChange={setModule}
+        />
+      </div>
+      <Paged of={rows}>
+        {(items: readonly Listed["items"][number][]) => {
+          if (skills.length === 0)
+            return (
+              <EmptyState icon="book" title={text("classSkills.none")} hint={text("classSkills.noneHint")} />
+            );
+          if (items.length === 0) return <EmptyState icon="people" title={text("progress.noneFound")} />;
+          return <HeatMap courseId={courseId} skills={skills} rows={items} />;
+        }}
+      </Paged>
+    </section>
+  );
+}
+
+interface HeatMapProps {
+  readonly courseId: string;
+  readonly skills: Listed["skills"];
+  readonly rows: readonly Listed["items"][number][];
+}
+
+function HeatMap({ courseId, skills, rows }: HeatMapProps) {
+  const text = useText();
+  return (
+    <>
+      <LevelLegend />
+      <section
+        className="heat-map"
+        data-few={skills.length <= uprightTitlesMax || undefined}
+        aria-label={text("classSkills.table")}
+        tabIndex={0}
+      >
+        <table>
+          <thead>
+            <tr>
+              <th scope="col">{text("progress.student")}</th>
+              {skills.map(({ skillId, title }) => (
+                <th key={skillId} scope="col" title={title}>
+                  <span>{title}</span>
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map(({ student, levels }) => (
+              <tr key={student.personId}>
+                <th scope="row">
+                  <Link
+                    to="/courses/$courseId/progress/$studentId"
+                    params={{ courseId, studentId: student.personId }}
+                  >
+                    {student.name}
+                  </Link>
+                </th>
+                {skills.map(({ skillId, title }, at) => {
+                  const level = levels[at] ?? "not_started";
+                  const name = text(`classSkills.level.${level}`);
+                  return (
+                    <td key={skillId} title={`${title}: ${name}`}>
+                      <LevelMark level={level} />
+                      <span className="visually-hidden">{name}</span>
+                    </td>
+                  );
+                })}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </section>
+    </>
+  );
+}

@@ -1,0 +1,121 @@
+/** Writes to students, or records that someone talked to them. The suggested words never label anyone. */
+import { useState } from "react";
+import { useCommand } from "../../../client/data.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { Checkbox } from "../../../ui/forms/choices.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { Segments } from "../../../ui/segments.tsx";
+import { useText } from "../../../ui/text.ts";
+import { toast } from "../../../ui/toast.tsx";
+import type { Decision } from "../dashboard/list-decisions.tsx";
+import "../dashboard/dashboard.css";
+import "../dashboard/messages.ts";
+
+const actions = ["message", "conversation"] as const;
+
+/** A button to contact one student. */
+export function ReachOut({
+  courseId,
+  student,
+}: {
+  readonly courseId: string;
+  readonly student: Decision["students"][number];
+}) {
+  const text = useText();
+  const [isOpen, setOpen] = useState(false);
+  const about = { topic: "needs_help" as const, subject: null, students: [student] };
+  return (
+    <>
+      <Button icon="send" onPress={() => setOpen(true)}>
+        {text("contact.open")}
+      </Button>
+      {isOpen && <ContactDialog courseId={courseId} about={about} onClose={() => setOpen(false)} />}
+    </>
+  );
+}
+
+interface ContactDialogProps {
+  readonly courseId: string;
+  readonly about: Pick<Decision, "topic" | "subject" | "students">;
+  readonly onClose: () => void;
+}
+
+export function ContactDialog({
+  courseId,
+  about: { topic, subject, students },
+  onClose,
+}: ContactDialogProps) {
+  const text = useText();
+  const { run } = useCommand("progress.recordIntervention");
+  const [action, setAction] = useState<(typeof actions)[number]>("message");
+  const [leftOut, setLeftOut] = useState<readonly string[]>([]);
+  const studentIds = students.map(({ personId }) => personId).filter((id) => !leftOut.includes(id));
+  const count = studentIds.length;
+  const template = topic === "missing_work" || topic === "unopened_module" ? topic : "needs_help";
+  const title = subject?.title ?? "";
+
+  async function send(fields: Readonly<Record<string, string>>, key: string) {
+    const message = action === "message" ? { title: fields.title ?? "", body: fields.body ?? "" } : {};
+    const ofSubject = subject === null ? {} : { subjectId: subject.subjectId };
+    await run({ courseId, action, topic, studentIds, ...ofSubject, ...message }, key);
+    toast(text(`contact.done.${action}`, { count }));
+  }
+
+  return (
+    <FormDialog
+      title={text("contact.title", { count: students.length, name: students[0]?.name ?? "" })}
+      draft={`contact:${courseId}:${subject?.subjectId ?? students[0]?.personId}`}
+      submitLabel={text(`contact.submit.${action}`, { count })}
+      onSubmit={send}
+      onClose={onClose}
+    >
+      <div>
+        <Segments
+          label={text("contact.how")}
+          options={actions.map((value) => ({ value, label: text(`contact.action.${value}`) }))}
+          value={action}
+          onChange={setAction}
+        />
+      </div>
+      {students.length > 1 && (
+        <fieldset className="contact-students" aria-label={text("contact.students")}>
+          {students.map(({ personId, name }) => (
+            <Checkbox
+              key={personId}
+              name={`student-${personId}`}
+              isSelected={!leftOut.includes(personId)}
+              onChange={(isIn) =>
+                setLeftOut((ids) => (isIn ? ids.filter((id) => id !== personId) : [...ids, personId]))
+              }
+            >
+              {name}
+            </Checkbox>
+          ))}
+        </fieldset>
+      )}
+      {action === "message" ? (
+        <>
+          <TextField
+            label={text("contact.subject")}
+            name="title"
+            defaultValue={text(`contact.template.${template}.title`, { title }).slice(0, 200)}
+            maxLength={200}
+            isRequired
+          />
+          <TextField
+            label={text("contact.body")}
+            name="body"
+            defaultValue={text(`contact.template.${template}.body`, { title })}
+            hint={text("contact.bodyHint")}
+            rows={5}
+            maxLength={5_000}
+            isRequired
+          />
+        </>
+      ) : (
+        <p className="soft">{text("contact.conversationHint")}</p>
+      )}
+    </FormDialog>
+  );
+}

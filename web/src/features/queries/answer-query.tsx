@@ -1,0 +1,191 @@
+/** The form for an answer, a follow-up or a reply. The browser keeps the draft until it's sent. */
+
+import { useEffect, useRef, useState } from "react";
+import { AttachmentsField } from "../../shared/attachments/attachments-field.tsx";
+import { CallError } from "../../client/client.ts";
+import type { QueryThread } from "../../client/contract.ts";
+import { useCommand } from "../../client/data.ts";
+import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
+import type { SurfaceHandle } from "../../shared/editor/surface.ts";
+import { Button } from "../../ui/button.tsx";
+import { Checkbox } from "../../ui/forms/choices.tsx";
+import { Form } from "../../ui/forms/form.tsx";
+import { listText } from "../../ui/list-text.ts";
+import { Menu } from "../../ui/menu.tsx";
+import { Notice } from "../../ui/notice.tsx";
+import { useText } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
+import { useAttachments } from "./attachments.tsx";
+import { useForumSettings } from "./forum/settings.tsx";
+import { forumPath, post } from "./post.ts";
+import type { Answer } from "./posts.tsx";
+import "./messages.ts";
+
+/** How often colleagues are told that someone is still writing. */
+const announceMs = 60_000;
+
+const texts = {
+  answer: { label: "query.answerLabel", send: "query.answer", done: "query.answered" },
+  classmate: { label: "query.answerLabel", send: "query.answer", done: "query.answered" },
+  followUp: { label: "query.followUpLabel", send: "query.followUp", done: "query.followedUp" },
+  reply: { label: "forum.replyLabel", send: "forum.sendReply", done: "forum.replied" },
+} as const;
+
+export interface AnswerFormProps {
+  readonly thread: QueryThread;
+  readonly manner: keyof typeof texts;
+  readonly isStaff: boolean;
+  readonly replyTo: Answer | null;
+  readonly onCancelReply: () => void;
+  /** Gets the page with the new post. */
+  readonly onSent: (thread: QueryThread) => void;
+}
+
+export function AnswerForm({ thread, manner, isStaff, replyTo, onCancelReply, onSent }: AnswerFormProps) {
+  const text = useText();
+  const { queryId, courseId, title, answerCount, isOwn, assignmentId } = thread.query;
+  const draft = `answer:${queryId}`;
+  const [body, setBody] = useState("");
+  const [isAnonymous, setAnonymous] = useState(false);
+  const [isTooLate, setTooLate] = useState(false);
+  const [skipsSubmission, setSkipsSubmission] = useState(false);
+  const mayBeAnonymous = useForumSettings(courseId).allowsAnonymous && !isStaff && !isOwn;
+  const files = useAttachments(courseId, draft);
+  const announce = useAnnouncing(queryId, manner === "answer");
+  const editor = useRef<SurfaceHandle>(null);
+  useEffect(() => {
+    if (replyTo !== null) editor.current?.focus();
+  }, [replyTo]);
+  // The number of answers when the person started to write, so they see new ones before they send theirs.
+  const seen = useRef(answerCount);
+  useEffect(() => {
+    if (body === "") seen.current = answerCount;
+  }, [body, answerCount]);
+
+  async function send(_fields: unknown, key: string) {
+    const input = { queryId, body, attachmentIds: files.ids, replyTo: replyTo?.answerId };
+    const answersSeen = manner === "reply" ? undefined : seen.current;
+    const about = { key, title, text: body, path: forumPath(courseId, queryId) };
+    try {
+      // If the course has stopped allowing it, the server refuses. The name must not appear instead.
+      const sent = await (manner === "followUp"
+        ? post({ ...about, operation: "queries.followUpQuery", input })
+        : post({
+            ...about,
+            operation: "queries.answerQuery",
+            input: {
+              ...input,
+              answersSeen,
+              anonymous: isAnonymous,
+              ...(skipsSubmission && { skipsSubmission }),
+            },
+          }));
+      if (sent === null) onCancelReply();
+      else {
+        onSent(sent);
+        toast(text(texts[manner].done));
+      }
+    } catch (error) {
+      if (error instanceof CallError && error.code === "answered_meanwhile")
+        seen.current = Number.MAX_SAFE_INTEGER;
+      if (
+        error instanceof CallError &&
+        ["closed", "already_graded", "attempts_exhausted"].includes(error.code)
+      )
+        setTooLate(true);
+      throw error;
+    }
+    setBody("");
+    files.forget();
+  }
+  const others = listText(thread.answering.map(({ name }) => name));
+  const isGraded = manner === "reply" && assignmentId !== null && !isStaff;
+  return (
+    <Form draft={draft} onSubmit={send}>
+      {({ isPending }) => (
+        <>
+          {others !== "" && <Notice tone="warm">{text("query.answering", { names: others })}</Notice>}
+          {replyTo !== null && (
+            <div className="about">
+              <p>{text("forum.replyingTo", { name: replyTo.author?.name ?? text("query.anonymous") })}</p>
+              <Button look="quiet" onPress={onCancelReply}>
+                {text("forum.replyToThread")}
+              </Button>
+            </div>
+          )}
+          <RichTextField
+            ref={editor}
+            label={text(texts[manner].label)}
+            {...(manner === "followUp" && { hint: text("query.followUpHint") })}
+            {...(isGraded && { hint: text("forum.gradedHint") })}
+            name="body"
+            value={body}
+            onChange={setBody}
+            onInput={announce}
+            rows={5}
+            maxLength={10_000}
+            isRequired
+          />
+          <AttachmentsField of={files} />
+          {(mayBeAnonymous || isAnonymous) && (
+            <Checkbox isSelected={isAnonymous} onChange={setAnonymous}>
+              {text("ask.anonymous")}
+            </Checkbox>
+          )}
+          {isTooLate && (
+            <Checkbox isSelected={skipsSubmission} onChange={setSkipsSubmission}>
+              {text("forum.skipsSubmission")}
+            </Checkbox>
+          )}
+          <div className="row">
+            <Button type="submit" look="primary" isPending={isPending} isDisabled={files.isBusy}>
+              {text(texts[manner].send)}
+            </Button>
+            <MentionMenu thread={thread} onMention={(link) => setBody(`${body} ${link}`.trimStart())} />
+          </div>
+        </>
+      )}
+    </Form>
+  );
+}
+
+/** Offers the people who have written here under their name. A mention of an anonymous author would give them away. */
+function MentionMenu({
+  thread,
+  onMention,
+}: {
+  readonly thread: QueryThread;
+  readonly onMention: (link: string) => void;
+}) {
+  const text = useText();
+  const posts = [{ ...thread.query, author: thread.query.asker }, ...thread.answers];
+  const people = new Map(
+    posts.flatMap(({ author, anonymous, isOwn }) =>
+      author === null || author.name === "" || anonymous || isOwn ? [] : [[author.personId, author.name]],
+    ),
+  );
+  if (people.size === 0) return null;
+  return (
+    <Menu
+      label={text("forum.mention")}
+      button={{ text: text("forum.mention"), icon: "account" }}
+      actions={[...people].map(([id, name]) => ({
+        id,
+        label: name,
+        run: () => onMention(`[@${name.replaceAll(/[[\]\\*_`<$]/g, "\\$&")}](#person=${id})`),
+      }))}
+    />
+  );
+}
+
+/** Tells colleagues that someone is writing an answer. */
+function useAnnouncing(queryId: string, isStaff: boolean): () => void {
+  const { run } = useCommand("queries.announceAnswering");
+  const last = useRef(0);
+  return () => {
+    if (!isStaff || Date.now() - last.current < announceMs) return;
+    last.current = Date.now();
+    // If this fails, colleagues just don't see it.
+    run({ queryId }).catch(() => undefined);
+  };
+}

@@ -1,0 +1,26 @@
+/** Files attached to a question or an answer. */
+import { AttachmentList } from "../../shared/attachments/attachment-list.tsx";
+import { useFiles } from "../../shared/attachments/attachments-field.tsx";
+import { command, read } from "../../client/client.ts";
+import type { QueryThread } from "../../client/contract.ts";
+import "./queries.css";
+
+type Attachment = QueryThread["attachments"][number];
+
+/** The attached files of the form `draft`. Call `forget` after sending it. */
+export function useAttachments(courseId: string, draft: string) {
+  return useFiles(draft, (uploadId, key) => command("queries.addAttachment", { courseId, uploadId }, key));
+}
+
+export function QueryFiles({ attachments }: { readonly attachments: readonly Attachment[] }) {
+  if (attachments.length === 0) return null;
+  return (
+    <div className="attachments">
+      <AttachmentList
+        items={attachments}
+        keyOf={({ attachmentId }) => attachmentId}
+        linkOf={({ attachmentId }) => read("queries.getAttachment", { attachmentId })}
+      />
+    </div>
+  );
+}

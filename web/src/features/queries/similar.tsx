@@ -1,0 +1,69 @@
+/** Suggests the tutor's answer, similar threads and materials while people type, because the answer may already exist. */
+import { Link } from "@tanstack/react-router";
+import { useRead } from "../../client/data.ts";
+import { lazyPart } from "../../shared/lazy-part.ts";
+import { addressOf } from "../../shared/links/place-address.ts";
+import type { TutorPreviewProps } from "../tutor/chat/preview.tsx";
+import { useSettled } from "../../ui/settled.ts";
+import { labelOf, useText } from "../../ui/text.ts";
+import type { QuerySubject } from "./about.tsx";
+import "./messages.ts";
+import "./queries.css";
+
+const pauseMs = 400;
+/** The tutor needs a whole thought, and costs more. */
+const tutorPauseMs = 1_200;
+const charactersMin = 8;
+
+const TutorPreview = lazyPart<TutorPreviewProps>(
+  async () => (await import("../tutor/chat/preview.tsx")).TutorPreview,
+);
+
+interface SimilarProps {
+  readonly courseId: string;
+  readonly draft: string;
+  readonly about: QuerySubject;
+}
+
+export function Similar({ courseId, draft, about: { materialId, assignmentId } }: SimilarProps) {
+  const text = useText();
+  const typed = draft.trim().slice(0, 1_500);
+  const settled = useSettled(typed, pauseMs);
+  const question = useSettled(typed, tutorPauseMs);
+  const isLong = settled.length >= charactersMin;
+  const similar = useRead("search.findSimilar", { courseId, text: settled, limit: 5 }, { enabled: isLong });
+  const items = isLong ? (similar.data?.items ?? []) : [];
+  return (
+    <section className="similar stack" aria-label={text("similar.title")} aria-live="polite">
+      {items.length > 0 && (
+        <div className="stack-tight">
+          <p className="item-title">{text("similar.title")}</p>
+          <ul className="stack-tight">
+            {items.map((item) => {
+              const page = item.places[0]?.page ?? null;
+              return (
+                <li key={`${item.kind} ${item.sourceId}`}>
+                  <Link to={addressOf(item, item.places[0])} target="_blank">
+                    {item.title}
+                  </Link>{" "}
+                  <span className="faint">
+                    {labelOf(`kind.${item.kind}`)}
+                    {page === null ? "" : ` · ${text("queries.onPage", { page })}`}
+                  </span>
+                </li>
+              );
+            })}
+          </ul>
+        </div>
+      )}
+      {question.length >= charactersMin && (
+        <TutorPreview
+          courseId={courseId}
+          question={question}
+          about={{ materialId, assignmentId }}
+          title={text("similar.tutor")}
+        />
+      )}
+    </section>
+  );
+}

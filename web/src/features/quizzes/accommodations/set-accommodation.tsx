@@ -1,0 +1,156 @@
+/** Gives a student more time or attempts. The form starts with what they already have. */
+import { useState } from "react";
+import { numberIn } from "../../../../../src/base/typed-number.ts";
+import type { ReadOutput } from "../../../client/contract.ts";
+import { useCommand, useRead } from "../../../client/data.ts";
+import { Loaded } from "../../../app/frame/loaded.tsx";
+import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
+import { instantOf } from "../../../shared/dates/course-time.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { Dialog } from "../../../ui/dialog.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { NumberField } from "../../../ui/forms/number-field.tsx";
+import { ErrorNotice } from "../../../ui/notice.tsx";
+import { useSettled } from "../../../ui/settled.ts";
+import { useText } from "../../../ui/text.ts";
+import { toast } from "../../../ui/toast.tsx";
+import "../quiz/messages.ts";
+
+export type Accommodation = ReadOutput<"quizzes.listAccommodations">["items"][number];
+type Student = Pick<Accommodation, "studentId" | "name">;
+
+export interface Scope {
+  readonly courseId: string;
+  /** Null for all quizzes of the course. */
+  readonly quizId: string | null;
+  readonly timeZone: string;
+}
+
+interface Props {
+  readonly scope: Scope;
+  readonly onClose: () => void;
+}
+
+/** Without a student, it first asks for one. */
+export function AccommodationDialog({ student: given, ...props }: Props & { readonly student?: Student }) {
+  const [student, choose] = useState(given);
+  return student === undefined ? (
+    <ChooseStudent {...props} onChoose={choose} />
+  ) : (
+    <Fields {...props} student={student} />
+  );
+}
+
+function ChooseStudent({
+  scope: { courseId },
+  onChoose,
+  onClose,
+}: Props & { readonly onChoose: (student: Student) => void }) {
+  const text = useText();
+  const [typed, setTyped] = useState("");
+  const search = useSettled(typed);
+  const found = useRead("courses.listEnrolments", {
+    courseId,
+    role: "student",
+    order: "name",
+    search,
+    limit: 6,
+  });
+  return (
+    <Dialog title={text("accommodation.add")} isOpen onClose={onClose}>
+      <TextField label={text("quiz.findStudent")} type="search" value={typed} onChange={setTyped} autoFocus />
+      <Loaded of={found}>
+        {({ items, nextCursor }) => (
+          <>
+            <ul className="list">
+              {items.map(({ personId: studentId, name, email }) => (
+                <li key={studentId}>
+                  <Button look="link" onPress={() => onChoose({ studentId, name })}>
+                    {name}
+                  </Button>
+                  <span className="faint">{email}</span>
+                </li>
+              ))}
+              {items.length === 0 && <li>{text("noOneFound")}</li>}
+            </ul>
+            {nextCursor !== null && <p className="faint">{text("accommodation.more")}</p>}
+          </>
+        )}
+      </Loaded>
+      <div className="dialog-actions">
+        <Button onPress={onClose}>{text("cancel")}</Button>
+      </div>
+    </Dialog>
+  );
+}
+
+function Fields({ scope, student: { studentId, name }, onClose }: Props & { readonly student: Student }) {
+  const text = useText();
+  const { courseId, quizId, timeZone } = scope;
+  const set = useCommand("quizzes.setAccommodation");
+  const found = useRead("quizzes.listAccommodations", {
+    courseId,
+    studentId,
+    ...(quizId !== null && { quizId }),
+  });
+  if (found.data === undefined) return <ErrorNotice error={found.error} />;
+  const own = found.data.items.find((each) => each.quizId === quizId);
+  const { opensAt = null, closesAt = null } = own ?? {};
+  const typed = (field: "timeFactor" | "extraMinutes" | "extraAttempts") => ({
+    name: field,
+    label: text(`accommodation.${field}`),
+    defaultValue: String(own?.[field] || ""),
+  });
+
+  async function save(fields: Readonly<Record<string, string>>, key: string) {
+    const number = (field: string) => numberIn(fields[field]?.trim() || "0");
+    const { warnings } = await set.run(
+      {
+        courseId,
+        quizId,
+        studentId,
+        timeFactor: number("timeFactor") || null,
+        extraMinutes: number("extraMinutes"),
+        extraAttempts: number("extraAttempts"),
+        opensAt: instantOf(fields.opensAt ?? "", timeZone, opensAt),
+        closesAt: instantOf(fields.closesAt ?? "", timeZone, closesAt),
+      },
+      key,
+    );
+    const saved = text("accommodation.saved", { name });
+    if (warnings.length === 0) toast(saved);
+    else toast(`${saved}. ${warnings.join(" ")}`, undefined, { stays: true });
+  }
+
+  return (
+    <FormDialog
+      key={JSON.stringify(own)}
+      title={text("accommodation.title", { name })}
+      draft={`accommodation:${quizId ?? courseId}:${studentId}`}
+      onSubmit={save}
+      onClose={onClose}
+    >
+      <p className="soft">{text(quizId === null ? "accommodation.forCourse" : "accommodation.forQuiz")}</p>
+      <NumberField {...typed("timeFactor")} hint={text("accommodation.factorHint")} min={1} step={0.01} />
+      <NumberField {...typed("extraMinutes")} min={0} />
+      <NumberField {...typed("extraAttempts")} min={0} />
+      {quizId !== null && (
+        <>
+          <CourseDateField
+            name="opensAt"
+            label={text("accommodation.opensAt")}
+            at={opensAt}
+            timeZone={timeZone}
+          />
+          <CourseDateField
+            name="closesAt"
+            label={text("accommodation.closesAt")}
+            at={closesAt}
+            timeZone={timeZone}
+          />
+        </>
+      )}
+    </FormDialog>
+  );
+}

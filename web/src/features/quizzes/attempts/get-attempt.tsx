@@ -1,0 +1,164 @@
+/** Taking a quiz. All questions load together, so that students can go on without a connection. */
+import { useQuery } from "@tanstack/react-query";
+import { Navigate, useParams } from "@tanstack/react-router";
+import { useLayoutEffect, useMemo, useState, useSyncExternalStore } from "react";
+import type { ReadOutput } from "../../../client/contract.ts";
+import { readQuery, useCommand } from "../../../client/data.ts";
+import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useRoom } from "../../../client/rooms/use-room.ts";
+import { Markdown } from "../../../shared/markdown/markdown.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { Form } from "../../../ui/forms/form.tsx";
+import { PageHead } from "../../../ui/pieces.tsx";
+import { useText } from "../../../ui/text.ts";
+import { timeLimitText } from "../accommodations/rules-text.ts";
+import { PasswordField } from "./my-attempts.tsx";
+import { BackToQuiz } from "./pieces.tsx";
+import { OpenQuestion } from "./save-answer.tsx";
+import type { Sitting } from "./sitting.ts";
+import { jumpTo, Overview, overviewId } from "./submit-attempt.tsx";
+import { queueOf, tab } from "./this-tab.ts";
+import { type AttemptClock, Timer } from "./timer.tsx";
+
+export function AttemptPage() {
+  const params = useParams({ from: "/frame/column/courses/$courseId/quizzes/$quizId/take/$attemptId" });
+  const { attemptId } = params;
+  // Nothing is cached between visits: the attempt may have been on another device.
+  const status = useQuery({ ...readQuery("quizzes.getAttemptStatus", { attemptId, tab }), gcTime: 0 });
+  const { data, dataUpdatedAt, refetch } = status;
+  const clock = useMemo<AttemptClock>(
+    () => ({
+      endsAt: data?.endsAt ?? null,
+      now: () => Date.now() - dataUpdatedAt + (data?.now ?? 0),
+      check: () => void refetch(),
+    }),
+    [data, dataUpdatedAt, refetch],
+  );
+  if (data?.state === "submitted" || data?.state === "time_up")
+    return <Navigate to="/courses/$courseId/quizzes/$quizId/attempts/$attemptId" params={params} replace />;
+  return (
+    <Loaded of={status}>
+      {({ title, state, rules, needsPassword, isMonitored }) => (
+        <>
+          <PageHead
+            key={state}
+            title={title}
+            path={<BackToQuiz {...params} />}
+            lead={<p className="soft">{timeLimitText(rules)}</p>}
+          />
+          <div className="stack">
+            {state === "open" ? (
+              <OpenAttempt key={attemptId} attemptId={attemptId} clock={clock} />
+            ) : (
+              <Elsewhere attemptId={attemptId} needsPassword={needsPassword} />
+            )}
+            {state === "open" && isMonitored && <Presence quizId={params.quizId} />}
+          </div>
+        </>
+      )}
+    </Loaded>
+  );
+}
+
+/** Shows the proctor that the student is online, and tells the student so. */
+function Presence({ quizId }: { readonly quizId: string }) {
+  const text = useText();
+  useRoom("quizzes.presence", { id: quizId });
+  return <p className="faint">{text("take.monitored")}</p>;
+}
+
+function Elsewhere({
+  attemptId,
+  needsPassword,
+}: {
+  readonly attemptId: string;
+  readonly needsPassword: boolean;
+}) {
+  const text = useText();
+  const resume = useCommand("quizzes.resumeAttempt");
+  return (
+    <div className="card prose">
+      <Form draft={null} onSubmit={({ password = "" }, key) => resume.run({ attemptId, tab, password }, key)}>
+        {({ isPending }) => (
+          <>
+            <div role="alert" className="stack-tight">
+              <h2>{text("take.elsewhere")}</h2>
+              <p>{text("take.elsewhereHint")}</p>
+            </div>
+            {needsPassword && <PasswordField />}
+            <div>
+              <Button type="submit" look="primary" isPending={isPending}>
+                {text("take.moveHere")}
+              </Button>
+            </div>
+          </>
+        )}
+      </Form>
+    </div>
+  );
+}
+
+type OpenProps = Pick<Sitting, "attemptId" | "clock">;
+
+function OpenAttempt(props: OpenProps) {
+  // Not live, or the server would build all questions again after each answer.
+  const paper = useQuery({
+    ...readQuery("quizzes.getAttempt", { attemptId: props.attemptId, tab }, { live: false }),
+    gcTime: 0,
+    refetchOnWindowFocus: false,
+  });
+  return <Loaded of={paper}>{(data) => <Paper {...props} paper={data} />}</Loaded>;
+}
+
+function Paper({
+  attemptId,
+  clock,
+  paper,
+}: OpenProps & { readonly paper: ReadOutput<"quizzes.getAttempt"> }) {
+  const { instructions, marking, questions, images } = paper;
+  const text = useText();
+  const queue = queueOf(attemptId);
+  const entries = useSyncExternalStore(queue.subscribe, queue.entries);
+  useLayoutEffect(() => queue.adopt(questions), [queue, questions]);
+  const [uploading, setUploading] = useState(0);
+  const sitting = useMemo(
+    () => ({ attemptId, clock, queue, marking, images, setUploading }),
+    [attemptId, clock, queue, marking, images],
+  );
+  const answered = entries.filter(({ answer }) => answer.response !== null).length;
+  const waiting = entries.filter(({ state }) => state === "waiting").length;
+  return (
+    <div className="stack">
+      <div className="take-bar">
+        <div className="row row-apart">
+          <Button look="link" onPress={() => jumpTo(overviewId)}>
+            {text("take.progress", { answered, total: questions.length })}
+          </Button>
+          {clock.endsAt !== null && <Timer clock={clock} endsAt={clock.endsAt} />}
+        </div>
+        <p role="status" className="take-waiting">
+          {waiting > 0 && text("take.waiting", { count: waiting })}
+        </p>
+      </div>
+      <div className="split">
+        <div className="stack">
+          {instructions !== "" && (
+            <details>
+              <summary>{text("take.instructions")}</summary>
+              <Markdown source={instructions} />
+            </details>
+          )}
+          {questions.map((question) => {
+            const entry = entries[question.position];
+            return (
+              entry && (
+                <OpenQuestion key={question.position} sitting={sitting} question={question} entry={entry} />
+              )
+            );
+          })}
+        </div>
+        <Overview sitting={sitting} entries={entries} isUploading={uploading > 0} />
+      </div>
+    </div>
+  );
+}

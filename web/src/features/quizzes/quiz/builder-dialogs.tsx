@@ -1,0 +1,167 @@
+/** The builder's dialogs: for a part, for points or a draw, for a position, and for a new question. */
+
+import { useState } from "react";
+import { numberIn } from "../../../../../src/base/typed-number.ts";
+import { useCommand } from "../../../client/data.ts";
+import { PoolFields } from "../../items/bank/pool-fields.tsx";
+import { newItem } from "../../items/editor/blanks.ts";
+import { ItemEditor } from "../../items/editor/item-editor.tsx";
+import { ItemTitle } from "../../items/item-title.tsx";
+import type { ItemPool } from "../../items/item-types.ts";
+import { courseImages } from "../../../shared/editor/course-images.ts";
+import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
+import { Dialog } from "../../../ui/dialog.tsx";
+import { Checkbox } from "../../../ui/forms/choices.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { NumberField } from "../../../ui/forms/number-field.tsx";
+import { useText } from "../../../ui/text.ts";
+import type { Part, ShownPart, ShownSlot, Slot } from "./parts.ts";
+import { useQuiz } from "./quiz-context.ts";
+
+interface Saving<Value> {
+  readonly onSave: (value: Value) => Promise<unknown>;
+  readonly onClose: () => void;
+}
+
+/** `part` is null for a new one. */
+export function PartDialog({
+  part,
+  onSave,
+  onClose,
+}: Saving<Omit<Part, "slots">> & { readonly part: ShownPart | null }) {
+  const text = useText();
+  const { courseId } = useQuiz();
+  const { quizId } = useQuiz();
+  return (
+    <FormDialog
+      title={text(part === null ? "builder.addPart" : "builder.editPart")}
+      draft={`quiz-part:${quizId}:${part?.sectionId ?? "new"}`}
+      onSubmit={({ title = "", instructions = "", shuffle }) =>
+        onSave({ title, instructions, shuffle: shuffle !== undefined })
+      }
+      onClose={onClose}
+    >
+      <TextField label={text("title")} name="title" defaultValue={part?.title ?? ""} autoFocus />
+      <RichTextField
+        label={text("quiz.field.instructions")}
+        name="instructions"
+        rows={3}
+        defaultValue={part?.instructions ?? ""}
+        images={courseImages(courseId)}
+      />
+      <Checkbox name="shuffle" defaultSelected={part?.shuffle === true}>
+        {text("builder.shuffle")}
+      </Checkbox>
+    </FormDialog>
+  );
+}
+
+/** `slot` is null for a new draw. */
+export function SlotDialog({ slot, onSave, onClose }: Saving<Slot> & { readonly slot: ShownSlot | null }) {
+  const text = useText();
+  const { quizId, courseId } = useQuiz();
+  const itemId = slot?.itemId ?? null;
+  const [pool, setPool] = useState<ItemPool>(slot?.draw?.pool ?? { category: [], tags: [] });
+  return (
+    <FormDialog
+      title={
+        <ItemTitle
+          title={slot?.item?.title ?? text(slot === null ? "builder.addDraw" : "builder.editDraw")}
+        />
+      }
+      draft={`quiz-slot:${quizId}:${itemId ?? slot?.slotId ?? "new"}`}
+      onSubmit={({ points = "", count = "" }) =>
+        onSave({
+          itemId,
+          points: numberIn(points),
+          draw: itemId === null ? { pool, count: numberIn(count) } : null,
+        })
+      }
+      onClose={onClose}
+    >
+      {itemId === null && (
+        <>
+          <p className="soft">{text("builder.drawHint")}</p>
+          <PoolFields courseId={courseId} pool={pool} onChange={setPool} />
+          <NumberField
+            label={text("builder.count")}
+            name="count"
+            min={1}
+            defaultValue={String(slot?.draw?.count ?? 1)}
+            isRequired
+          />
+        </>
+      )}
+      <NumberField
+        label={text(itemId === null ? "builder.pointsPerItem" : "quiz.field.points")}
+        name="points"
+        min={0}
+        step={0.01}
+        defaultValue={String(slot?.points ?? 1)}
+        autoFocus={itemId !== null}
+        isRequired
+      />
+    </FormDialog>
+  );
+}
+
+/** Asks for a position from 1 to `count`. */
+export function MoveDialog({
+  name,
+  count,
+  onSave,
+  onClose,
+}: Saving<number> & { readonly name: string; readonly count: number }) {
+  const text = useText();
+  const { quizId } = useQuiz();
+  return (
+    <FormDialog
+      title={<ItemTitle title={name} />}
+      submitLabel={text("builder.move")}
+      draft={`quiz-move:${quizId}:${name}`}
+      onSubmit={({ position = "" }) => onSave(numberIn(position))}
+      onClose={onClose}
+    >
+      <NumberField
+        label={text("builder.position", { last: count })}
+        name="position"
+        min={1}
+        max={count}
+        autoFocus
+        isRequired
+      />
+    </FormDialog>
+  );
+}
+
+/** Adds a question to the bank, and then to the quiz. */
+export function NewItemDialog({
+  onAdd,
+  onClose,
+}: {
+  readonly onAdd: (slot: Slot) => void;
+  readonly onClose: () => void;
+}) {
+  const text = useText();
+  const { quizId, courseId } = useQuiz();
+  const create = useCommand("items.createItem");
+  return (
+    <Dialog title={text("builder.newItem")} isOpen onClose={onClose}>
+      <div className="quiz-wide">
+        <ItemEditor
+          courseId={courseId}
+          draft={`quiz-item:${quizId}`}
+          item={newItem([])}
+          submitLabel={text("builder.addItem")}
+          onCancel={onClose}
+          onSave={async (item) => {
+            const { itemId, points } = await create.run({ courseId, ...item });
+            onAdd({ itemId, points, draw: null });
+            onClose();
+          }}
+        />
+      </div>
+    </Dialog>
+  );
+}

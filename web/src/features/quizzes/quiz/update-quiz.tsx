@@ -1,0 +1,86 @@
+/** The settings of a quiz. Only changes are sent, so that two instructors can edit different ones. */
+import { useState } from "react";
+import { read } from "../../../client/client.ts";
+import { useCommand } from "../../../client/data.ts";
+import { forgetDraft } from "../../../client/drafts.ts";
+import { assignToIn } from "../../../shared/assign/assign-to.tsx";
+import { useIsOpen } from "../../../shared/course/if-open.tsx";
+import { WorkMode } from "../../tutor/rules/work-mode.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { changedFields, contestedFields } from "../../../ui/forms/changed-fields.ts";
+import { ConflictNotice } from "../../../ui/forms/conflict-notice.tsx";
+import { Form, notSent } from "../../../ui/forms/form.tsx";
+import { locale, useText } from "../../../ui/text.ts";
+import { toast } from "../../../ui/toast.tsx";
+import { settingsDraftOf, useQuiz } from "./quiz-context.ts";
+import { type Settings, SettingsFields, settingsIn } from "./settings-fields.tsx";
+
+export function SettingsPage() {
+  const text = useText();
+  const quiz = useQuiz();
+  const { quizId, courseId } = quiz;
+  const isOpenCourse = useIsOpen();
+  const update = useCommand("quizzes.updateQuiz");
+  // What the fields began with, and the latest settings that people know of.
+  const [begun, setBegun] = useState(quiz.settings);
+  const [known, setKnown] = useState(begun);
+  const [resets, setResets] = useState(0);
+  const [conflict, setConflict] = useState<{ theirs: Settings; names: (keyof Settings)[] } | null>(null);
+  const draft = settingsDraftOf(quiz);
+
+  async function save(fields: Readonly<Record<string, string>>) {
+    const typed = settingsIn(fields, begun, quiz.timeZone);
+    const changes = changedFields(typed, begun);
+    const { settings: theirs, version } = await read("quizzes.getQuiz", { quizId });
+    const names = contestedFields(changes, known, theirs);
+    if (names.length > 0) {
+      setConflict({ theirs, names });
+      return notSent;
+    }
+    await update.run({ quizId, version, ...changes, ...assignToIn(fields) });
+    setBegun(typed);
+    setKnown({ ...known, ...changes });
+    return toast(text("quiz.saved"));
+  }
+
+  function keepMine(theirs: Settings) {
+    setKnown(theirs);
+    setConflict(null);
+  }
+
+  function takeTheirs(theirs: Settings) {
+    forgetDraft(draft);
+    setBegun(theirs);
+    setResets(resets + 1);
+    keepMine(theirs);
+  }
+
+  return (
+    <div className="stack-wide quiz-settings">
+      {conflict !== null && (
+        <ConflictNotice
+          title={text("quiz.conflict")}
+          onKeepMine={() => keepMine(conflict.theirs)}
+          onUseTheirs={() => takeTheirs(conflict.theirs)}
+        >
+          <p>
+            {new Intl.ListFormat(locale).format(conflict.names.map((name) => text(`quiz.field.${name}`)))}
+          </p>
+        </ConflictNotice>
+      )}
+      <Form key={resets} draft={draft} version={quiz.version} onSubmit={save}>
+        {({ isPending }) => (
+          <fieldset className="bare stack-wide" disabled={!isOpenCourse}>
+            <SettingsFields settings={begun} />
+            <div className="quiz-save">
+              <Button type="submit" look="primary" isPending={isPending} isDisabled={conflict !== null}>
+                {text("quiz.save")}
+              </Button>
+            </div>
+          </fieldset>
+        )}
+      </Form>
+      <WorkMode courseId={courseId} workId={quizId} />
+    </div>
+  );
+}

@@ -1,0 +1,70 @@
+/** The questions that students got, to grade or regrade one at a time. */
+
+import { usePages } from "../../../client/data.ts";
+import { Paged } from "../../../app/frame/loaded.tsx";
+import { ItemTitle } from "../../items/item-title.tsx";
+import { JobProgress } from "../../../shared/job.tsx";
+import { SectionFilter, useSectionFilter } from "../../../shared/course/section-filter.tsx";
+import { PlaceLink } from "../../../shared/links/place-link.tsx";
+import { quizPath } from "../../../shared/links/quiz-path.ts";
+import { Badge, EmptyState } from "../../../ui/pieces.tsx";
+import { useText } from "../../../ui/text.ts";
+import { useQuiz } from "../quiz/quiz-context.ts";
+import { Regrade } from "./regrade-item.tsx";
+import "../../items/bank/messages.ts";
+import "./messages.ts";
+
+export function GradingPage() {
+  const text = useText();
+  const quiz = useQuiz();
+  const list = usePages("quizzes.listAskedItems", {
+    quizId: quiz.quizId,
+    ...useSectionFilter(quiz.courseId),
+  });
+  const job = list.data?.pages[0]?.job ?? null;
+  return (
+    <div className="stack">
+      <SectionFilter courseId={quiz.courseId} />
+      {job !== null && <JobProgress job={job} label={text("regrade.running")} />}
+      <Paged of={list}>
+        {(items) =>
+          items.length === 0 ? (
+            <EmptyState icon="grade" title={text("results.none")} hint={text("results.noneGrading")} />
+          ) : (
+            <ul className="list">
+              {items.map((item) => (
+                <li key={item.itemId}>
+                  <div className="grow">
+                    <p className="item-title">
+                      <ItemTitle title={item.title} />
+                    </p>
+                    <p className="faint">
+                      {text(`bank.type.${item.type}`)} · {text("results.answers", { count: item.answers })}
+                    </p>
+                  </div>
+                  {item.correction !== null && <Badge>{text(`regrade.is.${item.correction}`)}</Badge>}
+                  {item.correction === null && item.isEdited && (
+                    <Badge tone="warm">{text("regrade.isEdited")}</Badge>
+                  )}
+                  <span className="row">
+                    <Regrade item={item} />
+                    {item.answers > 0 && (
+                      <PlaceLink
+                        look={item.toGrade > 0 ? "primary" : "plain"}
+                        href={`${quizPath(quiz)}/grade/${item.itemId}`}
+                      >
+                        {item.toGrade > 0
+                          ? text("results.gradeCount", { count: item.toGrade })
+                          : text("results.seeAnswers")}
+                      </PlaceLink>
+                    )}
+                  </span>
+                </li>
+              ))}
+            </ul>
+          )
+        }
+      </Paged>
+    </div>
+  );
+}

@@ -1,0 +1,17 @@
+/** What this feature adds to shared pages. */
+import type { Feature } from "../../shared/feature.ts";
+
+export const feature: Feature = {
+  tabs: {
+    recommendations: {
+      path: "/recommended",
+      place: "study",
+      under: "practice",
+      order: 40,
+      shownTo: "students",
+      needs: ["materials", "quizzes"],
+    },
+    catalogListing: { path: "/catalog", place: "settings", order: 30, shownTo: "managers" },
+  },
+  pages: { catalog: { path: "/catalog", shownTo: "everyone" } },
+};

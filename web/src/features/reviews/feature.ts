@@ -1,0 +1,13 @@
+/** What this feature adds to shared pages. */
+import type { Feature } from "../../shared/feature.ts";
+
+export const feature: Feature = {
+  coursePaths: { "/peer-review": "work", "/reviews": "work" },
+  things: { review_round: { icon: "task" } },
+  notifications: {
+    reviews_assigned: { icon: "task", role: "student" },
+    extra_review_requested: { icon: "task", role: "student" },
+    reviews_due_soon: { icon: "clock", role: "student" },
+    review_received: { icon: "check", role: "student" },
+  },
+};

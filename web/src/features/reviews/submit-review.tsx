@@ -1,0 +1,76 @@
+/** The rubric and comment of a review. The browser keeps them until they're submitted. */
+import { useRouter } from "@tanstack/react-router";
+import { idOfTarget } from "../assignments/annotations/annotation.ts";
+import { useOutbox } from "../assignments/annotations/outbox.ts";
+import { useCommand, useRead } from "../../client/data.ts";
+import { useGradeDraft } from "../../shared/grading/grade-draft.ts";
+import { RubricLevels } from "../../shared/grading/rubric-levels.tsx";
+import { Button } from "../../ui/button.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { PlainForm } from "../../ui/forms/plain-form.tsx";
+import { useText } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
+import { type Review, roundPath } from "./round.ts";
+import "./messages.ts";
+
+const empty = { points: "", levels: {}, feedback: "", reason: "", version: 1, attempt: 1 };
+
+export function ReviewForm({
+  courseId,
+  review: { reviewId, round },
+}: {
+  readonly courseId: string;
+  readonly review: Review;
+}) {
+  const text = useText();
+  const router = useRouter();
+  const { run } = useCommand("reviews.submitReview");
+  const rubric = useRead("assignments.getRubric", { assignmentId: round.assignmentId }).data?.rubric;
+  const { draft, change, settle } = useGradeDraft(reviewId, empty.attempt, empty);
+  // A submitted review takes no more notes.
+  const isSendingNotes = useOutbox().changes.some(
+    (each) => idOfTarget(each) === reviewId && each.refusal === undefined,
+  );
+
+  async function submit(key: string) {
+    const levels = (rubric?.criteria ?? []).flatMap(({ criterionId }) => {
+      const chosen = draft.levels[criterionId];
+      return chosen === undefined ? [] : { criterionId, ...chosen };
+    });
+    await run({ reviewId, comment: draft.feedback, levels }, key);
+    settle();
+    toast(text("peer.sent"));
+    router.history.push(roundPath(courseId, round.roundId));
+  }
+
+  return (
+    <PlainForm onSubmit={(_fields, key) => submit(key)}>
+      {({ isPending }) => (
+        <>
+          {rubric && (
+            <RubricLevels
+              rubric={rubric}
+              chosen={draft.levels}
+              isRequired
+              onChange={(levels) => change({ levels })}
+            />
+          )}
+          <TextField
+            label={text("peer.comment")}
+            hint={text("peer.commentHint")}
+            name="comment"
+            rows={5}
+            maxLength={10_000}
+            value={draft.feedback}
+            onChange={(feedback) => change({ feedback })}
+            isRequired
+          />
+          <p className="faint">{text(round.anonymous ? "peer.finalAnonymous" : "peer.finalNamed")}</p>
+          <Button type="submit" look="primary" isPending={isPending} isDisabled={isSendingNotes}>
+            {text("peer.submit")}
+          </Button>
+        </>
+      )}
+    </PlainForm>
+  );
+}

@@ -1,0 +1,156 @@
+/** The page of a SCORM package: its parts with the student's progress, and the part that is open. */
+import { useParams } from "@tanstack/react-router";
+import { useState } from "react";
+import type { ReadOutput } from "../../client/contract.ts";
+import { useRead } from "../../client/data.ts";
+import { Loaded } from "../../app/frame/loaded.tsx";
+import { useMe } from "../../app/frame/me.ts";
+import { HiddenByModule } from "../../shared/course/hidden-by-module.tsx";
+import { IfOpen, UnlessLimited, useIsOpen } from "../../shared/course/if-open.tsx";
+import { PlaceLink, places } from "../../shared/links/place-link.tsx";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
+import { useContentHost } from "../../shared/use-content-host.ts";
+import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
+import { Button } from "../../ui/button.tsx";
+import { ErrorNotice, Notice } from "../../ui/notice.tsx";
+import { Badge, PageHead, type Tone } from "../../ui/pieces.tsx";
+import { useText } from "../../ui/text.ts";
+import { PackageActions } from "./package-actions.tsx";
+import { PackageFrame } from "./package-frame.tsx";
+import "./messages.ts";
+import "./scorm.css";
+
+type Package = ReadOutput<"scorm.getScormPackage">;
+type Opened = { readonly part: number; readonly startsOver: boolean };
+
+const tones: Partial<Record<Package["parts"][number]["status"], Tone>> = {
+  completed: "good",
+  passed: "good",
+  failed: "warm",
+};
+
+export function ScormPackagePage() {
+  const { packageId = "" } = useParams({ strict: false });
+  const found = useRead("scorm.getScormPackage", { packageId });
+  return <Loaded of={found}>{(one) => <Details key={packageId} one={one} />}</Loaded>;
+}
+
+function Details({ one }: { readonly one: Package }) {
+  const text = useText();
+  const me = useMe();
+  const isOpen = useIsOpen();
+  const { courseId, pointsMax, points, mayTeach, isGraded } = one;
+  const host = useContentHost();
+  const origin = host.data?.origin;
+  const [opened, setOpened] = useState<Opened | null>(null);
+  const worth = isGraded ? text("scorm.worth", { count: pointsMax }) : text("scorm.notGraded");
+  return (
+    <>
+      <PageHead
+        title={one.title}
+        path={
+          <Breadcrumbs>
+            <PlaceLink href={places.contents(courseId)}>{text("scorm.content")}</PlaceLink>
+          </Breadcrumbs>
+        }
+        lead={
+          <p className="row soft">
+            {mayTeach ? `${text(`scorm.standard.${one.standard}`)} · ${worth}` : worth}
+            {!one.published && <Badge tone="warm">{text("scorm.draft")}</Badge>}
+          </p>
+        }
+        actions={
+          <IfOpen>
+            {mayTeach && (
+              <UnlessLimited>
+                <PackageActions one={one} />
+              </UnlessLimited>
+            )}
+          </IfOpen>
+        }
+      />
+      {opened !== null && origin ? (
+        <PackageFrame
+          {...opened}
+          one={one}
+          origin={origin}
+          learner={me.person}
+          isSaved={isOpen && !mayTeach && me.view === null}
+          onClose={() => setOpened(null)}
+        />
+      ) : (
+        <div className="stack">
+          {mayTeach && one.published && <HiddenByModule courseId={courseId} id={one.packageId} />}
+          {one.description !== "" && <Markdown source={one.description} />}
+          {points !== null && isGraded && (
+            <Notice tone="accent" title={text("scorm.grade", { points, pointsMax })}>
+              <p>{text("scorm.bestCounts")}</p>
+            </Notice>
+          )}
+          {origin === null && (
+            <Notice tone="warm" title={text("scorm.noHost")}>
+              <p>{text(mayTeach ? "scorm.noHostHint" : "scorm.noHostStudentHint")}</p>
+            </Notice>
+          )}
+          <ErrorNotice error={host.error} />
+          <Parts one={one} canOpen={Boolean(origin)} onOpen={setOpened} />
+          {mayTeach && (
+            <p className="faint">{text(isGraded ? "scorm.previewHint" : "scorm.notGradedHint")}</p>
+          )}
+        </div>
+      )}
+    </>
+  );
+}
+
+function Parts({
+  one,
+  canOpen,
+  onOpen,
+}: {
+  readonly one: Package;
+  readonly canOpen: boolean;
+  readonly onOpen: (opened: Opened) => void;
+}) {
+  const text = useText();
+  const next = one.parts.findIndex(({ status }) => status === "not_started" || status === "in_progress");
+  const parts = one.parts.map((part, position) => ({ ...part, position }));
+  return (
+    <ul className="list" aria-label={text("scorm.parts")}>
+      {parts.map(({ position: part, title, status, percent }) => (
+        <li key={part}>
+          <div className="grow">
+            <strong dir="auto" id={`part-${part}`}>
+              {title || one.title}
+            </strong>
+            {percent !== null && (
+              <p className="faint">{text("scorm.score", { percent: Math.round(percent) })}</p>
+            )}
+          </div>
+          {!one.mayTeach && <Badge tone={tones[status]}>{text(`scorm.status.${status}`)}</Badge>}
+          {status !== "not_started" && (
+            <Button
+              look="quiet"
+              isDisabled={!canOpen}
+              aria-describedby={`part-${part}`}
+              onPress={() => onOpen({ part, startsOver: true })}
+            >
+              {text("scorm.startOver")}
+            </Button>
+          )}
+          <Button
+            look={part === next ? "primary" : "plain"}
+            icon="play"
+            isDisabled={!canOpen}
+            aria-describedby={`part-${part}`}
+            onPress={() => onOpen({ part, startsOver: false })}
+          >
+            {text(
+              one.mayTeach ? "scorm.preview" : status === "not_started" ? "scorm.start" : "scorm.continue",
+            )}
+          </Button>
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,75 @@
+/** Search results with the text around each match. Every match links to its place. */
+
+import { Link } from "@tanstack/react-router";
+import { createElement, Fragment, type ReactNode } from "react";
+import type { SearchPlace, SearchResult } from "../../client/contract.ts";
+import { iconOf } from "../../shared/features.ts";
+import { addressOf } from "../../shared/links/place-address.ts";
+import { placeLabel } from "../../shared/links/place-label.ts";
+import { Icon } from "../../ui/icon.tsx";
+import { labelOf, useText } from "../../ui/text.ts";
+import "./messages.ts";
+import "./search.css";
+
+export function ResultList({
+  results,
+  label,
+}: {
+  readonly results: readonly SearchResult[];
+  readonly label: string;
+}) {
+  return (
+    <ol className="list results" aria-label={label}>
+      {results.map((result) => (
+        <li key={`${result.kind} ${result.sourceId}`} className="result">
+          <Icon name={iconOf(result.kind)} />
+          <div className="grow stack-tight">
+            <Link to={addressOf(result, soleOf(result))} className="item-title">
+              {result.title}
+            </Link>
+            <p className="faint">
+              {labelOf(`kind.${result.kind}`)} · {result.course.code} · {result.course.term}
+            </p>
+            <ul className="result-places">
+              {result.places
+                .filter(({ excerpt }) => excerpt.length > 0)
+                .map((place) => (
+                  <li key={addressOf(result, place) + place.excerpt[0]?.text}>
+                    <PlaceOf result={result} place={place} />
+                  </li>
+                ))}
+            </ul>
+          </div>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+/** If there's only one match, the title links to it too. */
+function soleOf({ places }: SearchResult): SearchPlace | undefined {
+  return places.length === 1 ? places[0] : undefined;
+}
+
+function PlaceOf({ result, place }: { readonly result: SearchResult; readonly place: SearchPlace }) {
+  const text = useText();
+  const heading = result.kind === "material" ? place.heading?.split(" › ").at(-1) : null;
+  const name =
+    place.answerId === null
+      ? [placeLabel(place.place), heading].filter(Boolean).join(" · ")
+      : text("search.answer");
+  const lines = createElement(Fragment, null, ...place.excerpt.map(pieceOf));
+  if (name === "") return <p className="result-text">{lines}</p>;
+  return (
+    <p className="result-text">
+      <Link to={addressOf(result, place)} className="result-place">
+        {name}
+      </Link>{" "}
+      {lines}
+    </p>
+  );
+}
+
+function pieceOf({ text, isHit }: SearchPlace["excerpt"][number]): ReactNode {
+  return isHit ? <mark>{text}</mark> : text;
+}

@@ -1,0 +1,108 @@
+/** The questions and criteria that test a skill, or that fit none, and moving them to another skill. */
+import { useState } from "react";
+import type { ReadOutput } from "../../../client/contract.ts";
+import { useCommand, usePages } from "../../../client/data.ts";
+import { Paged } from "../../../app/frame/loaded.tsx";
+import { useCourse } from "../../../shared/course/course-context.ts";
+import { IfOpen } from "../../../shared/course/if-open.tsx";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { Select } from "../../../ui/forms/choices.tsx";
+import { Badge } from "../../../ui/pieces.tsx";
+import { useText } from "../../../ui/text.ts";
+import { toast } from "../../../ui/toast.tsx";
+import type { MappedSkill } from "./skill-dialog.tsx";
+
+type Task = ReadOutput<"skills.listSkillTasks">["items"][number];
+
+interface SkillTasksProps {
+  readonly skills: readonly MappedSkill[];
+  /** Without it, those that test no skill. */
+  readonly skillId?: string | undefined;
+}
+
+const noSkill = "none";
+
+export function SkillTasks({ skills, skillId }: SkillTasksProps) {
+  const text = useText();
+  const { courseId } = useCourse();
+  const tasks = usePages(
+    "skills.listSkillTasks",
+    skillId === undefined ? { courseId } : { courseId, skillId },
+  );
+  const [moving, setMoving] = useState<Task | null>(null);
+  if (skillId === undefined && !tasks.hasNextPage && !tasks.data?.pages[0]?.items.length) return null;
+  return (
+    <section className="stack" aria-labelledby="skill-tasks">
+      <h3 id="skill-tasks">{text(skillId === undefined ? "skills.unmatched" : "skills.testedBy")}</h3>
+      {skillId === undefined && <p className="soft">{text("skills.unmatchedHint")}</p>}
+      <Paged of={tasks}>
+        {(items) =>
+          items.length === 0 ? (
+            <p className="soft">{text("skills.noTasks")}</p>
+          ) : (
+            <ul className="list">
+              {items.map((task) => (
+                <li key={task.taskId}>
+                  <span className="grow">{task.title}</span>
+                  {task.kind === "criterion" && <Badge>{text("skills.criterion")}</Badge>}
+                  {task.isManual && <Badge>{text("skills.chosenByHand")}</Badge>}
+                  <IfOpen>
+                    <Button
+                      look="quiet"
+                      aria-label={text("skills.moveOne", { title: task.title })}
+                      onPress={() => setMoving(task)}
+                    >
+                      {text("skills.move")}
+                    </Button>
+                  </IfOpen>
+                </li>
+              ))}
+            </ul>
+          )
+        }
+      </Paged>
+      {moving !== null && (
+        <MoveDialog skills={skills} skillId={skillId} task={moving} onClose={() => setMoving(null)} />
+      )}
+    </section>
+  );
+}
+
+function MoveDialog({
+  skills,
+  skillId = noSkill,
+  task: { taskId, title },
+  onClose,
+}: SkillTasksProps & { readonly task: Task; readonly onClose: () => void }) {
+  const text = useText();
+  const { courseId } = useCourse();
+  const { run } = useCommand("skills.setTaskSkill");
+  const [chosen, setChosen] = useState(skillId);
+
+  async function save(_fields: unknown, key: string) {
+    await run({ courseId, taskId, skillId: chosen === noSkill ? null : chosen }, key);
+    toast(text("skills.moved"));
+  }
+
+  return (
+    <FormDialog
+      title={text("skills.moveTitle")}
+      draft={`skill-of:${taskId}`}
+      onSubmit={save}
+      onClose={onClose}
+    >
+      <p>{title}</p>
+      <Select
+        label={text("skills.skill")}
+        options={[
+          { value: noSkill, label: text("skills.noSkill") },
+          ...skills.map((skill) => ({ value: skill.skillId, label: skill.title })),
+        ]}
+        value={chosen}
+        onChange={setChosen}
+      />
+      <p className="field-hint">{text("skills.moveHint")}</p>
+    </FormDialog>
+  );
+}

@@ -1,0 +1,46 @@
+/** One skill for instructors: what tests it, and where it's taught. */
+import { useState } from "react";
+import { useRead } from "../../../client/data.ts";
+import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useCourse } from "../../../shared/course/course-context.ts";
+import { IfOpen } from "../../../shared/course/if-open.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { EmptyState } from "../../../ui/pieces.tsx";
+import { useText } from "../../../ui/text.ts";
+import { BackToSkills } from "../skill-graph.tsx";
+import { SkillMaterials } from "../skill-materials.tsx";
+import { SkillTasks } from "./list-skill-tasks.tsx";
+import { SkillDialog } from "./skill-dialog.tsx";
+
+export function SkillDetails({ skillId }: { readonly skillId: string }) {
+  const text = useText();
+  const { courseId } = useCourse();
+  const read = useRead("skills.getSkillMap", { courseId });
+  const [isEditing, setEditing] = useState(false);
+  return (
+    <div className="stack">
+      <BackToSkills />
+      <Loaded of={read}>
+        {(map) => {
+          const skill = map.skills.find((each) => each.skillId === skillId);
+          if (skill === undefined) return <EmptyState icon="task" title={text("skills.gone")} />;
+          return (
+            <>
+              <div className="row row-apart">
+                <h2>{skill.title}</h2>
+                <IfOpen>
+                  <Button onPress={() => setEditing(true)}>{text("skills.edit")}</Button>
+                </IfOpen>
+              </div>
+              <div className="split">
+                <SkillTasks skills={map.skills} skillId={skillId} />
+                <SkillMaterials materials={skill.materials} />
+              </div>
+              {isEditing && <SkillDialog map={map} skill={skill} onClose={() => setEditing(false)} />}
+            </>
+          );
+        }}
+      </Loaded>
+    </div>
+  );
+}

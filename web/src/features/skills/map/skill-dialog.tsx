@@ -1,0 +1,113 @@
+/** Adds a skill, or edits its title, prerequisites and materials. */
+import { useState } from "react";
+import type { ReadOutput } from "../../../client/contract.ts";
+import { useCommand } from "../../../client/data.ts";
+import { useCourse } from "../../../shared/course/course-context.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
+import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { useText } from "../../../ui/text.ts";
+import { toast } from "../../../ui/toast.tsx";
+
+export type CourseMap = ReadOutput<"skills.getSkillMap">;
+export type MappedSkill = CourseMap["skills"][number];
+
+interface SkillDialogProps {
+  readonly map: CourseMap;
+  /** Without it, a new one is added. */
+  readonly skill?: MappedSkill;
+  /** The study guide calls skills topics, and adds them to the module that it shows. */
+  readonly inGuide?: { readonly title: string; readonly moduleId: string };
+  readonly onClose: () => void;
+}
+
+/** A select can't have an empty key. */
+const noModule = "none";
+
+export function SkillDialog({ map, skill, inGuide, onClose }: SkillDialogProps) {
+  const text = useText();
+  const { courseId } = useCourse();
+  const create = useCommand("skills.createSkill");
+  const update = useCommand("skills.updateSkill");
+  const [moduleId, setModuleId] = useState((inGuide?.moduleId ?? map.modules.at(-1)?.id) || noModule);
+  const others = map.skills
+    .filter(({ skillId }) => skillId !== skill?.skillId)
+    .map(({ skillId: id, title }) => ({ id, title }));
+
+  async function save(fields: Readonly<Record<string, string>>, key: string) {
+    const checked = (choices: CourseMap["materials"]) =>
+      choices.map(({ id }) => id).filter((id) => id in fields);
+    const values = {
+      title: fields.title ?? "",
+      prerequisiteIds: checked(others),
+      materialIds: checked(map.materials),
+    };
+    if (skill === undefined)
+      await create.run({ ...values, courseId, moduleId: moduleId === noModule ? null : moduleId }, key);
+    else await update.run({ ...values, skillId: skill.skillId, version: skill.version }, key);
+    if (inGuide === undefined) toast(text("skills.saved"));
+  }
+
+  return (
+    <FormDialog
+      title={inGuide?.title ?? text(skill === undefined ? "skills.add" : "skills.edit")}
+      draft={`skill:${skill?.skillId ?? courseId}`}
+      onSubmit={save}
+      onClose={onClose}
+    >
+      <TextField
+        name="title"
+        label={text("skills.title")}
+        defaultValue={skill?.title ?? ""}
+        maxLength={120}
+        autoFocus
+        isRequired
+      />
+      {skill === undefined && map.modules.length > 1 && (
+        <Select
+          label={text("skills.module")}
+          options={map.modules.map(({ id, title }) => ({
+            value: id || noModule,
+            label: title || text("skills.general"),
+          }))}
+          value={moduleId}
+          onChange={setModuleId}
+        />
+      )}
+      <Choices label={text("skills.prerequisites")} choices={others} chosen={skill?.prerequisiteIds ?? []} />
+      <Choices
+        label={text("skills.taughtIn")}
+        choices={map.materials}
+        chosen={skill?.materials.map(({ materialId }) => materialId) ?? []}
+      />
+    </FormDialog>
+  );
+}
+
+/** What is chosen comes first, so that no one has to scroll to see it. */
+function Choices({
+  label,
+  choices,
+  chosen,
+}: {
+  readonly label: string;
+  readonly choices: CourseMap["materials"];
+  readonly chosen: readonly string[];
+}) {
+  if (choices.length === 0) return null;
+  const rank = (id: string) => (chosen.includes(id) ? 0 : 1);
+  return (
+    <fieldset className="skill-choices">
+      <legend className="field-label">{label}</legend>
+      <div>
+        {choices
+          .toSorted((one, other) => rank(one.id) - rank(other.id))
+          .map(({ id, title }) => (
+            <Checkbox key={id} name={id} defaultSelected={chosen.includes(id)}>
+              {title}
+            </Checkbox>
+          ))}
+      </div>
+    </fieldset>
+  );
+}

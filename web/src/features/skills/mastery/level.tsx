@@ -1,0 +1,22 @@
+/** How a student's level in a skill looks. */
+import type { ReadOutput } from "../../../client/contract.ts";
+import { Badge, type Tone } from "../../../ui/pieces.tsx";
+import { useText } from "../../../ui/text.ts";
+
+export type StudentSkill = ReadOutput<"skills.getMastery">["skills"][number];
+
+const tones: Readonly<Record<StudentSkill["level"], Tone | undefined>> = {
+  not_started: undefined,
+  learning: "accent",
+  needs_practice: "warm",
+  mastered: "good",
+};
+
+export function LevelBadge({ level }: Pick<StudentSkill, "level">) {
+  const text = useText();
+  return (
+    <span data-level={level}>
+      <Badge tone={tones[level]}>{text(`skills.level.${level}`)}</Badge>
+    </span>
+  );
+}

@@ -1,0 +1,25 @@
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { useText } from "../../../ui/text.ts";
+
+/** The user name and password that a directory checks. */
+export function DirectoryFields() {
+  const text = useText();
+  return (
+    <>
+      <TextField
+        label={text("sso.username")}
+        name="username"
+        autoComplete="username"
+        isKept={false}
+        isRequired
+      />
+      <TextField
+        label={text("signIn.password")}
+        name="password"
+        type="password"
+        autoComplete="current-password"
+        isRequired
+      />
+    </>
+  );
+}

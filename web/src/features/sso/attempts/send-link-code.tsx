@@ -1,0 +1,65 @@
+/** The first single sign-on of someone who has an account but no password. They confirm it with a code. */
+import { useState } from "react";
+import { command } from "../../../client/client.ts";
+import { Gate } from "../../../shared/gate/gate.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { PlainForm } from "../../../ui/forms/plain-form.tsx";
+import { PageTitle } from "../../../ui/pieces.tsx";
+import { useText } from "../../../ui/text.ts";
+import "../messages.ts";
+
+interface LinkByCodeProps {
+  readonly tokens: { readonly attemptToken: string; readonly resultToken: string };
+  readonly email: string;
+  readonly providerName: string;
+  /** Where a new sign-in starts. */
+  readonly againPath: string;
+  readonly onCode: (code: string) => Promise<void>;
+}
+
+export function LinkByCode({ tokens, email, providerName, againPath, onCode }: LinkByCodeProps) {
+  const text = useText();
+  const [isSent, setSent] = useState(false);
+  async function send(_fields: unknown, key: string) {
+    await command("sso.sendLinkCode", tokens, key);
+    setSent(true);
+  }
+  return (
+    <Gate>
+      <PageTitle title={text("sso.code.title")} />
+      <p role="status">{text(isSent ? "sso.code.sent" : "sso.code.lead", { email, name: providerName })}</p>
+      {isSent ? (
+        <PlainForm key="enter" onSubmit={(fields) => onCode(fields.emailCode ?? "")}>
+          {({ isPending }) => (
+            <>
+              <TextField
+                label={text("sso.code.label")}
+                name="emailCode"
+                autoComplete="one-time-code"
+                maxLength={40}
+                isCode
+                isRequired
+                autoFocus
+              />
+              <Button type="submit" look="primary" isPending={isPending}>
+                {text("signIn.title")}
+              </Button>
+            </>
+          )}
+        </PlainForm>
+      ) : (
+        <PlainForm key="send" onSubmit={send}>
+          {({ isPending }) => (
+            <Button type="submit" look="primary" isPending={isPending}>
+              {text("sso.code.send")}
+            </Button>
+          )}
+        </PlainForm>
+      )}
+      <p>
+        <a href={againPath}>{text("sso.again")}</a>
+      </p>
+    </Gate>
+  );
+}

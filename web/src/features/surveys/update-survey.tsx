@@ -1,0 +1,178 @@
+/** Edits a survey's questions and settings. Saving and publishing are one step. */
+import { useRef } from "react";
+import { numberIn } from "../../../../src/base/typed-number.ts";
+import { useCommand } from "../../client/data.ts";
+import { Rows } from "../items/editor/rows.tsx";
+import { field, type Slot } from "../items/editor/slot.ts";
+import { Choice, Line } from "../items/editor/slot-fields.tsx";
+import { AssignToField, assignToIn } from "../../shared/assign/assign-to.tsx";
+import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
+import { instantOf } from "../../shared/dates/course-time.ts";
+import { Button } from "../../ui/button.tsx";
+import { Draft, textRows, useKeptState } from "../../ui/forms/draft.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { Form } from "../../ui/forms/form.tsx";
+import { NumberField } from "../../ui/forms/number-field.tsx";
+import { Notice } from "../../ui/notice.tsx";
+import { useText } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
+import type { Survey } from "./list-surveys.tsx";
+
+/** A question with one option on each line. */
+type Edited = Omit<Survey["questions"][number], "options"> & { lines: string };
+
+export function SurveyEditor({ survey, onClose }: { readonly survey: Survey; readonly onClose: () => void }) {
+  const text = useText();
+  const { surveyId, version, timeZone } = survey;
+  const update = useCommand("surveys.updateSurvey");
+  const draft = `survey:${surveyId}`;
+  const isDraft = survey.state === "draft";
+  const isAnswered = survey.progress?.answerCount !== 0;
+  const publishes = useRef(false);
+  const [edited, setEdited] = useKeptState<readonly Edited[]>({
+    name: draft,
+    version,
+    field: "questions",
+    initial: survey.questions.map(({ options, ...rest }) => ({ ...rest, lines: options.join("\n") })),
+    parse: textRows<Edited>(["type", "text", "lines"]),
+  });
+
+  async function save(fields: Readonly<Record<string, string>>) {
+    const questions = edited.map(({ lines, ...rest }) => ({
+      ...rest,
+      options: rest.type === "text" ? [] : lines.split("\n").filter((line) => line.trim() !== ""),
+    }));
+    await update.run({
+      surveyId,
+      version,
+      title: fields.title ?? "",
+      description: fields.description ?? "",
+      points: numberIn(fields.points?.trim() || "0"),
+      opensAt: instantOf(fields.opensAt ?? "", timeZone, survey.opensAt),
+      closesAt: instantOf(fields.closesAt ?? "", timeZone, survey.closesAt),
+      ...assignToIn(fields),
+      published: !isDraft || publishes.current,
+      ...(!isAnswered && { questions }),
+    });
+    toast(text("surveys.saved"));
+    onClose();
+  }
+
+  return (
+    <Form draft={draft} version={version} onSubmit={save}>
+      {({ isPending }) => (
+        <>
+          <TextField
+            label={text("title")}
+            name="title"
+            maxLength={200}
+            defaultValue={survey.title}
+            isRequired
+          />
+          <TextField
+            label={text("description")}
+            name="description"
+            rows={2}
+            maxLength={4_000}
+            defaultValue={survey.description}
+          />
+          {isAnswered ? (
+            <Notice>{text("surveys.frozen")}</Notice>
+          ) : (
+            <Questions slot={{ value: [...edited], set: setEdited, path: "questions" }} />
+          )}
+          <div className="field-row">
+            <CourseDateField
+              label={text("surveys.opens")}
+              name="opensAt"
+              at={survey.opensAt}
+              timeZone={timeZone}
+            />
+            <CourseDateField
+              label={text("surveys.closes")}
+              name="closesAt"
+              at={survey.closesAt}
+              timeZone={timeZone}
+            />
+          </div>
+          <AssignToField courseId={survey.courseId} activityId={surveyId} dates={["opensAt", "closesAt"]} />
+          <NumberField
+            label={text("surveys.points")}
+            name="points"
+            min={0}
+            max={1_000}
+            step={0.01}
+            defaultValue={String(survey.points || "")}
+          />
+          <div className="row">
+            <Button
+              type="submit"
+              look={isDraft ? "plain" : "primary"}
+              isPending={isPending}
+              onPress={() => {
+                publishes.current = false;
+              }}
+            >
+              {text("save")}
+            </Button>
+            {isDraft ? (
+              <Button
+                type="submit"
+                look="primary"
+                isDisabled={isPending}
+                onPress={() => {
+                  publishes.current = true;
+                }}
+              >
+                {text("surveys.publish")}
+              </Button>
+            ) : (
+              <Button onPress={onClose}>{text("cancel")}</Button>
+            )}
+          </div>
+        </>
+      )}
+    </Form>
+  );
+}
+
+function Questions({ slot }: { readonly slot: Slot<Edited[]> }) {
+  const text = useText();
+  // Most surveys use one scale throughout.
+  const lines = slot.value.at(-1)?.lines || text("surveys.scale");
+  return (
+    // The list is kept as a whole, not field by field.
+    <Draft name={null}>
+      <Rows
+        slot={slot}
+        nameOf={(number) => text("surveys.question", { number })}
+        add={{
+          label: text("surveys.addQuestion"),
+          row: (): Edited => ({ type: "single_choice", text: "", lines }),
+        }}
+      >
+        {(row, name) => (
+          <div className="stack-tight grow">
+            <Line label={name} slot={field(row, "text")} maxLength={500} required />
+            <Choice
+              label={text("surveys.type")}
+              slot={field(row, "type")}
+              values={["single_choice", "multiple_choice", "text"]}
+              nameOf={(type) => text(`surveys.type.${type}`)}
+            />
+            {row.value.type !== "text" && (
+              <TextField
+                label={text("surveys.options")}
+                name={`${row.path}.options`}
+                rows={5}
+                value={row.value.lines}
+                onChange={field(row, "lines").set}
+                isRequired
+              />
+            )}
+          </div>
+        )}
+      </Rows>
+    </Draft>
+  );
+}

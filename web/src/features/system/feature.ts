@@ -1,0 +1,9 @@
+/** What this feature adds to shared pages. */
+import type { Feature } from "../../shared/feature.ts";
+
+export const feature: Feature = {
+  pages: {
+    jobs: { path: "/jobs", shownTo: "admins" },
+    audit: { path: "/audit", shownTo: "admins" },
+  },
+};

@@ -1,0 +1,201 @@
+/** The audit trail, for admins. The address contains the filters. */
+import { useNavigate, useSearch } from "@tanstack/react-router";
+import { useEffect, useRef, useState } from "react";
+import { read } from "../../client/client.ts";
+import { usePages, useRead } from "../../client/data.ts";
+import { Paged } from "../../app/frame/loaded.tsx";
+import { RefreshButton } from "../../app/frame/refresh-button.tsx";
+import { FindPerson } from "../../shared/people/find-person.tsx";
+import { Button } from "../../ui/button.tsx";
+import { Select } from "../../ui/forms/choices.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { ErrorNotice } from "../../ui/notice.tsx";
+import { EmptyState, PageHead } from "../../ui/pieces.tsx";
+import { pauseMs } from "../../ui/settled.ts";
+import { useText } from "../../ui/text.ts";
+import { type AuditAddress, auditAddress, doors, filterOf, outcomes } from "./audit-address.ts";
+import { AuditTable } from "./audit-table.tsx";
+import "./messages.ts";
+import "./system.css";
+import { SystemPath } from "../../shared/system-path.tsx";
+
+export function AuditPage() {
+  const text = useText();
+  const navigate = useNavigate();
+  const address = auditAddress(useSearch({ strict: false }));
+  const filter = filterOf(address);
+  const entries = usePages("system.listAuditEntries", filter);
+  const change = (changes: AuditAddress | Readonly<Record<string, undefined>>) =>
+    void navigate({
+      to: "/audit",
+      // Start from the latest address, because another field may have changed it in the meantime.
+      search: (now: Readonly<Record<string, unknown>>) => auditAddress({ ...auditAddress(now), ...changes }),
+      replace: true,
+    });
+  const isFiltered = Object.keys(address).length > 0;
+
+  return (
+    <>
+      <PageHead
+        title={text("audit.title")}
+        path={<SystemPath />}
+        lead={<p className="soft prose">{text("audit.lead")}</p>}
+        actions={
+          <>
+            <ExportButton filter={filter} />
+            <RefreshButton of={entries} />
+          </>
+        }
+      />
+      <search className="system-filter">
+        <FindPerson
+          label={text("audit.findPerson")}
+          hint={text("audit.findPersonHint")}
+          none={text("noOneFound")}
+          onChoose={({ id }) => change({ person: id })}
+        />
+        <OperationField operation={address.operation ?? ""} onChange={(operation) => change({ operation })} />
+        {(["from", "until"] as const).map((name) => (
+          <TextField
+            key={name}
+            label={text(`audit.${name}Day`)}
+            type={"date" as "text"}
+            value={address[name] ?? ""}
+            onChange={(day) => change({ [name]: day })}
+          />
+        ))}
+        <Select
+          label={text("audit.door")}
+          options={[
+            { value: "", label: text("audit.anyDoor") },
+            ...doors.map((value) => ({ value, label: text(`audit.door.${value}`) })),
+          ]}
+          value={address.door ?? ""}
+          onChange={(door) => change(door === "" ? { door: undefined } : { door })}
+        />
+        <Select
+          label={text("audit.outcome")}
+          options={[
+            { value: "", label: text("audit.anyOutcome") },
+            ...outcomes.map((value) => ({ value, label: text(`audit.outcome.${value}`) })),
+          ]}
+          value={address.outcome ?? ""}
+          onChange={(outcome) => change(outcome === "" ? { outcome: undefined } : { outcome })}
+        />
+      </search>
+      {isFiltered && (
+        <div role="status" className="row">
+          {address.actor !== undefined && <p>{text("audit.narrowedActor")}</p>}
+          {address.person !== undefined && <NarrowedPerson personId={address.person} />}
+          {address.about !== undefined && <p>{text("audit.narrowedAbout")}</p>}
+          <Button look="quiet" icon="close" onPress={() => void navigate({ to: "/audit", search: {} })}>
+            {text("audit.all")}
+          </Button>
+        </div>
+      )}
+      <Paged of={entries}>
+        {(items) =>
+          items.length === 0 ? (
+            <EmptyState
+              icon="search"
+              title={text("audit.none")}
+              {...(isFiltered ? { hint: text("audit.noneHint") } : {})}
+            />
+          ) : (
+            <AuditTable
+              entries={items}
+              onActor={(actor) => change({ actor })}
+              onAbout={(about) => change({ about })}
+            />
+          )
+        }
+      </Paged>
+    </>
+  );
+}
+
+function NarrowedPerson({ personId }: { readonly personId: string }) {
+  const text = useText();
+  const person = useRead("identity.getPerson", { personId });
+  return <p>{text("audit.narrowedPerson", { name: person.data?.name ?? "…" })}</p>;
+}
+
+interface OperationFieldProps {
+  readonly operation: string;
+  readonly onChange: (operation: string) => void;
+}
+
+/** Updates the address when people stop typing, and the field when the address changes. */
+function OperationField({ operation, onChange }: OperationFieldProps) {
+  const text = useText();
+  const [typed, setTyped] = useState(operation);
+  const [shown, setShown] = useState(operation);
+  if (operation !== shown) {
+    setShown(operation);
+    if (operation !== typed.trim()) setTyped(operation);
+  }
+  const pause = useRef<ReturnType<typeof setTimeout>>(undefined);
+  useEffect(() => () => clearTimeout(pause.current), []);
+  const type = (value: string) => {
+    setTyped(value);
+    clearTimeout(pause.current);
+    pause.current = setTimeout(() => onChange(value.trim()), pauseMs);
+  };
+  return (
+    <TextField
+      label={text("audit.operation")}
+      hint={text("audit.operationHint")}
+      type="search"
+      autoComplete="off"
+      spellCheck="false"
+      maxLength={200}
+      value={typed}
+      onChange={type}
+    />
+  );
+}
+
+/** Downloads all matching entries as one file. */
+function ExportButton({ filter }: { readonly filter: ReturnType<typeof filterOf> }) {
+  const text = useText();
+  const [isPending, setPending] = useState(false);
+  const [error, setError] = useState<unknown>(null);
+
+  async function save() {
+    // The byte order mark tells Excel that this is UTF-8.
+    const pieces = ["\uFEFF"];
+    let cursor: string | null = null;
+    do {
+      const input: Parameters<typeof read<"system.exportAuditEntries">>[1] =
+        cursor === null ? filter : { ...filter, cursor };
+      const piece = await read("system.exportAuditEntries", input);
+      pieces.push(piece.text);
+      cursor = piece.nextCursor;
+    } while (cursor !== null);
+    const address = URL.createObjectURL(new Blob(pieces, { type: "text/csv;charset=utf-8" }));
+    const link = document.createElement("a");
+    link.href = address;
+    link.download = "audit-trail.csv";
+    link.click();
+    URL.revokeObjectURL(address);
+  }
+
+  return (
+    <>
+      <ErrorNotice error={error} />
+      <Button
+        icon="download"
+        isPending={isPending}
+        onPress={() => {
+          setPending(true);
+          setError(null);
+          save()
+            .catch(setError)
+            .finally(() => setPending(false));
+        }}
+      >
+        {text("audit.export")}
+      </Button>
+    </>
+  );
+}

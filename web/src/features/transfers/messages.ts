@@ -1,0 +1,11 @@
+import "../../shared/imports/messages.ts";
+import { addMessages } from "../../ui/text.ts";
+import pages from "./en/pages.json";
+
+addMessages(pages);
+
+declare module "../../ui/text.ts" {
+  interface Catalogs {
+    transfers: typeof pages;
+  }
+}

@@ -1,0 +1,170 @@
+/** The text of an answer and where it comes from. */
+import { Fragment, type ReactNode } from "react";
+import { placeLabel } from "../../../shared/links/place-label.ts";
+import { PlaceLink } from "../../../shared/links/place-link.tsx";
+import { Markdown } from "../../../shared/markdown/markdown.tsx";
+import { Icon } from "../../../ui/icon.tsx";
+import { Notice } from "../../../ui/notice.tsx";
+import { Badge, dateTimeText } from "../../../ui/pieces.tsx";
+import { labelOf, type Text, useText } from "../../../ui/text.ts";
+import { Passage } from "./passage.tsx";
+import type { ShownTurn } from "./shown-turns.ts";
+
+type Answer = ShownTurn["answer"];
+
+export function AnswerView({
+  courseId,
+  answer,
+  progress,
+  onFollowLink,
+}: {
+  readonly courseId: string;
+  readonly answer: Answer;
+  /** What the chat model is doing, while it works on an explanation. */
+  readonly progress: ReactNode;
+  readonly onFollowLink: () => void;
+}) {
+  const text = useText();
+  const { explanation, citations, outside, flags, verdict } = answer;
+  const { source: sources = [], further = [] } = Object.groupBy(citations, ({ role, readOn }) =>
+    readOn ? "shown" : role,
+  );
+  const shown = citations.filter(({ readOn }) => readOn);
+  // Each of those has a block quote in the text, after the words that introduce it.
+  const texts = shown.length === 0 ? [answer.text] : answer.text.split(/((?:^>.*\n?)+)/m);
+  const closing = texts.slice(2 * shown.length).join("");
+  const rows = (some: Answer["citations"]) =>
+    some.map((citation) => (
+      <li key={citation.number}>
+        <PlaceLink href={citation.path} onClick={onFollowLink}>
+          <SourceName number={citation.number} {...namesOf(citation, text)} />
+        </PlaceLink>
+      </li>
+    ));
+  function reference(number: number) {
+    const citation = citations.find((each) => each.number === number);
+    if (citation === undefined)
+      return outside.some((each) => each.number === number) ? (
+        <span className="chat-number">{number}</span>
+      ) : undefined;
+    return (
+      <PlaceLink className="chat-number" href={citation.path} onClick={onFollowLink}>
+        {number}
+        <span className="visually-hidden">{text("chat.source", { title: citation.title })}</span>
+      </PlaceLink>
+    );
+  }
+  return (
+    <div className="chat-answer" data-outcome={verdict?.outcome}>
+      {verdict?.hintLevel !== undefined && (
+        <p>
+          <Badge tone="warm">{labelOf(`chat.hint.${verdict.hintLevel}`)}</Badge>
+        </p>
+      )}
+      {(explanation !== "" || progress) && (
+        <div className="chat-explanation" data-running={progress ? "" : undefined}>
+          <p className="chat-explanation-title">
+            <Icon name="tutor" />
+            {text("chat.explanation")}
+            {explanation !== "" && !verdict?.isChecked && (
+              <Badge tone="warm">
+                {text(verdict?.outcome === "outside" ? "chat.outside" : "chat.unchecked")}
+              </Badge>
+            )}
+          </p>
+          {explanation !== "" && <Markdown source={explanation} reference={reference} />}
+          {explanation !== "" && !progress && (
+            <p className="chat-explanation-caution">{text("chat.explanationCaution")}</p>
+          )}
+          {progress}
+        </div>
+      )}
+      {flags.length > 0 && (
+        <Notice tone="warm" title={text("chat.flagged")}>
+          {flags.map(({ claim }) => (
+            <Markdown key={claim} source={claim} reference={reference} />
+          ))}
+        </Notice>
+      )}
+      {shown.map((citation, at) => (
+        <Fragment key={citation.path + citation.number}>
+          <Markdown source={texts[2 * at] ?? ""} reference={reference} />
+          <Passage
+            courseId={courseId}
+            citation={citation}
+            markdown={texts[2 * at + 1]?.replaceAll(/^> ?/gm, "") ?? ""}
+          >
+            <ul className="chat-sources grow" aria-label={text("chat.sources")}>
+              {rows([citation])}
+            </ul>
+          </Passage>
+        </Fragment>
+      ))}
+      {closing.trim() !== "" && <Markdown source={closing} reference={reference} />}
+      {sources.length > 0 && (
+        <ul className="chat-sources" data-main aria-label={text("chat.sources")}>
+          {rows(sources)}
+        </ul>
+      )}
+      {outside.length > 0 && (
+        <div className="stack-tight">
+          <p>
+            <Badge tone="warm">{text("chat.outside")}</Badge>
+          </p>
+          <ul className="chat-sources" data-main>
+            {outside.map(({ number, title, url }) => (
+              <li key={number}>
+                <a href={url} target="_blank" rel="noreferrer">
+                  <SourceName number={number} name={title} place={URL.parse(url)?.host ?? ""} />
+                </a>
+              </li>
+            ))}
+          </ul>
+        </div>
+      )}
+      {further.length > 0 && (
+        <div>
+          <p className="chat-sources-title">{text("chat.further")}</p>
+          <ul className="chat-sources">{rows(further)}</ul>
+        </div>
+      )}
+      {verdict?.searchedFor !== undefined && (
+        <p className="chat-note chat-searched">{text("chat.searchedFor", { words: verdict.searchedFor })}</p>
+      )}
+    </div>
+  );
+}
+
+/** The innermost heading names a passage best. The material and the page say where it is. */
+function namesOf({ title, heading, place, origin }: Answer["citations"][number], text: Text) {
+  const name = heading.split(" › ").at(-1) || title;
+  const where =
+    origin === undefined
+      ? placeLabel(place)
+      : text("chat.fetched", { site: new URL(origin.url).host, date: dateTimeText(origin.fetchedAt, true) });
+  return {
+    name,
+    place: [name === title ? "" : title, where ?? ""].filter((part) => part !== "").join(" · "),
+  };
+}
+
+function SourceName({
+  number,
+  name,
+  place,
+}: {
+  readonly number: number;
+  readonly name: string;
+  readonly place: string;
+}) {
+  return (
+    <>
+      <span className="chat-number">{number}</span>
+      <span className="grow">
+        <strong>{name}</strong>
+        {place}
+      </span>
+      <Icon name="next" />
+    </>
+  );
+}

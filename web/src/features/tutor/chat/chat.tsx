@@ -1,0 +1,143 @@
+/** A conversation with the tutor: its turns, and the field for the next question. */
+
+import { useEffect, useLayoutEffect, useRef } from "react";
+import { plainText } from "../../../../../src/base/plain-text.ts";
+import { isNotFound } from "../../../client/client.ts";
+import { usePages, useRead } from "../../../client/data.ts";
+import { useIsOpen } from "../../../shared/course/if-open.tsx";
+import { PlaceLink } from "../../../shared/links/place-link.tsx";
+import { listText } from "../../../ui/list-text.ts";
+import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
+import { Skeleton } from "../../../ui/pieces.tsx";
+import { useText } from "../../../ui/text.ts";
+import { Composer } from "./composer.tsx";
+import { type Opening, showPanel } from "./opening.ts";
+import { type About, isExplaining, type Question, useChatSession } from "./session.ts";
+import { shownTurns } from "./shown-turns.ts";
+import { TurnView } from "./turn.tsx";
+import { Welcome } from "./welcome.tsx";
+import "./messages.ts";
+import "./chat.css";
+
+/** Whether the panel fits next to a page. */
+export const roomForPanel = "(min-width: 75rem)";
+
+/** How much of the previous answer stays in view, to show that there is more above. */
+const earlierTurnPx = 52;
+
+export interface ChatProps {
+  readonly courseId: string;
+  readonly about: About;
+  /** Null on the Tutor tab. */
+  readonly opening: Opening | null;
+}
+
+export function Chat({ courseId, about, opening }: ChatProps) {
+  const text = useText();
+  const { session, conversationId, turns: liveTurns } = useChatSession(courseId);
+  const status = useRead("tutor.getTutorStatus", { courseId }).data;
+  const isRunning = liveTurns.some((turn) => turn.isRunning);
+  const mayAsk = liveTurns.every((turn) => !turn.isRunning || isExplaining(turn));
+  const isStoring = liveTurns.some((turn) => !turn.hasEnded);
+  const stored = useRead(
+    "tutor.getConversation",
+    { conversationId: conversationId ?? "" },
+    { enabled: conversationId !== null && !isStoring },
+  );
+  // After a reload, the first answer may not be stored yet. A refused read isn't live, but the list is.
+  const isMissing = isNotFound(stored.error);
+  const latest = usePages("tutor.listConversations", { courseId }, { enabled: isMissing }).data?.pages[0]
+    ?.items[0];
+  const hasArrived = stored.data === undefined && !isStoring && latest?.conversationId === conversationId;
+  const { refetch } = stored;
+  useEffect(() => {
+    if (hasArrived) void refetch({ cancelRefetch: false });
+  }, [hasArrived, refetch]);
+  const closed = status?.closed ?? null;
+  const isOpen = useIsOpen() && closed === null;
+  const turns = closed?.code === "closed_book" ? [] : shownTurns(stored.data?.turns ?? [], liveTurns);
+  const last = turns.at(-1);
+  const log = useRef<HTMLElement>(null);
+  // The latest question goes to the top and its answer grows below it, so nothing moves while people read.
+  useLayoutEffect(() => {
+    const turn = log.current?.querySelector<HTMLElement>(".chat-turn:last-of-type");
+    log.current?.scrollTo({ top: (turn?.offsetTop ?? 0) - earlierTurnPx });
+  }, [last?.key, turns.length]);
+
+  function askFromLog(question: Question) {
+    session.ask(question, about);
+    // The pressed button is about to disappear.
+    log.current?.focus({ preventScroll: true });
+  }
+  function onFollowLink() {
+    if (!matchMedia(roomForPanel).matches) showPanel(null);
+    else if (opening === null) showPanel({ courseId, selection: "" });
+  }
+
+  return (
+    <div className="chat">
+      <section ref={log} className="chat-log" tabIndex={0} aria-label={text("chat.conversation")}>
+        {closed === null && !isMissing && (
+          <ErrorNotice error={stored.error} onRetry={() => void stored.refetch()} />
+        )}
+        {last === undefined &&
+          (stored.isLoading ? (
+            <Skeleton />
+          ) : (
+            isOpen && <Welcome courseId={courseId} about={about} onAsk={askFromLog} />
+          ))}
+        {turns.map((turn) => (
+          <TurnView
+            key={turn.key}
+            turn={turn}
+            courseId={courseId}
+            about={about}
+            onAsk={isOpen && mayAsk ? askFromLog : null}
+            onFollowLink={onFollowLink}
+          />
+        ))}
+      </section>
+      {/* Screen readers get the quotation and then the explanation, each when it's complete. */}
+      <p className="visually-hidden" role="status">
+        {last?.live !== undefined &&
+          (mayAsk
+            ? plainText((!isRunning && last.answer.explanation) || last.answer.text)
+            : text("chat.thinking"))}
+      </p>
+      <div className="chat-foot">
+        {closed !== null && (
+          <Notice>
+            <p>{closed.message}</p>
+          </Notice>
+        )}
+        {isOpen && (
+          <>
+            <Composer
+              courseId={courseId}
+              opening={opening}
+              isRunning={isRunning}
+              mayAsk={mayAsk}
+              onAsk={(question) => session.ask(question, about)}
+              onStop={() => session.stop()}
+            />
+            <p className="chat-privacy">{status && <WhoSees showsNames={status.showsNames} />}</p>
+          </>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function WhoSees({ showsNames }: { readonly showsNames: boolean }) {
+  const text = useText();
+  const models = useRead("models.getConsent", {}).data;
+  const instructors = text(showsNames ? "chat.seenWithName" : "chat.seenWithoutName");
+  if (models?.consent !== "any" || models.hosts.length === 0) return instructors;
+  return (
+    <>
+      {instructors} {text("chat.sentTo", { hosts: listText(models.hosts) })}{" "}
+      {models.keepsText && text("chat.sentIsKept")}{" "}
+      <PlaceLink href="/privacy">{text("chat.changeConsent")}</PlaceLink>
+    </>
+  );
+}

@@ -1,0 +1,143 @@
+/** Where people write their question, with a file or the text that they selected. */
+import { type KeyboardEvent, type SyntheticEvent, useEffect, useRef, useState } from "react";
+import { FileTrigger } from "react-aria-components/FileTrigger";
+import { useFiles } from "../../../shared/attachments/attachments-field.tsx";
+import { command } from "../../../client/client.ts";
+import { forgetDraft } from "../../../client/drafts.ts";
+import { UploadList } from "../../../shared/files/upload-list.tsx";
+import { IconButton } from "../../../ui/button.tsx";
+import { useKeptState } from "../../../ui/forms/draft.tsx";
+import { Icon } from "../../../ui/icon.tsx";
+import { hasKeyboard } from "../../../ui/media.ts";
+import { useText } from "../../../ui/text.ts";
+import type { Opening } from "./opening.ts";
+import type { Question } from "./session.ts";
+
+const questionLengthMax = 8_000;
+
+export interface ComposerProps {
+  readonly courseId: string;
+  readonly opening: Opening | null;
+  readonly isRunning: boolean;
+  /** While only an explanation is still running, the next question can be sent. */
+  readonly mayAsk: boolean;
+  readonly onAsk: (question: Question) => void;
+  readonly onStop: () => void;
+}
+
+export function Composer({ courseId, opening, isRunning, mayAsk, onAsk, onStop }: ComposerProps) {
+  const text = useText();
+  const draft = `tutor:${courseId}`;
+  const field = useRef<HTMLTextAreaElement>(null);
+  const [typed, setTyped] = useKeptState({
+    name: draft,
+    field: "question",
+    initial: "",
+    parse: (kept) => (typeof kept === "string" ? kept : null),
+  });
+  const [selection, setSelection] = useState("");
+  const files = useFiles(draft, (uploadId, key) => command("tutor.attachFile", { courseId, uploadId }, key));
+  const attachment = files.added.at(-1) ?? null;
+  useEffect(() => {
+    if (opening === null) return;
+    setSelection(opening.selection);
+    field.current?.focus();
+  }, [opening]);
+
+  const suggested = selection !== "" || attachment !== null ? text("chat.explain") : "";
+  const question = typed.trim() || suggested;
+  const isTooLong = question.length > questionLengthMax;
+  const isReady = question !== "" && !isTooLong && !files.isBusy && mayAsk;
+  const showsStop = isRunning && !isReady;
+
+  /** For buttons that disappear or are disabled once they're pressed. */
+  const thenType = (act: () => void) => () => {
+    act();
+    if (hasKeyboard()) field.current?.focus();
+  };
+  function send() {
+    if (!isReady) return;
+    onAsk({ question, selection, attachment });
+    setTyped("");
+    setSelection("");
+    files.forget();
+    forgetDraft(draft);
+  }
+  function onKeyDown(event: KeyboardEvent) {
+    // Phones have no Shift+Enter.
+    if (event.key !== "Enter" || event.shiftKey || !hasKeyboard()) return;
+    event.preventDefault();
+    send();
+  }
+  function attach(chosen: FileList | null, event?: SyntheticEvent) {
+    const file = chosen?.[0];
+    if (file === undefined) return;
+    event?.preventDefault();
+    files.forget();
+    files.uploads.queue.add([file]);
+  }
+
+  return (
+    <>
+      <UploadList
+        queue={files.uploads.queue}
+        items={files.uploads.items.filter(({ state }) => state !== "done")}
+      />
+      <div className="composer-box">
+        {selection !== "" && (
+          <div className="chat-added">
+            <q className="chat-selection grow">{selection}</q>
+            <IconButton
+              icon="close"
+              label={text("chat.removeSelection")}
+              onPress={thenType(() => setSelection(""))}
+            />
+          </div>
+        )}
+        {attachment !== null && (
+          <div className="chat-added">
+            <Icon name="file" />
+            <span className="grow">{attachment.file.fileName}</span>
+            <IconButton
+              icon="close"
+              label={text("attach.remove", { file: attachment.file.fileName })}
+              onPress={thenType(files.forget)}
+            />
+          </div>
+        )}
+        <FileTrigger onSelect={attach}>
+          <IconButton icon="attach" label={text("chat.attach")} />
+        </FileTrigger>
+        <textarea
+          ref={field}
+          name="question"
+          rows={1}
+          dir="auto"
+          aria-label={text("chat.question")}
+          aria-invalid={isTooLong}
+          placeholder={suggested || text("chat.placeholder")}
+          value={typed}
+          onChange={({ target }) => setTyped(target.value)}
+          onKeyDown={onKeyDown}
+          onDrop={(event) => attach(event.dataTransfer.files, event)}
+          // Office programs copy text together with a picture of it.
+          onPaste={(event) =>
+            event.clipboardData.types.includes("text/plain") || attach(event.clipboardData.files, event)
+          }
+        />
+        <IconButton
+          look="primary"
+          icon={showsStop ? "stop" : "send"}
+          label={text(showsStop ? "chat.stop" : "chat.send")}
+          isDisabled={!isRunning && !isReady}
+          onPress={thenType(showsStop ? onStop : send)}
+        />
+      </div>
+      {isTooLong && (
+        <p className="field-error" role="alert">
+          {text("chat.tooLong", { max: questionLengthMax })}
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,119 @@
+/** Your earlier conversations in a course: open, rename or delete them. */
+import { useState } from "react";
+import type { ReadOutput } from "../../../client/contract.ts";
+import { useCommand, usePages } from "../../../client/data.ts";
+import { Paged } from "../../../app/frame/loaded.tsx";
+import { useIsOpen } from "../../../shared/course/if-open.tsx";
+import { ConfirmDialog, Dialog } from "../../../ui/dialog.tsx";
+import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { Form } from "../../../ui/forms/form.tsx";
+import { Menu } from "../../../ui/menu.tsx";
+import { DateTime } from "../../../ui/pieces.tsx";
+import { useText } from "../../../ui/text.ts";
+import { toast } from "../../../ui/toast.tsx";
+import { useChatSession } from "./session.ts";
+
+type Conversation = ReadOutput<"tutor.listConversations">["items"][number];
+
+export function Conversations({
+  courseId,
+  onOpened,
+}: {
+  readonly courseId: string;
+  readonly onOpened: () => void;
+}) {
+  const text = useText();
+  const pages = usePages("tutor.listConversations", { courseId });
+  return (
+    <Paged of={pages}>
+      {(items) =>
+        items.length === 0 ? (
+          <p className="chat-history faint">{text("chat.noHistory")}</p>
+        ) : (
+          <ul className="chat-history">
+            {items.map((each) => (
+              <Row key={each.conversationId} conversation={each} onOpened={onOpened} />
+            ))}
+          </ul>
+        )
+      }
+    </Paged>
+  );
+}
+
+function Row({
+  conversation,
+  onOpened,
+}: {
+  readonly conversation: Conversation;
+  readonly onOpened: () => void;
+}) {
+  const text = useText();
+  const { conversationId, courseId, title, askedAt } = conversation;
+  const { session, conversationId: openId } = useChatSession(courseId);
+  const isCurrent = conversationId === openId;
+  const [dialog, setDialog] = useState<"rename" | "delete" | null>(null);
+  const close = () => setDialog(null);
+  const rename = useCommand("tutor.renameConversation");
+  const remove = useCommand("tutor.deleteConversation");
+  const actions = [
+    ...(useIsOpen() ? [{ id: "rename", label: text("rename"), run: () => setDialog("rename") }] : []),
+    { id: "delete", label: text("chat.delete"), isDangerous: true, run: () => setDialog("delete") },
+  ];
+  return (
+    <li>
+      <button
+        type="button"
+        aria-current={isCurrent}
+        onClick={() => {
+          if (!isCurrent) session.open(conversationId);
+          onOpened();
+        }}
+      >
+        <span dir="auto">{title}</span>
+        <DateTime at={askedAt} />
+      </button>
+      <Menu label={text("actionsFor", { name: title })} actions={actions} />
+      <Dialog title={text("chat.renameTitle")} isOpen={dialog === "rename"} onClose={close}>
+        <Form
+          draft={`tutor-title:${conversationId}`}
+          onSubmit={(fields, key) =>
+            rename.run({ conversationId, title: fields.title ?? "" }, key).then(close)
+          }
+        >
+          {({ isPending }) => (
+            <>
+              <TextField
+                name="title"
+                label={text("title")}
+                defaultValue={title}
+                maxLength={80}
+                isRequired
+                autoFocus
+              />
+              <DialogActions isPending={isPending} onCancel={close}>
+                {text("rename")}
+              </DialogActions>
+            </>
+          )}
+        </Form>
+      </Dialog>
+      <ConfirmDialog
+        title={text("chat.deleteTitle", { title })}
+        isOpen={dialog === "delete"}
+        onClose={close}
+        confirmLabel={text("chat.delete")}
+        cancelLabel={text("cancel")}
+        isDanger
+        onConfirm={async (key) => {
+          if (isCurrent) session.open(null);
+          await remove.run({ conversationId }, key);
+          toast(text("chat.deleted"));
+        }}
+      >
+        <p>{text("chat.deleteText")}</p>
+      </ConfirmDialog>
+    </li>
+  );
+}

@@ -1,0 +1,67 @@
+/** A passage of the course in an answer, with its key sentence highlighted. The student can read on in place. */
+import { type ReactNode, useRef, useState } from "react";
+import { withImagesFrom } from "../../../../../src/base/place-address.ts";
+import { read } from "../../../client/client.ts";
+import { Markdown } from "../../../shared/markdown/markdown.tsx";
+import { useKeySentence } from "../../../shared/places/show-destination.ts";
+import { Button } from "../../../ui/button.tsx";
+import { ErrorNotice } from "../../../ui/notice.tsx";
+import { useText } from "../../../ui/text.ts";
+import type { ShownTurn } from "./shown-turns.ts";
+
+interface PassageProps {
+  readonly courseId: string;
+  readonly citation: ShownTurn["answer"]["citations"][number];
+  readonly markdown: string;
+  /** The link to its place in the material. */
+  readonly children: ReactNode;
+}
+
+export function Passage({ courseId, citation, markdown, children }: PassageProps) {
+  const text = useText();
+  const { sourceId, quote } = citation;
+  const quoted = useRef<HTMLDivElement>(null);
+  useKeySentence(quoted, quote);
+  const [more, setMore] = useState("");
+  const [end, setEnd] = useState(citation.readOn && { ...citation.readOn, heading: citation.heading });
+  const [isPending, setPending] = useState(false);
+  const [error, setError] = useState<unknown>(null);
+  async function readOn() {
+    if (end === undefined) return;
+    setPending(true);
+    setError(null);
+    try {
+      const [next] = (await read("search.readPassages", { courseId, sourceId, after: end.passageId })).items;
+      const title = next?.heading === end.heading ? "" : next?.heading.split(" › ").at(-1);
+      setMore(
+        [more, end.rest, title && `**${title}**`, withImagesFrom(sourceId, next?.text ?? "")].join("\n\n"),
+      );
+      setEnd(next && { ...next, rest: "" });
+    } catch (failure) {
+      setError(failure);
+    }
+    setPending(false);
+  }
+  return (
+    <div className="chat-passage">
+      <blockquote>
+        <div ref={quoted}>
+          <Markdown source={markdown} />
+        </div>
+        {more.trim() !== "" && <Markdown source={more} />}
+      </blockquote>
+      <ErrorNotice error={error} />
+      <div className="chat-passage-foot">
+        {children}
+        <Button
+          look="quiet"
+          isPending={isPending}
+          isDisabled={end === undefined}
+          onPress={() => void readOn()}
+        >
+          {text(end === undefined ? "chat.endOfText" : "chat.readOn")}
+        </Button>
+      </div>
+    </div>
+  );
+}

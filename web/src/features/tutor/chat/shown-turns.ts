@@ -1,0 +1,26 @@
+/** Combines the stored turns of a conversation with those from this visit. */
+import { type WholeAnswer, wholeAnswer } from "../../../../../src/slices/tutor/pipeline/whole-answer.ts";
+import type { LiveTurn, Question, StoredTurn } from "./session.ts";
+
+export interface ShownTurn extends Question {
+  readonly key: string;
+  readonly answer: WholeAnswer;
+  readonly stored: StoredTurn | undefined;
+  readonly live: LiveTurn | undefined;
+}
+
+/** Oldest first. Once a turn is stored, the server decides what can still be shown of it. */
+export function shownTurns(storedTurns: readonly StoredTurn[], liveTurns: readonly LiveTurn[]): ShownTurn[] {
+  const earlier = storedTurns
+    .filter(({ turnId }) => !liveTurns.some((live) => live.turnId === turnId))
+    .map((stored) => ({ ...stored, key: stored.turnId, stored, live: undefined }));
+  const recent = liveTurns.map((live) => {
+    const stored = storedTurns.find(({ turnId }) => turnId === live.turnId);
+    const arrived = wholeAnswer(live.pieces);
+    // The server doesn't keep answers about dates and grades.
+    const isKept = stored !== undefined && live.hasEnded && arrived.verdict?.outcome !== "school_facts";
+    const answer = isKept ? stored.answer : arrived;
+    return { ...live, answer, stored, live };
+  });
+  return [...earlier, ...recent];
+}

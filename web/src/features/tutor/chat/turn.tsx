@@ -1,0 +1,127 @@
+/** A question and its answer, with what people can do next. */
+import { useRead } from "../../../client/data.ts";
+import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { Icon } from "../../../ui/icon.tsx";
+import { ErrorNotice } from "../../../ui/notice.tsx";
+import { type MessageKey, useText } from "../../../ui/text.ts";
+import { AnswerView } from "./answer.tsx";
+import { AnswerActions, stageLabel } from "./answer-actions.tsx";
+import { type About, isExplaining, type Question } from "./session.ts";
+import type { ShownTurn } from "./shown-turns.ts";
+import "./turn.css";
+
+export interface TurnProps {
+  readonly turn: ShownTurn;
+  readonly courseId: string;
+  readonly about: About;
+  /** Null while no question can be asked. */
+  readonly onAsk: ((question: Question) => void) | null;
+  readonly onFollowLink: () => void;
+}
+
+export function TurnView(props: TurnProps) {
+  const { turn, onAsk, onFollowLink } = props;
+  const { answer, live } = turn;
+  const text = useText();
+  const retry = onAsk && (() => onAsk(turn));
+  const note = noteOf(turn);
+  const reason = live?.pieces.flatMap((piece) => piece.note ?? piece.restart?.reason ?? []).at(-1);
+  const retraction = live?.pieces.findLast((piece) => piece.retraction !== undefined)?.retraction;
+  const explains = live !== undefined && isExplaining(live);
+  return (
+    <article className="chat-turn">
+      <div className="chat-question" dir="auto">
+        <span className="visually-hidden">{text("chat.you")}</span>
+        {turn.selection !== "" && <q className="chat-selection">{turn.selection}</q>}
+        <p className="preserve">{turn.question}</p>
+        {turn.attachment !== null && (
+          <p className="chat-file">
+            <Icon name="file" />
+            {turn.attachment.file.fileName}
+          </p>
+        )}
+      </div>
+      <span className="visually-hidden">{text("chat.tutorSays")}</span>
+      {reason !== undefined && <p className="chat-note">{reason}</p>}
+      {retraction !== undefined && <p className="chat-note">{text("chat.noExplanation", retraction)}</p>}
+      {answer.text !== "" && (
+        <AnswerView
+          courseId={props.courseId}
+          answer={answer}
+          progress={explains && <Working turn={turn} />}
+          onFollowLink={onFollowLink}
+        />
+      )}
+      {explains ? (
+        <NextSteps {...props} />
+      ) : live?.isRunning ? (
+        <Working turn={turn} />
+      ) : live?.error != null ? (
+        <ErrorNotice error={live.error} {...(retry && { onRetry: retry })} />
+      ) : (
+        <>
+          {note !== null && <p className="chat-note">{text(note)}</p>}
+          <NextSteps {...props} />
+          {answer.verdict?.outcome !== "distress" && <AnswerActions turn={turn} onRetry={retry} />}
+        </>
+      )}
+    </article>
+  );
+}
+
+function noteOf({ answer, stored, live }: ShownTurn): MessageKey | null {
+  if (stored?.isWithdrawn) return "chat.withdrawn";
+  if (answer.verdict === null) return "chat.stopped";
+  if (answer.verdict.outcome === "school_facts" && live === undefined) return "chat.notKept";
+  return live?.pieces.some(({ saved }) => saved === false) ? "chat.notSaved" : null;
+}
+
+function Working({ turn: { live, attachment } }: { readonly turn: ShownTurn }) {
+  const text = useText();
+  const stage = live?.pieces.findLast((piece) => piece.stage !== undefined)?.stage;
+  const place = live?.pieces.findLast((piece) => piece.queue !== undefined)?.queue?.place ?? 0;
+  if (place > 0)
+    return <p className="chat-working">{place === 1 ? text("chat.next") : text("chat.inLine", { place })}</p>;
+  const atFirst = text(attachment === null ? "chat.thinking" : "chat.readingFile");
+  return <p className="chat-working">{stage === undefined ? atFirst : stageLabel(stage)}</p>;
+}
+
+function NextSteps({ turn, courseId, about, onAsk, onFollowLink }: TurnProps) {
+  const text = useText();
+  const { choices, links, verdict } = turn.answer;
+  const isStudent = useRead("courses.getCourse", { courseId }).data?.myRole === "student";
+  const offersInstructor =
+    isStudent && (verdict?.offersInstructor === true || turn.stored?.rating === "unhelpful");
+  const question = [turn.question, turn.selection.replaceAll(/^(?=.)/gm, "> ")].join("\n\n").trim();
+  // In the fragment, which no server or proxy logs. People in distress choose their own words.
+  const filledIn = verdict?.outcome === "distress" ? "" : `#${new URLSearchParams({ question })}`;
+  return (
+    <div className="chat-choices">
+      {offersInstructor && (
+        <PlaceLink
+          look="primary"
+          icon="query"
+          href={places.ask(courseId, about) + filledIn}
+          onClick={onFollowLink}
+        >
+          {text("chat.askInstructor")}
+        </PlaceLink>
+      )}
+      {links.map(({ label, path }) => (
+        <PlaceLink key={label + path} look="plain" icon="next" href={path} onClick={onFollowLink}>
+          {label}
+        </PlaceLink>
+      ))}
+      {choices.map((choice) => (
+        <Button
+          key={choice.question}
+          isDisabled={onAsk === null}
+          onPress={() => onAsk?.({ question: choice.question, selection: "", attachment: null })}
+        >
+          {choice.label}
+        </Button>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,66 @@
+/** An empty conversation, with questions to start from. Next to a material, they are about that material. */
+import { useRead } from "../../../client/data.ts";
+import { Button } from "../../../ui/button.tsx";
+import { Icon } from "../../../ui/icon.tsx";
+import { useText } from "../../../ui/text.ts";
+import type { About, Question } from "./session.ts";
+
+const topicsMax = 2;
+/** A heading over less text than this, or over a list, has objectives or exercises. */
+const paragraphCharactersMin = 150;
+const headingCharactersMax = 50;
+
+export function Welcome({
+  courseId,
+  about: { materialId, assignmentId },
+  onAsk,
+}: {
+  readonly courseId: string;
+  readonly about: About;
+  readonly onAsk: (question: Question) => void;
+}) {
+  const text = useText();
+  const passages = useRead(
+    "search.readPassages",
+    { courseId, sourceId: materialId ?? "" },
+    { enabled: materialId !== undefined },
+  );
+  const starters =
+    assignmentId !== undefined
+      ? [text("chat.starter.hint"), text("chat.starter.due")]
+      : materialId === undefined
+        ? [text("chat.starter.help"), text("chat.starter.next"), text("chat.starter.grade")]
+        : [
+            text("chat.starter.summary"),
+            text("chat.starter.practice"),
+            ...mainTopics(passages.data?.items ?? []).map((topic) => text("chat.starter.topic", { topic })),
+          ];
+  return (
+    <div className="chat-welcome">
+      <Icon name="tutor" />
+      <p className="chat-welcome-title">{text("chat.welcome")}</p>
+      <p className="soft">
+        {text(materialId === undefined ? "chat.welcomeHint" : "chat.welcomeHintMaterial")}
+      </p>
+      <div className="chat-choices">
+        {starters.map((question) => (
+          <Button key={question} onPress={() => onAsk({ question, selection: "", attachment: null })}>
+            {question}
+          </Button>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+/** The first terms that a material prints in bold, and then its headings. */
+function mainTopics(passages: readonly { readonly heading: string; readonly text: string }[]): string[] {
+  const terms = passages.flatMap(
+    ({ text }) => text.match(/(?<=\s\*\*|^\*\*)\p{L}[\p{L} -]{2,30}(?=\*\*)/gu) ?? [],
+  );
+  const headings = passages
+    .filter(({ text }) => (text.split("\n\n")[0] ?? "").length >= paragraphCharactersMin)
+    .map(({ heading }) => heading.split(" › ").at(-1) ?? "")
+    .filter((heading) => heading !== "" && heading.length <= headingCharactersMax);
+  return [...new Set([...terms, ...headings])].slice(0, topicsMax);
+}

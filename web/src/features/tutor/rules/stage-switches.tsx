@@ -1,0 +1,62 @@
+/** The checkboxes for the tutor's stages, in the school's form and in a course's. */
+import type { ReadOutput } from "../../../client/contract.ts";
+import { Checkbox } from "../../../ui/forms/choices.tsx";
+import { useText } from "../../../ui/text.ts";
+import "../teaching-messages.ts";
+import "../teaching.css";
+
+type Stages = ReadOutput<"tutor.getSchoolRules">["stages"];
+
+export function StageSwitches({
+  stages,
+  isLocked = false,
+}: {
+  readonly stages: Stages;
+  readonly isLocked?: boolean;
+}) {
+  const text = useText();
+  return (
+    <fieldset className="bare stack" disabled={isLocked} aria-labelledby="stages">
+      <div>
+        <h3 id="stages">{text("tutorRules.stages")}</h3>
+        <p className="soft">{text(isLocked ? "tutorRules.stagesLocked" : "tutorRules.stagesHint")}</p>
+      </div>
+      <div className="tutor-stages">
+        {stages.map(({ stage, enabled, byDefault }) => (
+          <Choice
+            key={stage}
+            name={stage}
+            isOn={enabled}
+            label={text(`tutorRules.stage.${stage}`)}
+            hint={text(byDefault ? "tutorRules.onByDefault" : "tutorRules.offByDefault", {
+              hint: text(`tutorRules.stageHint.${stage}`),
+            })}
+          />
+        ))}
+      </div>
+    </fieldset>
+  );
+}
+
+/** The stages that were switched in the form with these fields. */
+export function switchedStages(stages: Stages, fields: Readonly<Record<string, string>>) {
+  return stages
+    .filter(({ stage, enabled }) => enabled !== stage in fields)
+    .map(({ stage, enabled }) => ({ stage, enabled: !enabled }));
+}
+
+interface ChoiceProps {
+  readonly name: string;
+  readonly isOn: boolean;
+  readonly label: string;
+  readonly hint: string;
+}
+
+/** A checkbox with a line that explains it. */
+export function Choice({ name, isOn, label, hint }: ChoiceProps) {
+  return (
+    <Checkbox name={name} defaultSelected={isOn}>
+      {label} <span className="faint tutor-choice-hint">{hint}</span>
+    </Checkbox>
+  );
+}

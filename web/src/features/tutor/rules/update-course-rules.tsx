@@ -1,0 +1,91 @@
+/** A course's rules for the tutor, for its instructors. */
+import { Link } from "@tanstack/react-router";
+import type { ReadOutput } from "../../../client/contract.ts";
+import { useCommand, useRead } from "../../../client/data.ts";
+import { Loaded } from "../../../app/frame/loaded.tsx";
+import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
+import { Button } from "../../../ui/button.tsx";
+import { Form } from "../../../ui/forms/form.tsx";
+import { Notice } from "../../../ui/notice.tsx";
+import { Badge } from "../../../ui/pieces.tsx";
+import { useText } from "../../../ui/text.ts";
+import { toast } from "../../../ui/toast.tsx";
+import { ChangeWorkMode } from "./set-work-mode.tsx";
+import { Choice, StageSwitches, switchedStages } from "./stage-switches.tsx";
+import "../teaching-messages.ts";
+import "../teaching.css";
+
+export function CourseRulesPage() {
+  const text = useText();
+  const course = useCourse();
+  const { courseId } = course;
+  const rules = useRead("tutor.getCourseRules", { courseId });
+  const work = useRead("tutor.listWorkModes", { courseId });
+  return (
+    <div className="stack">
+      <fieldset className="bare stack-wide" disabled={!course.mayManage || !isOpen(course)}>
+        <section className="section" aria-labelledby="work">
+          <h2 id="work">{text("workMode.list")}</h2>
+          <p className="soft">{text("workMode.listHint")}</p>
+          <Loaded of={work}>
+            {({ items }) =>
+              items.length > 0 && (
+                <ul className="list">
+                  {items.map((item) => (
+                    <li key={item.workId}>
+                      <Link to={item.path} className="grow item-title">
+                        {item.title}
+                      </Link>
+                      <Badge tone={item.mode === "closed_book" ? "warm" : undefined}>
+                        {text(`workMode.name.${item.mode}`)}
+                      </Badge>
+                      <ChangeWorkMode courseId={courseId} work={item} />
+                    </li>
+                  ))}
+                </ul>
+              )
+            }
+          </Loaded>
+        </section>
+        <section className="section" aria-labelledby="rules">
+          <h2 id="rules">{text("tutorRules.thisCourse")}</h2>
+          <Loaded of={rules}>{(data) => <RulesForm key={data.version} rules={data} />}</Loaded>
+        </section>
+      </fieldset>
+    </div>
+  );
+}
+
+function RulesForm({ rules }: { readonly rules: ReadOutput<"tutor.getCourseRules"> }) {
+  const text = useText();
+  const { courseId } = useCourse();
+  const update = useCommand("tutor.updateCourseRules");
+  async function save(fields: Readonly<Record<string, string>>, key: string) {
+    const stages = rules.choosesStages ? switchedStages(rules.stages, fields) : [];
+    await update.run({ courseId, version: rules.version, enabled: "enabled" in fields, stages }, key);
+    toast(text("tutorRules.saved"));
+  }
+  return (
+    <div className="card stack">
+      {!rules.enabledInSchool && <Notice tone="warm" title={text("tutorRules.offInSchool")} />}
+      <Form draft={`tutor-rules:${courseId}`} version={rules.version} onSubmit={save}>
+        {({ isPending }) => (
+          <>
+            <Choice
+              name="enabled"
+              isOn={rules.enabled}
+              label={text("tutorRules.enabled")}
+              hint={text("tutorRules.enabledHint")}
+            />
+            <StageSwitches stages={rules.stages} isLocked={!rules.choosesStages} />
+            <div>
+              <Button type="submit" look="primary" isPending={isPending}>
+                {text("save")}
+              </Button>
+            </div>
+          </>
+        )}
+      </Form>
+    </div>
+  );
+}

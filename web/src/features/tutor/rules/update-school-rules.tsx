@@ -1,0 +1,91 @@
+/** The school's rules for the tutor, for admins. */
+import { Link } from "@tanstack/react-router";
+import type { ReadOutput } from "../../../client/contract.ts";
+import { useCommand, useRead } from "../../../client/data.ts";
+import { Loaded } from "../../../app/frame/loaded.tsx";
+import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { Form } from "../../../ui/forms/form.tsx";
+import { PageHead } from "../../../ui/pieces.tsx";
+import { useText } from "../../../ui/text.ts";
+import { toast } from "../../../ui/toast.tsx";
+import { ExportTrainingSet } from "../training/export-training-set.tsx";
+import { Choice, StageSwitches, switchedStages } from "./stage-switches.tsx";
+
+export function SchoolRulesPage() {
+  const text = useText();
+  const rules = useRead("tutor.getSchoolRules", {});
+  return (
+    <>
+      <PageHead
+        title={text("tutorRules.title")}
+        path={
+          <Breadcrumbs>
+            <Link to="/school">{text("nav.school")}</Link>
+          </Breadcrumbs>
+        }
+      />
+      <Loaded of={rules}>
+        {(data) => (
+          <div className="stack">
+            <RulesForm key={data.version} rules={data} />
+            <ExportTrainingSet />
+          </div>
+        )}
+      </Loaded>
+    </>
+  );
+}
+
+function RulesForm({ rules }: { readonly rules: ReadOutput<"tutor.getSchoolRules"> }) {
+  const text = useText();
+  const update = useCommand("tutor.updateSchoolRules");
+  async function save(fields: Readonly<Record<string, string>>, key: string) {
+    const changes = {
+      version: rules.version,
+      enabled: "enabled" in fields,
+      showsNames: "showsNames" in fields,
+      coursesChooseStages: "coursesChooseStages" in fields,
+      supportContact: fields.supportContact ?? "",
+      stages: switchedStages(rules.stages, fields),
+    };
+    await update.run(changes, key);
+    toast(text("tutorRules.saved"));
+  }
+  const choice = (name: "enabled" | "showsNames" | "coursesChooseStages") => (
+    <Choice
+      name={name}
+      isOn={rules[name]}
+      label={text(`tutorRules.school.${name}`)}
+      hint={text(`tutorRules.schoolHint.${name}`)}
+    />
+  );
+  return (
+    <section className="card stack" aria-labelledby="rules">
+      <h2 id="rules">{text("tutorRules.allCourses")}</h2>
+      <Form draft="tutor-rules" version={rules.version} onSubmit={save}>
+        {({ isPending }) => (
+          <>
+            {choice("enabled")}
+            {choice("showsNames")}
+            {choice("coursesChooseStages")}
+            <TextField
+              name="supportContact"
+              label={text("tutorRules.support")}
+              hint={text("tutorRules.supportHint")}
+              defaultValue={rules.supportContact}
+              maxLength={500}
+            />
+            <StageSwitches stages={rules.stages} />
+            <div>
+              <Button type="submit" look="primary" isPending={isPending}>
+                {text("save")}
+              </Button>
+            </div>
+          </>
+        )}
+      </Form>
+    </section>
+  );
+}

@@ -1,6 +1,0 @@
-/** What this feature adds to shared pages. */
-import type { Feature } from "../feature.ts";
-
-export const feature: Feature = {
-  pages: { predictions: { path: "/predictions", shownTo: "admins" } },
-};

@@ -1,7 +1,0 @@
-/** What this feature adds to shared pages. */
-import type { Feature } from "../feature.ts";
-
-export const feature: Feature = {
-  integrations: { rosters: { path: "/integrations/rosters", order: 30 } },
-  pages: { rosters: { path: "/integrations/rosters", shownTo: "admins" } },
-};

@@ -1,0 +1,56 @@
+/**
+ * What a feature adds to pages that it doesn't own. It exports this as `feature` from its `feature.ts`, with texts in
+ * its `en/labels.json`. Both load with every page, so they hold plain data only. Links come from the server.
+ *
+ * The label `tokens.area.<slice>` offers the slice as a limit for access tokens, and `data.area.<slice>` names
+ * its data when a person is erased.
+ */
+import type { IconName } from "../ui/icon.tsx";
+import type { Tone } from "../ui/pieces.tsx";
+
+type ByName<Value> = Readonly<Record<string, Value>>;
+
+/** The places of a course, in their order. `people` and `settings` stand apart from the six. Label: `place.<name>`. */
+export type Place = "home" | "content" | "work" | "study" | "discuss" | "grades" | "people" | "settings";
+
+export interface CourseTab {
+  /** Follows the course's own path. Pages below it belong to the same tab. */
+  readonly path: string;
+  readonly place: Place;
+  /** Within its place. A place opens with its first tab. */
+  readonly order: number;
+  /** The name of another tab. This is then no tab itself, but a link next to the tabs while that one is open. */
+  readonly under?: string;
+  /** `participants` are students and staff, without observers. */
+  readonly shownTo: "everyone" | "participants" | "students" | "staff" | "managers";
+  /** Only staff see it until one of these parts has something in it (`courseParts` on the server). */
+  readonly needs?: readonly string[];
+}
+
+export interface Feature {
+  /** Tabs in the places of a course. Label: `course.<name>`. */
+  readonly tabs?: ByName<CourseTab>;
+  /** The places of its pages that aren't below a tab, by what follows the course's path. */
+  readonly coursePaths?: ByName<Place>;
+  /** Pages outside courses that the command palette offers. Label: `page.<name>`. */
+  readonly pages?: ByName<{ readonly path: string; readonly shownTo: "everyone" | "instructors" | "admins" }>;
+  /** Tabs of the admin page "Integrations", with routes below `integrations`. Label: `integration.<name>`. */
+  readonly integrations?: ByName<{ readonly path: string; readonly order: number }>;
+  /** Its kinds of things. Label: `kind.<name>`. */
+  readonly things?: ByName<{
+    readonly icon?: IconName;
+    /** Its position among the filters of search. Label: `search.kind.<name>`. */
+    readonly searchOrder?: number;
+    /** What comes before its id in an address, if access to it can be explained. */
+    readonly beforeId?: string;
+  }>;
+  /** `role` is its section in the settings. Labels: `notices.kind.<name>`, `notices.reason.<name>`. */
+  readonly notifications?: ByName<{
+    readonly icon: IconName;
+    readonly role: "anybody" | "student" | "teacher";
+  }>;
+  /** The colors of news on the home page. Label: `today.kind.<name>`. */
+  readonly news?: ByName<{ readonly tone: Tone }>;
+  /** Choices when a course is copied. Label: `copy.<name>`. */
+  readonly copyChoices?: ByName<{ readonly order: number; readonly isDefault: boolean }>;
+}

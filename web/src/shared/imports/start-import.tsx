@@ -1,0 +1,82 @@
+/** Where imports start: a place for the file, and the earlier imports. */
+import { Link } from "@tanstack/react-router";
+import { UploadField } from "../attachments/upload-field.tsx";
+import { Paged, type PagedProps } from "../../app/frame/loaded.tsx";
+import { useUploads } from "../files/upload-queue.ts";
+import { Badge, DateTime } from "../../ui/pieces.tsx";
+import { type AnyImport, ImportState } from "./import-view.tsx";
+import "./imports.css";
+import { useText } from "../../ui/text.ts";
+import "./messages.ts";
+
+export const csvTypes = [".csv", ".txt", ".tsv", "text/csv", "text/plain"];
+
+export interface ImportUploadProps {
+  readonly accept: readonly string[];
+  readonly hint: string;
+  /** Starts the import and opens its page. */
+  readonly onUploaded: (uploadId: string, key: string) => Promise<void>;
+}
+
+export function ImportUpload({ accept, hint, onUploaded }: ImportUploadProps) {
+  const text = useText();
+  const uploads = useUploads((uploadId, _file, key) => onUploaded(uploadId, key));
+  return (
+    <UploadField
+      uploads={uploads}
+      label={text("import.drop")}
+      hint={hint}
+      accept={accept}
+      room={1 - uploads.pending}
+      showsDone
+    />
+  );
+}
+
+type Listed = AnyImport & { readonly madeBy?: { readonly name: string }; readonly undo?: string | null };
+
+export interface EarlierImportsProps<Item> {
+  readonly of: PagedProps<{ readonly items: readonly Item[] }>["of"];
+  /** The address of an import's page. */
+  readonly pathOf: (item: Item) => string;
+  readonly heading?: "h2" | "h3";
+}
+
+export function EarlierImports<Item extends Listed>({
+  of,
+  pathOf,
+  heading: Heading = "h2",
+}: EarlierImportsProps<Item>) {
+  const text = useText();
+  return (
+    <section className="section" aria-labelledby="earlier">
+      <Heading id="earlier">{text("import.earlier")}</Heading>
+      <Paged of={of}>
+        {(items) =>
+          items.length === 0 ? (
+            <p className="soft">{text("import.noEarlier")}</p>
+          ) : (
+            <ul className="list">
+              {items.map((item) => (
+                <li key={pathOf(item)}>
+                  <div className="grow">
+                    <Link to={pathOf(item)}>{item.fileName}</Link>
+                    <p className="faint">
+                      {item.madeBy && `${item.madeBy.name} · `}
+                      <DateTime at={item.madeAt} />
+                    </p>
+                  </div>
+                  {item.undo === "done" ? (
+                    <Badge>{text("import.undone")}</Badge>
+                  ) : (
+                    <ImportState state={item.state} />
+                  )}
+                </li>
+              ))}
+            </ul>
+          )
+        }
+      </Paged>
+    </section>
+  );
+}

@@ -1,9 +1,0 @@
-/** What this feature adds to shared pages. */
-import type { Feature } from "../feature.ts";
-
-export const feature: Feature = {
-  pages: {
-    jobs: { path: "/jobs", shownTo: "admins" },
-    audit: { path: "/audit", shownTo: "admins" },
-  },
-};
