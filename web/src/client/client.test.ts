@@ -1,8 +1,8 @@
 /** Which idempotency key a repeated command has. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { command } from "./client.ts";
 import { keyFor } from "../shared/files/upload-keys.ts";
+import { command } from "./client.ts";
 
 test("a command with an unknown outcome keeps its key while other commands run", async (t) => {
   const keys: (string | null)[] = [];

@@ -10,6 +10,8 @@ import {
   useQuery,
 } from "@tanstack/react-query";
 import { useRef, useState } from "react";
+import type { Reader } from "../app/head-start/head-start.ts";
+import { takeAnswer } from "../app/head-start/run.ts";
 import { CallError, command, isDenied, isRefusal, readAnswer } from "./client.ts";
 import type {
   CommandInput,
@@ -20,8 +22,6 @@ import type {
   ReadName,
   ReadOutput,
 } from "./contract.ts";
-import type { Reader } from "../app/head-start/head-start.ts";
-import { takeAnswer } from "../app/head-start/run.ts";
 import { isHeld } from "./live/editing.ts";
 import { LiveQueries, unknownDigest } from "./live/live-queries.ts";
 import type { TopicListener } from "./live/topics.ts";

@@ -3,8 +3,8 @@
  * The second ends it at the school, as soon as a page gets through.
  */
 import { signOutCookieName } from "../../../src/base/browser/sign-out-cookie.ts";
-import { CallError, commandOnce } from "./client.ts";
 import { cacheNames } from "../app/service-worker/storage.ts";
+import { CallError, commandOnce } from "./client.ts";
 
 const isSecure = location.protocol === "https:";
 const cookie = `${signOutCookieName(isSecure)}=1`;

@@ -1,7 +1,7 @@
 /** The menu of an assignment, quiz, game or class, for people who teach. */
 import { useNavigate } from "@tanstack/react-router";
 import { Menu, type MenuAction } from "../ui/menu.tsx";
-import { useText } from "../ui/text.ts";
+import { text } from "../ui/text.ts";
 import { useIsLimited, useIsOpen } from "./course/if-open.tsx";
 import "./messages.ts";
 
@@ -14,7 +14,6 @@ interface ActionsMenuProps {
 }
 
 export function ActionsMenu({ kind, id, title, actions }: ActionsMenuProps) {
-  const text = useText();
   const navigate = useNavigate();
   const isLimited = useIsLimited();
   const offered = useIsOpen() ? actions : [];

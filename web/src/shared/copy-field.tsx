@@ -2,7 +2,7 @@
 import { useRef, useState } from "react";
 import { Button } from "../ui/button.tsx";
 import { TextField } from "../ui/forms/fields.tsx";
-import { useText } from "../ui/text.ts";
+import { text } from "../ui/text.ts";
 import "./messages.ts";
 
 export interface CopyFieldProps {
@@ -17,7 +17,6 @@ export interface CopyFieldProps {
 type Outcome = "none" | "copied" | "byHand";
 
 export function CopyField({ label, value, action, rows }: CopyFieldProps) {
-  const text = useText();
   const frame = useRef<HTMLDivElement>(null);
   const [outcome, setOutcome] = useState<Outcome>("none");
 

@@ -1,6 +1,7 @@
 /** What all features add to shared pages. The build finds their files, so there is no list to keep. */
-import type { Feature } from "./feature.ts";
+
 import type { IconName } from "../ui/icon.tsx";
+import type { Feature } from "./feature.ts";
 
 const features = Object.values(
   import.meta.glob<Feature>("../features/*/feature.ts", { eager: true, import: "feature" }),

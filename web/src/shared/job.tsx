@@ -4,7 +4,7 @@ import type { ReadInput, ReadName, ReadOutput } from "../client/contract.ts";
 import { useRead } from "../client/data.ts";
 import { Notice } from "../ui/notice.tsx";
 import { ProgressBar } from "../ui/progress.tsx";
-import { useText } from "../ui/text.ts";
+import { text } from "../ui/text.ts";
 
 type Job = Pick<ReadOutput<"system.listJobs">["items"][number], "state" | "fraction" | "sentence">;
 
@@ -28,7 +28,6 @@ export function hasStopped(job: Job | null): job is Job & { state: "parked" | "c
 
 /** How far a job is, or that it has stopped. `label` says what it does. */
 export function JobProgress({ job, label }: { readonly job: Job | null; readonly label: string }) {
-  const text = useText();
   if (hasStopped(job))
     return (
       <Notice tone="danger" title={text(`job.${job.state}`)}>

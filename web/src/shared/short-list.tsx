@@ -1,7 +1,7 @@
 /** The lists of the home pages. */
 import { type ReactNode, useState } from "react";
 import { Button } from "../ui/button.tsx";
-import { useText } from "../ui/text.ts";
+import { text } from "../ui/text.ts";
 import { PlaceLink } from "./links/place-link.tsx";
 import "./messages.ts";
 
@@ -15,7 +15,6 @@ export function ShortList({
   readonly none: string;
   readonly children: readonly ReactNode[];
 }) {
-  const text = useText();
   const [isWhole, setWhole] = useState(false);
   if (children.length === 0) return <p className="soft">{none}</p>;
   const shown = isWhole ? children : children.slice(0, shownMax);

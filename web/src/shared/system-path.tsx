@@ -1,11 +1,10 @@
 /** The link back to the school's page. */
 import { Link } from "@tanstack/react-router";
 import { Breadcrumbs } from "../ui/breadcrumbs.tsx";
-import { useText } from "../ui/text.ts";
+import { text } from "../ui/text.ts";
 import "./messages.ts";
 
 export function SystemPath() {
-  const text = useText();
   return (
     <Breadcrumbs>
       <Link to="/school">{text("system.school")}</Link>

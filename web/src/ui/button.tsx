@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useRef } from "react";
 import { Button as AriaButton, type ButtonProps as AriaButtonProps } from "react-aria-components/Button";
 import { Icon, type IconName } from "./icon.tsx";
-import { useText } from "./text.ts";
+import { text } from "./text.ts";
 
 export type Look = "primary" | "plain" | "quiet" | "link" | "danger";
 
@@ -13,7 +13,6 @@ export interface ButtonProps extends Omit<AriaButtonProps, "children" | "classNa
 }
 
 export function Button({ look = "plain", icon, children, isPending = false, ...rest }: ButtonProps) {
-  const text = useText();
   useAnnouncementCleanUp(isPending);
   return (
     <AriaButton {...rest} isPending={isPending} className="button" data-look={look}>

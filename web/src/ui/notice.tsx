@@ -4,7 +4,7 @@ import { CallError } from "../client/client.ts";
 import { Button } from "./button.tsx";
 import { problemText } from "./forms/field-errors.ts";
 import { Icon } from "./icon.tsx";
-import { type MessageKey, useText } from "./text.ts";
+import { type MessageKey, text } from "./text.ts";
 
 export interface NoticeProps {
   readonly tone?: "accent" | "warm" | "danger" | "good";
@@ -36,7 +36,6 @@ export interface ErrorNoticeProps {
 
 /** Explains a failed call. Lists errors of fields that aren't on the page. */
 export function ErrorNotice({ error, shownFields = [], onRetry, children }: ErrorNoticeProps) {
-  const text = useText();
   if (error === null || error === undefined) return null;
   const failure = error instanceof CallError ? error : null;
   // A pause for an exam isn't an error, and trying again doesn't help.

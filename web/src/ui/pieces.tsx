@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useRef } from "react";
 import { Icon, type IconName } from "./icon.tsx";
 import { instantText, shortInstantText } from "./instant-text.ts";
-import { locale, text, useText } from "./text.ts";
+import { locale, text } from "./text.ts";
 
 export type Tone = "accent" | "warm" | "good" | "danger";
 
@@ -34,7 +34,6 @@ export function Avatar({ name }: { readonly name: string }) {
 
 /** A placeholder while data loads. */
 export function Skeleton({ lines = 3 }: { readonly lines?: number }) {
-  const text = useText();
   return (
     <div className="stack" role="status">
       <span className="visually-hidden">{text("loading")}</span>

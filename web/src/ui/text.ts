@@ -4,10 +4,8 @@
  * makes every text longer and adds accents, and `ar-XB` also reads from right to left.
  */
 import { createInstance } from "i18next";
-import { useSyncExternalStore } from "react";
 import { directionOf, isolated } from "../../../src/base/languages.ts";
 import { language } from "../client/language.ts";
-import { Listeners } from "../client/listeners.ts";
 import basic from "./en/basic.json";
 
 type PluralFree<Key extends string> =
@@ -28,7 +26,6 @@ const accents = new Map(
   ),
 );
 const i18n = createInstance();
-const listeners = new Listeners();
 
 /** The locale for `Intl`, as BCP 47: the language, with the region that the browser names for it. */
 export const locale = chosenLocale();
@@ -62,7 +59,6 @@ export function addMessages(english: Catalogue): void {
       true,
       true,
     );
-  listeners.notify();
 }
 
 /** Fills in `values`. `count` selects the plural form. */
@@ -79,13 +75,8 @@ export function labelOf(key: `${string}.${string}`, values: MessageValues = {}):
   return i18n.t(key, { ...optionsFor(values), defaultValue }) as string;
 }
 
-/** Returns `text`, and updates the component when catalogs are added. */
+/** For helpers that are tested without a browser, and so take `text` as a parameter. */
 export type Text = typeof text;
-
-export function useText(): Text {
-  useSyncExternalStore(listeners.subscribe, () => i18n.store.data);
-  return text;
-}
 
 /** Sets the page's language and direction. */
 export function markPage(): void {

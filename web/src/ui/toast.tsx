@@ -8,7 +8,7 @@ import {
   UNSTABLE_ToastRegion as ToastRegion,
 } from "react-aria-components/Toast";
 import { Button, IconButton } from "./button.tsx";
-import { useText } from "./text.ts";
+import { text } from "./text.ts";
 
 interface ToastMessage {
   readonly message: ReactNode;
@@ -27,7 +27,6 @@ export function toast(message: ReactNode, undo?: () => void, { stays = false } =
 }
 
 export function Toasts() {
-  const text = useText();
   return (
     <ToastRegion queue={queue} className="toasts" aria-label={text("toasts")}>
       {({ toast: each }) => (

@@ -1,21 +1,20 @@
 /** What people see while a restored school is still closed, and how admins open it. */
 
 import { useState } from "react";
-import { lazyPart } from "../../shared/lazy-part.ts";
 import { releaseDevice } from "../../client/offline/device.ts";
-import { Gate } from "../../shared/gate/gate.tsx";
 import { beginSignOut, finishSignOut } from "../../client/sign-out.ts";
+import { Gate } from "../../shared/gate/gate.tsx";
+import { lazyPart } from "../../shared/lazy-part.ts";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { DateTime } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { useMe } from "./me.ts";
 
 const OpenSchool = lazyPart(async () => (await import("./open-school.tsx")).OpenSchool);
 
 /** The only page for everyone except admins. */
 export function ClosedSchool() {
-  const text = useText();
   const [error, setError] = useState<unknown>(null);
 
   async function signOut() {
@@ -41,7 +40,6 @@ export function ClosedSchool() {
 }
 
 export function ClosedBanner() {
-  const text = useText();
   const { closedSince } = useMe().school;
   const [isOpening, setOpening] = useState(false);
   if (closedSince === null) return null;

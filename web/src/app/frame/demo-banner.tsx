@@ -1,9 +1,8 @@
 /** Says which courses a new demo school is still adding. */
-import { locale, useText } from "../../ui/text.ts";
+import { locale, text } from "../../ui/text.ts";
 import { useMe } from "./me.ts";
 
 export function DemoBanner() {
-  const text = useText();
   const { school } = useMe();
   // An answer that an older version saved for offline use has no such list.
   const { missingDemoCourses = [] } = school;

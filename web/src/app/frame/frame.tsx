@@ -4,23 +4,23 @@ import { Link, Outlet, useParams } from "@tanstack/react-router";
 import { Fragment, useEffect, useState, useSyncExternalStore } from "react";
 import { command } from "../../client/client.ts";
 import { connection, onConnection } from "../../client/connection.ts";
+import { usePages, useRead } from "../../client/data.ts";
+import { openDraftsOf } from "../../client/drafts.ts";
+import { OfflineBanner } from "../../client/offline/banner.tsx";
+import { useDevice, useIsOffline } from "../../client/offline/use-device.ts";
+import { renewInMs } from "../../client/session.ts";
 import { hueOf } from "../../features/courses/course/spine.tsx";
 import { PlaceLinks } from "../../features/courses/places/place-links.tsx";
 import { mainPlaces } from "../../features/courses/places/places.ts";
 import { useCoursePlaces } from "../../features/courses/places/use-places.ts";
-import { usePages, useRead } from "../../client/data.ts";
-import { openDraftsOf } from "../../client/drafts.ts";
 import { usePush } from "../../features/notices/use-push.ts";
 import { countMax, useReadNotices } from "../../features/notices/use-read-notices.ts";
-import { OfflineBanner } from "../../client/offline/banner.tsx";
-import { useDevice, useIsOffline } from "../../client/offline/use-device.ts";
-import { renewInMs } from "../../client/session.ts";
-import { ArchivedBanner } from "../../shared/course/if-open.tsx";
 import { TutorDock } from "../../features/tutor/chat/dock.tsx";
+import { ArchivedBanner } from "../../shared/course/if-open.tsx";
 import { Icon, type IconName } from "../../ui/icon.tsx";
 import { SchoolMark } from "../../ui/mark.tsx";
 import { Avatar, Skeleton } from "../../ui/pieces.tsx";
-import { type MessageKey, useText } from "../../ui/text.ts";
+import { type MessageKey, text } from "../../ui/text.ts";
 import { Toasts } from "../../ui/toast.tsx";
 import { ClosedBanner, ClosedSchool } from "./closed-school.tsx";
 import { DemoBanner } from "./demo-banner.tsx";
@@ -71,7 +71,6 @@ export function Frame() {
 }
 
 function FrameOf({ me }: { readonly me: Me }) {
-  const text = useText();
   // Must run before any form reads its draft.
   useState(() => openDraftsOf(me.view === null ? me.person.id : null));
   useLanguage(me);
@@ -127,7 +126,6 @@ function FrameOf({ me }: { readonly me: Me }) {
 
 /** Only phones show it. In a course, it has the course's places. */
 function BottomMenu() {
-  const text = useText();
   const me = useMe();
   const places = useCoursePlaces();
   return (
@@ -142,7 +140,6 @@ function BottomMenu() {
 }
 
 function SchoolLinks(props: { readonly items: readonly NavigationItem[]; readonly className: string }) {
-  const text = useText();
   const { items, className } = props;
   return items.map(({ to, icon, label }) => (
     <Link key={to} to={to} className={className} activeOptions={{ exact: to === "/", includeSearch: false }}>
@@ -187,7 +184,6 @@ function phoneItems(me: Me): readonly NavigationItem[] {
 }
 
 function UnreadCount() {
-  const text = useText();
   const count = useRead("notices.countNotices", {}).data?.unread ?? 0;
   if (count === 0) return null;
   return (
@@ -199,7 +195,6 @@ function UnreadCount() {
 }
 
 function CourseLinks() {
-  const text = useText();
   const courses = usePages("courses.listCourses", {});
   const shown = courses.data?.pages[0]?.items.slice(0, courseLinksMax) ?? [];
   const { person } = useMe();
@@ -225,7 +220,6 @@ function CourseLinks() {
 }
 
 function ConnectionBanner() {
-  const text = useText();
   const state = useSyncExternalStore(onConnection, connection);
   const isOffline = useIsOffline();
   return (
@@ -245,7 +239,6 @@ function ConnectionBanner() {
 
 /** Links to this page on other nodes, because this one may not answer after a reload. */
 function OtherNodes() {
-  const text = useText();
   return otherNodes()
     .slice(0, otherNodesMax)
     .map((origin) => (

@@ -1,16 +1,16 @@
 /** The home page: the person's courses, what needs attention, and what is new. */
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
+import { usePages, useRead } from "../../client/data.ts";
 import { ComingUp } from "../../features/calendar/coming-up.tsx";
 import { CourseCard } from "../../features/courses/course/course-card.tsx";
-import { usePages, useRead } from "../../client/data.ts";
-import { lazyPart } from "../../shared/lazy-part.ts";
 import { LiveNow, News, ToDo, type Today } from "../../features/progress/get-today.tsx";
+import { lazyPart } from "../../shared/lazy-part.ts";
 import { NextStep } from "../../shared/practice/next-step.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { EmptyState, PageHead, Skeleton } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { Loaded } from "./loaded.tsx";
 import { mayCreateCourses, useMe } from "./me.ts";
 
@@ -37,7 +37,6 @@ const UsePairingCode = lazyPart(
 const coursesMax = 12;
 
 export function Home() {
-  const text = useText();
   const me = useMe();
   const courses = usePages("courses.listCourses", {});
   const today = useRead("progress.getToday", {});
@@ -90,7 +89,6 @@ export function Home() {
 
 /** One row of cards, so that what needs attention is on the first screen too. */
 function Courses({ courses }: { readonly courses: ReturnType<typeof usePages<"courses.listCourses">> }) {
-  const text = useText();
   return (
     <Loaded of={{ ...courses, data: courses.data?.pages[0]?.items }} lines={2}>
       {(items) => (
@@ -118,7 +116,6 @@ function Courses({ courses }: { readonly courses: ReturnType<typeof usePages<"co
 
 /** What is waiting, in one line. */
 function Lead({ today: { due, queries, grading } }: { readonly today: Today }) {
-  const text = useText();
   const open = due.filter(({ isDone }) => !isDone);
   const toGrade = grading.reduce((sum, one) => sum + one.toGrade, 0);
   const leads = [
@@ -130,7 +127,6 @@ function Lead({ today: { due, queries, grading } }: { readonly today: Today }) {
 }
 
 function NoCourses() {
-  const text = useText();
   const me = useMe();
   const [dialog, setDialog] = useState<"create" | "join" | null>(null);
   const isAdmin = me.roles.includes("admin");

@@ -3,10 +3,9 @@ import { Link, Navigate, Outlet, useLocation } from "@tanstack/react-router";
 import { integrationPages } from "../../shared/features.ts";
 import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { PageHead } from "../../ui/pieces.tsx";
-import { labelOf, useText } from "../../ui/text.ts";
+import { labelOf, text } from "../../ui/text.ts";
 
 export function IntegrationsPage() {
-  const text = useText();
   const { pathname } = useLocation();
   const [first] = integrationPages;
   if (first !== undefined && /^\/integrations\/?$/.test(pathname))

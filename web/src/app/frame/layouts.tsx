@@ -4,7 +4,7 @@ import { createRootRoute, createRoute, Link, lazyRouteComponent, Outlet } from "
 import { useEffect } from "react";
 import { CourseHeader } from "../../features/courses/places/course-header.tsx";
 import { Gate } from "../../shared/gate/gate.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { Frame } from "./frame.tsx";
 
 /** Pages for people who aren't signed in. */
@@ -54,7 +54,6 @@ function Column() {
 }
 
 function Lost() {
-  const text = useText();
   const title = text("lost.title");
   useEffect(() => {
     document.title = `${title} · Lyceum`;

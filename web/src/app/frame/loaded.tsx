@@ -4,7 +4,7 @@ import { CallError } from "../../client/client.ts";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { Skeleton } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 
 export interface LoadedProps<Data> {
   readonly of: {
@@ -24,7 +24,6 @@ export function Loaded<Data>({ of, lines, children }: LoadedProps<Data>) {
 
 /** Without a network, it's no error that something isn't on the device, and trying again doesn't help. */
 function NotLoaded({ of: { error, refetch } }: Pick<LoadedProps<unknown>, "of">) {
-  const text = useText();
   if (error instanceof CallError && error.status === 0 && !navigator.onLine)
     return <Notice>{text("error.notSaved")}</Notice>;
   return <ErrorNotice error={error} onRetry={() => void refetch()} />;
@@ -47,7 +46,6 @@ export function Paged<Page extends { readonly items: readonly unknown[] }>({
   of,
   children,
 }: PagedProps<Page>) {
-  const text = useText();
   if (of.data === undefined) return of.error !== null ? <NotLoaded of={of} /> : <Skeleton />;
   return (
     <div className="stack">

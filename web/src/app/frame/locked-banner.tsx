@@ -1,10 +1,9 @@
 /** Tells people that their private data is locked, before they run into it. */
 import { Link } from "@tanstack/react-router";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { useMe } from "./me.ts";
 
 export function LockedBanner() {
-  const text = useText();
   if (!useMe().isLocked) return null;
   return (
     <section className="connection" aria-label={text("locked.notice")}>

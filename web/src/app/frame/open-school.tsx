@@ -2,11 +2,10 @@ import { useState } from "react";
 import { useCommand, useRead } from "../../client/data.ts";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 
 /** Asks an admin whether to open a restored school. */
 export function OpenSchool({ onClose }: { readonly onClose: () => void }) {
-  const text = useText();
   const { run } = useCommand("system.openSchool");
   const heldMails = useRead("system.getRestore", {}).data?.heldMails ?? 0;
   const [sendHeldMail, setSendHeldMail] = useState(false);

@@ -40,11 +40,11 @@ import { surveysRoutes } from "../../features/surveys/routes.ts";
 import { systemRoutes } from "../../features/system/routes.ts";
 import { transfersRoutes } from "../../features/transfers/routes.ts";
 import { tutorRoutes } from "../../features/tutor/routes.ts";
-import { ErrorNotice } from "../../ui/notice.tsx";
-import { PageHead, Skeleton } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
 import { webhooksRoutes } from "../../features/webhooks/routes.ts";
 import { websitesRoutes } from "../../features/websites/routes.ts";
+import { ErrorNotice } from "../../ui/notice.tsx";
+import { PageHead, Skeleton } from "../../ui/pieces.tsx";
+import { text } from "../../ui/text.ts";
 import { Home } from "./home.tsx";
 import { column, course, desk, frame, integrations, root } from "./layouts.tsx";
 
@@ -129,7 +129,6 @@ function Pending() {
 }
 
 function Stumbled({ error }: { readonly error: unknown }) {
-  const text = useText();
   return (
     <div className="page stack">
       <PageHead title={text("crash.title")} />

@@ -1,11 +1,10 @@
 /** Warns people who need to set up two-step sign-in soon. */
 import { Link } from "@tanstack/react-router";
 import { DateTime } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { useMe } from "./me.ts";
 
 export function SecondStepBanner() {
-  const text = useText();
   const { secondStepDue, session } = useMe();
   if (secondStepDue === null || session === null) return null;
   return (

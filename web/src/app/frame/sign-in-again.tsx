@@ -6,15 +6,14 @@ import { Modal, ModalOverlay } from "react-aria-components/Modal";
 import { read } from "../../client/client.ts";
 import { refreshSession } from "../../client/data.ts";
 import { countDrafts, onSignedOutElsewhere } from "../../client/drafts.ts";
-import { lazyPart } from "../../shared/lazy-part.ts";
 import { askHereWhenSignedOut } from "../../client/session.ts";
-import { useText } from "../../ui/text.ts";
+import { lazyPart } from "../../shared/lazy-part.ts";
+import { text } from "../../ui/text.ts";
 import { useMe } from "./me.ts";
 
 const SignIn = lazyPart(async () => (await import("../../features/identity/sessions/sign-in.tsx")).SignIn);
 
 export function SignInAgain() {
-  const text = useText();
   const { person } = useMe();
   const [isDue, setDue] = useState(false);
   const title = useRef("");

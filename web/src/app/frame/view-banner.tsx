@@ -4,11 +4,10 @@ import { command } from "../../client/client.ts";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { DateTime } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { useMe } from "./me.ts";
 
 export function ViewBanner() {
-  const text = useText();
   const { person, view } = useMe();
   const [isPending, setPending] = useState(false);
   const [error, setError] = useState<unknown>(null);

@@ -1,10 +1,9 @@
 /** Leads from the account to what is on this device. */
 import { Link } from "@tanstack/react-router";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 export function DeviceSection() {
-  const text = useText();
   return (
     <section className="section" aria-labelledby="device">
       <h2 id="device">{text("offline.title")}</h2>

@@ -1,14 +1,13 @@
 /** The line above every page while the app is offline, or while something hasn't been sent. */
 import { Link } from "@tanstack/react-router";
 import { type ReactNode, useSyncExternalStore } from "react";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { groupEntries, isUnsent, useOutbox } from "./outbox/outbox.ts";
 import { useIsOffline } from "./use-device.ts";
 import "./messages.ts";
 
 /** `children` say where else to go if the device has a network, but the school doesn't answer. */
 export function OfflineBanner({ children }: { readonly children: ReactNode }) {
-  const text = useText();
   const isOffline = useIsOffline();
   const hasNetwork = useSyncExternalStore(onNetworkChange, () => navigator.onLine);
   const unsent = groupEntries(useOutbox().filter(isUnsent));

@@ -1,13 +1,13 @@
 /** Watches for the network to return. Then it sends the outbox, loads the page again and updates what is saved. */
 import { hourMs } from "../../../../src/base/time-units.ts";
+import { text } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
 import { isDenied, readOnce } from "../client.ts";
 import { connection, onConnection } from "../connection.ts";
 import { queryClient } from "../data.ts";
 import { isHeld } from "../live/editing.ts";
 import { callPausesMs, spread } from "../patience.ts";
 import { askIfSignedOut } from "../session.ts";
-import { text } from "../../ui/text.ts";
-import { toast } from "../../ui/toast.tsx";
 import { isOwnerHere, updatedKey } from "./device.ts";
 import { removeOldEntries } from "./forget.ts";
 import { groupEntries, outbox } from "./outbox/outbox.ts";

@@ -2,9 +2,10 @@
  * Whose data this device keeps. It only has an owner where a service worker runs. Without one, nothing is saved or
  * queued, and the app waits for the network.
  */
+
+import { cacheNames } from "../../app/service-worker/storage.ts";
 import { connection, onConnection } from "../connection.ts";
 import { Listeners } from "../listeners.ts";
-import { cacheNames } from "../../app/service-worker/storage.ts";
 
 const ownerKey = "lyceum-device-owner";
 /** When the kept modules were last updated. */

@@ -1,12 +1,12 @@
 /** "Keep offline" on a module, with the progress of its download. */
 import { useSyncExternalStore } from "react";
-import { CallError } from "../client.ts";
-import { Listeners } from "../listeners.ts";
 import { Button } from "../../ui/button.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { bytesText } from "../../ui/pieces.tsx";
 import { locale, text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
+import { CallError } from "../client.ts";
+import { Listeners } from "../listeners.ts";
 import { useDeviceList } from "./device-list.ts";
 import { keptModuleId, keptModules, type ModuleAddress, removeModule } from "./saved/kept-modules.ts";
 import { useIsOffline, useWorksOffline } from "./use-device.ts";

@@ -1,15 +1,14 @@
 /** Takes the place of the sign-in page while the school can't be reached. */
 import { useEffect } from "react";
-import { readOnce } from "../client.ts";
 import { Gate } from "../../shared/gate/gate.tsx";
+import { text } from "../../ui/text.ts";
+import { readOnce } from "../client.ts";
 import { isSignOutPending } from "../sign-out.ts";
-import { useText } from "../../ui/text.ts";
 import "./messages.ts";
 
 const retryMs = 5_000;
 
 export function SignedOut() {
-  const text = useText();
   const title = text("signedOut.title");
   useEffect(() => {
     document.title = `${title} · Lyceum`;

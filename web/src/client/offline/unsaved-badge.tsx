@@ -1,9 +1,9 @@
 /** Marks the items of a course that won't open, while the app is offline. */
 import { useEffect, useState } from "react";
-import type { Material, ReadInput, ReadName } from "../contract.ts";
 import { isReadAsDocument, kindOfMaterial } from "../../shared/files/file-kind.ts";
 import { Badge } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
+import type { Material, ReadInput, ReadName } from "../contract.ts";
 import { hasFile } from "./saved/saved-files.ts";
 import { findSavedRead, savedReadPath } from "./saved/saved-reads.ts";
 import { useIsOffline } from "./use-device.ts";
@@ -18,7 +18,6 @@ interface CourseItem {
 }
 
 export function UnsavedBadge({ id, kind, material }: CourseItem) {
-  const text = useText();
   const isOffline = useIsOffline();
   const [isMissing, setMissing] = useState(false);
   useEffect(() => {

@@ -1,23 +1,22 @@
 /** "Who can see this?": what everyone in the course can do with a thing, and for one person also why. */
 import { Link, useNavigate, useSearch } from "@tanstack/react-router";
 import { useState } from "react";
-import { usePages, useRead } from "../../client/data.ts";
-import { things } from "../../shared/features.ts";
 import { Loaded, Paged } from "../../app/frame/loaded.tsx";
 import { useMe } from "../../app/frame/me.ts";
 import { RefreshButton } from "../../app/frame/refresh-button.tsx";
+import { usePages, useRead } from "../../client/data.ts";
+import { things } from "../../shared/features.ts";
 import { FindPerson } from "../../shared/people/find-person.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Badge, EmptyState, PageHead } from "../../ui/pieces.tsx";
 import { Table } from "../../ui/table.tsx";
-import { labelOf, useText } from "../../ui/text.ts";
+import { labelOf, text } from "../../ui/text.ts";
 import "./access.css";
 import { ExplanationView } from "./explanation.tsx";
 import "./messages.ts";
 import { type AccessAddress, accessAddress, thingAt } from "./thing-address.ts";
 
 export function AccessPage() {
-  const text = useText();
   const { roles } = useMe();
   const address = accessAddress(useSearch({ strict: false }));
   const { kind, id, person } = address;
@@ -42,7 +41,6 @@ export function AccessPage() {
 }
 
 function ThingField({ address }: { readonly address: AccessAddress }) {
-  const text = useText();
   const navigate = useNavigate();
   const [pasted, setPasted] = useState("");
   const thing = thingAt(pasted, things);
@@ -72,7 +70,6 @@ function ThingField({ address }: { readonly address: AccessAddress }) {
 
 /** Lets admins check anyone in the school. */
 function PersonField({ address }: { readonly address: AccessAddress }) {
-  const text = useText();
   const navigate = useNavigate();
   return (
     <search className="prose">
@@ -99,7 +96,6 @@ function ThingTitle({ kind, id, person }: Asked & { readonly person: string }) {
 }
 
 function Everybody({ kind, id }: Asked) {
-  const text = useText();
   const me = useMe();
   const people = usePages("access.listAccess", { kind, id });
   return (
@@ -154,7 +150,6 @@ function Everybody({ kind, id }: Asked) {
 }
 
 function OnePerson({ kind, id, person }: Asked & { readonly person: string }) {
-  const text = useText();
   const explanation = useRead("access.explainAccess", { kind, id, personId: person });
   return (
     <>

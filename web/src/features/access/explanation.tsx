@@ -2,14 +2,13 @@
 import type { ReadOutput } from "../../client/contract.ts";
 import { Badge, DateTime } from "../../ui/pieces.tsx";
 import { Table } from "../../ui/table.tsx";
-import { labelOf, type MessageKey, useText } from "../../ui/text.ts";
+import { labelOf, type MessageKey, text } from "../../ui/text.ts";
 import "./messages.ts";
 
 type Explanation = ReadOutput<"access.explainAccess">;
 type Fact = Explanation["facts"][number];
 
 export function ExplanationView({ explanation }: { readonly explanation: Explanation }) {
-  const text = useText();
   const { person, thing, acts, rules, facts } = explanation;
   return (
     <>
@@ -95,7 +94,6 @@ const originKeys: Readonly<Record<string, MessageKey>> = {
 };
 
 function Found({ fact: { fact, found, foundAt } }: { readonly fact: Fact }) {
-  const text = useText();
   if (foundAt !== null) return <DateTime at={foundAt} />;
   if (found === null) return <span className="faint">{text("access.none.found")}</span>;
   const key = fact === "enrolledBy" || fact === "observedBy" ? originKeys[found] : valueKeys[found];

@@ -1,5 +1,5 @@
-import access from "./en/access.json";
 import { addMessages } from "../../ui/text.ts";
+import access from "./en/access.json";
 
 addMessages(access);
 

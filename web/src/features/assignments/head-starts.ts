@@ -1,6 +1,7 @@
 /** What these pages load while the app is still loading. */
-import { loadCourseHeader } from "../courses/load-layout.ts";
+
 import { headStart } from "../../app/head-start/head-start.ts";
+import { loadCourseHeader } from "../courses/load-layout.ts";
 
 export const headStarts = [
   headStart("/courses/$courseId/assignments/$assignmentId", ({ courseId, assignmentId }, { read }) => [

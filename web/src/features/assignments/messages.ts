@@ -1,5 +1,5 @@
-import assignments from "./en/assignments.json";
 import { addMessages } from "../../ui/text.ts";
+import assignments from "./en/assignments.json";
 
 addMessages(assignments);
 

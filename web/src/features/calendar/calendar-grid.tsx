@@ -3,8 +3,8 @@
  * arrow keys move between days.
  */
 import { type KeyboardEvent, useRef } from "react";
+import { text } from "../../ui/text.ts";
 import { hueOf } from "../courses/course/spine.tsx";
-import { useText } from "../../ui/text.ts";
 import { type Day, daysLater } from "./days.ts";
 import type { CalendarCourse, Item } from "./event-dialog.tsx";
 import { ItemLink } from "./item-link.tsx";
@@ -99,11 +99,10 @@ interface CellProps extends CalendarGridProps {
 
 function Cell(props: CellProps) {
   const { ofDay, items, courses, isToday, isStop, isWeek, onKey, onDay, onOpenDay, onOpenItem } = props;
-  const text = useText();
   const { key, isOfMonth } = ofDay;
   const all = items.get(key) ?? [];
   const shown = isWeek || all.length <= shownMax ? all : all.slice(0, shownMax - 1);
-  const change = clockChangeText(ofDay, text);
+  const change = clockChangeText(ofDay);
   // The first day of a month also shows the month's name.
   const month = key.endsWith("-01") ? "short" : undefined;
   return (
@@ -156,7 +155,6 @@ interface ChipProps {
 }
 
 function Chip({ item, day, course, isWeek, onOpen }: ChipProps) {
-  const text = useText();
   const { kind, title, startsAt, place } = item;
   const isBegun = startsAt < day.from;
   const lines = (

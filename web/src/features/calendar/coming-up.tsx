@@ -2,7 +2,7 @@
 import { Link } from "@tanstack/react-router";
 import { useRead } from "../../client/data.ts";
 import { zoneName } from "../../shared/dates/local-time.ts";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { comingWeek } from "./coming-week.ts";
 import { type Day, dayAt, daysLater, daysShown } from "./days.ts";
 import type { Item } from "./event-dialog.tsx";
@@ -14,7 +14,6 @@ import "./messages.ts";
 const shownMax = 5;
 
 export function ComingUp() {
-  const text = useText();
   const timeZone = zoneName();
   const today = dayAt(Date.now(), timeZone);
   // Starts the week today instead of on Monday or Sunday.
@@ -54,7 +53,7 @@ export function ComingUp() {
                   </ItemLink>
                 )}
                 <p className="faint">
-                  {[whenText(item, days, today, text), byId.get(item.courseId)?.code ?? "", item.place]
+                  {[whenText(item, days, today), byId.get(item.courseId)?.code ?? "", item.place]
                     .filter((part) => part !== "")
                     .join(" · ")}
                 </p>
@@ -67,7 +66,7 @@ export function ComingUp() {
   );
 }
 
-function whenText(item: Item, days: readonly Day[], today: string, text: ReturnType<typeof useText>): string {
+function whenText(item: Item, days: readonly Day[], today: string): string {
   const day = days.find(({ from, to }) => item.startsAt >= from && item.startsAt < to) ?? days[0];
   if (day === undefined) return "";
   const name =
@@ -76,5 +75,5 @@ function whenText(item: Item, days: readonly Day[], today: string, text: ReturnT
       : day.key === daysLater(today, 1)
         ? text("calendar.tomorrow")
         : dayText(day.key);
-  return `${name} ${hoursText(item, day, zoneName(), text)}`;
+  return `${name} ${hoursText(item, day, zoneName())}`;
 }

@@ -13,7 +13,7 @@ import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";
 
@@ -34,7 +34,6 @@ export interface EventDialogProps {
 
 export function EventDialog(props: EventDialogProps) {
   const { item, isOpen, onClose } = props;
-  const text = useText();
   return (
     <Dialog
       title={item === null ? text("calendar.add") : text("calendar.editTitle", { title: item.title })}
@@ -47,7 +46,6 @@ export function EventDialog(props: EventDialogProps) {
 }
 
 function EventForm({ courses, item, day, onClose }: EventDialogProps) {
-  const text = useText();
   const { run: create } = useCommand("calendar.createEvent");
   const { run: update } = useCommand("calendar.updateEvent");
   const { run: createClass } = useCommand("classes.createClass");

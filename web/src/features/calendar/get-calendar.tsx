@@ -4,15 +4,15 @@
  */
 import { useNavigate, useSearch } from "@tanstack/react-router";
 import { useState } from "react";
-import { useRead } from "../../client/data.ts";
 import { Loaded } from "../../app/frame/loaded.tsx";
+import { useRead } from "../../client/data.ts";
 import { zoneName } from "../../shared/dates/local-time.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { useMedia } from "../../ui/media.ts";
 import { EmptyState, PageHead } from "../../ui/pieces.tsx";
 import { Segments } from "../../ui/segments.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { CalendarGrid } from "./calendar-grid.tsx";
 import {
   type Day,
@@ -48,7 +48,6 @@ interface Address {
 }
 
 export function CalendarPage() {
-  const text = useText();
   const navigate = useNavigate();
   const address = useSearch({ strict: false }) as Address;
   const isNarrow = useMedia("(max-width: 48rem)");
@@ -223,7 +222,6 @@ interface AgendaProps {
 
 /** Only the days that have items. */
 function Agenda({ days, items, courses, today, month, onEdit }: AgendaProps) {
-  const text = useText();
   const filled = days.filter(({ key }) => (items.get(key)?.length ?? 0) > 0);
   if (filled.length === 0)
     return (
@@ -234,7 +232,7 @@ function Agenda({ days, items, courses, today, month, onEdit }: AgendaProps) {
       />
     );
   return filled.map((day) => {
-    const change = clockChangeText(day, text);
+    const change = clockChangeText(day);
     return (
       <section key={day.key} className="calendar-day" aria-labelledby={`day-${day.key}`}>
         <h3 id={`day-${day.key}`} {...(day.key === today ? { "data-today": "" } : {})}>

@@ -2,7 +2,7 @@
 import { zoneName } from "../../shared/dates/local-time.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import type { Day } from "./days.ts";
 import type { CalendarCourse, Item } from "./event-dialog.tsx";
 import { ItemRow, useRemovals } from "./item-row.tsx";
@@ -19,11 +19,10 @@ export interface ItemDialogProps {
 }
 
 export function ItemDialog({ item, day, course, onEdit, onClose }: ItemDialogProps) {
-  const text = useText();
   const removals = useRemovals(item);
   const zone = course?.timeZone ?? zoneName();
   const facts = [
-    [text("calendar.when"), `${dayText(day.key)}, ${hoursText(item, day, zoneName(), text)}`],
+    [text("calendar.when"), `${dayText(day.key)}, ${hoursText(item, day, zoneName())}`],
     ...(zone === zoneName()
       ? []
       : [
@@ -86,8 +85,7 @@ export interface DayDialogProps {
 }
 
 export function DayDialog({ day, items, courses, mayAdd, onAdd, onEdit, onClose }: DayDialogProps) {
-  const text = useText();
-  const change = clockChangeText(day, text);
+  const change = clockChangeText(day);
   return (
     <Dialog title={dayText(day.key)} isOpen onClose={onClose}>
       {change !== null && <p className="soft">{change}</p>}

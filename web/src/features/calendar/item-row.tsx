@@ -6,7 +6,7 @@ import { language } from "../../client/language.ts";
 import { zoneName } from "../../shared/dates/local-time.ts";
 import { Menu } from "../../ui/menu.tsx";
 import { Badge } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import type { Day } from "./days.ts";
 import type { CalendarCourse, Item } from "./event-dialog.tsx";
@@ -34,13 +34,12 @@ export interface ItemRowProps {
 }
 
 export function ItemRow({ item, day, course, onEdit }: ItemRowProps) {
-  const text = useText();
   const { kind, title, place, note, startsAt } = item;
   const removals = useRemovals(item);
   const zone = course?.timeZone ?? zoneName();
   return (
     <li>
-      <span className="calendar-time">{hoursText(item, day, zoneName(), text)}</span>
+      <span className="calendar-time">{hoursText(item, day, zoneName())}</span>
       <div className="grow">
         <ItemLink item={item} className="item-title">
           {title}
@@ -77,7 +76,6 @@ export function ItemRow({ item, day, course, onEdit }: ItemRowProps) {
 
 /** Removes an event, or also all later ones of its series. Both can be undone. */
 export function useRemovals({ subjectId, title, inSeries }: Item) {
-  const text = useText();
   const { run } = useCommand("calendar.removeEvent");
   async function remove(following: boolean) {
     await run({ eventId: subjectId, following });

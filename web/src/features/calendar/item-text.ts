@@ -1,6 +1,6 @@
 /** Dates and times of calendar items, in the reader's time zone. */
 import { dateTimeText } from "../../ui/pieces.tsx";
-import { locale, type text as textOf } from "../../ui/text.ts";
+import { locale, text } from "../../ui/text.ts";
 import type { Day } from "./days.ts";
 import { dayAt } from "./days.ts";
 import type { Item } from "./event-dialog.tsx";
@@ -19,12 +19,7 @@ export function clockText(
 }
 
 /** `10:00`, `10:00–11:30`, `until 11:30` or `All day`. */
-export function hoursText(
-  { startsAt, endsAt }: Item,
-  day: Day,
-  timeZone: string,
-  text: typeof textOf,
-): string {
+export function hoursText({ startsAt, endsAt }: Item, day: Day, timeZone: string): string {
   const isNamed = day.clockChange !== 0;
   const clock = (at: number) => clockText(at, { isNamed });
   if (endsAt === null) return clock(startsAt);
@@ -41,7 +36,7 @@ export function dayText(key: string, options: Intl.DateTimeFormatOptions = {}): 
 }
 
 /** Returns null if the clocks don't change on that day. */
-export function clockChangeText({ clockChange }: Day, text: typeof textOf): string | null {
+export function clockChangeText({ clockChange }: Day): string | null {
   if (clockChange === 0) return null;
   const count = Math.abs(clockChange);
   return text(clockChange > 0 ? "calendar.clocksForward" : "calendar.clocksBack", { count });

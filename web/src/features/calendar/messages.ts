@@ -1,5 +1,5 @@
-import calendar from "./en/calendar.json";
 import { addMessages } from "../../ui/text.ts";
+import calendar from "./en/calendar.json";
 
 addMessages(calendar);
 

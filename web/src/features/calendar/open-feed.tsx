@@ -5,7 +5,7 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";
 
@@ -15,7 +15,6 @@ export interface FeedDialogProps {
 }
 
 export function FeedDialog({ isOpen, onClose }: FeedDialogProps) {
-  const text = useText();
   const { run: open } = useCommand("calendar.openFeed");
   const { run: close } = useCommand("calendar.closeFeed");
   const [link, setLink] = useState<string | null>(null);

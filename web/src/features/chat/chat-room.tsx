@@ -1,13 +1,13 @@
 /** One chat room: its messages, and the field to write one. It fills the height of its parent. */
 import { type ReactNode, useEffect, useState, useSyncExternalStore } from "react";
+import { Loaded } from "../../app/frame/loaded.tsx";
+import { useMe } from "../../app/frame/me.ts";
 import { read } from "../../client/client.ts";
 import type { ReadOutput } from "../../client/contract.ts";
 import { listenTo, useRead } from "../../client/data.ts";
-import { Loaded } from "../../app/frame/loaded.tsx";
-import { useMe } from "../../app/frame/me.ts";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { Skeleton } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { Composer, type Intent } from "./messages/composer.tsx";
 import { MessageList } from "./messages/message-list.tsx";
 import { outboxOf } from "./messages/outbox.ts";
@@ -38,7 +38,6 @@ export interface ConversationProps {
 
 /** Give it the room's id as its key. */
 export function Conversation({ details, openAtSeq, activity, onTyping }: ConversationProps) {
-  const text = useText();
   const { roomId } = details.room;
   const personId = useMe().person.id;
   const [timeline] = useState(() => new Timeline((range) => read("chat.listMessages", { roomId, ...range })));

@@ -5,7 +5,7 @@ import { CopyField } from "../../shared/copy-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 export interface AddNodeDialogProps {
@@ -14,7 +14,6 @@ export interface AddNodeDialogProps {
 }
 
 export function AddNodeDialog({ isOpen, onClose }: AddNodeDialogProps) {
-  const text = useText();
   const create = useCommand("cluster.createJoinToken");
   const [token, setToken] = useState<string | null>(null);
 

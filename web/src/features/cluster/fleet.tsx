@@ -3,7 +3,7 @@ import type { ClusterState } from "../../client/contract.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { Badge, bytesText, relativeText } from "../../ui/pieces.tsx";
 import { type Column, Table } from "../../ui/table.tsx";
-import { locale, useText } from "../../ui/text.ts";
+import { locale, text } from "../../ui/text.ts";
 
 type FleetState = NonNullable<ClusterState["fleet"]>;
 type Node = FleetState["nodes"][number];
@@ -12,7 +12,6 @@ type Engine = FleetState["engines"][number];
 const tones = { running: "good", stopping: "warm", silent: "danger" } as const;
 
 export function Fleet({ fleet: { nodes, engines, problems } }: { readonly fleet: FleetState }) {
-  const text = useText();
   return (
     <div className="stack-wide">
       <div className="stack">
@@ -40,7 +39,6 @@ export function Fleet({ fleet: { nodes, engines, problems } }: { readonly fleet:
 }
 
 function Nodes({ nodes }: { readonly nodes: readonly Node[] }) {
-  const text = useText();
   // What a silent node said last is no longer true.
   const ifHeard = (cell: (node: Node) => string) => (node: Node) =>
     node.state === "silent" ? null : cell(node);
@@ -68,7 +66,6 @@ function Nodes({ nodes }: { readonly nodes: readonly Node[] }) {
 }
 
 function Engines({ engines }: { readonly engines: readonly Engine[] }) {
-  const text = useText();
   const columns: readonly Column<Engine>[] = [
     {
       title: text("fleet.engine"),

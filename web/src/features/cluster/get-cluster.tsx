@@ -1,16 +1,16 @@
 /** The state of the cluster, for admins. */
 
 import { useState } from "react";
+import { Loaded } from "../../app/frame/loaded.tsx";
 import type { ClusterState } from "../../client/contract.ts";
 import { useRead } from "../../client/data.ts";
-import { Loaded } from "../../app/frame/loaded.tsx";
-import { IndexState } from "../search/get-index-state.tsx";
 import { SystemPath } from "../../shared/system-path.tsx";
-import { CheckFiles } from "../system/check-files.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { bytesText, DateTime, PageHead } from "../../ui/pieces.tsx";
-import { type MessageKey, useText } from "../../ui/text.ts";
+import { type MessageKey, text } from "../../ui/text.ts";
+import { IndexState } from "../search/get-index-state.tsx";
+import { CheckFiles } from "../system/check-files.tsx";
 import { AddNodeDialog } from "./add-node.tsx";
 import { Fleet } from "./fleet.tsx";
 import { majorityOf } from "./majority.ts";
@@ -22,7 +22,6 @@ import { NodeTable } from "./node-table.tsx";
 /** The cluster can change at any time, so the page polls. */
 
 export function ClusterPage() {
-  const text = useText();
   const cluster = useRead("cluster.getCluster", {});
   const [isAdding, setAdding] = useState(false);
   return (
@@ -56,7 +55,6 @@ export function ClusterPage() {
 }
 
 function Group({ state }: { readonly state: ClusterState }) {
-  const text = useText();
   return (
     <div className="stack-wide">
       <Health state={state} />
@@ -72,7 +70,6 @@ function Group({ state }: { readonly state: ClusterState }) {
 }
 
 function Health({ state }: { readonly state: ClusterState }) {
-  const text = useText();
   const { voters, up, needed, spare } = majorityOf(state.nodes);
   const isDegraded =
     up < voters || state.nodes.some(({ isReachable, trouble }) => !isReachable || trouble !== null);
@@ -124,11 +121,10 @@ function ConcernNotice({
   readonly concern: ClusterState["concerns"][number];
   readonly state: ClusterState;
 }) {
-  const text = useText();
   const node = state.nodes.find(({ id }) => id === nodeId);
   const words = {
     name: node?.name ?? "",
-    duration: durationText(text, durationMs),
+    duration: durationText(durationMs),
     free: bytesText(node?.diskFreeBytes ?? 0),
   };
   const leadsByWrongClock = (kind === "clock_ahead" || kind === "clock_behind") && node?.isLeader === true;
@@ -142,7 +138,6 @@ function ConcernNotice({
 }
 
 function Facts({ state }: { readonly state: ClusterState }) {
-  const text = useText();
   const { lastSnapshot } = state;
   const nameOf = (id: string | null) => state.nodes.find((node) => node.id === id)?.name ?? null;
   const leader = nameOf(state.leaderId);
@@ -154,7 +149,7 @@ function Facts({ state }: { readonly state: ClusterState }) {
           ? (leader ?? text("cluster.noneLeads"))
           : text("cluster.leaderSince", {
               name: leader,
-              duration: durationText(text, Date.now() - state.leaderSince),
+              duration: durationText(Date.now() - state.leaderSince),
             })}
       </dd>
       <dt>{text("cluster.answeredBy")}</dt>
@@ -181,7 +176,7 @@ function Facts({ state }: { readonly state: ClusterState }) {
   );
 }
 
-function durationText(text: ReturnType<typeof useText>, durationMs: number): string {
+function durationText(durationMs: number): string {
   const seconds = Math.max(0, Math.round(durationMs / 1_000));
   const units: readonly (readonly [MessageKey, number])[] = [
     ["cluster.duration.days", 86_400],

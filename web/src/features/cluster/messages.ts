@@ -1,5 +1,5 @@
-import cluster from "./en/cluster.json";
 import { addMessages } from "../../ui/text.ts";
+import cluster from "./en/cluster.json";
 
 addMessages(cluster);
 

@@ -6,7 +6,7 @@ import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Badge, bytesText } from "../../ui/pieces.tsx";
 import { type Column, Table } from "../../ui/table.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { majorityOf } from "./majority.ts";
 
@@ -14,7 +14,6 @@ type Node = ClusterState["nodes"][number];
 type Step = { readonly kind: "transfer" | "remove"; readonly node: Node };
 
 export function NodeTable({ state }: { readonly state: ClusterState }) {
-  const text = useText();
   const [step, setStep] = useState<Step | null>(null);
   const transfer = useCommand("cluster.transferLeadership");
   const remove = useCommand("cluster.removeNode");
@@ -64,7 +63,6 @@ export function NodeTable({ state }: { readonly state: ClusterState }) {
 }
 
 function SpareText({ nodes }: { readonly nodes: readonly Node[] }) {
-  const text = useText();
   const { voters, spare } = majorityOf(nodes);
   return (
     <p>
@@ -84,7 +82,6 @@ function NameCell({ node }: { readonly node: Node }) {
 }
 
 function RoleCell({ node }: { readonly node: Node }) {
-  const text = useText();
   if (!node.isReachable && node.trouble === null)
     return <Badge tone="danger">{text("cluster.unreachable")}</Badge>;
   if (node.isLeader) return <Badge tone="accent">{text("cluster.role.leader")}</Badge>;
@@ -93,7 +90,6 @@ function RoleCell({ node }: { readonly node: Node }) {
 }
 
 function LagCell({ node }: { readonly node: Node }) {
-  const text = useText();
   if (node.isLeader) return <span className="faint">{text("cluster.lagNone")}</span>;
   if (node.progress === "snapshot") return text("cluster.lagSnapshot");
   if (node.lagEntries === null) return <span className="faint">{text("cluster.lagUnknown")}</span>;
@@ -102,14 +98,12 @@ function LagCell({ node }: { readonly node: Node }) {
 }
 
 function DiskCell({ node }: { readonly node: Node }) {
-  const text = useText();
   if (node.diskFreeBytes === null || node.diskBytes === null)
     return <span className="faint">{text("cluster.diskUnknown")}</span>;
   return text("cluster.diskText", { free: bytesText(node.diskFreeBytes), all: bytesText(node.diskBytes) });
 }
 
 function ActionsCell({ node, onStep }: { readonly node: Node; readonly onStep: (step: Step) => void }) {
-  const text = useText();
   return (
     <span className="row system-actions">
       {!node.isLeader && node.role === "voter" && node.isReachable && (

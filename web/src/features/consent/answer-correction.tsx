@@ -7,7 +7,7 @@ import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 
 export type Correction = ReadOutput<"consent.listCorrections">["items"][number];
@@ -15,7 +15,6 @@ export type Correction = ReadOutput<"consent.listCorrections">["items"][number];
 const decisions = ["corrected", "declined"] as const;
 
 export function AnswerCorrection({ correction }: { readonly correction: Correction }) {
-  const text = useText();
   const { run } = useCommand("consent.answerCorrection");
   const [isOpen, setOpen] = useState(false);
   const [decision, setDecision] = useState<(typeof decisions)[number]>("corrected");
@@ -49,7 +48,6 @@ export function AnswerCorrection({ correction }: { readonly correction: Correcti
 }
 
 export function ContestCorrection({ correction }: { readonly correction: Correction }) {
-  const text = useText();
   const hearing = useCommand("consent.requestHearing");
   const comment = useCommand("consent.setCorrectionStatement");
   const [open, setOpen] = useState<"hearing" | "statement" | null>(null);

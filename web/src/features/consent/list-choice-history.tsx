@@ -1,12 +1,11 @@
 /** Every time that consent was given or withdrawn. It's folded away, because few people need it. */
 import { useState } from "react";
-import { usePages } from "../../client/data.ts";
 import { Paged } from "../../app/frame/loaded.tsx";
+import { usePages } from "../../client/data.ts";
 import { dateTimeText } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 
 export function ChoiceHistory({ personId }: { readonly personId: string }) {
-  const text = useText();
   const [isOpen, setOpen] = useState(false);
   return (
     <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
@@ -17,7 +16,6 @@ export function ChoiceHistory({ personId }: { readonly personId: string }) {
 }
 
 function Entries({ personId }: { readonly personId: string }) {
-  const text = useText();
   return (
     <Paged of={usePages("consent.listChoiceHistory", { personId, limit: 20 })}>
       {(entries) =>

@@ -1,19 +1,18 @@
 /** Requests to correct a record: making one, and following it. */
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
-import { useCommand, usePages } from "../../client/data.ts";
 import { Paged } from "../../app/frame/loaded.tsx";
+import { useCommand, usePages } from "../../client/data.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Badge, dateTimeText } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { AnswerCorrection, ContestCorrection, type Correction } from "./answer-correction.tsx";
 import type { Privacy } from "./set-choice.tsx";
 
 export function CorrectionsSection({ privacy }: { readonly privacy: Privacy }) {
-  const text = useText();
   const { personId } = privacy.person;
   const requests = usePages("consent.listCorrections", { personId, limit: 10 });
   const { run } = useCommand("consent.requestCorrection");
@@ -79,7 +78,6 @@ interface CorrectionsProps {
 }
 
 export function Corrections({ items, view }: CorrectionsProps) {
-  const text = useText();
   return (
     <ul className="list">
       {items.map((correction) => {

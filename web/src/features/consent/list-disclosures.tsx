@@ -1,20 +1,19 @@
 /** Who has received a person's records. */
 import { useState } from "react";
+import { Paged } from "../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useCommand, usePages } from "../../client/data.ts";
-import { Paged } from "../../app/frame/loaded.tsx";
 import { daysText } from "../../shared/dates/day-text.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Badge, EmptyState } from "../../ui/pieces.tsx";
-import { text, useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { RecordDisclosure } from "./record-disclosure.tsx";
 import { namesText, type Privacy } from "./set-choice.tsx";
 
 type Entry = ReadOutput<"consent.listDisclosures">["items"][number];
 
 export function DisclosuresSection({ privacy }: { readonly privacy: Privacy }) {
-  const text = useText();
   const { person, capacity, observers } = privacy;
   const log = usePages("consent.listDisclosures", { personId: person.personId, limit: 10 });
   return (
@@ -50,7 +49,6 @@ function recipientText({ kind, recipient }: Entry): string {
 }
 
 function EntryLine({ entry, privacy }: { readonly entry: Entry; readonly privacy: Privacy }) {
-  const text = useText();
   const { run } = useCommand("consent.retractDisclosure");
   const [isAsking, setAsking] = useState(false);
   const { disclosureId, kind, records, reason, basis, isRetracted } = entry;

@@ -2,7 +2,7 @@
 import { Link } from "@tanstack/react-router";
 import { useRead } from "../../client/data.ts";
 import { Badge } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 function useMinorsInCare() {
@@ -11,7 +11,6 @@ function useMinorsInCare() {
 
 /** On the account page. Guardians also get a link for each minor. */
 export function PrivacySection() {
-  const text = useText();
   const minors = useMinorsInCare();
   return (
     <section className="section" aria-labelledby="privacy">
@@ -35,14 +34,12 @@ export function PrivacySection() {
 
 /** On an observer's page about a student, if they're the guardian. */
 export function GuardianLink({ studentId }: { readonly studentId: string }) {
-  const text = useText();
   const isGuardian = useMinorsInCare().some(({ personId }) => personId === studentId);
   return isGuardian && <PrivacyLink personId={studentId} label={text("privacy.title")} />;
 }
 
 /** On a person's page, for admins. They must see a directory hold before they answer a caller. */
 export function PersonPrivacySection({ personId }: { readonly personId: string }) {
-  const text = useText();
   const choices = useRead("consent.getChoices", { personId }).data?.choices ?? [];
   const isUnlisted = choices.some(({ purpose, isGiven }) => purpose === "directory" && !isGiven);
   return (

@@ -1,10 +1,10 @@
 /** One person's privacy page, for themselves, their guardians and admins. */
 import { Link, useParams } from "@tanstack/react-router";
-import { useRead } from "../../client/data.ts";
 import { Loaded } from "../../app/frame/loaded.tsx";
+import { useRead } from "../../client/data.ts";
 import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { PageHead } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./consent.css";
 import { CorrectionsSection } from "./list-corrections.tsx";
 import { DisclosuresSection } from "./list-disclosures.tsx";
@@ -19,7 +19,6 @@ export function PrivacyPage() {
 }
 
 function PrivacyView({ privacy }: { readonly privacy: Privacy }) {
-  const text = useText();
   const { person, capacity } = privacy;
   const isOwn = capacity === "self";
   const parent =

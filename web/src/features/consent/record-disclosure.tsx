@@ -5,7 +5,7 @@ import { FormDialog } from "../../shared/form-dialog.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";
 
@@ -27,7 +27,6 @@ interface RecordDisclosureProps {
 }
 
 export function RecordDisclosure({ person: { personId, name }, courseId }: RecordDisclosureProps) {
-  const text = useText();
   const { run } = useCommand("consent.recordDisclosure");
   const [isOpen, setOpen] = useState(false);
   const [basis, setBasis] = useState<(typeof bases)[number]>("consent");

@@ -1,10 +1,11 @@
 /** For admins: requests that wait, the defaults for consent, and retention periods. */
-import { useCommand, usePages, useRead } from "../../client/data.ts";
+
 import { Loaded, Paged } from "../../app/frame/loaded.tsx";
+import { useCommand, usePages, useRead } from "../../client/data.ts";
 import { SystemPath } from "../../shared/system-path.tsx";
 import { Badge, EmptyState, PageHead } from "../../ui/pieces.tsx";
 import { Switch } from "../../ui/switch.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
 import "./consent.css";
 import { Corrections } from "./list-corrections.tsx";
@@ -12,7 +13,6 @@ import "./messages.ts";
 import { RetentionSection } from "./set-retention.tsx";
 
 export function SchoolPrivacyPage() {
-  const text = useText();
   const waiting = usePages("consent.listWaitingCorrections", { limit: 20 });
   return (
     <>
@@ -40,7 +40,6 @@ export function SchoolPrivacyPage() {
 }
 
 function DefaultsSection() {
-  const text = useText();
   const defaults = useRead("consent.listConsentDefaults", {});
   const { run } = useCommand("consent.setConsentDefault");
   return (

@@ -9,7 +9,7 @@ import { TextField } from "../../ui/forms/fields.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { dateTimeText } from "../../ui/pieces.tsx";
 import { Switch } from "../../ui/switch.tsx";
-import { locale, text, useText } from "../../ui/text.ts";
+import { locale, text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
 import { ChoiceHistory } from "./list-choice-history.tsx";
 
@@ -21,7 +21,6 @@ export function namesText(people: readonly { readonly name: string }[]): string 
 }
 
 export function ChoicesSection({ privacy }: { readonly privacy: Privacy }) {
-  const text = useText();
   const { person, capacity, adultOn, guardians, choices } = privacy;
   return (
     <section className="section" aria-labelledby="choices">
@@ -61,7 +60,6 @@ function stateText({ isGiven, basis, since }: Choice): string {
 }
 
 function ChoiceLine({ choice, privacy }: { readonly choice: Choice; readonly privacy: Privacy }) {
-  const text = useText();
   const { run } = useCommand("consent.setChoice");
   const [isAsking, setAsking] = useState(false);
   const { purpose, isGiven } = choice;
@@ -131,7 +129,6 @@ function ChoiceLine({ choice, privacy }: { readonly choice: Choice; readonly pri
 
 /** People can only choose if they know where the text would go. */
 function Hosts({ privacy }: { readonly privacy: Privacy }) {
-  const text = useText();
   const school = useRead("models.getConsent", {}).data;
   if (school === undefined) return null;
   if (school.hosts.length === 0) return text("privacy.noHosts");

@@ -6,11 +6,10 @@ import { FormDialog } from "../../shared/form-dialog.tsx";
 import { FindPerson } from "../../shared/people/find-person.tsx";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { guardiansText, type Privacy } from "./set-choice.tsx";
 
 export function GuardiansSection({ privacy }: { readonly privacy: Privacy }) {
-  const text = useText();
   const [isEditing, setEditing] = useState(false);
   const { person, adultOn, guardians } = privacy;
   return (
@@ -36,7 +35,6 @@ export function GuardiansSection({ privacy }: { readonly privacy: Privacy }) {
 }
 
 function GuardiansDialog({ privacy, onClose }: { readonly privacy: Privacy; readonly onClose: () => void }) {
-  const text = useText();
   const { run } = useCommand("consent.setGuardians");
   const [guardians, setGuardians] = useState(privacy.guardians);
   const { personId } = privacy.person;

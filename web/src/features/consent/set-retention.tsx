@@ -1,23 +1,22 @@
 /** How long the school keeps each kind of record. A shorter period is previewed and confirmed. */
 import { useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
+import { Loaded } from "../../app/frame/loaded.tsx";
 import { read } from "../../client/client.ts";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useCommand, useRead } from "../../client/data.ts";
-import { Loaded } from "../../app/frame/loaded.tsx";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { Badge, dateTimeText } from "../../ui/pieces.tsx";
-import { labelOf, text, useText } from "../../ui/text.ts";
+import { labelOf, text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
 
 type Period = ReadOutput<"consent.listRetentionPeriods">["periods"][number];
 type Preview = ReadOutput<"consent.previewRetention"> & { readonly days: number };
 
 export function RetentionSection() {
-  const text = useText();
   return (
     <section className="section" aria-labelledby="retention">
       <h2 id="retention">{text("privacy.retention")}</h2>
@@ -44,7 +43,6 @@ function lossText({ count, isCapped, startsAt }: Preview): string {
 }
 
 function PeriodLine({ period }: { readonly period: Period }) {
-  const text = useText();
   const { run } = useCommand("consent.setRetention");
   const [isEditing, setEditing] = useState(false);
   const [preview, setPreview] = useState<Preview | null>(null);

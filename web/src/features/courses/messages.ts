@@ -1,8 +1,8 @@
+import { addMessages } from "../../ui/text.ts";
 import announcements from "./en/announcements.json";
 import courseLife from "./en/course-life.json";
 import coursePeople from "./en/course-people.json";
 import courses from "./en/courses.json";
-import { addMessages } from "../../ui/text.ts";
 
 addMessages(announcements);
 addMessages(courses);

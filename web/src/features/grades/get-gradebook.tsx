@@ -2,20 +2,20 @@
 
 import { Link } from "@tanstack/react-router";
 import { useDeferredValue, useState } from "react";
+import { Loaded, Paged } from "../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
 import { usePages, useRead } from "../../client/data.ts";
-import { Loaded, Paged } from "../../app/frame/loaded.tsx";
-import { lazyPart } from "../../shared/lazy-part.ts";
 import { useCourse } from "../../shared/course/course-context.ts";
 import { everyGroup, GroupFilter } from "../../shared/course/group-filter.tsx";
 import { IfOpen, UnlessLimited, useIsLimited, useIsOpen } from "../../shared/course/if-open.tsx";
 import { SectionFilter, useSectionFilter } from "../../shared/course/section-filter.tsx";
+import { lazyPart } from "../../shared/lazy-part.ts";
 import { useMedia } from "../../ui/media.ts";
 import "../progress/progress.css";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { EmptyState } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { StudentGrades } from "./get-student-grades.tsx";
 import { GradebookGrid } from "./gradebook-grid.tsx";
 import "./grades.css";
@@ -43,7 +43,6 @@ export function GradesPage() {
 }
 
 function Gradebook({ courseId }: { readonly courseId: string }) {
-  const text = useText();
   const book = useRead("grades.getGradebook", { courseId });
   const isOpenCourse = useIsOpen();
   const [open, setOpen] = useState<"column" | "csv" | null>(null);
@@ -96,7 +95,6 @@ function Gradebook({ courseId }: { readonly courseId: string }) {
 }
 
 function Lines({ book }: { readonly book: Book }) {
-  const text = useText();
   const { courseId } = book.course;
   const [group, setGroup] = useState(everyGroup);
   const [typed, setTyped] = useState("");

@@ -1,11 +1,12 @@
 /** A student's grades in a course and how the total is calculated, for the student or an observer. */
+
+import { Loaded } from "../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useRead } from "../../client/data.ts";
-import { Loaded } from "../../app/frame/loaded.tsx";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Badge, EmptyState } from "../../ui/pieces.tsx";
 import { Table } from "../../ui/table.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./grades.css";
 import "./messages.ts";
 import { percentText, pointsText } from "../../shared/numbers.ts";
@@ -21,7 +22,6 @@ export function StudentGrades({
   /** The student that an observer looks at; absent for the person's own grades. */
   readonly observed?: { readonly personId: string; readonly name: string };
 }) {
-  const text = useText();
   const grades = useRead("grades.getStudentGrades", {
     courseId,
     ...(observed === undefined ? {} : { studentId: observed.personId }),
@@ -56,7 +56,6 @@ export function StudentGrades({
 }
 
 function TotalCard({ grades: { total } }: { readonly grades: Grades }) {
-  const text = useText();
   if (total === null) return <p className="soft">{text("myGrades.noTotal")}</p>;
   return (
     <div className="card total-card">
@@ -95,7 +94,6 @@ function Group({
   readonly cells: readonly Cell[];
   readonly isObserved: boolean;
 }) {
-  const text = useText();
   const columnOf = new Map(grades.columns.map((column) => [column.columnId, column]));
   const category = grades.scheme.categories.find((each) => each.categoryId === categoryId);
   const total = grades.total?.categories.find((each) => each.categoryId === categoryId);

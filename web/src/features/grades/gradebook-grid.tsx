@@ -8,7 +8,7 @@ import { type ClipboardEvent, type KeyboardEvent, useEffect, useRef } from "reac
 import { Button as AriaButton } from "react-aria-components/Button";
 import { percentText, pointsText } from "../../shared/numbers.ts";
 import { keyInReadingOrder } from "../../ui/reading-order.ts";
-import { type Text, useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { beginsTyping, moveBy, readPasted, type Spot } from "./cell-text.ts";
 import type { Book, Column, Row } from "./get-gradebook.tsx";
@@ -31,7 +31,6 @@ export interface GridProps {
 }
 
 export function GradebookGrid({ book, rows, loadRows, saver, onColumn, onDetails }: GridProps) {
-  const text = useText();
   const shown: Table = { columns: book.columns, rows };
   const { spot, cellId, edit, moveTo, beginEdit, retype } = useSpot(shown);
   const typed = edit?.typed ?? null;
@@ -158,7 +157,7 @@ export function GradebookGrid({ book, rows, loadRows, saver, onColumn, onDetails
                 const at = { row: rowAt, column: columnAt };
                 const isHere = spot.row === rowAt && spot.column === columnAt;
                 const cell = row.cells.find(({ columnId }) => columnId === column.columnId);
-                const words = wordsOf(cell, saver.pendingOf(column.columnId, row.student.personId), text);
+                const words = wordsOf(cell, saver.pendingOf(column.columnId, row.student.personId));
                 return (
                   <td
                     key={column.columnId}
@@ -210,11 +209,7 @@ export function GradebookGrid({ book, rows, loadRows, saver, onColumn, onDetails
 }
 
 /** The text of a cell. Values appear before they're saved. */
-export function wordsOf(
-  cell: Row["cells"][number] | undefined,
-  pending: CellChange | undefined,
-  text: Text,
-): string {
+export function wordsOf(cell: Row["cells"][number] | undefined, pending: CellChange | undefined): string {
   if (pending !== undefined)
     return [
       pending.points === null ? "" : pointsText(pending.points),
@@ -248,7 +243,6 @@ function ColumnHead({
   readonly column: Column;
   readonly onPress?: () => void;
 }) {
-  const text = useText();
   const { title, pointsMax, posted, counts, hidesNames } = column;
   const facts = [
     pointsMax === 0 ? text("gradebook.extra") : text("gradebook.outOf", { points: pointsText(pointsMax) }),

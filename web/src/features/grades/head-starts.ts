@@ -1,7 +1,7 @@
 /** What these pages load while the app is still loading. */
 
-import { loadCourseLayout } from "../courses/load-layout.ts";
 import { headStart } from "../../app/head-start/head-start.ts";
+import { loadCourseLayout } from "../courses/load-layout.ts";
 
 export const headStarts = [
   headStart("/courses/$courseId/grades", ({ courseId }, { read, pages }) => [

@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { percentText, pointsText } from "../../shared/numbers.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import type { Book, Column, Row } from "./get-gradebook.tsx";
 import { wordsOf } from "./gradebook-grid.tsx";
 
@@ -15,7 +15,6 @@ export function OneStudent({
   readonly rows: readonly Row[];
   readonly onDetails: (row: Row, column: Column) => void;
 }) {
-  const text = useText();
   const idAt = (at: number) => rows[at]?.student.personId;
   // By id, because students can join or leave at any time.
   const [wantedId, setWantedId] = useState(idAt(0));
@@ -50,7 +49,7 @@ export function OneStudent({
       <ul className="list">
         {book.columns.map((column) => {
           const cell = row.cells.find(({ columnId }) => columnId === column.columnId);
-          const words = wordsOf(cell, undefined, text);
+          const words = wordsOf(cell, undefined);
           return (
             <li key={column.columnId}>
               <div className="grow">

@@ -1,9 +1,9 @@
 /** Edits one grade in the gradebook and shows its history. */
 import { useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
+import { Paged } from "../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useCommand, usePages } from "../../client/data.ts";
-import { Paged } from "../../app/frame/loaded.tsx";
 import { IfOpen } from "../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
@@ -13,7 +13,7 @@ import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { DateTime } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";
 import { pointsText } from "../../shared/numbers.ts";
@@ -37,7 +37,6 @@ export function SetGradeCellDialog({
   readonly open: OpenCell;
   readonly onClose: () => void;
 }) {
-  const text = useText();
   const { run } = useCommand("grades.setGradeCells");
   const [excused, setExcused] = useState(cell.isExcused);
   const isAssignment = column.assignmentId !== null;
@@ -115,7 +114,6 @@ export function SetGradeCellDialog({
 }
 
 function History(of: { readonly courseId: string; readonly columnId: string; readonly studentId: string }) {
-  const text = useText();
   const changes = usePages("grades.listGradeChanges", of);
   const words = (points: number | null, excused: boolean) =>
     [

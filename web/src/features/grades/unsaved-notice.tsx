@@ -1,7 +1,7 @@
 /** Grades that weren't saved. People decide whether to send them again. */
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import type { Row } from "./get-gradebook.tsx";
 import { wordsOf } from "./gradebook-grid.tsx";
 import { type Cell, type CellSaver, isConflict, placeOf, type Unsaved } from "./use-cells.ts";
@@ -16,7 +16,6 @@ interface Props {
 }
 
 export function UnsavedNotice({ unsaved, saver, rows }: Props) {
-  const text = useText();
   const { cellChanges, error } = unsaved;
 
   /** The table already shows the other person's value, so people know what they replace. */
@@ -46,7 +45,7 @@ export function UnsavedNotice({ unsaved, saver, rows }: Props) {
             {text("gradebook.cellLabel", {
               student: each.student.name,
               column: each.column.title,
-              mark: wordsOf(each.cell, each, text) || text("gradebook.noMark"),
+              mark: wordsOf(each.cell, each) || text("gradebook.noMark"),
             })}
           </li>
         ))}

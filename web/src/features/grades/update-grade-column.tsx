@@ -10,7 +10,7 @@ import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";
 
@@ -28,7 +28,6 @@ export function GradeColumnDialog({
   readonly column: Book["columns"][number] | null;
   readonly onClose: () => void;
 }) {
-  const text = useText();
   const { courseId } = course;
   const add = useCommand("grades.addGradeColumn");
   const update = useCommand("grades.updateGradeColumn");

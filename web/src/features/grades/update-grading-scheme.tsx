@@ -2,9 +2,9 @@
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
+import { Loaded } from "../../app/frame/loaded.tsx";
 import type { CommandInput, ReadOutput } from "../../client/contract.ts";
 import { useCommand, useRead } from "../../client/data.ts";
-import { Loaded } from "../../app/frame/loaded.tsx";
 import { useCourse } from "../../shared/course/course-context.ts";
 import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
@@ -13,7 +13,7 @@ import { Draft, textRows, useKeptState } from "../../ui/forms/draft.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./grades.css";
 import "./messages.ts";
@@ -62,7 +62,6 @@ const presetLines = (preset: keyof typeof letterPresets): LetterLine[] =>
   }));
 
 export function GradingSchemePage() {
-  const text = useText();
   const { courseId } = useCourse();
   const book = useRead("grades.getGradebook", { courseId });
   return (
@@ -79,7 +78,6 @@ export function GradingSchemePage() {
 }
 
 function SchemeForm({ courseId, scheme }: { readonly courseId: string; readonly scheme: Scheme }) {
-  const text = useText();
   const isOpenCourse = useIsOpen();
   const { run } = useCommand("grades.updateGradingScheme");
   const [method, setMethod] = useState(scheme.method);
@@ -178,7 +176,6 @@ function Categories({
   readonly onChange: (lines: readonly CategoryLine[]) => void;
   readonly hasWeights: boolean;
 }) {
-  const text = useText();
   const isOpenCourse = useIsOpen();
   const set = (key: string, change: Partial<CategoryLine>) =>
     onChange(lines.map((line) => (line.key === key ? { ...line, ...change } : line)));
@@ -248,7 +245,6 @@ function Letters({
   readonly lines: readonly LetterLine[];
   readonly onChange: (lines: readonly LetterLine[]) => void;
 }) {
-  const text = useText();
   const isOpenCourse = useIsOpen();
   const set = (key: string, change: Partial<LetterLine>) =>
     onChange(lines.map((line) => (line.key === key ? { ...line, ...change } : line)));

@@ -8,7 +8,7 @@ import { batchesOf } from "../../../../src/base/batches.ts";
 import { CallError } from "../../client/client.ts";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useCommand } from "../../client/data.ts";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { ownPoints, type Table } from "./paste.ts";
 
@@ -51,7 +51,6 @@ export interface CellSaver {
 const cellsPerCallMax = 100;
 
 export function useCellSaver(courseId: string): CellSaver {
-  const text = useText();
   const client = useQueryClient();
   const { run } = useCommand("grades.setGradeCells");
   const [pending, setPending] = useState<readonly CellChange[]>([]);

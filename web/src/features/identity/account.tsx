@@ -1,10 +1,8 @@
 /** The person's own account. */
 
 import { useState } from "react";
-import { PrivacySection } from "../consent/privacy-links.tsx";
-import { countDrafts } from "../../client/drafts.ts";
 import { useMe } from "../../app/frame/me.ts";
-import { ObserversSection } from "../observers/get-observers.tsx";
+import { countDrafts } from "../../client/drafts.ts";
 import { DeviceSection } from "../../client/offline/account-section.tsx";
 import { signOut } from "../../client/offline/forget.ts";
 import { groupEntries, isUnsent, useOutbox } from "../../client/offline/outbox/outbox.ts";
@@ -14,7 +12,9 @@ import { Select } from "../../ui/forms/choices.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { Avatar, Badge, DateTime, PageHead } from "../../ui/pieces.tsx";
 import { chooseScheme, type Scheme, scheme } from "../../ui/scheme.ts";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
+import { PrivacySection } from "../consent/privacy-links.tsx";
+import { ObserversSection } from "../observers/get-observers.tsx";
 import { AccessTokensSection } from "./access-tokens/access-tokens.tsx";
 import { LinkedAccountsSection } from "./external/list-external-identities.tsx";
 import { ChangePasswordSection } from "./passwords/change-password.tsx";
@@ -30,7 +30,6 @@ import { TwoStepSection } from "./two-step/two-step-section.tsx";
 import { UploadsSection } from "./uploads/list-uploads.tsx";
 
 export function AccountPage() {
-  const text = useText();
   return (
     <>
       <PageHead title={text("account.title")} actions={<SignOut />} />
@@ -52,7 +51,6 @@ export function AccountPage() {
 }
 
 function Profile() {
-  const text = useText();
   const { person, roles } = useMe();
   return (
     <section className="section" aria-labelledby="profile">
@@ -89,7 +87,6 @@ function Profile() {
 const schemes: readonly Scheme[] = ["system", "light", "dark"];
 
 function SchemeChoice() {
-  const text = useText();
   const [chosen, setChosen] = useState(scheme);
   return (
     <Select
@@ -105,7 +102,6 @@ function SchemeChoice() {
 }
 
 function SignOut() {
-  const text = useText();
   const [isPending, setPending] = useState(false);
   const [error, setError] = useState<unknown>(null);
   const [isAsking, setAsking] = useState(false);

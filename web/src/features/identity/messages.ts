@@ -1,5 +1,5 @@
-import identity from "./en/identity.json";
 import { addMessages } from "../../ui/text.ts";
+import identity from "./en/identity.json";
 
 addMessages(identity);
 

@@ -1,15 +1,15 @@
 /** A question with its key and feedback, for people who teach. */
 
 import type { ReactNode } from "react";
-import { useRead } from "../../client/data.ts";
 import { Loaded } from "../../app/frame/loaded.tsx";
+import { useRead } from "../../client/data.ts";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { imageUrlOf } from "../../shared/markdown/markdown-image.tsx";
 import { ShortText } from "../../shared/markdown/short-text.tsx";
 import { percentText } from "../../shared/numbers.ts";
 import { Icon } from "../../ui/icon.tsx";
 import { Badge } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import type { Gap } from "./editor/blanks.ts";
 import type { ItemContent, ItemImage } from "./item-types.ts";
 import { RegionPicture } from "./region-picture.tsx";
@@ -30,7 +30,6 @@ const notes = [
 ] as const;
 
 export function ItemSummary({ content, images }: ItemSummaryProps) {
-  const text = useText();
   const { type, options, prompts } = content;
   const markdown = (source: string) => <Markdown source={source} imageUrl={imageUrlOf(images)} />;
   const short = (source: string) => <ShortText source={source} imageUrl={imageUrlOf(images)} />;

@@ -1,8 +1,8 @@
 /** What these pages load while the app is still loading. */
 
-import { loadCourseLayout } from "../courses/load-layout.ts";
 import { headStart } from "../../app/head-start/head-start.ts";
 import { contentsPaging } from "../../shared/course/contents-paging.ts";
+import { loadCourseLayout } from "../courses/load-layout.ts";
 
 export const headStarts = [
   headStart("/courses/$courseId", ({ courseId }, { read, pages }) => [

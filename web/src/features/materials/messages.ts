@@ -1,5 +1,5 @@
-import materials from "./en/materials.json";
 import { addMessages } from "../../ui/text.ts";
+import materials from "./en/materials.json";
 
 addMessages(materials);
 

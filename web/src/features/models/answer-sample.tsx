@@ -1,13 +1,13 @@
 /** One answer of the tutor without and with a chat model, so that an admin sees what they are choosing. */
-import { Markdown } from "../../shared/markdown/markdown.tsx";
+
 import { useStream } from "../../client/stream.ts";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 export function AnswerSample({ model }: { readonly model: string | null }) {
-  const text = useText();
   const { start, pieces, state, error } = useStream("tutor.answerSample");
   const [question, passage] = [text("models.sample.question"), text("models.sample.passage")];
   const { explanation, failure } = pieces.at(-1) ?? {};

@@ -4,7 +4,7 @@ import { useRead } from "../../client/data.ts";
 import { useJob } from "../../shared/job.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { AnswerSample } from "./answer-sample.tsx";
 import { FoundServers } from "./find-servers.tsx";
 import { ModelTest } from "./get-test.tsx";
@@ -16,7 +16,6 @@ import { AdapterButton } from "./set-adapter.tsx";
 import { ServerDialog, type ServerStart, type Settings } from "./set-server.tsx";
 
 export function ChatSection({ settings: { servers, rules } }: { readonly settings: Settings }) {
-  const text = useText();
   const test = useJob("models.getTest", {}).data;
   const models = useRead("models.listModels", { kind: "chat" }).data?.models;
   const downloaded = models?.find(({ state }) => state === "in_use");

@@ -1,14 +1,13 @@
 /** Which language models the school allows. */
 import type { ReadOutput } from "../../client/contract.ts";
 import { Select, type SelectProps } from "../../ui/forms/choices.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 type Consent = ReadOutput<"models.getConsent">["consent"];
 const consents: readonly Consent[] = ["any", "school", "none"];
 
 export function ConsentSelect(props: Omit<SelectProps<Consent>, "options">) {
-  const text = useText();
   return (
     <Select
       {...props}

@@ -4,14 +4,13 @@ import { useRead } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { ProgressBar } from "../../ui/progress.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { OpenModels } from "./list-models.tsx";
 import "./messages.ts";
 import { RemoveServerButton } from "./server-card.tsx";
 import { ServerDialog, type Settings } from "./set-server.tsx";
 
 export function EmbeddingSection({ settings: { servers, rules } }: { readonly settings: Settings }) {
-  const text = useText();
   const saved = servers.find(({ kind }) => kind === "embedding");
   const models = useRead("models.listModels", { kind: "embedding" }).data?.models;
   const chosen = saved?.name ?? models?.find(({ state }) => state === "in_use")?.title;

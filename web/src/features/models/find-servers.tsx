@@ -4,7 +4,7 @@ import { useStream } from "../../client/stream.ts";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { Badge } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 import type { Server, ServerStart } from "./set-server.tsx";
 
@@ -14,7 +14,6 @@ interface FoundServersProps {
 }
 
 export function FoundServers({ saved, onChoose }: FoundServersProps) {
-  const text = useText();
   const { state, pieces, error, start } = useStream("models.findServers");
   const onOpen = useEffectEvent(() => start({}));
   useEffect(() => onOpen(), []);

@@ -3,7 +3,7 @@ import type { ReadOutput } from "../../client/contract.ts";
 import { useCommand, useRead } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 type Reason = NonNullable<ReadOutput<"models.getCourseModel">["reason"]>;
@@ -26,7 +26,6 @@ interface ModelNoticeProps {
 }
 
 export function ModelNotice({ courseId, ability, without }: ModelNoticeProps) {
-  const text = useText();
   const model = useCourseModel(courseId, ability);
   const { run, error, isPending } = useCommand("models.setConsent");
   if (model === undefined) return null;
@@ -61,5 +60,5 @@ export function ModelNotice({ courseId, ability, without }: ModelNoticeProps) {
 
 /** One sentence, also for the reason that a job has stored. */
 export function NoModelReason({ reason }: { readonly reason: Reason }) {
-  return useText()(`models.course.${reason}`);
+  return text(`models.course.${reason}`);
 }

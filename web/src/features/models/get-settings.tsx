@@ -1,11 +1,11 @@
 /** The school's chat model and web search, their limits, and what they have used and sent. */
 import { useState } from "react";
-import { useRead } from "../../client/data.ts";
 import { Loaded } from "../../app/frame/loaded.tsx";
+import { useRead } from "../../client/data.ts";
 import { SystemPath } from "../../shared/system-path.tsx";
 import { Button } from "../../ui/button.tsx";
 import { PageHead } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { ChatSection } from "./chat-section.tsx";
 import { EmbeddingSection } from "./embedding-section.tsx";
 import { UsageSection } from "./get-usage.tsx";
@@ -17,7 +17,6 @@ import { ServerDialog, type Settings, serverName } from "./set-server.tsx";
 import { RulesSection } from "./update-rules.tsx";
 
 export function ModelsPage() {
-  const text = useText();
   const settings = useRead("models.getSettings", {});
   return (
     <>
@@ -49,7 +48,6 @@ interface ServerSectionProps {
 }
 
 function ServerSection({ kind, settings: { servers, rules } }: ServerSectionProps) {
-  const text = useText();
   const saved = servers.find((each) => each.kind === kind);
   const [isEditing, setEditing] = useState(false);
   const editButton = (

@@ -6,7 +6,7 @@ import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { Badge, relativeText } from "../../ui/pieces.tsx";
 import { Table } from "../../ui/table.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { numberText } from "./amounts.ts";
 import "./messages.ts";
 import { FailureNotice } from "./test-server.tsx";
@@ -15,7 +15,6 @@ export type Test = ReadOutput<"models.getTest">;
 type Trial = Test["trials"][number];
 
 export function ModelTest({ test, isOnServer }: { readonly test: Test; readonly isOnServer: boolean }) {
-  const text = useText();
   const { run, error, isPending } = useCommand("models.startTest");
   const { state, trials, failure, endedAt } = test;
   const passed = trials.filter(({ outcome }) => outcome === "passed").length;
@@ -56,7 +55,6 @@ function OtherTrials({
   readonly trials: readonly Trial[];
   readonly group: "skipped" | "next";
 }) {
-  const text = useText();
   if (trials.length === 0) return null;
   return (
     <details className="model-more soft">
@@ -71,7 +69,6 @@ function OtherTrials({
 }
 
 function TrialTable({ trials }: { readonly trials: readonly Trial[] }) {
-  const text = useText();
   return (
     <Table
       caption={text("models.trials.title")}

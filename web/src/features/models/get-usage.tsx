@@ -1,8 +1,9 @@
 /** Answers and costs by month, and by course for this month. */
-import { useRead } from "../../client/data.ts";
+
 import { Loaded } from "../../app/frame/loaded.tsx";
+import { useRead } from "../../client/data.ts";
 import { type Column, Table } from "../../ui/table.tsx";
-import { locale, useText } from "../../ui/text.ts";
+import { locale, text } from "../../ui/text.ts";
 import { moneyText, numberText } from "./amounts.ts";
 import "./messages.ts";
 import type { Rules } from "./update-rules.tsx";
@@ -14,7 +15,6 @@ interface Line {
 }
 
 export function UsageSection({ rules: { currency } }: { readonly rules: Rules }) {
-  const text = useText();
   const usage = useRead("models.getUsage", {});
 
   function table(title: string, lines: readonly Line[]) {

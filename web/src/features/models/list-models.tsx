@@ -1,14 +1,14 @@
 /** The open models that Lyceum can download and run, with the progress on each machine. */
 import { useState } from "react";
+import { Loaded } from "../../app/frame/loaded.tsx";
 import type { ReadInput, ReadOutput } from "../../client/contract.ts";
 import { useCommand, useRead } from "../../client/data.ts";
-import { Loaded } from "../../app/frame/loaded.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { Badge, bytesText } from "../../ui/pieces.tsx";
 import { ProgressBar } from "../../ui/progress.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";
 
@@ -21,7 +21,6 @@ interface OpenModelsProps {
 }
 
 export function OpenModels({ kind, replaces }: OpenModelsProps) {
-  const text = useText();
   const list = useRead("models.listModels", { kind });
   return (
     <Loaded of={list}>
@@ -47,7 +46,6 @@ export function OpenModels({ kind, replaces }: OpenModelsProps) {
 }
 
 function ModelRow({ model, kind, replaces }: OpenModelsProps & { readonly model: OpenModel }) {
-  const text = useText();
   const { name, title, about, state, obstacle, downloads } = model;
   const pull = useCommand("models.pullModel");
   const remove = useCommand("models.deleteModel");
@@ -149,7 +147,6 @@ interface DownloadsProps extends Pick<OpenModel, "downloads" | "bytes"> {
 
 /** One bar for each machine that doesn't have the file yet. */
 export function Downloads({ downloads, bytes, onRetry }: DownloadsProps) {
-  const text = useText();
   return downloads.map(({ machineId, machine, bytesDone, problem }) => (
     <div key={machineId} className="stack-tight">
       <ProgressBar

@@ -1,13 +1,13 @@
 /** What was sent to hosted models and web searches. */
 import { useState } from "react";
+import { Paged } from "../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
 import { usePages } from "../../client/data.ts";
-import { Paged } from "../../app/frame/loaded.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { DateTime } from "../../ui/pieces.tsx";
 import { type Column, Table } from "../../ui/table.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { numberText } from "./amounts.ts";
 import "./messages.ts";
 import { serverName } from "./set-server.tsx";
@@ -18,7 +18,6 @@ type Request = ReadOutput<"models.listRequests">["items"][number];
 const halfDayMs = 12 * 3_600_000;
 
 export function RequestsSection() {
-  const text = useText();
   const requests = usePages("models.listRequests", {});
   const [shown, setShown] = useState<Request | null>(null);
   const columns: readonly Column<Request>[] = [

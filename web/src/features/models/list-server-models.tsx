@@ -7,7 +7,7 @@ import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { useSettled } from "../../ui/settled.ts";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 /** The addresses of their OpenAI-compatible APIs, and where people create keys. */
@@ -38,7 +38,6 @@ interface ProviderModelsProps {
 
 /** Asks for the list as soon as there is a key. If that fails, the name can be typed. */
 export function ProviderModels({ url, apiKey, hasSavedKey, name, onChoose }: ProviderModelsProps) {
-  const text = useText();
   const { state, pieces, error, start } = useStream("models.listServerModels");
   const key = useSettled(apiKey, 500);
   const load = useEffectEvent((typed: string) => {
@@ -80,7 +79,6 @@ export function ProviderModels({ url, apiKey, hasSavedKey, name, onChoose }: Pro
 }
 
 export function ModelNameField(field: { readonly value: string; readonly onChange: (name: string) => void }) {
-  const text = useText();
   return (
     <TextField
       {...field}

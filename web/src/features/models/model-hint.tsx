@@ -1,17 +1,16 @@
 /** Tells instructors that the tutor could explain, as long as the school has no chat model. */
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
-import { useRead } from "../../client/data.ts";
 import { useMe } from "../../app/frame/me.ts";
+import { useRead } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 /** Remembers on this device that the hint was hidden. */
 export function ModelHint({ courseId }: { readonly courseId: string }) {
   const isAdmin = useMe().roles.includes("admin");
-  const text = useText();
   const key = "lyceum-model-hint:tutor";
   const [isHidden, setHidden] = useState(() => localStorage.getItem(key) !== null);
   const model = useRead("models.getCourseModel", { courseId }, { enabled: !isHidden }).data;

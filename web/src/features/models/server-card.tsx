@@ -5,7 +5,7 @@ import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Badge } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";
 import type { Server, Settings } from "./set-server.tsx";
@@ -20,7 +20,6 @@ interface ServerCardProps {
 }
 
 export function ServerCard({ name, detail, isHosted, rules, actions, children }: ServerCardProps) {
-  const text = useText();
   const isRefused = rules.consent === "none" || (rules.consent === "school" && isHosted);
   return (
     <div className="card stack">
@@ -43,7 +42,6 @@ export function ServerCard({ name, detail, isHosted, rules, actions, children }:
 }
 
 export function RemoveServerButton({ kind, name, hasKey }: Pick<Server, "kind" | "name" | "hasKey">) {
-  const text = useText();
   const [isOpen, setOpen] = useState(false);
   const remove = useCommand("models.removeServer");
   return (

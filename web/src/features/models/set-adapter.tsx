@@ -1,17 +1,16 @@
 /** The LoRA adapter of the downloaded model that the school uses. */
 import { useState } from "react";
-import { UploadField } from "../../shared/attachments/upload-field.tsx";
 import { useCommand } from "../../client/data.ts";
+import { UploadField } from "../../shared/attachments/upload-field.tsx";
 import { useUploads } from "../../shared/files/upload-queue.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog, Dialog } from "../../ui/dialog.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import type { OpenModel } from "./list-models.tsx";
 import "./messages.ts";
 
 export function AdapterButton({ model: { title, adapter } }: { readonly model: OpenModel }) {
-  const text = useText();
   const [dialog, setDialog] = useState<"add" | "remove" | null>(null);
   const remove = useCommand("models.removeAdapter");
   const action = adapter === null ? "add" : "remove";
@@ -40,7 +39,6 @@ export function AdapterButton({ model: { title, adapter } }: { readonly model: O
 }
 
 function AdapterDialog({ name, onClose }: { readonly name: string; readonly onClose: () => void }) {
-  const text = useText();
   const { run } = useCommand("models.setAdapter");
   const uploads = useUploads(async (uploadId, _file, key) => {
     await run({ uploadId }, key);

@@ -9,7 +9,7 @@ import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
-import { labelOf, useText } from "../../ui/text.ts";
+import { labelOf, text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { chatProviders, type ListedModel, ModelNameField, ProviderModels } from "./list-server-models.tsx";
 import "./messages.ts";
@@ -35,7 +35,6 @@ interface ServerDialogProps {
 }
 
 export function ServerDialog({ start, saved, currency, onClose }: ServerDialogProps) {
-  const text = useText();
   const { kind } = start;
   const { run } = useCommand("models.setServer");
   const [typed, setTyped] = useState({

@@ -5,7 +5,7 @@ import type { CommandInput, StreamPiece } from "../../client/contract.ts";
 import { useStream } from "../../client/stream.ts";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
-import { type Text, useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { moneyText, numberText } from "./amounts.ts";
 import "./messages.ts";
 
@@ -15,14 +15,13 @@ interface ServerTestProps {
 }
 
 export function ServerTest({ server, currency }: ServerTestProps) {
-  const text = useText();
   const { state, pieces, error, start, stop } = useStream("models.testServer");
   const kind = server.kind;
   const isRunning = state === "running";
   const isIncomplete = Object.values(server).some((value) => value === "" || Number.isNaN(value));
   const failure = pieces.at(-1)?.failure;
   const problem = error instanceof CallError ? error.problems[0] : undefined;
-  const facts = pieces.flatMap((piece) => factsOf(piece, currency, text));
+  const facts = pieces.flatMap((piece) => factsOf(piece, currency));
   return (
     <>
       <div className="row">
@@ -68,7 +67,6 @@ interface FailureNoticeProps {
 
 /** Why a model or a search didn't answer, and what to do. */
 export function FailureNotice({ failure, kind }: FailureNoticeProps) {
-  const text = useText();
   if (kind === "own")
     return (
       <Notice tone="danger" title={text("models.fix.own")}>
@@ -89,7 +87,6 @@ export function FailureNotice({ failure, kind }: FailureNoticeProps) {
 function factsOf(
   { speed, cost, ability, search }: StreamPiece<"models.testServer">,
   currency: string,
-  text: Text,
 ): [label: string, value: string][] {
   if (speed !== undefined)
     return [

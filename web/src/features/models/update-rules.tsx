@@ -9,7 +9,7 @@ import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";
 import { ConsentSelect } from "./consent-select.tsx";
@@ -24,7 +24,6 @@ type Edits = Partial<Omit<Rules, Amount> & Record<Amount, string>>;
 
 /** Fields that weren't touched follow the server and aren't sent, so other admins' changes are kept. */
 export function RulesSection({ rules }: { readonly rules: Rules }) {
-  const text = useText();
   const { run } = useCommand("models.updateRules");
   const [edits, setEdits] = useState<Edits>({});
   const edit = (change: Edits) => setEdits((before) => ({ ...before, ...change }));

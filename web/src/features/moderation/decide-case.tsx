@@ -6,7 +6,7 @@ import { isOpen } from "../../shared/course/course-context.ts";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Avatar, Badge, DateTime } from "../../ui/pieces.tsx";
-import { labelOf, useText } from "../../ui/text.ts";
+import { labelOf, text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
 import "./messages.ts";
 import "./moderation.css";
@@ -14,7 +14,6 @@ import "./moderation.css";
 export type Case = ReadOutput<"moderation.getCase">;
 
 export function CaseCard({ item, course }: { readonly item: Case; readonly course: Course }) {
-  const text = useText();
   const { author, state, path } = item;
   return (
     <article className="moderation-case stack">
@@ -47,7 +46,6 @@ export function CaseCard({ item, course }: { readonly item: Case; readonly cours
 }
 
 function Reasons({ item: { concern, flaggedText, reports, text: whole } }: { readonly item: Case }) {
-  const text = useText();
   if (flaggedText === null && reports.length === 0) return null;
   return (
     <ul className="moderation-reasons stack-tight" aria-label={text("moderation.reasons")}>
@@ -69,7 +67,6 @@ function Reasons({ item: { concern, flaggedText, reports, text: whole } }: { rea
 
 /** Every decision can be undone, so none asks for confirmation. */
 function Decisions({ item: { caseId, concern, state, version, isDeleted } }: { readonly item: Case }) {
-  const text = useText();
   const { run, isPending } = useCommand("moderation.decideCase");
   function decide(next: Case["state"], seen = version) {
     run({ caseId, version: seen, state: next }).then(

@@ -1,13 +1,13 @@
 /** The queue of a course. Abuse, distress and frustration each have their own list. */
 import { Link, useParams } from "@tanstack/react-router";
 import { useState } from "react";
+import { Loaded, Paged } from "../../app/frame/loaded.tsx";
 import type { Course, ReadOutput } from "../../client/contract.ts";
 import { usePages, useRead } from "../../client/data.ts";
-import { Loaded, Paged } from "../../app/frame/loaded.tsx";
 import { useCourse } from "../../shared/course/course-context.ts";
 import { EmptyState } from "../../ui/pieces.tsx";
 import { Segments } from "../../ui/segments.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { type Case, CaseCard } from "./decide-case.tsx";
 import { SupportContact } from "./set-support-contact.tsx";
 import "./messages.ts";
@@ -25,7 +25,6 @@ interface QueueProps {
 }
 
 function Queue({ course, overview }: QueueProps) {
-  const text = useText();
   const openCount = (concern: Case["concern"]) =>
     overview.open.find((each) => each.concern === concern)?.count ?? 0;
   const [concern, setConcern] = useState<Case["concern"]>(openCount("distress") > 0 ? "distress" : "abuse");
@@ -84,7 +83,6 @@ function Queue({ course, overview }: QueueProps) {
 
 /** One case, opened from a notification. */
 export function CasePage() {
-  const text = useText();
   const course = useCourse();
   const { caseId = "" } = useParams({ strict: false });
   const item = useRead("moderation.getCase", { caseId });

@@ -6,7 +6,7 @@ import { isOpen } from "../../shared/course/course-context.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";
 
@@ -16,7 +16,6 @@ interface SupportContactProps {
 }
 
 export function SupportContact({ course, overview }: SupportContactProps) {
-  const text = useText();
   const { courseId } = course;
   const { supportContact, isSupportContact, staff } = overview;
   const { run } = useCommand("moderation.setSupportContact");

@@ -3,17 +3,17 @@ import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import { Dialog, DialogTrigger } from "react-aria-components/Dialog";
 import { Popover } from "react-aria-components/Popover";
+import { Paged } from "../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useCommand, usePages, useRead } from "../../client/data.ts";
-import { notificationKinds } from "../../shared/features.ts";
-import { Paged } from "../../app/frame/loaded.tsx";
 import { dateTimeIn } from "../../shared/dates/course-dates.ts";
+import { notificationKinds } from "../../shared/features.ts";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { dateTimeText, EmptyState, PageHead, relativeText } from "../../ui/pieces.tsx";
 import { Segments } from "../../ui/segments.tsx";
-import { labelOf, useText } from "../../ui/text.ts";
+import { labelOf, text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";
 import "./notices.css";
@@ -21,7 +21,6 @@ import "./notices.css";
 type Notice = ReadOutput<"notices.listNotices">["items"][number];
 
 export function NoticesPage() {
-  const text = useText();
   const [unread, setUnread] = useState(false);
   const list = usePages("notices.listNotices", { unread });
   const count = useRead("notices.countNotices", {});
@@ -72,7 +71,6 @@ export function NoticesPage() {
 }
 
 function MarkAll() {
-  const text = useText();
   const { run, isPending } = useCommand("notices.markNoticesRead");
   async function markAll() {
     let count = 0;
@@ -91,7 +89,6 @@ function MarkAll() {
 }
 
 function NoticeRow({ notice }: { readonly notice: Notice }) {
-  const text = useText();
   const { run } = useCommand("notices.markNoticesRead");
   const { noticeId, kind, course, title, path, due, createdAt, readAt } = notice;
   const open = () => {
@@ -131,7 +128,6 @@ function NoticeRow({ notice }: { readonly notice: Notice }) {
 }
 
 function Why({ kind }: { readonly kind: Notice["kind"] }) {
-  const text = useText();
   return (
     <DialogTrigger>
       <IconButton icon="more" label={text("notices.why")} />

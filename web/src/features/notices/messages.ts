@@ -1,5 +1,5 @@
-import notices from "./en/notices.json";
 import { addMessages } from "../../ui/text.ts";
+import notices from "./en/notices.json";
 
 addMessages(notices);
 

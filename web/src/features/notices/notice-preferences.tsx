@@ -1,17 +1,17 @@
 /** Which notifications people also get by push or email, and when. */
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
+import { Loaded } from "../../app/frame/loaded.tsx";
+import { useMe } from "../../app/frame/me.ts";
 import type { CommandInput, ReadOutput } from "../../client/contract.ts";
 import { useCommand, usePages, useRead } from "../../client/data.ts";
 import { notificationKinds } from "../../shared/features.ts";
-import { Loaded } from "../../app/frame/loaded.tsx";
-import { useMe } from "../../app/frame/me.ts";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { PageHead } from "../../ui/pieces.tsx";
-import { labelOf, useText } from "../../ui/text.ts";
+import { labelOf, text } from "../../ui/text.ts";
 import { timeZoneText } from "../../ui/time-zone-text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { PushSection } from "./push-section.tsx";
@@ -28,7 +28,6 @@ const usualQuiet = { quietFrom: 21 * 60, quietTo: 7 * 60 };
 const mailsPerDayMax = 6;
 
 export function NoticePreferencesPage() {
-  const text = useText();
   const preferences = useRead("notices.getNoticePreferences", {});
   return (
     <>
@@ -55,7 +54,6 @@ function useTeaches(): boolean {
 }
 
 function PreferencesForm({ preferences }: { readonly preferences: Preferences }) {
-  const text = useText();
   const { run } = useCommand("notices.updateNoticePreferences");
   const teaches = useTeaches();
   const shown = roles.filter((role) => role !== "teacher" || teaches);

@@ -1,17 +1,16 @@
 /** Turns push notifications on or off for this device. */
 import { useState } from "react";
-import { CallError } from "../../client/client.ts";
 import { useMe } from "../../app/frame/me.ts";
+import { CallError } from "../../client/client.ts";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { isPushSupported, turnOffPush, turnOnPush } from "./push.ts";
 import { pushOwner } from "./push-owner.ts";
 
 const alertsPerDayMax = 20;
 
 export function PushSection() {
-  const text = useText();
   const { person, session } = useMe();
   const [isOn, setOn] = useState(() => pushOwner()?.personId === person.id);
   const [isPending, setPending] = useState(false);

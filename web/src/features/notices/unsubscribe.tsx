@@ -10,11 +10,10 @@ import { Gate } from "../../shared/gate/gate.tsx";
 import "../../shared/gate/gate-messages.ts";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
-import { labelOf, useText } from "../../ui/text.ts";
+import { labelOf, text } from "../../ui/text.ts";
 import "./messages.ts";
 
 export function UnsubscribePage() {
-  const text = useText();
   const token = useAddressToken();
   const [ended, setEnded] = useState<CommandOutput<"notices.unsubscribe"> | null>(null);
   const [error, setError] = useState<unknown>(null);

@@ -1,7 +1,7 @@
 /** Keeps push notifications working for people who have turned them on. Used once, in the frame. */
 import { useEffect } from "react";
-import { useRead } from "../../client/data.ts";
 import type { Me } from "../../app/frame/me.ts";
+import { useRead } from "../../client/data.ts";
 import { pushOwner } from "./push-owner.ts";
 import { countMax } from "./use-read-notices.ts";
 

@@ -1,15 +1,15 @@
 /** A student's page for observers: what's due, what's new, and their courses. */
 
 import { Link, useParams } from "@tanstack/react-router";
-import { GuardianLink } from "../consent/privacy-links.tsx";
+import { Loaded } from "../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useRead } from "../../client/data.ts";
-import { Loaded } from "../../app/frame/loaded.tsx";
 import { dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
+import { GuardianLink } from "../consent/privacy-links.tsx";
 import "../progress/messages.ts";
 import { Badge, EmptyState, PageHead, relativeText } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 import "./observers.css";
 
@@ -23,7 +23,6 @@ export function ObservedStudentPage() {
 }
 
 function ObservedStudent({ observed }: { readonly observed: Observed }) {
-  const text = useText();
   const { name } = observed.student;
   return (
     <>
@@ -47,7 +46,6 @@ function ObservedStudent({ observed }: { readonly observed: Observed }) {
 }
 
 function Due({ observed: { due, timeZone } }: { readonly observed: Observed }) {
-  const text = useText();
   return (
     <section className="section" aria-labelledby="due">
       <h2 id="due">{text("observed.due")}</h2>
@@ -91,7 +89,6 @@ function Due({ observed: { due, timeZone } }: { readonly observed: Observed }) {
 }
 
 function NewGrades({ observed: { newGrades, student } }: { readonly observed: Observed }) {
-  const text = useText();
   const studentId = student.personId;
   return (
     <section className="section" aria-labelledby="new-grades">
@@ -124,7 +121,6 @@ function NewGrades({ observed: { newGrades, student } }: { readonly observed: Ob
 }
 
 function Courses({ observed: { courses, student } }: { readonly observed: Observed }) {
-  const text = useText();
   const { personId: studentId, name } = student;
   return (
     <section className="section" aria-labelledby="courses">

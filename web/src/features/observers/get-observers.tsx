@@ -1,14 +1,14 @@
 /** The observers on the account page: who follows the person, pairing codes, and whom the person follows. */
 import { useState } from "react";
+import { Loaded, Paged } from "../../app/frame/loaded.tsx";
 import type { CommandOutput, ReadOutput } from "../../client/contract.ts";
 import { useCommand, usePages, useRead } from "../../client/data.ts";
-import { Loaded, Paged } from "../../app/frame/loaded.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { dateTimeText, EmptyState } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";
 import { ObserverLinks } from "./observer-links.tsx";
@@ -17,7 +17,6 @@ import { UsePairingCode } from "./redeem-pairing-code.tsx";
 type Observers = ReadOutput<"observers.getObservers">;
 
 export function ObserversSection() {
-  const text = useText();
   const observers = useRead("observers.getObservers", {});
   const observed = usePages("observers.listObserved", {});
   const create = useCommand("observers.createPairingCode");
@@ -82,7 +81,6 @@ export function ObserversSection() {
 }
 
 function OpenCodes({ codes }: { readonly codes: Observers["pairingCodes"] }) {
-  const text = useText();
   const revoke = useCommand("observers.revokePairingCode");
   async function withdraw(pairingCodeId: string) {
     await revoke.run({ pairingCodeId });

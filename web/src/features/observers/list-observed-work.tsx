@@ -1,8 +1,8 @@
 /** A student's assignments and grades, for observers. */
 
+import { Paged } from "../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
 import { usePages } from "../../client/data.ts";
-import { Paged } from "../../app/frame/loaded.tsx";
 import { dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { useOverrides } from "../../shared/grading/overrides.ts";
 import { pointsText } from "../../shared/grading/points-text.ts";
@@ -11,7 +11,7 @@ import { Markdown } from "../../shared/markdown/markdown.tsx";
 import "../progress/messages.ts";
 import { stateTones } from "../../shared/state-tones.ts";
 import { Badge, EmptyState } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 type Work = ReadOutput<"assignments.listObservedWork">["items"][number];
@@ -26,7 +26,6 @@ export function ObservedWork({
   readonly student: { readonly personId: string; readonly name: string };
   readonly timeZone: string;
 }) {
-  const text = useText();
   const work = usePages("assignments.listObservedWork", { courseId, studentId: student.personId });
   const overrides = useOverrides(courseId, student.personId);
   return (
@@ -68,7 +67,6 @@ function WorkCard({
   readonly name: string;
   readonly timeZone: string;
 }) {
-  const text = useText();
   const { title, state, dueAt, isOwnDate, receivedAt, grade, pointsMax } = work;
   const points = override ?? grade?.points;
   const tone = stateTones[state];
@@ -106,7 +104,6 @@ function Feedback({
   readonly name: string;
   readonly timeZone: string;
 }) {
-  const text = useText();
   const files = grade.feedbackFiles.length;
   return (
     <div className="stack-tight">

@@ -1,5 +1,5 @@
-import observers from "./en/observers.json";
 import { addMessages } from "../../ui/text.ts";
+import observers from "./en/observers.json";
 
 addMessages(observers);
 

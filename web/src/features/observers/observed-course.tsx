@@ -1,17 +1,16 @@
 /** A student's work, grades and progress in one course, for observers. */
 import { Link, useParams } from "@tanstack/react-router";
-import { useRead } from "../../client/data.ts";
 import { Loaded } from "../../app/frame/loaded.tsx";
-import { StudentGrades } from "../grades/get-student-grades.tsx";
-import { OneProgress } from "../progress/get-course-progress.tsx";
+import { useRead } from "../../client/data.ts";
 import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { PageHead } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
+import { StudentGrades } from "../grades/get-student-grades.tsx";
+import { OneProgress } from "../progress/get-course-progress.tsx";
 import "./messages.ts";
 import { ObservedWork } from "./list-observed-work.tsx";
 
 export function ObservedCoursePage() {
-  const text = useText();
   // Don't call it `courseId`: the frame would load a course that the observer isn't in.
   const { studentId = "", studiedCourseId: courseId = "" } = useParams({ strict: false });
   const progress = useRead("progress.getCourseProgress", { courseId, studentId });

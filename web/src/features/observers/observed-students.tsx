@@ -1,10 +1,10 @@
 /** The home page of observers, with a card for each student. */
 import { Link } from "@tanstack/react-router";
+import { Paged } from "../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
 import type { usePages } from "../../client/data.ts";
-import { Paged } from "../../app/frame/loaded.tsx";
 import { Avatar, Badge } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "../courses/courses.css";
 import "./messages.ts";
 import "./observers.css";
@@ -17,7 +17,6 @@ export function ObservedStudents({
 }: {
   readonly students: ReturnType<typeof usePages<"progress.listObservedStudents">>;
 }) {
-  const text = useText();
   return (
     <section className="section" aria-labelledby="observed">
       <div className="row row-apart">
@@ -40,7 +39,6 @@ export function ObservedStudents({
 }
 
 function StudentCard({ observed }: { readonly observed: Student }) {
-  const text = useText();
   const { student, courses, due, overdue, newGrades } = observed;
   return (
     <article className="card stack-tight observed-card">

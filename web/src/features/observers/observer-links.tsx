@@ -5,7 +5,7 @@ import { useCommand } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { DateTime } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";
 
@@ -19,7 +19,6 @@ export function ObserverLinks({
   /** Which of the two people to show. The page is about the other one. */
   readonly shows: "observer" | "student";
 }) {
-  const text = useText();
   const end = useCommand("observers.endLink");
   const [chosen, setChosen] = useState<ObserverLink | null>(null);
   const namesOf = ({ observer, student }: ObserverLink) => ({

@@ -1,13 +1,13 @@
 /** Lets admins see and change a person's observers and observed students. */
 import { useState } from "react";
-import { useCommand, usePages, useRead } from "../../client/data.ts";
 import { Loaded, Paged } from "../../app/frame/loaded.tsx";
+import { useCommand, usePages, useRead } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { useSettled } from "../../ui/settled.ts";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";
 import { ObserverLinks } from "./observer-links.tsx";
@@ -21,7 +21,6 @@ interface Someone {
 type Sought = "observer" | "student";
 
 export function PersonLinks({ person }: { readonly person: Someone }) {
-  const text = useText();
   const { id: personId, name } = person;
   const observers = useRead("observers.getObservers", { personId });
   const observed = usePages("observers.listObserved", { personId });
@@ -79,7 +78,6 @@ function LinkDialog({
   readonly sought: Sought;
   readonly onClose: () => void;
 }) {
-  const text = useText();
   const link = useCommand("observers.linkObserver");
   const [wanted, setWanted] = useState("");
   const search = useSettled(wanted.trim());

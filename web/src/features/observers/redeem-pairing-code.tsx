@@ -9,12 +9,11 @@ import { Dialog } from "../../ui/dialog.tsx";
 import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";
 
 export function UsePairingCode() {
-  const text = useText();
   const [isOpen, setOpen] = useState(false);
   return (
     <>
@@ -30,7 +29,6 @@ export function UsePairingCode() {
 }
 
 function RedeemForm({ onClose }: { readonly onClose: () => void }) {
-  const text = useText();
   const { run } = useCommand("observers.redeemPairingCode");
   const navigate = useNavigate();
 

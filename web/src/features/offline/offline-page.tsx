@@ -1,19 +1,19 @@
 /** What is on this device: the outbox, the modules that people keep, and the app itself. */
-import { PlaceLink, places } from "../../shared/links/place-link.tsx";
-import { Button } from "../../ui/button.tsx";
-import { Notice } from "../../ui/notice.tsx";
-import { bytesText, dateTimeText, EmptyState, PageHead } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+
 import { useDeviceList } from "../../client/offline/device-list.ts";
 import { isInstalled, useInstall } from "../../client/offline/install.ts";
 import { EntryList } from "../../client/offline/outbox/entry-list.tsx";
 import { isUnsent, useOutbox } from "../../client/offline/outbox/outbox.ts";
 import { type KeptModule, keptModules, removeModule } from "../../client/offline/saved/kept-modules.ts";
 import { useWorksOffline } from "../../client/offline/use-device.ts";
+import { PlaceLink, places } from "../../shared/links/place-link.tsx";
+import { Button } from "../../ui/button.tsx";
+import { Notice } from "../../ui/notice.tsx";
+import { bytesText, dateTimeText, EmptyState, PageHead } from "../../ui/pieces.tsx";
+import { text } from "../../ui/text.ts";
 import "../../client/offline/messages.ts";
 
 export function OfflinePage() {
-  const text = useText();
   return (
     <>
       <PageHead title={text("offline.title")} lead={<p className="soft">{text("offline.lead")}</p>} />
@@ -26,7 +26,6 @@ export function OfflinePage() {
 }
 
 function Outbox() {
-  const text = useText();
   const entries = useOutbox();
   const unsent = entries.filter(isUnsent);
   const sent = entries.filter((entry) => !isUnsent(entry)).toReversed();
@@ -52,7 +51,6 @@ function Outbox() {
 }
 
 function Modules() {
-  const text = useText();
   const modules = useDeviceList(keptModules);
   return (
     <section className="section" aria-labelledby="kept">
@@ -71,7 +69,6 @@ function Modules() {
 }
 
 function ModuleRow({ module }: { readonly module: KeptModule }) {
-  const text = useText();
   const { courseId, title, courseTitle, bytes, rounds, leftOut, updatedAt } = module;
   const facts = [
     bytesText(bytes),
@@ -98,7 +95,6 @@ function ModuleRow({ module }: { readonly module: KeptModule }) {
 }
 
 function Install() {
-  const text = useText();
   const install = useInstall();
   return (
     <section className="section" aria-labelledby="install">

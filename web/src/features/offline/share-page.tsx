@@ -2,20 +2,19 @@
 import { useQuery } from "@tanstack/react-query";
 import { useRouter, useSearch } from "@tanstack/react-router";
 import { useState } from "react";
-import type { Assignment } from "../../client/contract.ts";
-import { usePages } from "../../client/data.ts";
 import { Loaded, Paged } from "../../app/frame/loaded.tsx";
 import { cacheNames } from "../../app/service-worker/storage.ts";
+import type { Assignment } from "../../client/contract.ts";
+import { usePages } from "../../client/data.ts";
+import { enqueue } from "../../client/offline/outbox/outbox.ts";
 import { places } from "../../shared/links/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { bytesText, dateTimeText, EmptyState, PageHead } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
-import { enqueue } from "../../client/offline/outbox/outbox.ts";
+import { text } from "../../ui/text.ts";
 import "../../client/offline/messages.ts";
 
 export function SharePage() {
-  const text = useText();
   const { failed } = useSearch({ strict: false });
   const shared = useQuery({ queryKey: ["shared files"], queryFn: loadSharedFiles, gcTime: 0 });
   return (
@@ -52,7 +51,6 @@ async function loadSharedFiles(): Promise<File[]> {
 }
 
 function Chooser({ files }: { readonly files: readonly File[] }) {
-  const text = useText();
   const router = useRouter();
   const courses = usePages("courses.listCourses", {});
   const [error, setError] = useState<unknown>(null);
@@ -114,7 +112,6 @@ interface OpenAssignmentsProps {
 }
 
 function OpenAssignments({ courseId, isDisabled, onChoose }: OpenAssignmentsProps) {
-  const text = useText();
   // The same list as on the course's page, because that one is saved for offline use.
   const assignments = usePages("assignments.listAssignments", { courseId, filter: "all", sort: "due" });
   return (

@@ -1,15 +1,15 @@
 /** The Practice tab: the next round, flashcards, and each skill. */
 
 import { Link } from "@tanstack/react-router";
+import { useMe } from "../../app/frame/me.ts";
 import type { Course, ReadOutput } from "../../client/contract.ts";
 import { useRead } from "../../client/data.ts";
-import { useMe } from "../../app/frame/me.ts";
 import { isOpen, useCourse } from "../../shared/course/course-context.ts";
 import { RoundLink, SkillButtons } from "../../shared/practice/round-link.tsx";
 import { WeekRing } from "../../shared/practice/week-ring.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Badge, EmptyState, Skeleton } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { MistakesPlan } from "./rounds/mistakes-plan.tsx";
 import { Problem } from "./screen.tsx";
 
@@ -23,7 +23,6 @@ interface PartProps {
 }
 
 export function PracticePage() {
-  const text = useText();
   const course = useCourse();
   const { view } = useMe();
   const { data: overview, error, refetch } = useRead("practice.getOverview", { courseId: course.courseId });
@@ -67,7 +66,6 @@ export function PracticePage() {
 }
 
 function NextRound({ course: { courseId }, overview: { nextRound, offersPlacement }, canStart }: PartProps) {
-  const text = useText();
   return (
     <section className="card practice-tile" data-main aria-labelledby="next-round">
       <Icon name="again" />
@@ -100,7 +98,6 @@ function NextRound({ course: { courseId }, overview: { nextRound, offersPlacemen
 }
 
 function Cards({ course: { courseId }, overview: { cards, nextRound }, canStart }: PartProps) {
-  const text = useText();
   const counts = [
     cards.due > 0 && text("practice.cards.due", { count: cards.due }),
     cards.unseen > 0 && text("practice.cards.unseen", { count: cards.unseen }),
@@ -127,7 +124,6 @@ function Cards({ course: { courseId }, overview: { cards, nextRound }, canStart 
 }
 
 function Skills({ skills }: Pick<Overview, "skills">) {
-  const text = useText();
   const mastered = skills.filter(({ level }) => level === "mastered").length;
   return (
     <section className="section" aria-labelledby="practice-skills">

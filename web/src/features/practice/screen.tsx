@@ -5,7 +5,7 @@ import { CallError } from "../../client/client.ts";
 import { Icon, type IconName } from "../../ui/icon.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { PageTitle, Skeleton } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 import "./screen.css";
 
@@ -18,7 +18,6 @@ interface ScreenProps {
 }
 
 export function Screen({ title, exit, progress, children }: ScreenProps) {
-  const text = useText();
   return (
     <div className="practice-screen">
       <header className="practice-top">
@@ -104,7 +103,6 @@ export function Finish({ icon, title, lead, children }: FinishProps) {
 
 /** A pause for an exam, or a skill without questions, isn't an error. */
 export function Problem({ error, onRetry }: { readonly error: unknown; readonly onRetry: () => void }) {
-  const text = useText();
   if (error instanceof CallError && (error.code === "closed_book" || error.code === "nothing_to_practice"))
     return (
       <Notice title={text(`practice.problem.${error.code}`)}>

@@ -6,7 +6,7 @@ import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Badge } from "../../ui/pieces.tsx";
 import { Table } from "../../ui/table.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { basisOf, decimalText, type Model, pointsText, versionName } from "./figures.ts";
 import "./messages.ts";
@@ -20,7 +20,6 @@ export function CandidateCard({
   readonly model: Model;
   readonly isRecommended: boolean;
 }) {
-  const text = useText();
   const [dialog, setDialog] = useState<"approve" | "reject" | null>(null);
   const approve = useCommand("predictions.approveVersion");
   const reject = useCommand("predictions.rejectVersion");

@@ -1,5 +1,5 @@
 /** A reliability diagram: what was forecast against what happened, in ten groups. */
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { type Quality, shareText } from "./figures.ts";
 
 interface Series {
@@ -14,7 +14,6 @@ const y = (share: number) => plot.top + (1 - share) * plot.height;
 
 /** The second series is drawn with hollow dots, so that color isn't the only difference. */
 export function CalibrationChart({ series }: { readonly series: readonly Series[] }) {
-  const text = useText();
   const descriptions = series.map(({ name, bins }) => {
     const points = bins.map(({ forecast, observed }) =>
       text("predictions.chart.point", { forecast: shareText(forecast), observed: shareText(observed) }),

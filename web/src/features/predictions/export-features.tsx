@@ -1,17 +1,17 @@
 /** Exports of a model's features, for research or for the school's own training. */
 import { useState } from "react";
+import { Loaded } from "../../app/frame/loaded.tsx";
 import { read } from "../../client/client.ts";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useCommand, useRead } from "../../client/data.ts";
-import { Loaded } from "../../app/frame/loaded.tsx";
-import { JobProgress } from "../../shared/job.tsx";
 import { FormDialog } from "../../shared/form-dialog.tsx";
+import { JobProgress } from "../../shared/job.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { Badge, dateTimeText } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { countText, type Model } from "./figures.ts";
 import "./messages.ts";
 
@@ -19,7 +19,6 @@ type FeatureExport = ReadOutput<"predictions.listFeatureExports">["exports"][num
 const kinds: readonly FeatureExport["kind"][] = ["research", "training"];
 
 export function ExportsSection({ models }: { readonly models: readonly Model[] }) {
-  const text = useText();
   const list = useRead("predictions.listFeatureExports", {});
   const [isOpen, setOpen] = useState(false);
   return (
@@ -54,7 +53,6 @@ export function ExportsSection({ models }: { readonly models: readonly Model[] }
 }
 
 function ExportLine({ of: made, title }: { readonly of: FeatureExport; readonly title: string }) {
-  const text = useText();
   const [error, setError] = useState<unknown>(null);
   const { exportId, state, rowCount, suppressedCount } = made;
   const facts = [
@@ -99,7 +97,6 @@ interface ExportDialogProps {
 }
 
 function ExportDialog({ models, consentCount, onClose }: ExportDialogProps) {
-  const text = useText();
   const { run } = useCommand("predictions.exportFeatures");
   const [model, setModel] = useState(models[0]?.model ?? "");
   const [kind, setKind] = useState<FeatureExport["kind"]>("research");

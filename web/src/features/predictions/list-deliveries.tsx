@@ -1,16 +1,16 @@
 /** Whether events reach Kafka, and training runs MLflow. */
+
+import { Loaded } from "../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useRead } from "../../client/data.ts";
-import { Loaded } from "../../app/frame/loaded.tsx";
 import { Badge, dateTimeText, relativeText } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 type Delivery = ReadOutput<"predictions.listDeliveries">["deliveries"][number];
 const destinations: readonly Delivery["destination"][] = ["mlflow", "kafka"];
 
 export function DeliveriesSection() {
-  const text = useText();
   const list = useRead("predictions.listDeliveries", {});
   return (
     <section className="section" aria-labelledby="connections">
@@ -45,7 +45,6 @@ export function DeliveriesSection() {
 const tones = { off: undefined, on: "good", failing: "danger" } as const;
 
 function DeliveryFacts(delivery: Delivery) {
-  const text = useText();
   const { destination, deliveredAt, waitingCount, failingSince, keptUntil, gapFoundAt } = delivery;
   const facts = [
     delivery.address,

@@ -1,12 +1,13 @@
 /** How good each prediction model is at this school, with its versions, exports and connections. */
-import { useCommand, useRead } from "../../client/data.ts";
+
 import { Loaded } from "../../app/frame/loaded.tsx";
+import { useCommand, useRead } from "../../client/data.ts";
 import { hasStopped, JobProgress } from "../../shared/job.tsx";
 import { SystemPath } from "../../shared/system-path.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { Badge, PageHead, relativeText } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { CandidateCard } from "./approve-version.tsx";
 import { CalibrationChart } from "./calibration-chart.tsx";
 import { ExportsSection } from "./export-features.tsx";
@@ -18,7 +19,6 @@ import "./predictions.css";
 import { RollBackButton } from "./roll-back-model.tsx";
 
 export function PredictionsPage() {
-  const text = useText();
   const list = useRead("predictions.listPredictionModels", {});
   return (
     <>
@@ -53,7 +53,6 @@ export function PredictionsPage() {
 }
 
 function ModelCard({ model }: { readonly model: Model }) {
-  const text = useText();
   const train = useCommand("predictions.trainModel");
   const { quality, comparison, obstacle, job, versions } = model;
   const name = versionName(
@@ -110,7 +109,6 @@ function ModelCard({ model }: { readonly model: Model }) {
 }
 
 function QualityText({ model }: { readonly model: Model }) {
-  const text = useText();
   const { quality, drift, checkedAt } = model;
   if (quality === null) return <p>{text("predictions.unmeasured", { noun: model.exampleNoun })}</p>;
   const isSteady = drift !== null && !drift.haveInputsShifted && !drift.isMiscalibrated;
@@ -129,7 +127,6 @@ function QualityText({ model }: { readonly model: Model }) {
 }
 
 function DriftNotice({ drift }: Pick<Model, "drift">) {
-  const text = useText();
   if (drift === null || !(drift.haveInputsShifted || drift.isMiscalibrated)) return null;
   return (
     <Notice tone={drift.isMiscalibrated ? "warm" : "accent"} title={text("predictions.drift.title")}>

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { Badge, DateTime } from "../../ui/pieces.tsx";
 import { Table } from "../../ui/table.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import {
   basisOf,
   countText,
@@ -16,7 +16,6 @@ import {
 import "./messages.ts";
 
 export function GroupFigures({ model: { title, quality, studentsMin } }: { readonly model: Model }) {
-  const text = useText();
   if (quality === null || quality.groups.length === 0) return null;
   const rows = quality.groups.map((group) => ({ ...group, name: `${group.attribute}: ${group.value}` }));
   return (
@@ -54,7 +53,6 @@ export function GroupFigures({ model: { title, quality, studentsMin } }: { reado
 }
 
 export function VersionHistory({ model }: { readonly model: Model }) {
-  const text = useText();
   const { title, versions } = model;
   if (versions.length === 0) return null;
   const trained = ({ trainedAt, reason }: Version) =>

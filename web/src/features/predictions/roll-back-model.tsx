@@ -4,7 +4,7 @@ import { useCommand } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { type Model, versionName } from "./figures.ts";
 import "./messages.ts";
@@ -12,7 +12,6 @@ import "./messages.ts";
 const shipped = "shipped";
 
 export function RollBackButton({ model }: { readonly model: Model }) {
-  const text = useText();
   const { run } = useCommand("predictions.rollBackModel");
   const [chosen, setChosen] = useState<string | null>(null);
   const options = [

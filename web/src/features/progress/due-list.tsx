@@ -2,7 +2,7 @@
 import { dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { Line, ShortList } from "../../shared/short-list.tsx";
 import { Badge, relativeText } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import type { Today } from "./get-today.tsx";
 
 type Due = Today["due"][number];
@@ -15,7 +15,6 @@ export function DueList({
   readonly today: Today;
   readonly isInCourse: boolean;
 }) {
-  const text = useText();
   const sorted = buckets.flatMap((bucket) => due.filter((item) => item.bucket === bucket));
   return (
     <section className="section" aria-labelledby="due">
@@ -43,7 +42,6 @@ function rank(item: Due): number {
 }
 
 function DueLine({ item, isInCourse }: { readonly item: Due; readonly isInCourse: boolean }) {
-  const text = useText();
   const { dueAt, untilAt, isDone, isOwnDate, state } = item;
   const facts = [
     !isInCourse && item.courseCode,

@@ -1,19 +1,19 @@
 /** A student's progress in a course. */
 import { Link, useParams } from "@tanstack/react-router";
+import { Loaded } from "../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useRead } from "../../client/data.ts";
-import { iconOf } from "../../shared/features.ts";
-import { Loaded } from "../../app/frame/loaded.tsx";
-import { lazyPart } from "../../shared/lazy-part.ts";
 import { useCourse } from "../../shared/course/course-context.ts";
 import { LockReasons } from "../../shared/course/lock-reasons.tsx";
 import { dateTimeIn } from "../../shared/dates/course-dates.ts";
+import { iconOf } from "../../shared/features.ts";
+import { lazyPart } from "../../shared/lazy-part.ts";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Badge, EmptyState, Skeleton } from "../../ui/pieces.tsx";
 import { ProgressBar } from "../../ui/progress.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 import "./progress.css";
 import { stateTones } from "../../shared/state-tones.ts";
@@ -35,7 +35,6 @@ export function ProgressPage() {
 }
 
 export function StudentProgressPage() {
-  const text = useText();
   const { courseId, mayTeach, state } = useCourse();
   const { studentId = "" } = useParams({ strict: false });
   const student = useRead("progress.getCourseProgress", { courseId, studentId }).data?.student;
@@ -67,7 +66,6 @@ export function OneProgress({
   /** Observers can read everything here but not open it. */
   readonly isObserved?: boolean;
 }) {
-  const text = useText();
   const input = studentId === undefined ? { courseId } : { courseId, studentId };
   const progress = useRead("progress.getCourseProgress", input);
   return (
@@ -93,7 +91,6 @@ function View({
   readonly isOwn: boolean;
   readonly isObserved: boolean;
 }) {
-  const text = useText();
   const { count, next, modules, unnamed } = progress;
   const { courseId } = progress.course;
   if (count.percent === null && modules.length === 0)
@@ -176,7 +173,6 @@ function ItemLine({
   readonly timeZone: string;
   readonly isObserved: boolean;
 }) {
-  const text = useText();
   const tone = stateTones[item.state];
   return (
     <>

@@ -6,7 +6,7 @@ import { newsKinds } from "../../shared/features.ts";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Line, ShortList } from "../../shared/short-list.tsx";
 import { Badge, dateTimeText, relativeText } from "../../ui/pieces.tsx";
-import { labelOf, useText } from "../../ui/text.ts";
+import { labelOf, text } from "../../ui/text.ts";
 import { DueList } from "./due-list.tsx";
 import "./messages.ts";
 import "./progress.css";
@@ -33,7 +33,6 @@ export function ToDo({ today, isInCourse = false }: ListProps) {
 
 /** What can be joined right now. It goes at the top of a home page. */
 export function LiveNow({ today: { live = [] }, isInCourse }: ListProps) {
-  const text = useText();
   if (live.length === 0) return null;
   return (
     <ul className="list live-now" aria-label={text("today.live")}>
@@ -58,7 +57,6 @@ function useVisit(isNew: boolean): void {
 }
 
 function Continue({ today: { reading }, isInCourse }: ListProps) {
-  const text = useText();
   if (reading.length === 0) return null;
   return (
     <section className="section" aria-labelledby="continue">
@@ -89,7 +87,6 @@ function Continue({ today: { reading }, isInCourse }: ListProps) {
 }
 
 export function News({ today: { news, newsSince }, isInCourse }: ListProps) {
-  const text = useText();
   return (
     <section className="section" aria-labelledby="news">
       <h2 id="news">{text("today.news", { when: dateTimeText(newsSince, true) })}</h2>
@@ -107,7 +104,6 @@ export function News({ today: { news, newsSince }, isInCourse }: ListProps) {
 
 /** Everything that waits for an instructor, longest first. */
 function Waiting({ today: { grading, queries }, isInCourse }: ListProps) {
-  const text = useText();
   const tasks = [
     ...grading.map(({ path, toGrade, toRelease, ...work }) => ({
       ...work,

@@ -1,10 +1,10 @@
 /** Everyone's progress in a course. Students who may need help come first. */
 import { Link } from "@tanstack/react-router";
 import { useDeferredValue, useState } from "react";
-import type { ReadInput, ReadOutput } from "../../client/contract.ts";
-import { usePages } from "../../client/data.ts";
 import { Paged } from "../../app/frame/loaded.tsx";
 import { RefreshButton } from "../../app/frame/refresh-button.tsx";
+import type { ReadInput, ReadOutput } from "../../client/contract.ts";
+import { usePages } from "../../client/data.ts";
 import { everyGroup, GroupFilter } from "../../shared/course/group-filter.tsx";
 import { useSectionFilter } from "../../shared/course/section-filter.tsx";
 import { percentText } from "../../shared/numbers.ts";
@@ -12,7 +12,7 @@ import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Badge, EmptyState, relativeText } from "../../ui/pieces.tsx";
 import { type Column, Table } from "../../ui/table.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 type Listed = ReadOutput<"progress.listStudentProgress">;
@@ -24,7 +24,6 @@ const filters: readonly Filter[] = ["all", "behind", "missing", "inactive"];
 const sorts: readonly Sort[] = ["behind", "name", "read", "handed_in", "missing", "late", "active", "total"];
 
 export function StudentsProgress({ courseId }: { readonly courseId: string }) {
-  const text = useText();
   const [filter, setFilter] = useState<Filter>("all");
   const [sort, setSort] = useState<Sort>("behind");
   const [group, setGroup] = useState(everyGroup);
@@ -81,7 +80,6 @@ export function StudentsProgress({ courseId }: { readonly courseId: string }) {
 }
 
 function Summary({ listed: { behind, students, unnamed } }: { readonly listed: Listed }) {
-  const text = useText();
   return (
     <div role="status">
       <p>
@@ -94,7 +92,6 @@ function Summary({ listed: { behind, students, unnamed } }: { readonly listed: L
 }
 
 function Rows({ courseId, rows }: { readonly courseId: string; readonly rows: readonly Row[] }) {
-  const text = useText();
   const columns: readonly Column<Row>[] = [
     {
       title: text("progress.student"),
@@ -154,7 +151,6 @@ function Figure({ children }: { readonly children: string }) {
 }
 
 function Status({ row: { band, reasons } }: { readonly row: Row }) {
-  const text = useText();
   if (reasons.length === 0) return <span className="soft">{text(`progress.band.${band}`)}</span>;
   return (
     <div>

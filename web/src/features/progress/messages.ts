@@ -1,5 +1,5 @@
-import progress from "./en/progress.json";
 import { addMessages } from "../../ui/text.ts";
+import progress from "./en/progress.json";
 
 addMessages(progress);
 

@@ -1,11 +1,10 @@
 /** A student's progress in each module, for the home of a course. */
 import { useRead } from "../../client/data.ts";
 import { ProgressBar } from "../../ui/progress.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 export function ModuleProgress({ courseId }: { readonly courseId: string }) {
-  const text = useText();
   const modules = (useRead("progress.getCourseProgress", { courseId }).data?.modules ?? [])
     .map(({ moduleId, title, items }) => ({
       moduleId,

@@ -3,7 +3,7 @@ import { Link } from "@tanstack/react-router";
 import type { Query } from "../../client/contract.ts";
 import { useRead } from "../../client/data.ts";
 import { Icon } from "../../ui/icon.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 import "./queries.css";
 
@@ -40,7 +40,6 @@ export function useSubjectTitle({ materialId, assignmentId }: QuerySubject): str
 
 /** Links to the subject. Hidden if that's the whole course, or if the person can no longer see it. */
 export function SubjectLink({ query }: { readonly query: Query }) {
-  const text = useText();
   const { courseId, materialId, page, assignmentId } = query;
   const title = useSubjectTitle({
     ...(materialId === null ? {} : { materialId }),

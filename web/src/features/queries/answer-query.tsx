@@ -1,10 +1,10 @@
 /** The form for an answer, a follow-up or a reply. The browser keeps the draft until it's sent. */
 
 import { useEffect, useRef, useState } from "react";
-import { AttachmentsField } from "../../shared/attachments/attachments-field.tsx";
 import { CallError } from "../../client/client.ts";
 import type { QueryThread } from "../../client/contract.ts";
 import { useCommand } from "../../client/data.ts";
+import { AttachmentsField } from "../../shared/attachments/attachments-field.tsx";
 import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import type { SurfaceHandle } from "../../shared/editor/surface.ts";
 import { Button } from "../../ui/button.tsx";
@@ -13,7 +13,7 @@ import { Form } from "../../ui/forms/form.tsx";
 import { listText } from "../../ui/list-text.ts";
 import { Menu } from "../../ui/menu.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { useAttachments } from "./attachments.tsx";
 import { useForumSettings } from "./forum/settings.tsx";
@@ -42,7 +42,6 @@ export interface AnswerFormProps {
 }
 
 export function AnswerForm({ thread, manner, isStaff, replyTo, onCancelReply, onSent }: AnswerFormProps) {
-  const text = useText();
   const { queryId, courseId, title, answerCount, isOwn, assignmentId } = thread.query;
   const draft = `answer:${queryId}`;
   const [body, setBody] = useState("");
@@ -157,7 +156,6 @@ function MentionMenu({
   readonly thread: QueryThread;
   readonly onMention: (link: string) => void;
 }) {
-  const text = useText();
   const posts = [{ ...thread.query, author: thread.query.asker }, ...thread.answers];
   const people = new Map(
     posts.flatMap(({ author, anonymous, isOwn }) =>

@@ -1,8 +1,9 @@
 /** Files attached to a question or an answer. */
-import { AttachmentList } from "../../shared/attachments/attachment-list.tsx";
-import { useFiles } from "../../shared/attachments/attachments-field.tsx";
+
 import { command, read } from "../../client/client.ts";
 import type { QueryThread } from "../../client/contract.ts";
+import { AttachmentList } from "../../shared/attachments/attachment-list.tsx";
+import { useFiles } from "../../shared/attachments/attachments-field.tsx";
 import "./queries.css";
 
 type Attachment = QueryThread["attachments"][number];

@@ -2,21 +2,21 @@
 
 import { Link, useLocation, useNavigate, useParams } from "@tanstack/react-router";
 import { useState } from "react";
-import { AttachmentsField } from "../../shared/attachments/attachments-field.tsx";
+import { Loaded } from "../../app/frame/loaded.tsx";
 import type { Course } from "../../client/contract.ts";
 import { useRead } from "../../client/data.ts";
-import { Loaded } from "../../app/frame/loaded.tsx";
+import { AttachmentsField } from "../../shared/attachments/attachments-field.tsx";
 import { isOpen } from "../../shared/course/course-context.ts";
 import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
-import { useChatSession } from "../tutor/chat/session.ts";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { EmptyState, PageHead } from "../../ui/pieces.tsx";
 import { Segments } from "../../ui/segments.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
+import { useChatSession } from "../tutor/chat/session.ts";
 import { aboutFrom, type QuerySubject, useSubjectTitle } from "./about.tsx";
 import { useAttachments } from "./attachments.tsx";
 import { CourseCrumbs } from "./crumbs.tsx";
@@ -43,7 +43,6 @@ export function AskPage() {
 }
 
 function Ask({ course }: { readonly course: Course }) {
-  const text = useText();
   const fragment = useLocation({ select: ({ href }) => href.split("#")[1] });
   const begun = new URLSearchParams(fragment).get("question") ?? "";
   const search = useLocation({ select: (location) => location.search as Record<string, unknown> });
@@ -98,7 +97,6 @@ interface AskFormProps {
 }
 
 export function AskForm({ course, subject, begun = "", onAsked, onLeave }: AskFormProps) {
-  const text = useText();
   const { courseId } = course;
   const [about, setAbout] = useState(subject);
   // A question that comes from the tutor has its own draft, so that neither replaces the other.
@@ -211,7 +209,6 @@ export function AskForm({ course, subject, begun = "", onAsked, onLeave }: AskFo
 
 /** What the question is about, with a button to ask about the course instead. */
 function AboutLine({ about, onForget }: { readonly about: QuerySubject; readonly onForget: () => void }) {
-  const text = useText();
   const title = useSubjectTitle(about);
   if (about.materialId === undefined && about.assignmentId === undefined) return null;
   const shown = about.page === undefined ? title : text("ask.aboutPage", { title, page: about.page });

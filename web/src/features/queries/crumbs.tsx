@@ -2,11 +2,10 @@
 import { Link } from "@tanstack/react-router";
 import type { Course } from "../../client/contract.ts";
 import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 export function CourseCrumbs({ course }: { readonly course: Course }) {
-  const text = useText();
   const params = { courseId: course.courseId };
   return (
     <Breadcrumbs>

@@ -6,7 +6,7 @@ import type { Query } from "../../client/contract.ts";
 import { refresh } from "../../client/data.ts";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Menu } from "../../ui/menu.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";
 
@@ -17,7 +17,6 @@ interface OwnPostMenuProps {
 }
 
 export function OwnPostMenu({ query: { courseId, queryId }, answerId }: OwnPostMenuProps) {
-  const text = useText();
   const navigate = useNavigate();
   const [isAsking, setAsking] = useState(false);
   const what = answerId === null ? "deleteThread" : "deleteReply";

@@ -5,7 +5,7 @@ import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 export interface EditTextProps {
@@ -26,7 +26,6 @@ export interface EditTextProps {
 }
 
 export function EditText({ id, version: opened, title, body, onSave, onClose, children }: EditTextProps) {
-  const text = useText();
   // With the version that people saw, the server refuses to overwrite newer changes.
   const [version] = useState(opened);
   const [newTitle, setTitle] = useState(title ?? "");

@@ -2,16 +2,16 @@
 
 import { Link, Navigate, useLocation } from "@tanstack/react-router";
 import { type ReactNode, useState } from "react";
+import { Paged } from "../../app/frame/loaded.tsx";
 import type { Course, Query } from "../../client/contract.ts";
 import { usePages, useRead } from "../../client/data.ts";
-import { Paged } from "../../app/frame/loaded.tsx";
 import { UnsentEntries } from "../../client/offline/outbox/entry-list.tsx";
 import { isOpen, useCourse } from "../../shared/course/course-context.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { EmptyState, PageHead, Skeleton } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { aboutFrom } from "./about.tsx";
 import { CategorySelect, useForumSettings } from "./forum/settings.tsx";
 import { ForumSettingsDialog } from "./forum/update-forum-settings.tsx";
@@ -26,7 +26,6 @@ export function CourseQueriesPage() {
 }
 
 function QueriesTab({ course }: { readonly course: Course }) {
-  const text = useText();
   const { courseId, mayTeach } = course;
   const search = useLocation({ select: (location) => location.search as Record<string, unknown> });
   const [shown, setShown] = useState<Shown>("all");
@@ -119,7 +118,6 @@ function QueriesTab({ course }: { readonly course: Course }) {
 
 /** Questions from all of the person's courses. */
 export function QueriesPage() {
-  const text = useText();
   const [shown, setShown] = useState<Shown>("all");
   const courses = usePages("courses.listCourses", {});
   const codes = new Map(
@@ -157,7 +155,6 @@ interface QueryListProps {
 }
 
 function QueryList({ courseId, categoryId, shown, codes, empty }: QueryListProps) {
-  const text = useText();
   const filter = {
     ...(courseId === undefined ? {} : { courseId }),
     ...(categoryId === undefined ? {} : { categoryId }),

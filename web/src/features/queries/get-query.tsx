@@ -11,7 +11,7 @@ import { isOpen } from "../../shared/course/course-context.ts";
 import { useArrival } from "../../ui/arrival.ts";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { Badge, EmptyState, PageHead, Skeleton } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { SubjectLink } from "./about.tsx";
 import { AnswerForm } from "./answer-query.tsx";
 import { CourseCrumbs } from "./crumbs.tsx";
@@ -47,7 +47,6 @@ export function QueryPage() {
 }
 
 function Thread({ course, thread }: { readonly course: Course; readonly thread: QueryThread }) {
-  const text = useText();
   const navigate = useNavigate();
   const { query, answers, endorsedElsewhere } = thread;
   const { courseId, queryId, isOwn, isMerged, kind } = query;
@@ -141,7 +140,6 @@ function Pager({
   readonly thread: QueryThread;
   readonly label: string;
 }) {
-  const text = useText();
   if (pageCount === 1) return null;
   const link = (to: number, name: "first" | "previous" | "next" | "last") => (
     <Link
@@ -167,7 +165,6 @@ function Pager({
 }
 
 function QueryNotFound({ courseId }: { readonly courseId: string }) {
-  const text = useText();
   return (
     <>
       <PageHead title={text("query.notFound")} />

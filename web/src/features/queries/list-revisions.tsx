@@ -1,13 +1,13 @@
 /** Earlier versions of a question and its answers. Instructors see all of them; others see their own. */
 import { useState } from "react";
+import { Loaded } from "../../app/frame/loaded.tsx";
 import type { QueryThread } from "../../client/contract.ts";
 import { useRead } from "../../client/data.ts";
-import { Loaded } from "../../app/frame/loaded.tsx";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { dateTimeText } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 import "./queries.css";
 
@@ -19,7 +19,6 @@ export interface RevisionsProps {
 
 /** The "edited" button and the dialog that it opens. */
 export function Revisions({ thread, answerId }: RevisionsProps) {
-  const text = useText();
   const [isShown, setShown] = useState(false);
   return (
     <>
@@ -40,7 +39,6 @@ interface RevisionsDialogProps {
 }
 
 function RevisionsDialog({ queryId, answerId, onClose }: RevisionsDialogProps) {
-  const text = useText();
   const revisions = useRead("queries.listRevisions", { queryId });
   return (
     <Dialog title={text("revisions.title")} isOpen onClose={onClose}>

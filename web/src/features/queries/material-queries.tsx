@@ -1,12 +1,12 @@
 /** The questions about one material, next to it in the reader. Students read the answers and ask without leaving the page. */
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
+import { Loaded, Paged } from "../../app/frame/loaded.tsx";
 import type { Course, Query } from "../../client/contract.ts";
 import { usePages, useRead } from "../../client/data.ts";
-import { Loaded, Paged } from "../../app/frame/loaded.tsx";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Button } from "../../ui/button.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import type { QuerySubject } from "./about.tsx";
 import { AskForm } from "./create-query.tsx";
 import { QueryStateBadge } from "./query-state.tsx";
@@ -20,7 +20,6 @@ interface MaterialQueriesProps {
 }
 
 export function MaterialQueries({ course, about, mayAsk }: MaterialQueriesProps) {
-  const text = useText();
   const [isAsking, setAsking] = useState(false);
   const list = usePages("queries.getQueries", { courseId: course.courseId, materialId: about.materialId });
   const stopAsking = () => setAsking(false);
@@ -50,7 +49,6 @@ export function MaterialQueries({ course, about, mayAsk }: MaterialQueriesProps)
 }
 
 function Entry({ query }: { readonly query: Query }) {
-  const text = useText();
   const [isOpen, setOpen] = useState(false);
   const { courseId, queryId, page } = query;
   const thread = useRead("queries.getQuery", { queryId }, { enabled: isOpen });

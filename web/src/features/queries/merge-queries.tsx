@@ -1,18 +1,17 @@
 /** Merges questions that ask the same thing, to answer them together. */
 import { useState } from "react";
+import { Loaded } from "../../app/frame/loaded.tsx";
 import type { Query } from "../../client/contract.ts";
 import { useCommand, useRead } from "../../client/data.ts";
-import { Loaded } from "../../app/frame/loaded.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";
 
 export function MergeDialog({ query, onClose }: { readonly query: Query; readonly onClose: () => void }) {
-  const text = useText();
   const { courseId, queryId } = query;
   const open = useRead("queries.getQueries", { courseId, kind: "question", limit: 100 });
   const { run, isPending, error } = useCommand("queries.mergeQueries");

@@ -1,5 +1,5 @@
-import queries from "./en/queries.json";
 import { addMessages } from "../../ui/text.ts";
+import queries from "./en/queries.json";
 
 addMessages(queries);
 

@@ -6,7 +6,7 @@ import { isOpen } from "../../shared/course/course-context.ts";
 import { ReportDialog } from "../../shared/moderation/report-dialog.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Menu } from "../../ui/menu.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
 import "./messages.ts";
 
@@ -29,7 +29,6 @@ export function VoteButton({
   post: { voteCount: count, hasVoted, isOwn },
   isReadOnly,
 }: VoteButtonProps) {
-  const text = useText();
   const { run } = useCommand("queries.voteForPost");
   if (isOwn || isReadOnly)
     return count > 0 && <span className="faint post-votes">{text("forum.foundHelpful", { count })}</span>;
@@ -53,7 +52,6 @@ interface ModerationMenuProps {
 }
 
 export function ModerationMenu({ course, kind, id, post: { isOwn, isHidden } }: ModerationMenuProps) {
-  const text = useText();
   const { courseId } = course;
   const [isReporting, setReporting] = useState(false);
   const { run } = useCommand("moderation.hideContent");

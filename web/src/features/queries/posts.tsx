@@ -10,7 +10,7 @@ import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Avatar, Badge, DateTime } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { QueryFiles } from "./attachments.tsx";
 import { OwnPostMenu } from "./delete-post.tsx";
 import { EditText } from "./edit-text.tsx";
@@ -28,7 +28,6 @@ interface ThreadProps {
 }
 
 export function FirstPost({ course, thread }: ThreadProps) {
-  const text = useText();
   const [isEditing, setEditing] = useState(false);
   const { run } = useCommand("queries.editQuery");
   const { query, attachments, poll } = thread;
@@ -92,7 +91,6 @@ interface ReplyPostProps extends ThreadProps {
 }
 
 export function ReplyPost({ course, thread, answer, onReply }: ReplyPostProps) {
-  const text = useText();
   const [isEditing, setEditing] = useState(false);
   const edit = useCommand("queries.editAnswer");
   const endorse = useCommand("queries.endorseAnswer");
@@ -184,7 +182,6 @@ interface PostProps {
 }
 
 function Post({ post, look, notes, menu, children }: PostProps) {
-  const text = useText();
   const facts = [
     ...notes,
     ...(post.anonymous && post.author !== null ? [text("query.anonymousToClass")] : []),

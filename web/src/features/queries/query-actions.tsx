@@ -9,7 +9,7 @@ import { FormDialog } from "../../shared/form-dialog.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Menu, type MenuAction } from "../../ui/menu.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { type MessageKey, useText } from "../../ui/text.ts";
+import { type MessageKey, text } from "../../ui/text.ts";
 import { CategorySelect, useForumSettings } from "./forum/settings.tsx";
 import { MergeDialog } from "./merge-queries.tsx";
 import { withToast } from "./post-actions.tsx";
@@ -22,7 +22,6 @@ export interface QueryActionsProps {
 
 /** Everything here can be undone, so nothing asks for confirmation. */
 export function QueryActions({ thread: { query, isFollowing }, mayTeach }: QueryActionsProps) {
-  const text = useText();
   const [dialog, setDialog] = useState<"merge" | "category" | null>(null);
   const same = useCommand("queries.askSameQuery");
   const follow = useCommand("queries.followQuery");
@@ -69,7 +68,6 @@ export function QueryActions({ thread: { query, isFollowing }, mayTeach }: Query
 }
 
 function useMenuActions(query: Query, mayTeach: boolean, onChangeCategory: () => void): MenuAction[] {
-  const text = useText();
   const close = useCommand("queries.closeQuery");
   const reopen = useCommand("queries.reopenQuery");
   const share = useCommand("queries.setQueryVisibility");
@@ -103,7 +101,6 @@ function useMenuActions(query: Query, mayTeach: boolean, onChangeCategory: () =>
 }
 
 function CategoryDialog({ query, onClose }: { readonly query: Query; readonly onClose: () => void }) {
-  const text = useText();
   const { run } = useCommand("queries.organizeQuery");
   const { courseId, queryId } = query;
   const { categories } = useForumSettings(courseId);
@@ -124,7 +121,6 @@ function CategoryDialog({ query, onClose }: { readonly query: Query; readonly on
 
 /** Says if the question was merged, or which ones were merged into it. */
 export function MergedNotice({ thread: { query, merged }, mayTeach }: QueryActionsProps) {
-  const text = useText();
   const unmerge = useCommand("queries.unmergeQuery");
   const { courseId, queryId, isMerged, mergedInto } = query;
   if (isMerged)

@@ -2,7 +2,7 @@
 import { Link } from "@tanstack/react-router";
 import type { Query } from "../../client/contract.ts";
 import { Badge, relativeText } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { useCategoryName } from "./forum/settings.tsx";
 import { QueryStateBadge } from "./query-state.tsx";
 import "./messages.ts";
@@ -15,7 +15,6 @@ export interface QueryRowProps {
 }
 
 export function QueryRow({ query, code }: QueryRowProps) {
-  const text = useText();
   const { courseId, queryId, answerCount, page, isOwn } = query;
   const isDiscussion = query.kind === "discussion";
   const category = useCategoryName(courseId, query.categoryId);

@@ -1,7 +1,7 @@
 import type { Query } from "../../client/contract.ts";
 import { Icon } from "../../ui/icon.tsx";
 import { Badge } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { waitingText } from "./waiting.ts";
 import "./messages.ts";
 
@@ -14,7 +14,6 @@ export interface QueryStateBadgeProps {
 }
 
 export function QueryStateBadge({ query, isShort = false }: QueryStateBadgeProps) {
-  const text = useText();
   const { state, waitingSince } = query;
   if (query.kind === "discussion" && state !== "closed")
     return (

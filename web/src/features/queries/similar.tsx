@@ -3,9 +3,9 @@ import { Link } from "@tanstack/react-router";
 import { useRead } from "../../client/data.ts";
 import { lazyPart } from "../../shared/lazy-part.ts";
 import { addressOf } from "../../shared/links/place-address.ts";
-import type { TutorPreviewProps } from "../tutor/chat/preview.tsx";
 import { useSettled } from "../../ui/settled.ts";
-import { labelOf, useText } from "../../ui/text.ts";
+import { labelOf, text } from "../../ui/text.ts";
+import type { TutorPreviewProps } from "../tutor/chat/preview.tsx";
 import type { QuerySubject } from "./about.tsx";
 import "./messages.ts";
 import "./queries.css";
@@ -26,7 +26,6 @@ interface SimilarProps {
 }
 
 export function Similar({ courseId, draft, about: { materialId, assignmentId } }: SimilarProps) {
-  const text = useText();
   const typed = draft.trim().slice(0, 1_500);
   const settled = useSettled(typed, pauseMs);
   const question = useSettled(typed, tutorPauseMs);

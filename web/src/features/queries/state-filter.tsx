@@ -1,7 +1,7 @@
 /** Which threads a list shows. */
 import type { ReadInput } from "../../client/contract.ts";
 import { Segments } from "../../ui/segments.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 /** What each choice asks the server for. */
@@ -20,7 +20,6 @@ export interface StateFilterProps {
 }
 
 export function StateFilter({ shown, onChange }: StateFilterProps) {
-  const text = useText();
   return (
     <Segments
       label={text("show")}

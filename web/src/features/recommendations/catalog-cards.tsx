@@ -2,19 +2,18 @@
 import { Link, useNavigate } from "@tanstack/react-router";
 import { useId, useState } from "react";
 import type { ReadOutput } from "../../client/contract.ts";
-import { Spine } from "../courses/course/spine.tsx";
-import { JoinCourseDialog } from "../courses/members/join-course.tsx";
 import { useCommand } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
+import { Spine } from "../courses/course/spine.tsx";
+import { JoinCourseDialog } from "../courses/members/join-course.tsx";
 
 type Recommended = ReadOutput<"recommendations.listRecommendedCourses">["items"][number];
 export type CatalogCourse = Omit<Recommended, "reason"> & Partial<Pick<Recommended, "reason">>;
 
 export function CatalogCards({ courses }: { readonly courses: readonly CatalogCourse[] }) {
-  const text = useText();
   const navigate = useNavigate();
   const { run } = useCommand("recommendations.joinCatalogCourse");
   const [chosen, setChosen] = useState<CatalogCourse | null>(null);
@@ -52,7 +51,6 @@ export function CatalogCards({ courses }: { readonly courses: readonly CatalogCo
 }
 
 function Card({ entry, onJoin }: { readonly entry: CatalogCourse; readonly onJoin: () => void }) {
-  const text = useText();
   const titleId = useId();
   const { course, summary, instructors, joining, reason } = entry;
   const reasonKind = reason?.kind === "used_together" ? "takenTogether" : reason?.kind;

@@ -1,13 +1,13 @@
 /** The courses that people at the school can browse and join, with recommended ones first. */
 import { useDeferredValue, useState } from "react";
-import { useCommand, usePages, useRead } from "../../client/data.ts";
 import { Loaded, Paged } from "../../app/frame/loaded.tsx";
 import { useMe } from "../../app/frame/me.ts";
+import { useCommand, usePages, useRead } from "../../client/data.ts";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { EmptyState, PageHead } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { CatalogCards, type CatalogCourse } from "./catalog-cards.tsx";
 import "./messages.ts";
@@ -16,7 +16,6 @@ import "./recommendations.css";
 const modes = ["chosen", "all", "off"] as const;
 
 export function CatalogPage() {
-  const text = useText();
   const isAdmin = useMe().roles.includes("admin");
   const settings = useRead("recommendations.getCatalogSettings", {});
   return (
@@ -39,7 +38,6 @@ export function CatalogPage() {
 }
 
 function ModeSelect({ mode }: { readonly mode: (typeof modes)[number] }) {
-  const text = useText();
   const save = useCommand("recommendations.setCatalogSettings");
   return (
     <div className="stack-tight catalog-field">
@@ -61,7 +59,6 @@ function ModeSelect({ mode }: { readonly mode: (typeof modes)[number] }) {
 }
 
 function Catalog() {
-  const text = useText();
   const [typed, setTyped] = useState("");
   const search = useDeferredValue(typed);
   const list = usePages("recommendations.listCatalog", { search });

@@ -1,19 +1,19 @@
 /** What a student could open next in a course, and why. */
-import { useRead } from "../../client/data.ts";
+
 import { Loaded } from "../../app/frame/loaded.tsx";
+import { useRead } from "../../client/data.ts";
 import { useCourse } from "../../shared/course/course-context.ts";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { EmptyState } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 import "./recommendations.css";
 
 const icons = { reading: "book", recording: "play", questions: "task" } as const;
 
 export function RecommendationsPage() {
-  const text = useText();
   const { courseId, myRole } = useCourse();
   const isStudent = myRole === "student";
   // Each answer asks the embedding model, and a list that reorders itself is hard to use.

@@ -1,11 +1,11 @@
 /** How a course appears in the catalog. */
 import { Link } from "@tanstack/react-router";
-import { useCommand, useRead } from "../../client/data.ts";
 import { Loaded } from "../../app/frame/loaded.tsx";
+import { useCommand, useRead } from "../../client/data.ts";
 import { useCourse } from "../../shared/course/course-context.ts";
 import { Select } from "../../ui/forms/choices.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";
 import "./recommendations.css";
@@ -13,7 +13,6 @@ import "./recommendations.css";
 const listings = ["hidden", "listed", "open"] as const;
 
 export function CatalogListingPage() {
-  const text = useText();
   const { courseId } = useCourse();
   const current = useRead("recommendations.getCatalogListing", { courseId });
   const save = useCommand("recommendations.setCatalogListing");

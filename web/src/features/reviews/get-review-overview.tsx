@@ -1,8 +1,8 @@
 /** Who is behind with their reviews, and where reviewers disagree. */
 import { useState } from "react";
+import { Loaded } from "../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useRead } from "../../client/data.ts";
-import { Loaded } from "../../app/frame/loaded.tsx";
 import { SectionFilter, useSectionFilter } from "../../shared/course/section-filter.tsx";
 import { dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { pointsText } from "../../shared/grading/points-text.ts";
@@ -12,7 +12,7 @@ import { Notice } from "../../ui/notice.tsx";
 import { Badge, EmptyState } from "../../ui/pieces.tsx";
 import { Segments } from "../../ui/segments.tsx";
 import { Table } from "../../ui/table.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { type RoundProps, reviewPath } from "./round.ts";
 import "../../shared/grading/grading.css";
 import "./messages.ts";
@@ -21,7 +21,6 @@ type Lists = ReadOutput<"reviews.getReviewOverview">;
 const views = ["reviewers", "submissions"] as const;
 
 export function Overview(props: RoundProps) {
-  const text = useText();
   const { roundId, reviewsEach } = props.round;
   const found = useRead("reviews.getReviewOverview", { roundId, ...useSectionFilter(props.courseId) });
   const [view, setView] = useState<(typeof views)[number]>("reviewers");
@@ -90,7 +89,6 @@ export function Overview(props: RoundProps) {
 }
 
 function Reviewers({ rows, timeZone }: RoundProps & { readonly rows: Lists["reviewers"] }) {
-  const text = useText();
   return (
     <Table
       caption={text("peer.reviewers")}
@@ -120,7 +118,6 @@ function Reviewers({ rows, timeZone }: RoundProps & { readonly rows: Lists["revi
 }
 
 function Submissions({ rows, courseId, round }: RoundProps & { readonly rows: Lists["submissions"] }) {
-  const text = useText();
   return (
     <Table
       caption={text("peer.submissions")}

@@ -1,15 +1,15 @@
 /** The peer review of an assignment: their own reviews for students, and the whole class for people who teach. */
 import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
-import { useRead } from "../../client/data.ts";
 import { Loaded } from "../../app/frame/loaded.tsx";
+import { useRead } from "../../client/data.ts";
 import { IfOpen, UnlessLimited } from "../../shared/course/if-open.tsx";
 import { pointsText } from "../../shared/grading/points-text.ts";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Badge, EmptyState, PageHead } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { Overview } from "./get-review-overview.tsx";
 import { MyReviews } from "./list-my-reviews.tsx";
 import type { Round } from "./round.ts";
@@ -31,7 +31,6 @@ export function AssignmentRoundPage() {
 
 function Page({ assignmentId, round }: { readonly assignmentId: string; readonly round: Round | null }) {
   const { courseId = "" } = useParams({ strict: false });
-  const text = useText();
   const [isEditing, setEditing] = useState(false);
   const course = useRead("courses.getCourse", { courseId }).data;
   const found = useRead("assignments.getAssignment", { assignmentId });

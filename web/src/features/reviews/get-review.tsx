@@ -1,11 +1,8 @@
 /** One review next to the work, laid out like the grader. Its reviewer writes it here, and others read it. */
 import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
-import { AnnotatedPapers } from "../assignments/annotations/annotated-work.tsx";
-import { usePapers } from "../assignments/annotations/annotation.ts";
-import { UnsentNotes } from "../assignments/annotations/unsent-notes.tsx";
-import { useCommand, useRead } from "../../client/data.ts";
 import { Loaded } from "../../app/frame/loaded.tsx";
+import { useCommand, useRead } from "../../client/data.ts";
 import { IfOpen, useIsOpen } from "../../shared/course/if-open.tsx";
 import { RubricResult } from "../../shared/grading/rubric-result.tsx";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
@@ -14,7 +11,10 @@ import { Button } from "../../ui/button.tsx";
 import { listText } from "../../ui/list-text.ts";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { PageTitle } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
+import { AnnotatedPapers } from "../assignments/annotations/annotated-work.tsx";
+import { usePapers } from "../assignments/annotations/annotation.ts";
+import { UnsentNotes } from "../assignments/annotations/unsent-notes.tsx";
 import { type Review, roundPath } from "./round.ts";
 import { ReviewForm } from "./submit-review.tsx";
 import "../../shared/grading/grading.css";
@@ -36,7 +36,6 @@ interface DeskProps {
 }
 
 function Desk({ courseId, review }: DeskProps) {
-  const text = useText();
   const { reviewId, round, authorNames, reviewerName } = review;
   const isWriting = useIsOpen() && review.state === "started";
   const papers = usePapers([{ ...review, attempt: 1 }]);
@@ -89,7 +88,6 @@ function Desk({ courseId, review }: DeskProps) {
 }
 
 function Submitted({ courseId, review: { reviewId, state, reader, levels, comment } }: DeskProps) {
-  const text = useText();
   const [isReporting, setReporting] = useState(false);
   const hide = useCommand("reviews.hideReview");
   const isHidden = state === "hidden";

@@ -1,15 +1,15 @@
 /** The reviews that a student has to write, and those of their own work. */
 import { useRouter } from "@tanstack/react-router";
+import { Loaded } from "../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useCommand, useRead } from "../../client/data.ts";
-import { Loaded } from "../../app/frame/loaded.tsx";
 import { IfOpen } from "../../shared/course/if-open.tsx";
 import { dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { Badge } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { type RoundProps, reviewPath } from "./round.ts";
 import "./messages.ts";
 
@@ -17,7 +17,6 @@ type Mine = ReadOutput<"reviews.listMyReviews">;
 const tones = { started: "accent", submitted: "good", hidden: "danger" } as const;
 
 export function MyReviews({ courseId, round, timeZone }: RoundProps) {
-  const text = useText();
   const found = useRead("reviews.listMyReviews", { roundId: round.roundId });
 
   function status({ mayReview, opensAt, dueAt }: Mine): string {
@@ -64,7 +63,6 @@ export function MyReviews({ courseId, round, timeZone }: RoundProps) {
 }
 
 function ToWrite({ courseId, reviews }: { readonly courseId: string; readonly reviews: Mine["toWrite"] }) {
-  const text = useText();
   const router = useRouter();
   const start = useCommand("reviews.startReview");
   const open = (reviewId: string) =>

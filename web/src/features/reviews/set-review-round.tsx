@@ -6,7 +6,7 @@ import { FormDialog } from "../../shared/form-dialog.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import type { Round } from "./round.ts";
 import "./messages.ts";
@@ -18,7 +18,6 @@ interface RoundDialogProps {
 }
 
 export function RoundDialog({ assignment: { assignmentId, title }, round, onClose }: RoundDialogProps) {
-  const text = useText();
   const { run } = useCommand("reviews.setReviewRound");
 
   async function save(fields: Readonly<Record<string, string>>, key: string) {

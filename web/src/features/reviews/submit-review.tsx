@@ -1,15 +1,15 @@
 /** The rubric and comment of a review. The browser keeps them until they're submitted. */
 import { useRouter } from "@tanstack/react-router";
-import { idOfTarget } from "../assignments/annotations/annotation.ts";
-import { useOutbox } from "../assignments/annotations/outbox.ts";
 import { useCommand, useRead } from "../../client/data.ts";
 import { useGradeDraft } from "../../shared/grading/grade-draft.ts";
 import { RubricLevels } from "../../shared/grading/rubric-levels.tsx";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { PlainForm } from "../../ui/forms/plain-form.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
+import { idOfTarget } from "../assignments/annotations/annotation.ts";
+import { useOutbox } from "../assignments/annotations/outbox.ts";
 import { type Review, roundPath } from "./round.ts";
 import "./messages.ts";
 
@@ -22,7 +22,6 @@ export function ReviewForm({
   readonly courseId: string;
   readonly review: Review;
 }) {
-  const text = useText();
   const router = useRouter();
   const { run } = useCommand("reviews.submitReview");
   const rubric = useRead("assignments.getRubric", { assignmentId: round.assignmentId }).data?.rubric;

@@ -1,17 +1,17 @@
 /** An import of a roster: first its preview, then its progress and result. */
 import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
+import { Loaded } from "../../app/frame/loaded.tsx";
 import { read } from "../../client/client.ts";
 import type { ReadOutput } from "../../client/contract.ts";
 import { usePages, useRead } from "../../client/data.ts";
-import { Loaded } from "../../app/frame/loaded.tsx";
 import { ImportPreview } from "../../shared/imports/import-preview.tsx";
 import { AnotherFile, ImportState, ImportView, inPieces } from "../../shared/imports/import-view.tsx";
 import { hasLines, PersonLines } from "../../shared/imports/person-lines.tsx";
 import { useJob } from "../../shared/job.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 type Roster = ReadOutput<"rosters.getOneRoster">;
@@ -25,7 +25,6 @@ export function RosterPage() {
 }
 
 function View({ roster }: { readonly roster: Roster }) {
-  const text = useText();
   const { importId, adds, changes, removals, skipped } = roster;
   const report = inPieces(roster, "report", (cursor) =>
     read("rosters.getOneRosterReport", { importId, ...cursor }),
@@ -55,7 +54,6 @@ function View({ roster }: { readonly roster: Roster }) {
 }
 
 function Preview({ roster }: { readonly roster: Roster }) {
-  const text = useText();
   const sendsMail = useRead("identity.getSchool", {}).data?.sendsMail === true;
   const [byMail, setByMail] = useState(false);
   const { importId, adds, changes, removals, unchanged, invalid, peopleRemoved: people } = roster;
@@ -83,7 +81,6 @@ function Preview({ roster }: { readonly roster: Roster }) {
 }
 
 function Lines({ roster }: { readonly roster: Roster }) {
-  const text = useText();
   const [outcome, setOutcome] = useState<Line["outcome"] | "all">("all");
   const { importId, adds: add, changes: change, removals: remove, kept, invalid } = roster;
   const rows = usePages("rosters.listOneRosterLines", { importId, ...(outcome !== "all" && { outcome }) });

@@ -4,11 +4,10 @@ import { useCommand, useRead } from "../../client/data.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 export function ExternalId({ kind, id }: { readonly kind: "person" | "course"; readonly id: string }) {
-  const text = useText();
   const found = useRead("rosters.listExternalIds", { kind, id }).data;
   const { run } = useCommand("rosters.setExternalId");
   const [isEditing, setEditing] = useState(false);

@@ -5,11 +5,10 @@ import { command } from "../../client/client.ts";
 import { usePages } from "../../client/data.ts";
 import { EarlierImports, ImportUpload } from "../../shared/imports/start-import.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 export function RostersPage() {
-  const text = useText();
   const navigate = useNavigate();
   const imports = usePages("rosters.listOneRosterImports", {});
   const [combineClasses, setCombineClasses] = useState(false);

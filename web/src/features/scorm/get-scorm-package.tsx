@@ -1,10 +1,10 @@
 /** The page of a SCORM package: its parts with the student's progress, and the part that is open. */
 import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
-import type { ReadOutput } from "../../client/contract.ts";
-import { useRead } from "../../client/data.ts";
 import { Loaded } from "../../app/frame/loaded.tsx";
 import { useMe } from "../../app/frame/me.ts";
+import type { ReadOutput } from "../../client/contract.ts";
+import { useRead } from "../../client/data.ts";
 import { HiddenByModule } from "../../shared/course/hidden-by-module.tsx";
 import { IfOpen, UnlessLimited, useIsOpen } from "../../shared/course/if-open.tsx";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
@@ -14,7 +14,7 @@ import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { Badge, PageHead, type Tone } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { PackageActions } from "./package-actions.tsx";
 import { PackageFrame } from "./package-frame.tsx";
 import "./messages.ts";
@@ -36,7 +36,6 @@ export function ScormPackagePage() {
 }
 
 function Details({ one }: { readonly one: Package }) {
-  const text = useText();
   const me = useMe();
   const isOpen = useIsOpen();
   const { courseId, pointsMax, points, mayTeach, isGraded } = one;
@@ -112,7 +111,6 @@ function Parts({
   readonly canOpen: boolean;
   readonly onOpen: (opened: Opened) => void;
 }) {
-  const text = useText();
   const next = one.parts.findIndex(({ status }) => status === "not_started" || status === "in_progress");
   const parts = one.parts.map((part, position) => ({ ...part, position }));
   return (

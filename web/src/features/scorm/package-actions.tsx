@@ -12,11 +12,10 @@ import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { Menu } from "../../ui/menu.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
 
 export function PackageActions({ one }: { readonly one: ReadOutput<"scorm.getScormPackage"> }) {
-  const text = useText();
   const router = useRouter();
   const { packageId, courseId, version, title, published } = one;
   const [dialog, setDialog] = useState<"edit" | "delete" | null>(null);

@@ -4,7 +4,7 @@ import { command, read } from "../../client/client.ts";
 import type { ReadOutput } from "../../client/contract.ts";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { hasEndedTry, type Launch, type PlayerMessage, type Value } from "./player/protocol.ts";
 import player12 from "./player/scorm-12.ts?worker&url";
 import player2004 from "./player/scorm-2004.ts?worker&url";
@@ -35,7 +35,6 @@ export function PackageFrame({
   startsOver,
   onClose,
 }: PackageFrameProps) {
-  const text = useText();
   const { packageId, title, standard } = one;
   const frame = useRef<HTMLIFrameElement>(null);
   const onLeft = useRef<() => void>(null);

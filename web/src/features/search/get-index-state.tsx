@@ -1,14 +1,14 @@
 /** The state of the search index and the embedding model, for admins. */
-import { useRead } from "../../client/data.ts";
+
 import { Loaded } from "../../app/frame/loaded.tsx";
+import { useRead } from "../../client/data.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { bytesText } from "../../ui/pieces.tsx";
 import { ProgressBar } from "../../ui/progress.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 export function IndexState() {
-  const text = useText();
   const index = useRead("search.getIndexState", {});
   return (
     <div className="section">

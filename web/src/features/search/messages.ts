@@ -1,5 +1,5 @@
-import search from "./en/search.json";
 import { addMessages } from "../../ui/text.ts";
+import search from "./en/search.json";
 
 addMessages(search);
 

@@ -7,7 +7,7 @@ import { iconOf } from "../../shared/features.ts";
 import { addressOf } from "../../shared/links/place-address.ts";
 import { placeLabel } from "../../shared/links/place-label.ts";
 import { Icon } from "../../ui/icon.tsx";
-import { labelOf, useText } from "../../ui/text.ts";
+import { labelOf, text } from "../../ui/text.ts";
 import "./messages.ts";
 import "./search.css";
 
@@ -52,7 +52,6 @@ function soleOf({ places }: SearchResult): SearchPlace | undefined {
 }
 
 function PlaceOf({ result, place }: { readonly result: SearchResult; readonly place: SearchPlace }) {
-  const text = useText();
   const heading = result.kind === "material" ? place.heading?.split(" › ").at(-1) : null;
   const name =
     place.answerId === null

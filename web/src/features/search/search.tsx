@@ -1,16 +1,16 @@
 /** The results page. The address contains the search, so that people can share or bookmark it. */
 import { useNavigate, useSearch } from "@tanstack/react-router";
 import { type FormEvent, useEffect, useState } from "react";
+import { Paged } from "../../app/frame/loaded.tsx";
 import type { SearchResult } from "../../client/contract.ts";
 import { usePages } from "../../client/data.ts";
 import { searchKinds } from "../../shared/features.ts";
-import { Paged } from "../../app/frame/loaded.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { EmptyState, PageHead } from "../../ui/pieces.tsx";
-import { labelOf, useText } from "../../ui/text.ts";
+import { labelOf, text } from "../../ui/text.ts";
 import { ResultList } from "./result-list.tsx";
 import type { SearchAddress } from "./search-address.ts";
 import "./messages.ts";
@@ -20,7 +20,6 @@ import "./search.css";
 const typingPauseMs = 300;
 
 export function SearchPage() {
-  const text = useText();
   const navigate = useNavigate();
   const address = useSearch({ strict: false }) as SearchAddress;
   const asked = address.q ?? "";
@@ -105,7 +104,6 @@ function CourseChoice({
   readonly value: string;
   readonly onChange: (id: string) => void;
 }) {
-  const text = useText();
   const courses = usePages("courses.listCourses", {});
   const options = (courses.data?.pages ?? [])
     .flatMap(({ items }) => items)
@@ -126,7 +124,6 @@ interface ResultsProps {
 }
 
 function Results({ address, onGo }: ResultsProps) {
-  const text = useText();
   const { q = "", kind, course } = address;
   const list = usePages("search.search", {
     text: q,

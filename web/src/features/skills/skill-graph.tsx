@@ -2,7 +2,7 @@
 import { Link } from "@tanstack/react-router";
 import { type ReactNode, useLayoutEffect, useRef, useState } from "react";
 import { useCourse } from "../../shared/course/course-context.ts";
-import { locale, useText } from "../../ui/text.ts";
+import { locale, text } from "../../ui/text.ts";
 
 export interface GraphSkill {
   readonly skillId: string;
@@ -32,7 +32,6 @@ export function SkillGraph<Skill extends GraphSkill>({
   studentId,
   children,
 }: SkillGraphProps<Skill>) {
-  const text = useText();
   const frame = useRef<HTMLDivElement>(null);
   const [lines, setLines] = useState<readonly Line[]>([]);
   const [activeId, setActiveId] = useState<string | null>(null);
@@ -109,7 +108,6 @@ export function SkillLink({
 }
 
 export function BackToSkills({ studentId }: { readonly studentId?: string | undefined }) {
-  const text = useText();
   const { courseId } = useCourse();
   const search = studentId === undefined ? {} : { student: studentId };
   return (

@@ -2,10 +2,9 @@
 import type { ReadOutput } from "../../client/contract.ts";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Icon } from "../../ui/icon.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 
 export function SkillMaterials({ materials }: Pick<ReadOutput<"skills.explainMastery">, "materials">) {
-  const text = useText();
   if (materials.length === 0) return null;
   return (
     <section className="stack" aria-labelledby="taught-in">

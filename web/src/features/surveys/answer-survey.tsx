@@ -1,14 +1,14 @@
 /** Answers stay on the device until they're submitted, so the server never has a draft with a name. */
 import { useId } from "react";
 import { useCommand } from "../../client/data.ts";
-import { Choices } from "../items/inputs/choices.tsx";
-import { blankResponse } from "../items/inputs/control.tsx";
 import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { textRows, useKeptState } from "../../ui/forms/draft.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
+import { Choices } from "../items/inputs/choices.tsx";
+import { blankResponse } from "../items/inputs/control.tsx";
 import type { Survey } from "./list-surveys.tsx";
 import "../items/inputs/inputs.css";
 
@@ -17,7 +17,6 @@ type Question = Survey["questions"][number];
 type Given = Readonly<Record<"question" | "value", string>>;
 
 export function AnswerSurvey({ survey }: { readonly survey: Survey }) {
-  const text = useText();
   const isCourseOpen = useIsOpen();
   const { surveyId, version, questions, description, state } = survey;
   const send = useCommand("surveys.answerSurvey");

@@ -1,15 +1,15 @@
 /** How many students have answered, and what. */
 import { useState } from "react";
-import type { ReadOutput } from "../../client/contract.ts";
-import { useCommand, useRead } from "../../client/data.ts";
 import { Loaded } from "../../app/frame/loaded.tsx";
 import { RefreshButton } from "../../app/frame/refresh-button.tsx";
+import type { ReadOutput } from "../../client/contract.ts";
+import { useCommand, useRead } from "../../client/data.ts";
 import { IfOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { ProgressBar } from "../../ui/progress.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
 import type { Survey } from "./list-surveys.tsx";
 
@@ -19,7 +19,6 @@ interface SurveyResultsProps {
 }
 
 export function SurveyResults({ survey, progress: { answerCount, results } }: SurveyResultsProps) {
-  const text = useText();
   const { surveyId, version, state, isAnonymous } = survey;
   const [isEnding, setEnding] = useState(false);
   const update = useCommand("surveys.updateSurvey");
@@ -79,7 +78,6 @@ function Answers({ surveyId }: { readonly surveyId: string }) {
 }
 
 function QuestionResult(question: ReadOutput<"surveys.getSurveyResults">["questions"][number]) {
-  const text = useText();
   const { type, answerCount, values } = question;
   return (
     <section className="stack-tight">

@@ -1,17 +1,17 @@
 /** The page of a survey: students answer it, and staff edit it or read its results. */
 import { useParams, useRouter } from "@tanstack/react-router";
 import { useState } from "react";
-import { useCommand, useRead } from "../../client/data.ts";
 import { Loaded } from "../../app/frame/loaded.tsx";
-import { lazyPart } from "../../shared/lazy-part.ts";
+import { useCommand, useRead } from "../../client/data.ts";
 import { AssignedTo } from "../../shared/assign/assigned-to.tsx";
 import { useIsOpen } from "../../shared/course/if-open.tsx";
+import { lazyPart } from "../../shared/lazy-part.ts";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { PageHead, Skeleton } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
 import { AnswerSurvey } from "./answer-survey.tsx";
 import { SurveyResults } from "./get-survey-results.tsx";
@@ -27,7 +27,6 @@ export function SurveyPage() {
 }
 
 function SurveyDetails({ survey }: { readonly survey: Survey }) {
-  const text = useText();
   const [isEditing, setEditing] = useState(false);
   const { courseId, title, state, progress, timeZone } = survey;
   const canEdit = useIsOpen() && progress !== null;
@@ -69,7 +68,6 @@ function SurveyDetails({ survey }: { readonly survey: Survey }) {
 }
 
 function SurveyActions({ survey, onEdit }: { readonly survey: Survey; readonly onEdit: () => void }) {
-  const text = useText();
   const { history } = useRouter();
   const { surveyId, courseId, title, state, version } = survey;
   const [isDeleting, setDeleting] = useState(false);

@@ -6,7 +6,7 @@ import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { surveyPath } from "../../shared/links/quiz-path.ts";
 import { inOneLine } from "../../ui/list-text.ts";
 import { Badge } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 export type Survey = ReadOutput<"surveys.getSurvey">;
@@ -36,7 +36,6 @@ export function SurveyFacts({
   survey: { isAnonymous, points, opensAt, closesAt, assignedDates },
   timeZone,
 }: ListedProps) {
-  const text = useText();
   return inOneLine(
     text(isAnonymous ? "surveys.anonymous" : "surveys.named"),
     points > 0 && text("surveys.pointsFact", { points }),
@@ -50,7 +49,6 @@ export function SurveyFacts({
 }
 
 export function SurveyBadge({ survey: { state, hasAnswered } }: Pick<ListedProps, "survey">) {
-  const text = useText();
   if (hasAnswered) return <Badge tone="good">{text("surveys.answered")}</Badge>;
   return <Badge tone={state === "open" ? "accent" : undefined}>{text(`surveys.state.${state}`)}</Badge>;
 }

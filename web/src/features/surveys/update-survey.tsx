@@ -2,9 +2,6 @@
 import { useRef } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
 import { useCommand } from "../../client/data.ts";
-import { Rows } from "../items/editor/rows.tsx";
-import { field, type Slot } from "../items/editor/slot.ts";
-import { Choice, Line } from "../items/editor/slot-fields.tsx";
 import { AssignToField, assignToIn } from "../../shared/assign/assign-to.tsx";
 import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
 import { instantOf } from "../../shared/dates/course-time.ts";
@@ -14,15 +11,17 @@ import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
+import { Rows } from "../items/editor/rows.tsx";
+import { field, type Slot } from "../items/editor/slot.ts";
+import { Choice, Line } from "../items/editor/slot-fields.tsx";
 import type { Survey } from "./list-surveys.tsx";
 
 /** A question with one option on each line. */
 type Edited = Omit<Survey["questions"][number], "options"> & { lines: string };
 
 export function SurveyEditor({ survey, onClose }: { readonly survey: Survey; readonly onClose: () => void }) {
-  const text = useText();
   const { surveyId, version, timeZone } = survey;
   const update = useCommand("surveys.updateSurvey");
   const draft = `survey:${surveyId}`;
@@ -137,7 +136,6 @@ export function SurveyEditor({ survey, onClose }: { readonly survey: Survey; rea
 }
 
 function Questions({ slot }: { readonly slot: Slot<Edited[]> }) {
-  const text = useText();
   // Most surveys use one scale throughout.
   const lines = slot.value.at(-1)?.lines || text("surveys.scale");
   return (

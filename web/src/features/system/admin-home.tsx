@@ -1,11 +1,12 @@
 /** An admin's home: what is left to set up, and whether all is well. */
-import { useRead } from "../../client/data.ts";
+
 import { useMe } from "../../app/frame/me.ts";
+import { useRead } from "../../client/data.ts";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Line } from "../../shared/short-list.tsx";
 import { useContentHost } from "../../shared/use-content-host.ts";
 import { Badge, bytesText, relativeText } from "../../ui/pieces.tsx";
-import { text, useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 const backupAgeMsMax = 7 * 24 * 3_600_000;
@@ -29,7 +30,6 @@ interface Check {
 }
 
 export function AdminHome() {
-  const text = useText();
   const checks = useChecks();
   const steps = useSteps(checks);
   const done = steps.filter(({ isDone }) => isDone).length;

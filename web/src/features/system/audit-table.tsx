@@ -1,10 +1,11 @@
 /** The entries of the audit trail. */
-import type { ReadOutput } from "../../client/contract.ts";
+
 import { useMe } from "../../app/frame/me.ts";
+import type { ReadOutput } from "../../client/contract.ts";
 import { Button } from "../../ui/button.tsx";
 import { Badge, DateTime } from "../../ui/pieces.tsx";
 import { type Column, Table } from "../../ui/table.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 
 type AuditEntry = ReadOutput<"system.listAuditEntries">["items"][number];
 
@@ -17,7 +18,6 @@ export interface AuditTableProps {
 }
 
 export function AuditTable({ entries, onActor, onAbout }: AuditTableProps) {
-  const text = useText();
   const nameOf = useActorName();
   const columns: readonly Column<AuditEntry>[] = [
     {
@@ -45,7 +45,6 @@ export function AuditTable({ entries, onActor, onAbout }: AuditTableProps) {
 
 /** The person's name, or the start of their id if they no longer exist. */
 function useActorName(): (entry: AuditEntry) => string {
-  const text = useText();
   const { person } = useMe();
   return ({ actor, actorName }) => {
     if (actor === "anonymous") return text("audit.anonymous");
@@ -62,7 +61,6 @@ interface CommandCellProps {
 }
 
 function CommandCell({ entry, onAbout }: CommandCellProps) {
-  const text = useText();
   const named = entry.about.filter(({ name }) => name !== null);
   const seenAs = entry.about.find(({ field }) => field === "seenAsPersonId");
   return (
@@ -116,7 +114,6 @@ function CommandCell({ entry, onAbout }: CommandCellProps) {
 }
 
 function FromCell({ entry }: { readonly entry: AuditEntry }) {
-  const text = useText();
   return (
     <span>
       {text(`audit.door.${entry.door}`)}

@@ -4,7 +4,7 @@ import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { bytesText } from "../../ui/pieces.tsx";
 import { ProgressBar } from "../../ui/progress.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 import "./system.css";
 
@@ -12,7 +12,6 @@ import "./system.css";
 const problemsShownMax = 50;
 
 export function CheckFiles() {
-  const text = useText();
   const { state, pieces, error, start, stop } = useStream("system.checkFiles");
   const progress = pieces.findLast((piece) => piece.progress !== undefined)?.progress;
   const problems = pieces.flatMap((piece) => piece.problem ?? []);

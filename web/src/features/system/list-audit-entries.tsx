@@ -1,10 +1,10 @@
 /** The audit trail, for admins. The address contains the filters. */
 import { useNavigate, useSearch } from "@tanstack/react-router";
 import { useEffect, useRef, useState } from "react";
-import { read } from "../../client/client.ts";
-import { usePages, useRead } from "../../client/data.ts";
 import { Paged } from "../../app/frame/loaded.tsx";
 import { RefreshButton } from "../../app/frame/refresh-button.tsx";
+import { read } from "../../client/client.ts";
+import { usePages, useRead } from "../../client/data.ts";
 import { FindPerson } from "../../shared/people/find-person.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
@@ -12,7 +12,7 @@ import { TextField } from "../../ui/forms/fields.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { EmptyState, PageHead } from "../../ui/pieces.tsx";
 import { pauseMs } from "../../ui/settled.ts";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { type AuditAddress, auditAddress, doors, filterOf, outcomes } from "./audit-address.ts";
 import { AuditTable } from "./audit-table.tsx";
 import "./messages.ts";
@@ -20,7 +20,6 @@ import "./system.css";
 import { SystemPath } from "../../shared/system-path.tsx";
 
 export function AuditPage() {
-  const text = useText();
   const navigate = useNavigate();
   const address = auditAddress(useSearch({ strict: false }));
   const filter = filterOf(address);
@@ -115,7 +114,6 @@ export function AuditPage() {
 }
 
 function NarrowedPerson({ personId }: { readonly personId: string }) {
-  const text = useText();
   const person = useRead("identity.getPerson", { personId });
   return <p>{text("audit.narrowedPerson", { name: person.data?.name ?? "…" })}</p>;
 }
@@ -127,7 +125,6 @@ interface OperationFieldProps {
 
 /** Updates the address when people stop typing, and the field when the address changes. */
 function OperationField({ operation, onChange }: OperationFieldProps) {
-  const text = useText();
   const [typed, setTyped] = useState(operation);
   const [shown, setShown] = useState(operation);
   if (operation !== shown) {
@@ -157,7 +154,6 @@ function OperationField({ operation, onChange }: OperationFieldProps) {
 
 /** Downloads all matching entries as one file. */
 function ExportButton({ filter }: { readonly filter: ReturnType<typeof filterOf> }) {
-  const text = useText();
   const [isPending, setPending] = useState(false);
   const [error, setError] = useState<unknown>(null);
 

@@ -1,16 +1,16 @@
 /** Background jobs, for admins. They can retry or dismiss those that failed. */
 import { useEffect, useRef, useState } from "react";
-import type { ReadOutput } from "../../client/contract.ts";
-import { useCommand, usePages } from "../../client/data.ts";
 import { Paged } from "../../app/frame/loaded.tsx";
 import { RefreshButton } from "../../app/frame/refresh-button.tsx";
+import type { ReadOutput } from "../../client/contract.ts";
+import { useCommand, usePages } from "../../client/data.ts";
 import { JobProgress } from "../../shared/job.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { Badge, DateTime, EmptyState, PageHead, type Tone } from "../../ui/pieces.tsx";
 import { type Column, Table } from "../../ui/table.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";
 import "./system.css";
@@ -31,7 +31,6 @@ const tones: Readonly<Record<JobState, Tone | null>> = {
 };
 
 export function JobsPage() {
-  const text = useText();
   const [filter, setFilter] = useState<Filter>("all");
   const [step, setStep] = useState<Step | null>(null);
   const jobs = usePages("system.listJobs", filter === "all" ? {} : { state: filter });
@@ -103,7 +102,6 @@ interface JobsTableProps {
 }
 
 function JobsTable({ jobs, onStep }: JobsTableProps) {
-  const text = useText();
   const columns: readonly Column<Job>[] = [
     { title: text("jobs.name"), isLead: true, cell: (job) => <NameCell job={job} /> },
     { title: text("status"), cell: (job) => <StateBadge state={job.state} /> },
@@ -137,19 +135,16 @@ function NameCell({ job }: { readonly job: Job }) {
 }
 
 function Recipient({ job: { recipient } }: { readonly job: Job }) {
-  const text = useText();
   if (!recipient) return null;
   return <p className="soft">{text("jobs.recipient", { name: recipient.name, email: recipient.email })}</p>;
 }
 
 function StateBadge({ state }: { readonly state: JobState }) {
-  const text = useText();
   const tone = tones[state];
   return <Badge {...(tone === null ? {} : { tone })}>{text(`jobs.state.${state}`)}</Badge>;
 }
 
 function WhenCell({ job }: { readonly job: Job }) {
-  const text = useText();
   if (job.finishedAt !== null)
     return (
       <span>
@@ -164,7 +159,6 @@ function WhenCell({ job }: { readonly job: Job }) {
 }
 
 function ActionsCell({ job, onStep }: { readonly job: Job; readonly onStep: (step: Step) => void }) {
-  const text = useText();
   const mayRetry =
     job.state === "parked" || job.state === "cancelled" || (job.state === "waiting" && job.attempt > 0);
   const mayCancel = job.state === "parked" || job.state === "waiting" || job.state === "running";

@@ -1,5 +1,5 @@
-import system from "./en/system.json";
 import { addMessages } from "../../ui/text.ts";
+import system from "./en/system.json";
 
 addMessages(system);
 

@@ -1,13 +1,13 @@
 /** An import of a course: first its preview, then its result, and a way to undo it. */
 import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
+import { Loaded } from "../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useCommand } from "../../client/data.ts";
-import { Loaded } from "../../app/frame/loaded.tsx";
+import { IfOpen } from "../../shared/course/if-open.tsx";
 import { ImportPreview } from "../../shared/imports/import-preview.tsx";
 import { AnotherFile, hasEndedEarly, ImportState, ImportView } from "../../shared/imports/import-view.tsx";
 import { useJob } from "../../shared/job.tsx";
-import { IfOpen } from "../../shared/course/if-open.tsx";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -15,7 +15,7 @@ import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { PageHead } from "../../ui/pieces.tsx";
-import { labelOf, locale, useText } from "../../ui/text.ts";
+import { labelOf, locale, text } from "../../ui/text.ts";
 import { ImportLines } from "./list-course-import-lines.tsx";
 import "./messages.ts";
 
@@ -24,7 +24,6 @@ interface Props {
 }
 
 export function CourseImportPage() {
-  const text = useText();
   const { courseId = "", importId = "" } = useParams({ strict: false });
   const one = useJob("transfers.getCourseImport", { importId });
   return (
@@ -43,7 +42,6 @@ export function CourseImportPage() {
 }
 
 function View({ one }: Props) {
-  const text = useText();
   const { courseId, state, format, fileName, ignoredColumns, added } = one;
   const hasReport = state === "ready" || state === "done" || (hasEndedEarly(one) && added > 0);
   return (
@@ -80,7 +78,6 @@ function View({ one }: Props) {
 }
 
 function Decide({ one }: Props) {
-  const text = useText();
   const { importId, kinds, present, hasStudents, exact, degraded, refused } = one;
   // In a running course, students would get a notification for each item.
   const [asDrafts, setAsDrafts] = useState(hasStudents);
@@ -122,7 +119,6 @@ function Decide({ one }: Props) {
 }
 
 function Result({ one: { importId, courseId, added, skipped, undo, kept } }: Props) {
-  const text = useText();
   const [isAsking, setAsking] = useState(false);
   const undoImport = useCommand("transfers.undoCourseImport");
   if (undo === "running") return <p role="status">{text("transfers.undoing")}</p>;

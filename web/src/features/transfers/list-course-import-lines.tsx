@@ -1,17 +1,16 @@
 /** What happens to each item of an import. Questions come last, because there can be thousands. */
 import { useState } from "react";
+import { Paged } from "../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
 import { usePages } from "../../client/data.ts";
-import { Paged } from "../../app/frame/loaded.tsx";
 import { FidelityLine, FidelityReport, type Outcome } from "../../shared/imports/fidelity-report.tsx";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 type Line = ReadOutput<"transfers.listCourseImportLines">["items"][number];
 
 export function ImportLines({ one }: { readonly one: ReadOutput<"transfers.getCourseImport"> }) {
-  const text = useText();
   const [shown, setShown] = useState<Outcome | "all">("all");
   const filter = { importId: one.importId, ...(shown === "all" ? {} : { outcome: shown }) };
   const content = usePages("transfers.listCourseImportLines", { ...filter, questions: false });
@@ -30,7 +29,6 @@ export function ImportLines({ one }: { readonly one: ReadOutput<"transfers.getCo
 }
 
 function Lines({ lines }: { readonly lines: readonly Line[] }) {
-  const text = useText();
   if (lines.length === 0) return null;
   return (
     <ul className="list">

@@ -3,19 +3,18 @@ import { useMutation } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
 import { command, read } from "../../client/client.ts";
 import { usePages } from "../../client/data.ts";
-import { EarlierImports, ImportUpload } from "../../shared/imports/start-import.tsx";
 import { atNode } from "../../client/nodes.ts";
 import { useCourse } from "../../shared/course/course-context.ts";
 import { IfOpen } from "../../shared/course/if-open.tsx";
+import { EarlierImports, ImportUpload } from "../../shared/imports/start-import.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 const accepted = [".imscc", ".mbz", ".zip"];
 
 export function TransfersPage() {
-  const text = useText();
   const navigate = useNavigate();
   const { courseId, mayTeach } = useCourse();
   const imports = usePages("transfers.listCourseImports", { courseId });
@@ -47,7 +46,6 @@ export function TransfersPage() {
 }
 
 function Export({ courseId }: { readonly courseId: string }) {
-  const text = useText();
   const download = useMutation({
     mutationFn: () => read("transfers.exportCourse", { courseId }),
     onSuccess: ({ url }) => location.assign(atNode(url)),

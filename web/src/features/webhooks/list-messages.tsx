@@ -1,16 +1,16 @@
 /** One webhook: how it's doing, what admins can do with it, and its messages. */
 import { useNavigate, useParams } from "@tanstack/react-router";
 import { useState } from "react";
+import { Loaded, Paged } from "../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useCommand, usePages, useRead } from "../../client/data.ts";
-import { Loaded, Paged } from "../../app/frame/loaded.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Badge, dateTimeText, EmptyState, relativeText } from "../../ui/pieces.tsx";
 import { Segments } from "../../ui/segments.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
 import { shownState, WebhookState } from "./list-webhooks.tsx";
 import "./messages.ts";
@@ -21,7 +21,6 @@ type Message = ReadOutput<"webhooks.listWebhookMessages">["items"][number];
 const tell = (error: unknown) => toast(reasonOf(error));
 
 export function WebhookPage() {
-  const text = useText();
   const { webhookId = "" } = useParams({ strict: false });
   return (
     <Loaded of={useRead("webhooks.listWebhooks", {})}>
@@ -46,7 +45,6 @@ function Head({
   readonly webhook: Webhook;
   readonly events: WebhookDialogProps["events"];
 }) {
-  const text = useText();
   const navigate = useNavigate();
   const test = useCommand("webhooks.sendTest");
   const pause = useCommand("webhooks.pauseWebhook");
@@ -137,7 +135,6 @@ function Head({
 }
 
 function Messages({ webhookId }: { readonly webhookId: string }) {
-  const text = useText();
   const [shown, setShown] = useState<"all" | "pending" | "failed">("all");
   const messages = usePages("webhooks.listWebhookMessages", {
     webhookId,
@@ -194,7 +191,6 @@ function Messages({ webhookId }: { readonly webhookId: string }) {
 const tones = { pending: "warm", delivered: "good", failed: "danger" } as const;
 
 function MessageLine({ message, onReplay }: { readonly message: Message; readonly onReplay: () => void }) {
-  const text = useText();
   const { state, attempts, nextAttemptAt, problem } = message;
   const facts = [
     dateTimeText(message.occurredAt),

@@ -1,17 +1,16 @@
 /** The school's webhooks. */
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
-import { useRead } from "../../client/data.ts";
 import { Loaded } from "../../app/frame/loaded.tsx";
+import { useRead } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";
 import { Badge, EmptyState, type Tone } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 import { SecretDialog, type Webhook, WebhookDialog } from "./save-webhook.tsx";
 import "./webhooks.css";
 
 export function WebhooksPage() {
-  const text = useText();
   const list = useRead("webhooks.listWebhooks", {});
   const [isAdding, setAdding] = useState(false);
   const [secret, setSecret] = useState<string | null>(null);
@@ -78,7 +77,6 @@ export function shownState({ state, failingSince }: Webhook) {
 }
 
 export function WebhookState({ webhook }: { readonly webhook: Webhook }) {
-  const text = useText();
   const state = shownState(webhook);
   const tone: Tone | undefined = state === "on" ? "good" : state === "paused" ? undefined : "danger";
   return <Badge tone={tone}>{text(`webhooks.state.${state}`)}</Badge>;

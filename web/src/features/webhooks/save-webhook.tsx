@@ -8,7 +8,7 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 
 type Webhooks = ReadOutput<"webhooks.listWebhooks">;
 export type Webhook = Webhooks["webhooks"][number];
@@ -23,7 +23,6 @@ export interface WebhookDialogProps {
 const newToken = "new";
 
 export function WebhookDialog({ webhook, events, onSecret, onClose }: WebhookDialogProps) {
-  const text = useText();
   const tokens = useRead("identity.listAccessTokens", { limit: 100 }).data?.items ?? [];
   const createToken = useCommand("identity.createAccessToken");
   const create = useCommand("webhooks.createWebhook");
@@ -98,7 +97,6 @@ export function SecretDialog({
   readonly secret: string | null;
   readonly onClose: () => void;
 }) {
-  const text = useText();
   return (
     <Dialog title={text("webhooks.secretTitle")} isOpen={secret !== null} onClose={onClose}>
       <div className="stack">

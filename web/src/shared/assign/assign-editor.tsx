@@ -8,7 +8,7 @@ import { DraftContext } from "../../ui/forms/kept-field.tsx";
 import { FieldErrorsContext } from "../../ui/forms/plain-form.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Segments } from "../../ui/segments.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { useSections } from "../course/section-filter.tsx";
 import { fieldOf, instantOf } from "../dates/course-time.ts";
 import { Temporal } from "../dates/temporal.ts";
@@ -26,7 +26,6 @@ interface AssignEditorProps {
 
 export function AssignEditor(props: AssignEditorProps) {
   const { course, dates, value, onChange } = props;
-  const text = useText();
   const problem = useContext(FieldErrorsContext).assignTo;
   const sections = useSections(course.courseId).map(
     ({ sectionId: id, name }): Assignee => ({ kind: "section", id, name, ...noDates }),
@@ -79,7 +78,6 @@ function Assignees({
   onChange,
   sections,
 }: AssignEditorProps & { readonly sections: readonly Assignee[] }) {
-  const text = useText();
   const hasDeadlines = dates.length > 1;
   const rows = withAll(sections, value.assignees);
   const isChosen = ({ id }: Assignee) => value.assignees.some((each) => each.id === id);

@@ -2,7 +2,7 @@
 import type { Course } from "../../client/contract.ts";
 import { useRead } from "../../client/data.ts";
 import { listText } from "../../ui/list-text.ts";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { dateTimeIn } from "../dates/course-dates.ts";
 import { type Assignee, isEveryone } from "./assignees.ts";
 import "./messages.ts";
@@ -14,7 +14,6 @@ export function AssigneeList({
   readonly course: Course;
   readonly activityId: string;
 }) {
-  const text = useText();
   const saved = useRead("courses.getAssignTo", { courseId, activityId }).data;
   if (saved === undefined || isEveryone(saved)) return null;
   const datesText = (each: Assignee) =>

@@ -7,7 +7,7 @@ import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { useSettled } from "../../ui/settled.ts";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import type { AssignTo } from "./assignees.ts";
 import "./messages.ts";
 
@@ -20,7 +20,6 @@ export function AddStudent({
   readonly courseId: string;
   readonly onAdd: (student: { id: string; name: string }) => void;
 }) {
-  const text = useText();
   const [typed, setTyped] = useState("");
   const search = useSettled(typed.trim());
   const found = useRead(
@@ -59,7 +58,6 @@ export function CopyFrom({
   readonly courseId: string;
   readonly onCopy: (value: AssignTo) => void;
 }) {
-  const text = useText();
   const [chosen, setChosen] = useState("");
   const [error, setError] = useState<unknown>(null);
   const activities = useRead("materials.listActivities", { courseId }).data?.items ?? [];

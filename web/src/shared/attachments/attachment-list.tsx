@@ -4,7 +4,7 @@ import { atNode } from "../../client/nodes.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { bytesText } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./attachments.css";
 import "./messages.ts";
 
@@ -27,7 +27,6 @@ export interface AttachmentListProps<Item> {
 
 export function AttachmentList<Item extends Attached>(props: AttachmentListProps<Item>) {
   const { items, keyOf, linkOf, onRemove, noteOf, actionsOf } = props;
-  const text = useText();
   const [error, setError] = useState<unknown>(null);
   const download = ({ url }: { readonly url: string }) => location.assign(`${atNode(url)}?download`);
   function attempt(action: Promise<unknown>) {

@@ -1,8 +1,8 @@
 /** Files that people add while they write a text. They're kept with the form's draft until it's sent. */
 import { useRef } from "react";
-import { useUploads } from "../files/upload-queue.ts";
 import { useKeptState } from "../../ui/forms/draft.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
+import { useUploads } from "../files/upload-queue.ts";
 import { type Attached, AttachmentList } from "./attachment-list.tsx";
 import { UploadField } from "./upload-field.tsx";
 import "./attachments.css";
@@ -59,7 +59,6 @@ function isAttachment(kept: unknown): kept is Attachment {
 }
 
 export function AttachmentsField({ of }: { readonly of: ReturnType<typeof useFiles> }) {
-  const text = useText();
   const { added, uploads, remove } = of;
   return (
     <details className="attach">

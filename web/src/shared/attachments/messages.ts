@@ -1,5 +1,5 @@
-import attachments from "./en/attachments.json";
 import { addMessages } from "../../ui/text.ts";
+import attachments from "./en/attachments.json";
 
 addMessages(attachments);
 

@@ -1,7 +1,8 @@
 /** An area to drop files on, and the progress of their uploads. */
+
+import { FileDrop, type FileDropProps } from "../../ui/forms/file-drop.tsx";
 import { UploadList } from "../files/upload-list.tsx";
 import type { Uploads } from "../files/upload-queue.ts";
-import { FileDrop, type FileDropProps } from "../../ui/forms/file-drop.tsx";
 
 export interface UploadFieldProps extends Omit<FileDropProps, "many" | "onFiles"> {
   /** From `useUploads`. */

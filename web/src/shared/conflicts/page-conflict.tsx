@@ -2,7 +2,7 @@
 import { Button } from "../../ui/button.tsx";
 import { InView } from "../../ui/forms/conflict-notice.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { differences, merged } from "./page-merge.ts";
 import "../messages.ts";
 import "./page-conflict.css";
@@ -17,7 +17,6 @@ export interface PageConflictProps {
 }
 
 export function PageConflict({ conflict, mine, title, onSettle }: PageConflictProps) {
-  const text = useText();
   const { base, theirs, revision } = conflict;
   const both = merged(base, mine, theirs);
   return (

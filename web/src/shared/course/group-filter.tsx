@@ -2,7 +2,7 @@
 import { useQueries } from "@tanstack/react-query";
 import { readQuery, useRead } from "../../client/data.ts";
 import { Select } from "../../ui/forms/choices.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "../messages.ts";
 
 export const everyGroup = "all";
@@ -16,7 +16,6 @@ export function GroupFilter({
   readonly value: string;
   readonly onChange: (groupId: string) => void;
 }) {
-  const text = useText();
   const sets = useRead("courses.listGroupSets", { courseId });
   const known = sets.data?.items ?? [];
   const groups = useQueries({

@@ -1,10 +1,9 @@
 /** Tells instructors that a published assignment or quiz is hidden, which its own page wouldn't show otherwise. */
 import { useRead } from "../../client/data.ts";
 import { Notice } from "../../ui/notice.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 
 export function HiddenByModule({ courseId, id }: { readonly courseId: string; readonly id: string }) {
-  const text = useText();
   const activities = useRead("materials.listActivities", { courseId }).data?.items;
   if (!activities?.some((activity) => activity.id === id && activity.isInHiddenModule)) return null;
   return (

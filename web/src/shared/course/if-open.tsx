@@ -2,7 +2,7 @@
 import { Link, useParams } from "@tanstack/react-router";
 import type { ReactNode } from "react";
 import { useRead } from "../../client/data.ts";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { isOpen } from "./course-context.ts";
 
 function useCourseOfAddress() {
@@ -45,7 +45,6 @@ export function UnlessLimited({
 
 /** Explains why an archived course can't be changed, with a link to reopen it. */
 export function ArchivedBanner() {
-  const text = useText();
   const course = useCourseOfAddress();
   if (course === undefined || isOpen(course)) return null;
   const { courseId, mayManage } = course;

@@ -1,7 +1,7 @@
 /** Explains why a material is locked and how to unlock it. */
 import type { Material } from "../../client/contract.ts";
 import { dateTimeText } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { PlaceLink, places } from "../links/place-link.tsx";
 import { useActivity } from "./use-activity.ts";
 import "../messages.ts";
@@ -22,7 +22,6 @@ export function LockReasons({ material }: { readonly material: Pick<Material, "c
 }
 
 function LockReason({ lock, courseId }: { readonly lock: Lock; readonly courseId: string }) {
-  const text = useText();
   switch (lock.kind) {
     case "from":
     case "until":
@@ -50,7 +49,6 @@ function AfterAssignment({
   readonly courseId: string;
   readonly assignmentId: string;
 }) {
-  const text = useText();
   const activity = useActivity(courseId, assignmentId);
   if (activity === undefined) return text("lock.afterSomeAssignment");
   return (

@@ -1,11 +1,10 @@
 /** Warns an instructor who schedules a live class in a school without audio and video. */
 import { usePages } from "../../client/data.ts";
 import { Notice } from "../../ui/notice.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "../messages.ts";
 
 export function NoVideoNotice({ courseId }: { readonly courseId: string }) {
-  const text = useText();
   const hasVideo = usePages("classes.listClasses", { courseId }).data?.pages[0]?.schoolHasVideo;
   return hasVideo === false && <Notice tone="warm">{text("noVideo.notice")}</Notice>;
 }

@@ -3,7 +3,7 @@ import { useSyncExternalStore } from "react";
 import { useRead } from "../../client/data.ts";
 import { Listeners } from "../../client/listeners.ts";
 import { Select } from "../../ui/forms/choices.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "../messages.ts";
 
 const everySection = "all";
@@ -26,7 +26,6 @@ export function useSectionFilter(courseId: string): { sectionId?: string } {
 
 /** Hidden if the course has no sections. */
 export function SectionFilter({ courseId }: { readonly courseId: string }) {
-  const text = useText();
   const options = useSections(courseId).map(({ sectionId, name }) => ({ value: sectionId, label: name }));
   const { sectionId = everySection } = useSectionFilter(courseId);
   if (options.length === 0) return null;

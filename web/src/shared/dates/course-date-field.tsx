@@ -1,7 +1,7 @@
 /** A date and time in the course's time zone. Warns if the clock change skips or repeats that time. */
 import { useState } from "react";
 import { TextField } from "../../ui/forms/fields.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { fullDateTimeIn } from "./course-dates.ts";
 import { clockChangeAt, fieldOf, instantOf } from "./course-time.ts";
 import "../messages.ts";
@@ -18,7 +18,6 @@ export interface CourseDateFieldProps {
 }
 
 export function CourseDateField({ name, label, hint, at, timeZone, isRequired }: CourseDateFieldProps) {
-  const text = useText();
   const [field, setField] = useState(() => fieldOf(at, timeZone));
   const change = clockChangeAt(field, timeZone);
   const meant = change === null ? null : instantOf(field, timeZone, at);

@@ -4,7 +4,7 @@ import { flushSync } from "react-dom";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { Formula } from "../markdown/formula.tsx";
 import { safeAddress } from "../markdown/markdown-tokens.ts";
 import { EditorDialog } from "./editor-dialog.tsx";
@@ -27,7 +27,6 @@ function completeAddress(typed: string): string | null {
 }
 
 export function LinkDialog({ onSave, onClose, ...begun }: LinkDialogProps) {
-  const text = useText();
   const [href, setHref] = useState(begun.href);
   const [words, setWords] = useState(begun.words);
   const isNew = begun.href === "";
@@ -80,7 +79,6 @@ const templates = {
 } as const;
 
 export function FormulaDialog({ onSave, onClose, ...begun }: FormulaDialogProps) {
-  const text = useText();
   const [tex, setTex] = useState(begun.tex);
   const [isBlock, setBlock] = useState(begun.isBlock);
   const field = useRef<HTMLDivElement>(null);

@@ -4,7 +4,7 @@ import { Form, FormContext } from "react-aria-components/Form";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { DraftContext } from "../../ui/forms/kept-field.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 
 export interface EditorDialogProps {
   readonly title: string;
@@ -20,7 +20,6 @@ export interface EditorDialogProps {
 
 export function EditorDialog(props: EditorDialogProps) {
   const { title, submitLabel, canSubmit = true, action, onSubmit, onClose, children } = props;
-  const text = useText();
   return (
     <Dialog title={title} isOpen onClose={onClose}>
       {/* Otherwise React Aria also calls the `onSubmit` of the form around the editor. */}

@@ -1,9 +1,9 @@
 /** Uploads an image, and asks for its description for people who can't see it. */
 import { useEffect, useState } from "react";
-import { UploadField } from "../attachments/upload-field.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
+import { UploadField } from "../attachments/upload-field.tsx";
 import { useUploads } from "../files/upload-queue.ts";
 import { MarkdownImage } from "../markdown/markdown-image.tsx";
 import { EditorDialog } from "./editor-dialog.tsx";
@@ -25,7 +25,6 @@ export interface ImageDialogProps {
 }
 
 export function ImageDialog({ store, file, image, onSave, onClose }: ImageDialogProps) {
-  const text = useText();
   const [address, setAddress] = useState(image?.address ?? "");
   const [alt, setAlt] = useState(image?.alt ?? "");
   const [isDecorative, setDecorative] = useState(image?.alt === "" && !store?.requiredAltHint);

@@ -12,11 +12,11 @@ import {
   useRef,
   useState,
 } from "react";
-import { lazyPart } from "../lazy-part.ts";
 import { useKeptField } from "../../ui/forms/kept-field.tsx";
 import { FieldErrorsContext } from "../../ui/forms/plain-form.tsx";
 import { Icon } from "../../ui/icon.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
+import { lazyPart } from "../lazy-part.ts";
 import { SourceArea } from "./source-area.tsx";
 import type { ImageStore, SurfaceHandle, SurfaceProps } from "./surface.ts";
 import "./messages.ts";
@@ -65,7 +65,6 @@ const markdownKey = "lyceum-writes-markdown";
 
 export function RichTextField(props: RichTextFieldProps) {
   const { label, name, hint, rows = 4, maxLength = Infinity, isRequired = false, isReadOnly = false } = props;
-  const text = useText();
   const id = useId();
   const surface = useRef<SurfaceHandle>(null);
   useImperativeHandle(props.ref, () => ({

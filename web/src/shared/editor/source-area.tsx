@@ -1,7 +1,7 @@
 /** The field's Markdown in a text area, for people who prefer it. */
 import { useEffect, useImperativeHandle, useRef } from "react";
 import { Button } from "../../ui/button.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import type { SurfaceProps } from "./surface.ts";
 
 /** The text before, in and after the selection of a text area. */
@@ -13,7 +13,6 @@ export function splitAtSelection(area: HTMLTextAreaElement | null): readonly [st
 }
 
 export function SourceArea({ ref, value, onChange, aria, isReadOnly, autoFocus, onSwitch }: SurfaceProps) {
-  const text = useText();
   const area = useRef<HTMLTextAreaElement>(null);
   useImperativeHandle(ref, () => ({
     focus: () => area.current?.focus(),

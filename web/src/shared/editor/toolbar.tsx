@@ -12,7 +12,7 @@ import { Button as AriaButton } from "react-aria-components/Button";
 import { ToggleButton } from "react-aria-components/ToggleButton";
 import { Toolbar } from "react-aria-components/Toolbar";
 import { Button } from "../../ui/button.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { languageNames } from "../code/highlight.ts";
 import { enclosing, insertTable, linkRange, selectedAtom, toggles } from "./commands.ts";
 import { schema } from "./markdown/schema.ts";
@@ -54,7 +54,7 @@ interface ToolProps {
 }
 
 function Tool({ name, isOn, isDisabled = false, onPress }: ToolProps) {
-  const label = useText()(`editor.tool.${name}`);
+  const label = text(`editor.tool.${name}`);
   // The text keeps the focus, so that a phone's keyboard stays open.
   const props = { className: "editor-tool", preventFocusOnPress: true, isDisabled, onPress };
   const content = (
@@ -78,7 +78,6 @@ export function FormattingToolbar(
   props: ToolbarProps & { readonly hasImages: boolean; readonly onSwitch: () => void },
 ) {
   const { state, run, onOpen } = props;
-  const text = useText();
   const isInCode = state.selection.$from.parent.type.spec.code === true;
   return (
     <Toolbar className="editor-toolbar" aria-label={text("editor.formatting")}>
@@ -110,7 +109,6 @@ const tableCommands = {
 
 /** What people can do with the table, code, link, image or formula that the cursor is in. */
 export function ContextToolbar({ state, run, onOpen }: ToolbarProps) {
-  const text = useText();
   const code = enclosing(state, nodes.codeBlock);
   const atom = (["formula", "image"] as const).find((name) => selectedAtom(state, nodes[name]));
   const editable = atom ?? (linkRange(state).link && "link");

@@ -2,7 +2,7 @@
 import type { Command, EditorState } from "prosemirror-state";
 import { useEffect, useRef, useState } from "react";
 import { createPortal } from "react-dom";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { Formula } from "../markdown/formula.tsx";
 import { MarkdownImage } from "../markdown/markdown-image.tsx";
 import { insertAtom, linkRange, selectedAtom, setLink } from "./commands.ts";
@@ -21,7 +21,6 @@ const { nodes } = schema;
 
 export function VisualEditor(props: SurfaceProps) {
   const { images, isReadOnly, onSwitch } = props;
-  const text = useText();
   const [dialog, setDialog] = useState<DialogName | null>(null);
   // Pasted or dropped images. People describe one after the other.
   const [files, setFiles] = useState<readonly File[]>([]);

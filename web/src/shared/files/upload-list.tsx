@@ -5,7 +5,7 @@ import { Icon } from "../../ui/icon.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { bytesText } from "../../ui/pieces.tsx";
 import { ProgressBar } from "../../ui/progress.tsx";
-import { locale, type text as textOf, useText } from "../../ui/text.ts";
+import { locale, text } from "../../ui/text.ts";
 import type { UploadItem, UploadQueue } from "./upload-queue.ts";
 import "../messages.ts";
 
@@ -17,7 +17,6 @@ export interface UploadListProps {
 }
 
 export function UploadList({ queue, items, showsDone = true }: UploadListProps) {
-  const text = useText();
   const shown = items.filter(({ state }) => showsDone || state !== "done");
   const settled = items.filter(({ state }) => state === "done" || state === "failed").at(-1);
   return (
@@ -43,7 +42,6 @@ export function UploadList({ queue, items, showsDone = true }: UploadListProps) 
 }
 
 function UploadRow({ item, queue }: { readonly item: UploadItem; readonly queue: UploadQueue }) {
-  const text = useText();
   const { id, file, state, sent } = item;
   const name = file.name;
   const isOver = state === "done" || state === "failed";
@@ -60,7 +58,7 @@ function UploadRow({ item, queue }: { readonly item: UploadItem; readonly queue:
           <ProgressBar
             label={name}
             percent={file.size === 0 ? 100 : (sent / file.size) * 100}
-            detail={detailOf(item, text)}
+            detail={detailOf(item)}
           />
         )}
         {item.isResumed && state === "sending" && <p className="faint">{text("upload.resumed")}</p>}
@@ -86,7 +84,7 @@ function UploadRow({ item, queue }: { readonly item: UploadItem; readonly queue:
   );
 }
 
-function detailOf({ state, sent, file, secondsLeft, isCutOff }: UploadItem, text: typeof textOf): string {
+function detailOf({ state, sent, file, secondsLeft, isCutOff }: UploadItem): string {
   const sizes = { sent: bytesText(sent), total: bytesText(file.size) };
   if (state === "waiting") return text("upload.waiting");
   if (state === "paused") return text("upload.paused", sizes);

@@ -1,6 +1,7 @@
 /** The texts that people see before they sign in. They're separate to keep the sign-in page small. */
-import gate from "../en/gate.json";
+
 import { addMessages } from "../../ui/text.ts";
+import gate from "../en/gate.json";
 
 addMessages(gate);
 

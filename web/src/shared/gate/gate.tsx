@@ -5,7 +5,7 @@ import { read } from "../../client/client.ts";
 import type { School } from "../../client/contract.ts";
 import { showLanguage } from "../../client/language.ts";
 import { SchoolMark } from "../../ui/mark.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { LanguagePicker } from "./language-picker.tsx";
 import "./gate.css";
 
@@ -16,7 +16,6 @@ export interface GateProps {
 }
 
 export function Gate({ school: known, children }: GateProps) {
-  const text = useText();
   const [loaded, setLoaded] = useState<School | null>(null);
   useEffect(() => {
     if (known !== undefined) return;

@@ -2,13 +2,12 @@
 import { isLanguage } from "../../../../src/base/languages.ts";
 import { language, showLanguage } from "../../client/language.ts";
 import { languageOptions } from "../../ui/language-names.ts";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 
 /** Where the choice waits until the person has signed in, and it can be saved in their account. */
 export const pickedLanguageKey = "lyceum-picked-language";
 
 export function LanguagePicker() {
-  const text = useText();
   function pick(own: string) {
     if (!isLanguage(own)) return;
     sessionStorage.setItem(pickedLanguageKey, own);

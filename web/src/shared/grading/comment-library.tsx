@@ -2,7 +2,7 @@
 import { useCommand, usePages } from "../../client/data.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./grading-messages.ts";
 
@@ -12,7 +12,6 @@ export interface CommentLibraryProps {
 }
 
 export function CommentLibrary({ feedback, onAdd }: CommentLibraryProps) {
-  const text = useText();
   const kept = usePages("assignments.listGradingComments", {});
   const save = useCommand("assignments.saveGradingComment");
   const remove = useCommand("assignments.removeGradingComment");

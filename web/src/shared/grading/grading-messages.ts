@@ -1,5 +1,5 @@
-import grading from "../en/grading.json";
 import { addMessages } from "../../ui/text.ts";
+import grading from "../en/grading.json";
 
 addMessages(grading);
 

@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { type CriterionDraft, type LevelDraft, newLevel } from "./rubric-draft.ts";
 import { nextCriterion, rubricFromTemplate, templates } from "./rubric-templates.ts";
 import "./grading-messages.ts";
@@ -19,7 +19,6 @@ export interface RubricGridProps {
 }
 
 export function RubricGrid({ criteria, onChange, points }: RubricGridProps) {
-  const text = useText();
   const [focusKey, setFocusKey] = useState<string | undefined>();
   if (criteria.length === 0)
     return (
@@ -29,7 +28,7 @@ export function RubricGrid({ criteria, onChange, points }: RubricGridProps) {
             key={template}
             icon="plus"
             onPress={() => {
-              const made = rubricFromTemplate(template, points, text);
+              const made = rubricFromTemplate(template, points);
               setFocusKey(made[0]?.key);
               onChange(made);
             }}
@@ -81,7 +80,6 @@ interface CriterionRowProps {
 }
 
 function CriterionRow({ criterion, number, hasFocus, onChange, onRemove }: CriterionRowProps) {
-  const text = useText();
   const { levels } = criterion;
   const name = text("rubric.criterion", { number });
   const setLevels = (next: readonly LevelDraft[]) => onChange({ ...criterion, levels: next });
@@ -145,7 +143,6 @@ interface CellFieldsProps<Cell> {
 
 function CellFields<Cell extends CriterionDraft | LevelDraft>(props: CellFieldsProps<Cell>) {
   const { name, cell, hasFocus, onChange } = props;
-  const text = useText();
   return (
     <>
       <input

@@ -2,7 +2,7 @@
 import { type KeyboardEvent, type ReactNode, useRef } from "react";
 import type { Rubric } from "../../client/contract.ts";
 import { TextField } from "../../ui/forms/fields.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import type { ChosenLevel } from "./grade-draft.ts";
 import { pointsText } from "./points-text.ts";
 import "./grading-messages.ts";
@@ -19,7 +19,6 @@ export interface RubricLevelsProps {
 }
 
 export function RubricLevels({ rubric, chosen, isRequired, onChange, adviceFor }: RubricLevelsProps) {
-  const text = useText();
   const place = useRef<HTMLDivElement>(null);
   const choose = (criterionId: string, levelId: string) =>
     onChange({ ...chosen, [criterionId]: { levelId, note: chosen[criterionId]?.note ?? "" } });

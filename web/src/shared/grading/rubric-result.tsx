@@ -1,11 +1,10 @@
 /** The rubric levels that a student got. */
 import type { Grade } from "../../client/contract.ts";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { pointsText } from "./points-text.ts";
 import "../messages.ts";
 
 export function RubricResult({ levels }: { readonly levels: Grade["levels"] }) {
-  const text = useText();
   return (
     <ul className="list" aria-label={text("grade.rubric")}>
       {levels.map((level) => (

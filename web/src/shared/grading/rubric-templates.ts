@@ -1,5 +1,5 @@
 /** Rubrics to start from, each with three criteria of four levels. Their words are in the catalog. */
-import type { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { type CriterionDraft, newLevel } from "./rubric-draft.ts";
 
 const templateCriteria = {
@@ -24,11 +24,7 @@ const defaultLevels = [
 const wholePointsMin = 9;
 
 /** The best levels add up to `points`, or to 100 if that isn't a usable total. */
-export function rubricFromTemplate(
-  template: Template,
-  points: number,
-  text: ReturnType<typeof useText>,
-): CriterionDraft[] {
+export function rubricFromTemplate(template: Template, points: number): CriterionDraft[] {
   const total = points >= 1 ? Math.round(points * 100) : 10_000;
   const unit = total >= wholePointsMin * 100 ? 100 : 1;
   const names = templateCriteria[template];

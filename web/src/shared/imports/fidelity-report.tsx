@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { Badge, EmptyState } from "../../ui/pieces.tsx";
 import { Segments } from "../../ui/segments.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./imports.css";
 import "./messages.ts";
 
@@ -18,7 +18,6 @@ export interface FidelityReportProps {
 }
 
 export function FidelityReport({ title, counts, shown, onShow, children }: FidelityReportProps) {
-  const text = useText();
   const narrowed = (["degraded", "refused"] as const).map((value) => ({
     value,
     label: text("import.countOf", { what: text(`import.${value}`), count: counts[value] }),
@@ -49,7 +48,6 @@ export interface FidelityLineProps {
 }
 
 export function FidelityLine({ title, outcome, notes, facts, children }: FidelityLineProps) {
-  const text = useText();
   return (
     <li className="report-line">
       <div className="grow">

@@ -5,7 +5,7 @@ import { useCommand } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 export interface ImportPreviewProps<Apply extends CommandName, Cancel extends CommandName> {
@@ -30,7 +30,6 @@ export function ImportPreview<Apply extends CommandName, Cancel extends CommandN
     confirm,
     children,
   } = props;
-  const text = useText();
   const apply = useCommand(applyName);
   const cancel = useCommand(cancelName);
   const [typed, setTyped] = useState("");

@@ -3,13 +3,13 @@
 import { Link } from "@tanstack/react-router";
 import { type ReactNode, useState } from "react";
 import type { ReadOutput } from "../../client/contract.ts";
-import { JobProgress } from "../job.tsx";
 import { Button } from "../../ui/button.tsx";
 import { gatherCsv, saveCsv } from "../../ui/csv-pieces.ts";
 import { listText } from "../../ui/list-text.ts";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { Badge, type Tone } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
+import { JobProgress } from "../job.tsx";
 import "./messages.ts";
 
 /** The fields that all imports have. */
@@ -39,7 +39,6 @@ export interface ImportDownload {
 }
 
 export function ImportView({ one, linesRead, preview, result, downloads, another }: ImportViewProps) {
-  const text = useText();
   const { state, problem, ignoredColumns, job } = one;
   if (hasEndedEarly(one))
     return (
@@ -82,7 +81,6 @@ export function hasEndedEarly({ state }: Pick<AnyImport, "state">): boolean {
 
 /** A link to the page where this kind of import starts. */
 export function AnotherFile({ path }: { readonly path: string }) {
-  const text = useText();
   return (
     <Link to={path} activeOptions={{ exact: true }} className="button" data-look="primary">
       {text("import.another")}
@@ -91,7 +89,6 @@ export function AnotherFile({ path }: { readonly path: string }) {
 }
 
 export function ImportState({ state }: Pick<AnyImport, "state">) {
-  const text = useText();
   return <Badge tone={tones[state]}>{text(`import.state.${state}`)}</Badge>;
 }
 

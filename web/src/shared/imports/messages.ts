@@ -1,5 +1,5 @@
-import imports from "./en/imports.json";
 import { addMessages } from "../../ui/text.ts";
+import imports from "./en/imports.json";
 
 addMessages(imports);
 

@@ -5,7 +5,7 @@ import { Badge, EmptyState } from "../../ui/pieces.tsx";
 import { type Column, Table } from "../../ui/table.tsx";
 import type { AnyImport } from "./import-view.tsx";
 import "./imports.css";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 const tones = {
@@ -54,7 +54,6 @@ export function PersonLines<Row extends PersonLine>({
   onOutcome,
   more,
 }: PersonLinesProps<Row>) {
-  const text = useText();
   const outcomes = Object.keys(counts) as Row["outcome"][];
   const total = outcomes.reduce((sum, each) => sum + counts[each], 0);
   const nameOf = (value: PersonLine["outcome"]) => text(`import.outcome.${value}`);

@@ -1,12 +1,12 @@
 /** Where imports start: a place for the file, and the earlier imports. */
 import { Link } from "@tanstack/react-router";
-import { UploadField } from "../attachments/upload-field.tsx";
 import { Paged, type PagedProps } from "../../app/frame/loaded.tsx";
-import { useUploads } from "../files/upload-queue.ts";
 import { Badge, DateTime } from "../../ui/pieces.tsx";
+import { UploadField } from "../attachments/upload-field.tsx";
+import { useUploads } from "../files/upload-queue.ts";
 import { type AnyImport, ImportState } from "./import-view.tsx";
 import "./imports.css";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 export const csvTypes = [".csv", ".txt", ".tsv", "text/csv", "text/plain"];
@@ -19,7 +19,6 @@ export interface ImportUploadProps {
 }
 
 export function ImportUpload({ accept, hint, onUploaded }: ImportUploadProps) {
-  const text = useText();
   const uploads = useUploads((uploadId, _file, key) => onUploaded(uploadId, key));
   return (
     <UploadField
@@ -47,7 +46,6 @@ export function EarlierImports<Item extends Listed>({
   pathOf,
   heading: Heading = "h2",
 }: EarlierImportsProps<Item>) {
-  const text = useText();
   return (
     <section className="section" aria-labelledby="earlier">
       <Heading id="earlier">{text("import.earlier")}</Heading>

@@ -4,7 +4,7 @@ import type { CommandInput } from "../../client/contract.ts";
 import { useCommand } from "../../client/data.ts";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
-import { addMessages, useText } from "../../ui/text.ts";
+import { addMessages, text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import reports from "../en/reports.json";
 import { FormDialog } from "../form-dialog.tsx";
@@ -29,7 +29,6 @@ interface ReportDialogProps {
 }
 
 export function ReportDialog({ courseId, kind, id, onClose }: ReportDialogProps) {
-  const text = useText();
   const { run } = useCommand("moderation.reportContent");
   const [reason, setReason] = useState<Reason>("abuse");
   async function send({ note = "" }: Readonly<Record<string, string>>, key: string) {

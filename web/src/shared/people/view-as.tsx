@@ -3,12 +3,11 @@ import { useState } from "react";
 import { useCommand } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "../messages.ts";
 
 /** For admins. */
 export function ViewAsButton({ personId, name }: { readonly personId: string; readonly name: string }) {
-  const text = useText();
   const { run } = useCommand("identity.viewAs");
   const [isOpen, setOpen] = useState(false);
   return (
@@ -38,7 +37,6 @@ export interface ViewAsDialogProps {
 }
 
 export function ViewAsDialog({ name, course, isOpen, onClose, onBegin }: ViewAsDialogProps) {
-  const text = useText();
   return (
     <ConfirmDialog
       title={text("viewAs.title", { name })}

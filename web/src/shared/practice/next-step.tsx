@@ -1,13 +1,13 @@
 /** The card on the home pages: the next thing to do, why, and how long it takes. */
 import { type ReactNode, useEffect } from "react";
+import { useMe } from "../../app/frame/me.ts";
 import { command } from "../../client/client.ts";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useCommand, useRead } from "../../client/data.ts";
-import { useMe } from "../../app/frame/me.ts";
 import { Button } from "../../ui/button.tsx";
 import { Icon, type IconName } from "../../ui/icon.tsx";
 import { relativeText } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
 import { PlaceLink } from "../links/place-link.tsx";
 import { WeekRing } from "./week-ring.tsx";
@@ -25,7 +25,6 @@ const icons: Readonly<Record<Step["kind"], IconName>> = {
 
 /** For one course, or all of the person's. The page works without it, so it shows neither a placeholder nor errors. */
 export function NextStep({ courseId }: { readonly courseId?: string }) {
-  const text = useText();
   const { view } = useMe();
   const { data } = useRead("practice.getNextStep", courseId === undefined ? {} : { courseId }, {
     enabled: view === null,
@@ -43,7 +42,6 @@ export function NextStep({ courseId }: { readonly courseId?: string }) {
 }
 
 function Invitation() {
-  const text = useText();
   const skip = useCommand("practice.setProfile");
   const postpone = () =>
     skip.run({}).then(
@@ -74,7 +72,6 @@ interface SuggestedProps {
 }
 
 function Suggested({ suggestion: { isLogged, courseTitle, week }, step, showsCourse }: SuggestedProps) {
-  const text = useText();
   const record = useCommand("practice.recordSuggestion");
   const { courseId, stepId, reason, kind, title, minutes } = step;
   const address = { courseId, stepId, reason };
@@ -124,7 +121,6 @@ interface CardProps {
 }
 
 function Card({ icon, facts, title, why, children }: CardProps) {
-  const text = useText();
   return (
     <section className="next-step" aria-label={text("nextStep.heading")}>
       <Icon name={icon} />

@@ -1,10 +1,10 @@
 /** Links that start a round. */
 import { Link } from "@tanstack/react-router";
 import type { ReactNode } from "react";
-import { useRead } from "../../client/data.ts";
 import { useMe } from "../../app/frame/me.ts";
+import { useRead } from "../../client/data.ts";
 import type { Look } from "../../ui/button.tsx";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { isOpen, useCourse } from "../course/course-context.ts";
 import "./messages.ts";
 
@@ -48,7 +48,6 @@ export function RoundLink({
 
 /** Practice and Test out, on a student's own pages. Nothing for a skill without practice questions. */
 export function SkillButtons({ skillId: skill }: { readonly skillId: string }) {
-  const text = useText();
   const course = useCourse();
   const { courseId } = course;
   const enabled = useMe().view === null && isOpen(course);

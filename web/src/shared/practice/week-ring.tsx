@@ -1,12 +1,11 @@
 /** The time practiced in the last 7 days. It only ever shows what was done, never what is missing. */
 import type { ReadOutput } from "../../client/contract.ts";
-import { useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 export function WeekRing({
   week: { minutes, goalMinutes: goal },
 }: Pick<ReadOutput<"practice.getNextStep">, "week">) {
-  const text = useText();
   if (minutes === 0) return null;
   return (
     <p className="week-ring">

@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useRef } from "react";
 import { Button } from "../button.tsx";
 import { Notice } from "../notice.tsx";
-import { useText } from "../text.ts";
+import { text } from "../text.ts";
 
 export interface ConflictNoticeProps {
   readonly title: string;
@@ -13,7 +13,6 @@ export interface ConflictNoticeProps {
 }
 
 export function ConflictNotice({ title, children, onKeepMine, onUseTheirs }: ConflictNoticeProps) {
-  const text = useText();
   return (
     <InView>
       <Notice tone="warm" title={title}>

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { Button } from "../button.tsx";
-import { useText } from "../text.ts";
+import { text } from "../text.ts";
 
 interface DialogActionsProps {
   readonly isPending: boolean;
@@ -11,7 +11,6 @@ interface DialogActionsProps {
 
 /** The two buttons at the end of a form in a dialog. */
 export function DialogActions({ isPending, onCancel, children }: DialogActionsProps) {
-  const text = useText();
   return (
     <div className="dialog-actions">
       <Button onPress={onCancel}>{text("cancel")}</Button>

@@ -12,7 +12,7 @@ import {
   replaceDraft,
 } from "../../client/drafts.ts";
 import { Button } from "../button.tsx";
-import { useText } from "../text.ts";
+import { text } from "../text.ts";
 import { type DraftAround, DraftContext, type KeptFieldProps } from "./kept-field.tsx";
 
 interface DraftKey {
@@ -85,7 +85,6 @@ function keptValue(name: string, field: string, like: unknown): unknown {
 
 /** Shows "Draft restored · Discard" if the form had a draft. */
 export function DraftLine({ name, version = 0 }: Pick<DraftKey, "name"> & Partial<DraftKey>) {
-  const text = useText();
   const [isRestored] = useState(() => hasDraft(name));
   const [isOutdated] = useState(() => (versionOf(name) ?? version) !== version);
   const [discarded, setDiscarded] = useState<DraftFields | null>(null);

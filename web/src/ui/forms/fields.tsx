@@ -13,7 +13,7 @@ import {
   TextField as AriaTextField,
 } from "react-aria-components/TextField";
 import { Icon } from "../icon.tsx";
-import { useText } from "../text.ts";
+import { text } from "../text.ts";
 import { useKeptField } from "./kept-field.tsx";
 
 export interface TextFieldProps extends Omit<AriaProps, "children" | "className"> {
@@ -41,7 +41,6 @@ export function TextField(props: TextFieldProps) {
     },
     isKept: isKept && !isSecret(props) && rest.isReadOnly !== true && rest.type !== "search",
   });
-  const text = useText();
   // Search fields and read-only fields aren't marked as optional.
   const isOptional = rest.isRequired !== true && rest.isReadOnly !== true && rest.type !== "search";
   return (

@@ -4,7 +4,7 @@ import { FileTrigger } from "react-aria-components/FileTrigger";
 import { Text } from "react-aria-components/Text";
 import { Button } from "../button.tsx";
 import { Icon } from "../icon.tsx";
-import { useText } from "../text.ts";
+import { text } from "../text.ts";
 
 export interface FileDropProps {
   readonly label: string;
@@ -17,7 +17,6 @@ export interface FileDropProps {
 }
 
 export function FileDrop({ label, hint, accept, many = false, isDisabled = false, onFiles }: FileDropProps) {
-  const text = useText();
   return (
     <DropZone
       className="drop"

@@ -3,7 +3,7 @@
  * by its language. Use `numberIn` to get the number from the text.
  */
 import { readNumber } from "../../../../src/base/typed-number.ts";
-import { useText } from "../text.ts";
+import { text } from "../text.ts";
 import { TextField, type TextFieldProps } from "./fields.tsx";
 
 export interface NumberFieldProps extends Omit<TextFieldProps, "type" | "validate" | "inputMode" | "rows"> {
@@ -14,11 +14,9 @@ export interface NumberFieldProps extends Omit<TextFieldProps, "type" | "validat
 }
 
 export function NumberField({ min, max, step = 1, ...props }: NumberFieldProps) {
-  const text = useText();
   // Only a phone's full keyboard has a minus.
   const keyboard = min === undefined || min < 0 ? "text" : step === 1 ? "numeric" : "decimal";
-  const validate = (typed: string) =>
-    typed.trim() === "" ? null : problemOf(typed, { min, max, step }, text);
+  const validate = (typed: string) => (typed.trim() === "" ? null : problemOf(typed, { min, max, step }));
   return <TextField {...props} inputMode={keyboard} autoComplete="off" validate={validate} />;
 }
 
@@ -26,7 +24,6 @@ export function NumberField({ min, max, step = 1, ...props }: NumberFieldProps) 
 function problemOf(
   typed: string,
   { min = Number.NEGATIVE_INFINITY, max = Number.POSITIVE_INFINITY, step }: Limits,
-  text: ReturnType<typeof useText>,
 ): string | null {
   const read = readNumber(typed);
   if (read.kind === "ambiguous") {

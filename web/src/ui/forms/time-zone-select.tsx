@@ -1,6 +1,6 @@
 /** Lets people choose from all time zones of the browser. Their own is near the top. */
 import { useMemo } from "react";
-import { useText } from "../text.ts";
+import { text } from "../text.ts";
 import { timeZoneText } from "../time-zone-text.ts";
 import { Select } from "./choices.tsx";
 
@@ -16,7 +16,6 @@ interface TimeZoneSelectProps {
 const noZone = "";
 
 export function TimeZoneSelect({ label, value, none, onChange }: TimeZoneSelectProps) {
-  const text = useText();
   const options = useMemo(() => {
     const { timeZone: here } = new Intl.DateTimeFormat().resolvedOptions();
     // Browsers can spell the current time zone differently, so add it.
@@ -31,7 +30,7 @@ export function TimeZoneSelect({ label, value, none, onChange }: TimeZoneSelectP
       return { value: zone, label: zone === here ? text("timeZone.here", { zone: name }) : name };
     });
     return none === undefined ? named : [{ value: noZone, label: none }, ...named];
-  }, [value, none, text]);
+  }, [value, none]);
   return (
     <Select
       label={label}

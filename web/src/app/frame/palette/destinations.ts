@@ -1,9 +1,9 @@
 /** What the command palette offers: pages, courses and their tabs, people, and whatever search finds. */
 import { useQueries } from "@tanstack/react-query";
+import { readQuery, usePages, useRead } from "../../../client/data.ts";
 import { placeIcons } from "../../../features/courses/places/place-links.tsx";
 import { visibleTabs } from "../../../features/courses/places/places.ts";
 import { useCoursePlaces } from "../../../features/courses/places/use-places.ts";
-import { readQuery, usePages, useRead } from "../../../client/data.ts";
 import { courseTabs, iconOf, schoolPages } from "../../../shared/features.ts";
 import type { IconName } from "../../../ui/icon.tsx";
 import { useSettled } from "../../../ui/settled.ts";

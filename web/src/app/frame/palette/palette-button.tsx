@@ -1,10 +1,9 @@
 /** Opens the command palette. It looks like a search box in the menu, and like an icon on a phone. */
 import { Icon } from "../../../ui/icon.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { openPalette } from "./palette.tsx";
 
 export function PaletteButton() {
-  const text = useText();
   return (
     <button
       type="button"

@@ -5,7 +5,7 @@ import { Dialog } from "react-aria-components/Dialog";
 import { Modal, ModalOverlay } from "react-aria-components/Modal";
 import { IconButton } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { type Destination, useDestinations } from "./destinations.ts";
 import "./palette.css";
 
@@ -17,7 +17,6 @@ export function openPalette(): void {
 }
 
 export function Palette() {
-  const text = useText();
   const [isOpen, setOpen] = useState(false);
   useEffect(() => {
     const life = new AbortController();
@@ -45,7 +44,6 @@ export function Palette() {
 }
 
 function Choices({ onClose }: { readonly onClose: () => void }) {
-  const text = useText();
   const router = useRouter();
   const id = useId();
   const [typed, setTyped] = useState("");

@@ -5,7 +5,7 @@ import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Badge, bytesText, dateTimeText } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { discard, needsOverride, sendAgain } from "./decisions.ts";
 import { type Entry, entryFormat, groupEntries, isUnsent, useOutbox } from "./outbox.ts";
 import "../messages.ts";
@@ -20,7 +20,6 @@ export function UnsentEntries({ path }: { readonly path: string }) {
 }
 
 export function EntryList(props: { readonly entries: readonly Entry[]; readonly isOnItsPage?: boolean }) {
-  const text = useText();
   const { entries, isOnItsPage = false } = props;
   return (
     <ul className="list outbox" aria-label={text(entries.some(isUnsent) ? "outbox.unsent" : "outbox.sent")}>
@@ -37,7 +36,6 @@ interface RowProps {
 }
 
 function EntryRow({ group, isOnItsPage }: RowProps) {
-  const text = useText();
   const [entry] = group;
   const { title, path, file, problem, queuedAt, sentAt } = entry;
   const kind = entry.format === entryFormat ? entry.work.kind : "other";
@@ -89,7 +87,6 @@ function EntryRow({ group, isOnItsPage }: RowProps) {
 }
 
 function Actions({ group, isSubmission }: Pick<RowProps, "group"> & { readonly isSubmission: boolean }) {
-  const text = useText();
   const [isAsking, setAsking] = useState(false);
   const [entry] = group;
   const { title, file, problem, triedAt } = entry;

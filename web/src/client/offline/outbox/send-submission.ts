@@ -1,7 +1,8 @@
 /** Sends the text and files of a draft, and submits it. */
+
+import { uploadFile } from "../../../shared/files/upload-file.ts";
 import { CallError, command, readOnce } from "../../client.ts";
 import type { MySubmission } from "../../contract.ts";
-import { uploadFile } from "../../../shared/files/upload-file.ts";
 import type { Entry, SeenDraft } from "./outbox.ts";
 import { conflictsWith, findUnsavedText, forgetUnsavedText } from "./unsaved-text.ts";
 

@@ -1,10 +1,11 @@
 /** Downloads a module: its materials, files and assignments, practice rounds, and the pages that lead there. */
-import { command } from "../../client.ts";
-import type { Material } from "../../contract.ts";
+
 import { loadFrame, loadPage } from "../../../app/head-start/run.ts";
 import { contentsPaging } from "../../../shared/course/contents-paging.ts";
 import { isReadAsDocument, kindOfMaterial } from "../../../shared/files/file-kind.ts";
 import { places } from "../../../shared/links/place-link.tsx";
+import { command } from "../../client.ts";
+import type { Material } from "../../contract.ts";
 import {
   type KeptModule,
   type KeptRound,

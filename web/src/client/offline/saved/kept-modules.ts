@@ -1,6 +1,7 @@
 /** The modules that people keep offline. Everything else that they opened is removed when room is needed. */
-import { CallError } from "../../client.ts";
+
 import { text } from "../../../ui/text.ts";
+import { CallError } from "../../client.ts";
 import { DeviceList, type DeviceRecord } from "../device-list.ts";
 import { listSavedFiles, removeFiles } from "./saved-files.ts";
 import { listSavedReads, removeSavedRead } from "./saved-reads.ts";

@@ -1,7 +1,8 @@
 /** Collects the answers and files of one module while it's being downloaded. */
+
+import type { Reader } from "../../../app/head-start/head-start.ts";
 import { isRefusal, patiently, readOnce } from "../../client.ts";
 import type { PagedName, ReadInput, ReadName, ReadOutput } from "../../contract.ts";
-import type { Reader } from "../../../app/head-start/head-start.ts";
 import { fileLinksIn, saveFile } from "./saved-files.ts";
 import { maySave, savedReadPath, saveRead } from "./saved-reads.ts";
 

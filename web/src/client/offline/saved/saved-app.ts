@@ -1,6 +1,7 @@
 /** Saves the app's own files, so that the service worker can open it without a network. */
-import { offline } from "../../client.ts";
+
 import { cacheNames, shellPath } from "../../../app/service-worker/storage.ts";
+import { offline } from "../../client.ts";
 import { isOwnerHere } from "../device.ts";
 
 /** Written by `web/service-worker-build.ts`. */

@@ -1,7 +1,8 @@
 /** The files that this device keeps. They are stored by their hash, because their links expire within minutes. */
+
+import { cacheNames, savedFilesPath } from "../../../app/service-worker/storage.ts";
 import { offline, problemOf } from "../../client.ts";
 import { atNode } from "../../nodes.ts";
-import { cacheNames, savedFilesPath } from "../../../app/service-worker/storage.ts";
 import { isOwnerHere } from "../device.ts";
 
 /** A file in the answer to a read. */

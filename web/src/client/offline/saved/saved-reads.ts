@@ -1,7 +1,7 @@
 /** The answers to reads that this device keeps, so that pages open without a network. */
 import { dayMs } from "../../../../../src/base/time-units.ts";
-import type { ReadName } from "../../contract.ts";
 import { cacheNames } from "../../../app/service-worker/storage.ts";
+import type { ReadName } from "../../contract.ts";
 import { isOwnerHere } from "../device.ts";
 import { fileLinksIn, removeFiles } from "./saved-files.ts";
 

@@ -1,14 +1,14 @@
 /** One text or file with its notes, and the tools to add more. */
 import { useParams } from "@tanstack/react-router";
 import { useCallback, useEffect, useEffectEvent, useRef, useState } from "react";
+import { useMe } from "../../../app/frame/me.ts";
 import { read } from "../../../client/client.ts";
 import { useRead } from "../../../client/data.ts";
-import { useMe } from "../../../app/frame/me.ts";
 import { atNode } from "../../../client/nodes.ts";
 import { SheetOverlayContext } from "../../../shared/sheet.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Segments } from "../../../ui/segments.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import {
   type Annotation,
@@ -44,7 +44,6 @@ interface AnnotatedPaperProps {
 
 export function AnnotatedPaper(props: AnnotatedPaperProps) {
   const { target, paper, title, annotations, changes } = props;
-  const text = useText();
   const { person } = useMe();
   const { courseId = "", assignmentId = "" } = useParams({ strict: false });
   const mayManage = useRead("courses.getCourse", { courseId }).data?.mayManage === true;

@@ -3,7 +3,7 @@ import { type ReactNode, useState } from "react";
 import { useRead } from "../../../client/data.ts";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { AnnotatedPaper } from "./annotated-paper.tsx";
 import { type Annotation, idOfTarget, numberAnnotations, type Paper, type Target } from "./annotation.ts";
 import { applyChanges, useOutbox } from "./outbox.ts";
@@ -33,7 +33,6 @@ interface AnnotatedPapersProps extends PapersProps {
 
 /** The same with notes that the caller has loaded. */
 export function AnnotatedPapers({ target, saved, papers, mayAnnotate, children }: AnnotatedPapersProps) {
-  const text = useText();
   const changes = useOutbox().changes.filter((change) => idOfTarget(change) === idOfTarget(target));
   const annotations = applyChanges(saved, changes);
   const isLatest = ({ attempt }: Paper) => attempt === papers[0]?.attempt;

@@ -3,7 +3,7 @@ import { type KeyboardEvent, useEffect, useRef, useState } from "react";
 import { CommentLibrary } from "../../../shared/grading/comment-library.tsx";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { NumberedAnnotation } from "./annotation.ts";
 import "./messages.ts";
 
@@ -26,7 +26,6 @@ export interface AnnotationRowProps {
 export function AnnotationRow(props: AnnotationRowProps) {
   const { annotation, hasPages, isSelected, showsAuthor, refusal, onSelect, onRemove, editor } = props;
   const { number, shape, comment, author } = annotation;
-  const text = useText();
   const row = useRef<HTMLLIElement>(null);
   useEffect(() => {
     if (isSelected) row.current?.scrollIntoView({ block: "nearest" });
@@ -73,7 +72,6 @@ interface CommentEditorProps {
 }
 
 function CommentEditor({ comment, onComment, onWords, onDone }: CommentEditorProps) {
-  const text = useText();
   const [words, setWords] = useState("");
   const [isMissing, setMissing] = useState(false);
   function onKeyDown(event: KeyboardEvent) {

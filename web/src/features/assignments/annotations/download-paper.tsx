@@ -4,7 +4,7 @@ import { decodeText } from "../../../../../src/base/text-kinds.ts";
 import { bytesOf } from "../../../shared/files/file-bytes.ts";
 import { saveFile } from "../../../shared/files/save-file.ts";
 import { Button } from "../../../ui/button.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 import type { NumberedAnnotation, Paper } from "./annotation.ts";
 import { paperKind } from "./paper-view.tsx";
@@ -17,7 +17,6 @@ interface DownloadPaperProps {
 }
 
 export function DownloadPaper({ paper, annotations, getUrl }: DownloadPaperProps) {
-  const text = useText();
   const [isPending, setPending] = useState(false);
   const kind = paperKind(paper);
 

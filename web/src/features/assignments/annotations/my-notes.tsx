@@ -1,11 +1,11 @@
 /** The page where students read the notes on their work. */
 import { useParams } from "@tanstack/react-router";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { MySubmission } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { EmptyState, PageTitle } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { AnnotatedWork } from "./annotated-work.tsx";
 import { usePapers } from "./annotation.ts";
 import "../../../shared/files/reader.css";
@@ -13,7 +13,6 @@ import "./messages.ts";
 
 export function MyNotesPage() {
   const { courseId = "", assignmentId = "" } = useParams({ strict: false });
-  const text = useText();
   const assignment = useRead("assignments.getAssignment", { assignmentId });
   const mine = useRead("assignments.getMySubmission", { assignmentId });
   return (

@@ -1,10 +1,10 @@
 /** Shows one submitted text or file, with sheets that annotations can be drawn on. */
 import { memo } from "react";
-import { FileInPage } from "../../materials/documents/file-in-page.tsx";
-import { PdfReader } from "../../materials/documents/pdf-reader.tsx";
 import { kindOf } from "../../../shared/files/file-kind.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Sheet } from "../../../shared/sheet.tsx";
+import { FileInPage } from "../../materials/documents/file-in-page.tsx";
+import { PdfReader } from "../../materials/documents/pdf-reader.tsx";
 import type { Paper } from "./annotation.ts";
 
 interface PaperViewProps {

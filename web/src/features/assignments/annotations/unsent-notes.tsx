@@ -1,12 +1,11 @@
 /** Says if the school doesn't have all of a grader's notes yet, on whichever student they are. */
 import { useParams } from "@tanstack/react-router";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { useOutbox } from "./outbox.ts";
 import "./messages.ts";
 
 export function UnsentNotes() {
-  const text = useText();
   const { courseId = "", assignmentId = "" } = useParams({ strict: false });
   const { changes, isWaiting } = useOutbox();
   const refused = changes.find(

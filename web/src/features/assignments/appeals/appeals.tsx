@@ -11,12 +11,11 @@ import { Button } from "../../../ui/button.tsx";
 import { Draft, hasDraft } from "../../../ui/forms/draft.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../messages.ts";
 
 export function AppealThread({ appeal, timeZone }: { readonly appeal: Appeal; readonly timeZone: string }) {
-  const text = useText();
   return (
     <div className="stack-tight">
       <p className="faint">
@@ -42,7 +41,6 @@ export function AppealThread({ appeal, timeZone }: { readonly appeal: Appeal; re
 
 /** The request with the answer form, for graders. */
 export function AnswerAppeal({ appeal, timeZone }: { readonly appeal: Appeal; readonly timeZone: string }) {
-  const text = useText();
   const isOpenCourse = useIsOpen();
   const answer = useCommand("assignments.answerAppeal");
   const reopen = useCommand("assignments.reopenAppeal");
@@ -118,7 +116,6 @@ export function OpenAppeal({
   readonly until: number;
   readonly timeZone: string;
 }) {
-  const text = useText();
   const open = useCommand("assignments.openAppeal");
   const draft = `appeal:${submissionId}`;
   const [isAsking, setAsking] = useState(() => hasDraft(draft));

@@ -3,7 +3,7 @@ import type { Assignment } from "../../../client/contract.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { datesText, dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { Badge, type Tone } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { lateRuleText } from "../deadlines/late-rule.ts";
 import "../messages.ts";
 import "../assignments.css";
@@ -18,7 +18,6 @@ const toneOf: Readonly<Partial<Record<NonNullable<Assignment["mine"]>["state"], 
 };
 
 export function MyStateBadge({ state }: { readonly state: NonNullable<Assignment["mine"]>["state"] }) {
-  const text = useText();
   const isOpenCourse = useIsOpen();
   const tone = toneOf[state];
   // An archived course has nothing left to do.
@@ -28,7 +27,6 @@ export function MyStateBadge({ state }: { readonly state: NonNullable<Assignment
 
 /** Leaves out counts of 0. */
 export function Counts({ counts }: { readonly counts: NonNullable<Assignment["counts"]> }) {
-  const text = useText();
   const { expected, handedIn, toGrade, late, missing } = counts;
   return (
     <span className="assignment-counts">
@@ -42,10 +40,9 @@ export function Counts({ counts }: { readonly counts: NonNullable<Assignment["co
 
 /** The due date, the late rule and the points in one line. */
 export function AssignmentFacts({ assignment }: { readonly assignment: Assignment }) {
-  const text = useText();
   const { mine, timeZone, availableFrom } = assignment;
   const own = { dueAt: mine?.dueAt ?? assignment.dueAt };
-  const lateRule = lateRuleText(assignment, text);
+  const lateRule = lateRuleText(assignment);
   const due = datesText(own, assignment.assignedDates, ({ dueAt }) =>
     dueAt === null
       ? text("assignments.noDue")

@@ -3,10 +3,10 @@
 import { useParams, useRouter } from "@tanstack/react-router";
 import { useRef, useState } from "react";
 import { numberIn } from "../../../../../src/base/typed-number.ts";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { Assignment, Course, DatesPreview } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { forgetDraft } from "../../../client/drafts.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { AssignToField } from "../../../shared/assign/assign-to.tsx";
 import { isOpen } from "../../../shared/course/course-context.ts";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
@@ -23,7 +23,7 @@ import { Form, notSent } from "../../../ui/forms/form.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { EmptyState, PageHead } from "../../../ui/pieces.tsx";
-import { locale, useText } from "../../../ui/text.ts";
+import { locale, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { Attachments } from "../attachments/attachments.tsx";
 import { NewAttachments, useNewAttachments } from "../attachments/new-attachments.tsx";
@@ -34,7 +34,6 @@ import "../assignments.css";
 
 export function EditAssignmentPage() {
   const { courseId = "", assignmentId } = useParams({ strict: false });
-  const text = useText();
   const course = useRead("courses.getCourse", { courseId });
   return (
     <>
@@ -99,7 +98,6 @@ function AssignmentForm({
   rubric,
   onRestart,
 }: AssignmentFormProps) {
-  const text = useText();
   const router = useRouter();
   // What the fields began with. New data from the server never changes it.
   const [assignment] = useState(current);
@@ -272,7 +270,6 @@ function AssignmentForm({
 
 /** Students whose work becomes late or on time with the new dates. */
 function Moved({ moved }: { readonly moved: DatesPreview }) {
-  const text = useText();
   const lineOf = (
     key: "assignments.previewLate" | "assignments.previewOnTime",
     part: DatesPreview["becomeLate"],

@@ -2,23 +2,23 @@
 
 import { useParams } from "@tanstack/react-router";
 import { type ReactElement, type ReactNode, useState } from "react";
-import type { Assignment } from "../../../client/contract.ts";
-import { PreviewCourse } from "../../courses/course/preview-course.tsx";
-import { useCommand, useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
-import { lazyPart } from "../../../shared/lazy-part.ts";
+import type { Assignment } from "../../../client/contract.ts";
+import { useCommand, useRead } from "../../../client/data.ts";
 import { AssignedTo } from "../../../shared/assign/assigned-to.tsx";
 import { HiddenByModule } from "../../../shared/course/hidden-by-module.tsx";
 import { IfOpen, UnlessLimited, useIsLimited, useIsOpen } from "../../../shared/course/if-open.tsx";
+import { lazyPart } from "../../../shared/lazy-part.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
-import { AskTutor } from "../../tutor/chat/ask-button.tsx";
-import { WorkMode } from "../../tutor/rules/work-mode.tsx";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Badge, PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { PreviewCourse } from "../../courses/course/preview-course.tsx";
+import { AskTutor } from "../../tutor/chat/ask-button.tsx";
+import { WorkMode } from "../../tutor/rules/work-mode.tsx";
 import { Attachments } from "../attachments/attachments.tsx";
 import { LateDeductions } from "../deadlines/late-deductions.tsx";
 import { RubricView } from "../rubrics/rubric-view.tsx";
@@ -32,7 +32,6 @@ const ExtensionsDialog = lazyPart(async () => (await import("../deadlines/extens
 
 export function AssignmentPage() {
   const { courseId = "", assignmentId = "" } = useParams({ strict: false });
-  const text = useText();
   const [isExtending, setExtending] = useState(false);
   const update = useCommand("assignments.updateAssignment");
   const course = useRead("courses.getCourse", { courseId });
@@ -151,7 +150,6 @@ interface InstructionsProps {
 }
 
 function Instructions({ assignment, mayChange, mayAsk }: InstructionsProps) {
-  const text = useText();
   const isUpcoming = assignment.mine?.state === "upcoming";
   return (
     <section className="section" aria-labelledby="instructions">

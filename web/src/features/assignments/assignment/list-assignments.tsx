@@ -1,13 +1,13 @@
 /** The assignments of a course, with each student's own status or the instructors' to-do counts. */
 import { useState } from "react";
+import { Paged } from "../../../app/frame/loaded.tsx";
 import type { Assignment } from "../../../client/contract.ts";
 import { usePages } from "../../../client/data.ts";
-import { Paged } from "../../../app/frame/loaded.tsx";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { Badge, EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { AssignmentFacts, Counts, MyStateBadge } from "./assignment-facts.tsx";
 import "../messages.ts";
 import "../../../shared/grading/grading.css";
@@ -21,7 +21,6 @@ type Filter = (typeof filters)["student" | "staff"][number];
 const sorts = ["due", "newest", "title"] as const;
 
 export function AssignmentsPage() {
-  const text = useText();
   const course = useCourse();
   const [filter, setFilter] = useState<Filter>("all");
   const [sort, setSort] = useState<(typeof sorts)[number]>("due");
@@ -84,7 +83,6 @@ export function AssignmentsPage() {
 }
 
 function AssignmentRow({ assignment }: { readonly assignment: Assignment }) {
-  const text = useText();
   const { mine, counts } = assignment;
   return (
     <li>

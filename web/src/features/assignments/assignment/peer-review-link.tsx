@@ -3,7 +3,7 @@ import type { Assignment } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { useIsLimited } from "../../../shared/course/if-open.tsx";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 
 /** People who teach the whole course always get the link, to set it up. */
 export function PeerReviewLink({
@@ -13,7 +13,6 @@ export function PeerReviewLink({
   readonly assignment: Assignment;
   readonly mayTeach: boolean;
 }) {
-  const text = useText();
   const isLimited = useIsLimited();
   const { courseId, assignmentId } = assignment;
   // The course's header has loaded this, so a course without peer review costs no request.

@@ -9,7 +9,7 @@ import { instantOf } from "../../../shared/dates/course-time.ts";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
-import { type MessageKey, useText } from "../../../ui/text.ts";
+import { type MessageKey, text } from "../../../ui/text.ts";
 
 export interface SettingsFieldsProps {
   readonly courseId: string;
@@ -39,7 +39,6 @@ const fileBytesMax = 2 * 1024 ** 3;
 const alone = "alone";
 
 export function SettingsFields({ courseId, timeZone, assignment }: SettingsFieldsProps) {
-  const text = useText();
   const sets = useRead("courses.listGroupSets", { courseId });
   const [latePolicy, setLatePolicy] = useState(assignment?.latePolicy ?? "none");
   const [resubmission, setResubmission] = useState(assignment?.resubmission ?? "until_graded");

@@ -1,16 +1,16 @@
 /** The files that come with the instructions. Instructors can add, replace and remove them. */
 
 import { FileTrigger } from "react-aria-components/FileTrigger";
-import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx";
-import { UploadField } from "../../../shared/attachments/upload-field.tsx";
 import { command, read } from "../../../client/client.ts";
 import type { Assignment } from "../../../client/contract.ts";
 import { refresh, useCommand } from "../../../client/data.ts";
+import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx";
+import { UploadField } from "../../../shared/attachments/upload-field.tsx";
 import { UploadList } from "../../../shared/files/upload-list.tsx";
 import { useUploads } from "../../../shared/files/upload-queue.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../messages.ts";
 
@@ -23,7 +23,6 @@ export interface AttachmentsProps {
 }
 
 export function Attachments({ assignment, mayChange }: AttachmentsProps) {
-  const text = useText();
   const { attachments } = assignment;
   const remove = useCommand("assignments.removeAssignmentAttachment");
   const restore = useCommand("assignments.removeAssignmentAttachment");
@@ -53,7 +52,6 @@ export function Attachments({ assignment, mayChange }: AttachmentsProps) {
 }
 
 function AddAttachments({ assignment: { assignmentId, attachments } }: { readonly assignment: Assignment }) {
-  const text = useText();
   const uploads = useUploads(async (uploadId, _file, key) => {
     await command("assignments.addAssignmentAttachment", { assignmentId, uploadId }, key);
     await refresh();
@@ -69,7 +67,6 @@ function AddAttachments({ assignment: { assignmentId, attachments } }: { readonl
 }
 
 function Replace({ attachment }: { readonly attachment: Attachment }) {
-  const text = useText();
   const { attachmentId, version, file } = attachment;
   const { queue, items } = useUploads(async (uploadId, _file, key) => {
     await command("assignments.replaceAssignmentAttachment", { attachmentId, version, uploadId }, key);

@@ -1,11 +1,11 @@
 /** The files for an assignment that isn't saved yet. They upload right away, and are attached when it's saved. */
 import { useRef } from "react";
-import { UploadField } from "../../../shared/attachments/upload-field.tsx";
 import { command } from "../../../client/client.ts";
+import { UploadField } from "../../../shared/attachments/upload-field.tsx";
 import { useUploads } from "../../../shared/files/upload-queue.ts";
 import { IconButton } from "../../../ui/button.tsx";
 import { textRows, useKeptState } from "../../../ui/forms/draft.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { attachmentsMax } from "./attachments.tsx";
 import "../../../shared/attachments/messages.ts";
 
@@ -37,7 +37,6 @@ export function useNewAttachments(courseId: string, draft: string) {
 }
 
 export function NewAttachments({ files, uploads, remove }: ReturnType<typeof useNewAttachments>) {
-  const text = useText();
   return (
     <div className="stack-tight">
       {files.length > 0 && (

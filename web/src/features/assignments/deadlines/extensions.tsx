@@ -1,9 +1,9 @@
 /** Extensions of an assignment: extra time or attempts for one student or group. */
 import { useState } from "react";
 import { numberIn } from "../../../../../src/base/typed-number.ts";
+import { Paged } from "../../../app/frame/loaded.tsx";
 import type { Assignment, Extension } from "../../../client/contract.ts";
 import { useCommand, usePages } from "../../../client/data.ts";
-import { Paged } from "../../../app/frame/loaded.tsx";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { instantOf } from "../../../shared/dates/course-time.ts";
@@ -14,7 +14,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 
 export interface ExtensionsDialogProps {
@@ -23,7 +23,6 @@ export interface ExtensionsDialogProps {
 }
 
 export function ExtensionsDialog({ assignment, onClose }: ExtensionsDialogProps) {
-  const text = useText();
   const { assignmentId } = assignment;
   const list = usePages("assignments.listExtensions", { assignmentId });
   const [edited, setEdited] = useState<Extension | "new" | null>(null);
@@ -74,7 +73,6 @@ interface ExtensionRowProps {
 }
 
 function ExtensionRow({ extension, timeZone, onEdit }: ExtensionRowProps) {
-  const text = useText();
   const revoke = useCommand("assignments.revokeExtension");
   const { extensionId, version, name, dueAt, untilAt, extraAttempts, reason } = extension;
   const facts = [
@@ -114,7 +112,6 @@ interface ExtensionFormProps {
 }
 
 function ExtensionForm({ assignment, extension, onDone }: ExtensionFormProps) {
-  const text = useText();
   const grant = useCommand("assignments.grantExtension");
   const owners = useOwners(assignment, extension);
   const [chosen, setChosen] = useState("");

@@ -8,13 +8,12 @@ import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { Table } from "../../../ui/table.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../../../shared/grading/grading-messages.ts";
 
 /** Only appears if some late deductions are out of date. */
 export function LateDeductions({ assignmentId }: { readonly assignmentId: string }) {
-  const text = useText();
   const [isOpen, setOpen] = useState(false);
   const preview = usePages("assignments.previewLateDeductions", { assignmentId });
   const changes = preview.data?.pages[0]?.changes ?? 0;
@@ -39,7 +38,6 @@ interface RecalculateDialogProps {
 }
 
 function RecalculateDialog({ assignmentId, preview, onClose }: RecalculateDialogProps) {
-  const text = useText();
   const recalculate = useCommand("assignments.recalculateLateDeductions");
   const pages = preview.data?.pages ?? [];
   const rows = pages.flatMap(({ items }) => items);

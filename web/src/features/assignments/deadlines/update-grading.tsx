@@ -1,15 +1,15 @@
 /** Who grades an assignment, and how long students can request a regrade. */
 import { useState } from "react";
 import { numberIn } from "../../../../../src/base/typed-number.ts";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, usePages, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../../../shared/grading/grading-messages.ts";
 import "../assignments.css";
@@ -25,7 +25,6 @@ export interface GradingDialogProps {
 }
 
 export function GradingDialog({ courseId, assignmentId, onClose }: GradingDialogProps) {
-  const text = useText();
   const grading = useRead("assignments.getGrading", { assignmentId });
   return (
     <Dialog title={text("grading.settings")} isOpen onClose={onClose}>
@@ -43,7 +42,6 @@ interface GradingFormProps {
 }
 
 function GradingForm({ courseId, grading, onClose }: GradingFormProps) {
-  const text = useText();
   const update = useCommand("assignments.updateGrading");
   const staff = useStaff(courseId);
   const { assignmentId, version } = grading;

@@ -3,7 +3,7 @@
 import type { Assignment } from "../../../client/contract.ts";
 import { listText } from "../../../ui/list-text.ts";
 import { bytesText } from "../../../ui/pieces.tsx";
-import type { text as textOf } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 
 const endingsOfKind: Readonly<Record<Assignment["acceptedKinds"][number], readonly string[]>> = {
   pdf: [".pdf"],
@@ -33,7 +33,7 @@ export function acceptsPdf({ acceptedKinds, acceptedEndings }: Assignment): bool
   return acceptsAll || acceptedKinds.includes("pdf") || acceptedEndings.includes("pdf");
 }
 
-export function takenText(assignment: Assignment, text: typeof textOf): string {
+export function takenText(assignment: Assignment): string {
   const { acceptedKinds, acceptedEndings, fileBytesMax } = assignment;
   const names = [
     ...acceptedKinds.map((kind) => text(`assignments.kind.${kind}`)),

@@ -1,20 +1,20 @@
 /** Where students write and upload their work before they submit it. */
 
 import { useState } from "react";
-import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx";
-import { UploadField } from "../../../shared/attachments/upload-field.tsx";
 import { command, offline, read } from "../../../client/client.ts";
 import type { Assignment, MySubmission, SubmissionReceipt } from "../../../client/contract.ts";
 import { refresh, useCommand } from "../../../client/data.ts";
 import { isOffline } from "../../../client/offline/device.ts";
 import { UnsentEntries } from "../../../client/offline/outbox/entry-list.tsx";
 import { sendOrQueue } from "../../../client/offline/outbox/outbox.ts";
+import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx";
+import { UploadField } from "../../../shared/attachments/upload-field.tsx";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
 import { useUploads } from "../../../shared/files/upload-queue.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { timeText } from "../../../ui/pieces.tsx";
-import { locale, useText } from "../../../ui/text.ts";
+import { locale, text } from "../../../ui/text.ts";
 import { lateRuleText } from "../deadlines/late-rule.ts";
 import { AddPhotos } from "../photos/add-photos.tsx";
 import { acceptOf, acceptsPdf, takenText } from "./accepted.ts";
@@ -38,7 +38,6 @@ export interface DraftDeskProps {
 }
 
 export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDeskProps) {
-  const text = useText();
   const { assignmentId, filesMax, acceptsText } = assignment;
   const { draft, terms, submission } = mine;
   const written = useDraftText(assignment, draft);
@@ -94,7 +93,7 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
       <UploadField
         uploads={uploads}
         label={text("submit.dropMany", { count: filesMax })}
-        hint={takenText(assignment, text)}
+        hint={takenText(assignment)}
         accept={acceptOf(assignment)}
         room={room}
         isDisabled={isReadOnly}
@@ -120,7 +119,7 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
               : text("submit.lateFree")
           }
         >
-          {lateRuleText(assignment, text) !== null && <p>{lateRuleText(assignment, text)}</p>}
+          {lateRuleText(assignment) !== null && <p>{lateRuleText(assignment)}</p>}
         </Notice>
       )}
       <div className="row">
@@ -152,7 +151,6 @@ interface AnswerProps {
 }
 
 function Answer({ written, isReadOnly }: AnswerProps) {
-  const text = useText();
   const { state, savedAt, theirs } = written;
   const savedText =
     savedAt === null || written.text === ""
@@ -195,7 +193,6 @@ interface DraftFilesProps {
 }
 
 function DraftFiles({ assignmentId, draft, isReadOnly }: DraftFilesProps) {
-  const text = useText();
   const remove = useCommand("assignments.removeDraftFile");
   if (draft.files.length === 0) return null;
   return (

@@ -3,7 +3,7 @@ import type { Assignment, MySubmission } from "../../../client/contract.ts";
 import { CopyField } from "../../../shared/copy-field.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { DraftText } from "./draft-text.ts";
 
 export interface LeftoversProps {
@@ -22,7 +22,6 @@ function hasUnwantedText({ acceptsText }: Assignment, { text }: DraftText): bool
 }
 
 export function Leftovers({ assignment, draft, written, isReadOnly }: LeftoversProps) {
-  const text = useText();
   const { acceptsText, filesMax } = assignment;
   return (
     <>

@@ -1,13 +1,14 @@
 /** Files that the student gets with the grade. */
-import type { AttachmentListProps } from "../../../shared/attachments/attachment-list.tsx";
-import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx";
-import { UploadField } from "../../../shared/attachments/upload-field.tsx";
+
 import { command, read } from "../../../client/client.ts";
 import type { SubmissionToGrade } from "../../../client/contract.ts";
 import { refresh, useCommand } from "../../../client/data.ts";
+import type { AttachmentListProps } from "../../../shared/attachments/attachment-list.tsx";
+import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx";
+import { UploadField } from "../../../shared/attachments/upload-field.tsx";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { useUploads } from "../../../shared/files/upload-queue.ts";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../../../shared/grading/grading-messages.ts";
 
 type Files = SubmissionToGrade["feedbackFiles"];
@@ -19,7 +20,6 @@ export interface FeedbackFilesProps {
 }
 
 export function FeedbackFiles({ submissionId, studentId, files }: FeedbackFilesProps) {
-  const text = useText();
   const isOpenCourse = useIsOpen();
   const remove = useCommand("assignments.removeFeedbackFile");
   const uploads = useUploads(async (uploadId, _file, key) => {

@@ -7,7 +7,7 @@ import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { DateTime } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../../../shared/grading/grading-messages.ts";
 
 export interface GradeConflictProps {
@@ -21,7 +21,6 @@ export interface GradeConflictProps {
 }
 
 export function GradeConflict({ work, seenAttempt, isShared, onKeepMine, onTakeTheirs }: GradeConflictProps) {
-  const text = useText();
   const { grade, attempt } = work;
   const choice = useRef<HTMLDivElement>(null);
   // It appears above the form, far from the button that was pressed.

@@ -28,7 +28,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { listText } from "../../../ui/list-text.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { GradeConflict } from "./grade-conflict.tsx";
 import { adjustmentsOf, MemberPoints, memberPointsOf, typedPointsOf } from "./member-points.tsx";
 import "../../../shared/grading/grading-messages.ts";
@@ -44,7 +44,6 @@ export interface GradeFormProps {
 }
 
 export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) {
-  const text = useText();
   const isOpenCourse = useIsOpen();
   const { work, rubric, grading, marks, marksGiven } = found;
   const isShared = grading.marking !== "single";
@@ -250,7 +249,6 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
 type Given = NonNullable<SubmittedWork["grade"]>;
 
 function GivenGrade({ grade, timeZone }: { readonly grade: Given; readonly timeZone: string }) {
-  const text = useText();
   return (
     <p className="faint">
       {text("grading.gradedBy", { name: grade.gradedBy.name })}, {dateTimeIn(grade.gradedAt, timeZone)}

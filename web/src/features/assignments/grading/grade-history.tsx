@@ -1,14 +1,13 @@
 /** Who changed a grade, when, how and why. */
 import { useState } from "react";
-import { usePages } from "../../../client/data.ts";
 import { Paged } from "../../../app/frame/loaded.tsx";
+import { usePages } from "../../../client/data.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { DateTime } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../../../shared/grading/grading-messages.ts";
 
 export function GradeHistory({ submissionId }: { readonly submissionId: string }) {
-  const text = useText();
   const [isOpen, setOpen] = useState(false);
   return (
     <details className="grade-more" onToggle={(event) => setOpen(event.currentTarget.open)}>
@@ -19,7 +18,6 @@ export function GradeHistory({ submissionId }: { readonly submissionId: string }
 }
 
 function Changes({ submissionId }: { readonly submissionId: string }) {
-  const text = useText();
   const changes = usePages("assignments.getGradeHistory", { submissionId });
   return (
     <Paged of={changes}>

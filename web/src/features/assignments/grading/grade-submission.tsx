@@ -1,10 +1,10 @@
 /** The grader: a student's work next to the grading form. */
 import { useParams, useRouter, useSearch } from "@tanstack/react-router";
 import type { KeyboardEvent } from "react";
+import { useMe } from "../../../app/frame/me.ts";
 import { isNotFound } from "../../../client/client.ts";
 import type { SubmissionToGrade, SubmittedWork } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
-import { useMe } from "../../../app/frame/me.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { useSectionFilter } from "../../../shared/course/section-filter.tsx";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
@@ -12,7 +12,7 @@ import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { Avatar, Badge, EmptyState, PageTitle, Skeleton } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { AnnotatedWork } from "../annotations/annotated-work.tsx";
 import { usePapers } from "../annotations/annotation.ts";
 import { UnsentNotes } from "../annotations/unsent-notes.tsx";
@@ -69,7 +69,6 @@ function Waiting({ error, onRetry }: { readonly error: unknown; readonly onRetry
 }
 
 function NotHere({ courseId, assignmentId }: { readonly courseId: string; readonly assignmentId: string }) {
-  const text = useText();
   return (
     <div className="page">
       <EmptyState icon="grade" title={text("grading.notFound")} hint={text("grading.notFoundHint")}>
@@ -87,7 +86,6 @@ interface DeskProps {
 }
 
 function Desk({ found, onStale }: DeskProps) {
-  const text = useText();
   const isOpenCourse = useIsOpen();
   const router = useRouter();
   const me = useMe();

@@ -3,11 +3,10 @@ import type { SubmissionToGrade } from "../../../client/contract.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../../../shared/grading/grading-messages.ts";
 
 export function Marks({ found }: { readonly found: SubmissionToGrade }) {
-  const text = useText();
   const { marks, marksGiven, grading } = found;
   if (grading.marking === "single") return null;
   const [one, other] = marks;

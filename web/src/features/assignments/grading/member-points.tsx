@@ -3,7 +3,7 @@ import type { SubmissionToGrade } from "../../../client/contract.ts";
 import { pointsOf } from "../../../shared/grading/grade-draft.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../../../shared/grading/grading-messages.ts";
 
 export interface MemberPointsProps {
@@ -15,7 +15,6 @@ export interface MemberPointsProps {
 }
 
 export function MemberPoints({ members, pointsMax, typed, onChange }: MemberPointsProps) {
-  const text = useText();
   if (members.length < 2) return null;
   return (
     <details className="grade-more" open={Object.values(typed).some((points) => points !== "")}>

@@ -2,7 +2,6 @@
 import { useParams } from "@tanstack/react-router";
 import type { MySubmission } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
-import { GradeOrigin } from "../../proposals/decisions/get-grade-origin.tsx";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
@@ -10,7 +9,8 @@ import { RubricResult } from "../../../shared/grading/rubric-result.tsx";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { GradeOrigin } from "../../proposals/decisions/get-grade-origin.tsx";
 import { AppealThread, OpenAppeal } from "../appeals/appeals.tsx";
 import { FileLinks } from "./feedback-files.tsx";
 import "../messages.ts";
@@ -20,7 +20,6 @@ import "../../../shared/messages.ts";
 
 /** The points that count, in large type. */
 function Points({ points, pointsMax }: { readonly points: number; readonly pointsMax: number }) {
-  const text = useText();
   return (
     <>
       <strong>{pointsText(points)}</strong>
@@ -31,7 +30,6 @@ function Points({ points, pointsMax }: { readonly points: number; readonly point
 
 /** A grade from the gradebook for an assignment without a released grade of its own. */
 export function GradebookGrade(props: { readonly points: number; readonly pointsMax: number }) {
-  const text = useText();
   return (
     <div className="card grade-card">
       <p className="grade-points">
@@ -52,7 +50,6 @@ export interface MyGradeProps {
 }
 
 export function MyGrade({ override, submission, timeZone, isReadOnly }: MyGradeProps) {
-  const text = useText();
   const { grade, attempts, appeals, appealUntil, submissionId } = submission;
   if (grade === null) return null;
   return (
@@ -113,7 +110,6 @@ export function MyGrade({ override, submission, timeZone, isReadOnly }: MyGradeP
 
 function NotesLink({ submissionId }: { readonly submissionId: string }) {
   const { courseId = "", assignmentId = "" } = useParams({ strict: false });
-  const text = useText();
   const count = useRead("assignments.listAnnotations", { submissionId }).data?.annotations.length ?? 0;
   if (count === 0) return null;
   return (

@@ -4,7 +4,7 @@ import { Dialog } from "../../../ui/dialog.tsx";
 import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../../../shared/grading/grading-messages.ts";
 
 export interface ShowNamesDialogProps {
@@ -13,7 +13,6 @@ export interface ShowNamesDialogProps {
 }
 
 export function ShowNamesDialog({ assignmentId, onClose }: ShowNamesDialogProps) {
-  const text = useText();
   const show = useCommand("assignments.showNames");
   return (
     <Dialog title={text("grading.showNamesTitle")} isOpen onClose={onClose}>

@@ -5,7 +5,7 @@ import { Button, IconButton } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { bytesText } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { type Photo, pdfOfPhotos, preparePhoto } from "./photo-pdf.ts";
 import "../messages.ts";
 import "./photos.css";
@@ -18,7 +18,6 @@ interface AddPhotosProps {
 }
 
 export function AddPhotos({ bytesMax, onPdf }: AddPhotosProps) {
-  const text = useText();
   const [isOpen, setOpen] = useState(false);
   // They stay if the dialog is closed, because taking them again is work.
   const [photos, setPhotos] = useState<readonly Photo[]>([]);
@@ -115,7 +114,6 @@ interface PhotoPageProps {
 }
 
 function PhotoPage({ photo: { jpeg }, page, onTurn, onEarlier, onRemove }: PhotoPageProps) {
-  const text = useText();
   const [url, setUrl] = useState<string>();
   useEffect(() => {
     const created = URL.createObjectURL(jpeg);

@@ -7,7 +7,7 @@ import { ConfirmDialog, Dialog } from "../../../ui/dialog.tsx";
 import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../../../shared/grading/grading-messages.ts";
 
@@ -19,7 +19,6 @@ export interface ChosenBarProps {
 }
 
 export function ChosenBar({ assignmentId, chosen, onDone }: ChosenBarProps) {
-  const text = useText();
   const [open, setOpen] = useState<"release" | "hide" | null>(null);
   const release = useCommand("assignments.releaseGrades");
   const hide = useCommand("assignments.hideGrades");

@@ -2,7 +2,7 @@
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../../../shared/grading/grading-messages.ts";
 
@@ -13,7 +13,6 @@ export interface ReleaseGradesDialogProps {
 }
 
 export function ReleaseGradesDialog({ assignmentId, counts, onClose }: ReleaseGradesDialogProps) {
-  const text = useText();
   const release = useCommand("assignments.releaseGrades");
   return (
     <ConfirmDialog

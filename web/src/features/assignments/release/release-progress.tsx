@@ -9,7 +9,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { DateTime } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../../../shared/grading/grading-messages.ts";
 
@@ -19,7 +19,6 @@ export interface ReleaseProgressProps {
 }
 
 export function ReleaseProgress({ assignmentId, mayManage }: ReleaseProgressProps) {
-  const text = useText();
   const [isHiding, setHiding] = useState(false);
   const latest = useJob("assignments.getGradeRelease", { assignmentId });
   const release = latest.data?.release ?? null;
@@ -64,7 +63,6 @@ interface HideDialogProps {
 }
 
 function HideDialog({ assignmentId, releaseId, needsReason, onClose }: HideDialogProps) {
-  const text = useText();
   const hide = useCommand("assignments.hideGrades");
   return (
     <Dialog title={text("grading.hideTitle")} isOpen onClose={onClose}>

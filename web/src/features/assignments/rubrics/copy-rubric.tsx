@@ -5,7 +5,7 @@ import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../../../shared/grading/grading-messages.ts";
 
@@ -17,7 +17,6 @@ export interface CopyRubricDialogProps {
 }
 
 export function CopyRubricDialog(props: CopyRubricDialogProps) {
-  const text = useText();
   const { assignmentId, version, onClose } = props;
   const [courseId, setCourseId] = useState(props.courseId);
   const [chosen, setChosen] = useState("");

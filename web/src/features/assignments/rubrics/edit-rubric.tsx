@@ -2,11 +2,11 @@
 
 import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import { CallError } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
 import { forgetDraft, replaceDraft } from "../../../client/drafts.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useEditing } from "../../../client/live/editing.ts";
 import { UnlessLimited, useIsLimited, useIsOpen } from "../../../shared/course/if-open.tsx";
 import { pointsText } from "../../../shared/grading/points-text.ts";
@@ -25,7 +25,7 @@ import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { DraftLine, useKeptState } from "../../../ui/forms/draft.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { CopyRubricDialog } from "./copy-rubric.tsx";
 import { RubricProposal } from "./rubric-proposal.tsx";
@@ -34,7 +34,6 @@ import "../../../shared/grading/grading.css";
 
 export function RubricPage() {
   const { courseId = "", assignmentId = "" } = useParams({ strict: false });
-  const text = useText();
   const assignment = useRead("assignments.getAssignment", { assignmentId });
   const rubric = useRead("assignments.getRubric", { assignmentId });
   const isLimited = useIsLimited(assignmentId);
@@ -105,7 +104,6 @@ interface EditorProps {
 }
 
 function Editor({ assignmentId, found, pointsMax, onStale }: EditorProps) {
-  const text = useText();
   const save = useCommand("assignments.setRubric");
   const shown = found.proposal ?? found.rubric;
   const draft = `rubric:${assignmentId}`;

@@ -1,12 +1,12 @@
 /** Shows whose grades a changed rubric would change, before it's applied. */
 import type { Rubric } from "../../../client/contract.ts";
 import { useCommand, usePages } from "../../../client/data.ts";
-import { JobProgress, useJob } from "../../../shared/job.tsx";
 import { pointsText } from "../../../shared/grading/points-text.ts";
+import { JobProgress, useJob } from "../../../shared/job.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { Table } from "../../../ui/table.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../../../shared/grading/grading-messages.ts";
 
@@ -30,13 +30,11 @@ interface ProposalProps {
 }
 
 function Applying({ assignmentId }: Pick<ProposalProps, "assignmentId">) {
-  const text = useText();
   const { data } = useJob("assignments.getRubric", { assignmentId });
   return <JobProgress job={data?.job ?? null} label={text("rubric.applying")} />;
 }
 
 function Preview({ assignmentId, proposal }: ProposalProps) {
-  const text = useText();
   const preview = usePages("assignments.previewRubric", { assignmentId });
   const apply = useCommand("assignments.applyRubric");
   const discard = useCommand("assignments.discardRubric");

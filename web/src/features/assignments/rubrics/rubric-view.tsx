@@ -1,12 +1,11 @@
 /** The rubric as students see it before they submit. */
 import { useRead } from "../../../client/data.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 import "../../../shared/grading/rubric-grid.css";
 
 export function RubricView({ assignmentId }: { readonly assignmentId: string }) {
-  const text = useText();
   const found = useRead("assignments.getRubric", { assignmentId });
   const rubric = found.data?.rubric;
   if (!rubric) return null;

@@ -6,7 +6,6 @@ import { read } from "../../../client/client.ts";
 import type { SubmissionListLine } from "../../../client/contract.ts";
 import { usePages, useRead } from "../../../client/data.ts";
 import { atNode } from "../../../client/nodes.ts";
-import { GradeWithAi } from "../../proposals/task/open-task.tsx";
 import { isOpen } from "../../../shared/course/course-context.ts";
 import { UnlessLimited } from "../../../shared/course/if-open.tsx";
 import { SectionFilter, useSectionFilter } from "../../../shared/course/section-filter.tsx";
@@ -20,8 +19,9 @@ import { Menu } from "../../../ui/menu.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { Avatar, Badge, DateTime, EmptyState, PageHead, Skeleton, type Tone } from "../../../ui/pieces.tsx";
 import { type Column, Table } from "../../../ui/table.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { GradeWithAi } from "../../proposals/task/open-task.tsx";
 import { UnsentNotes } from "../annotations/unsent-notes.tsx";
 import { LateDeductions } from "../deadlines/late-deductions.tsx";
 import { GradingDialog } from "../deadlines/update-grading.tsx";
@@ -49,7 +49,6 @@ type Sort = (typeof sorts)[number];
 
 export function SubmissionsPage() {
   const { courseId = "", assignmentId = "" } = useParams({ strict: false });
-  const text = useText();
   const [filter, setFilter] = useState<Filter>("all");
   const [sort, setSort] = useState<Sort>("name");
   const [search, setSearch] = useState("");
@@ -177,8 +176,8 @@ export function SubmissionsPage() {
           <Table
             caption={text("grading.submissions")}
             columns={[
-              ...(mayManage ? [choosing(text, { chosenIds, onChange: setChosen })] : []),
-              ...columnsOf(text, { courseId, assignmentId }),
+              ...(mayManage ? [choosing({ chosenIds, onChange: setChosen })] : []),
+              ...columnsOf({ courseId, assignmentId }),
             ]}
             rows={lines}
             keyOf={(line) => line.studentId}
@@ -228,13 +227,13 @@ const toneOf: Readonly<Partial<Record<SubmissionListLine["state"], Tone>>> = {
 const chosenMax = 200;
 
 /** The column with the checkboxes. */
-function choosing(
-  text: ReturnType<typeof useText>,
-  {
-    chosenIds,
-    onChange,
-  }: { readonly chosenIds: ReadonlySet<string>; readonly onChange: (chosen: ReadonlySet<string>) => void },
-): Column<SubmissionListLine> {
+function choosing({
+  chosenIds,
+  onChange,
+}: {
+  readonly chosenIds: ReadonlySet<string>;
+  readonly onChange: (chosen: ReadonlySet<string>) => void;
+}): Column<SubmissionListLine> {
   return {
     title: text("grading.choose"),
     cell: ({ submissionId, state, studentName }) =>
@@ -255,10 +254,13 @@ function choosing(
   };
 }
 
-function columnsOf(
-  text: ReturnType<typeof useText>,
-  { courseId, assignmentId }: { readonly courseId: string; readonly assignmentId: string },
-): readonly Column<SubmissionListLine>[] {
+function columnsOf({
+  courseId,
+  assignmentId,
+}: {
+  readonly courseId: string;
+  readonly assignmentId: string;
+}): readonly Column<SubmissionListLine>[] {
   return [
     {
       title: text("grading.student"),

@@ -4,7 +4,7 @@ import type { MySubmission } from "../../../client/contract.ts";
 import type { Entry } from "../../../client/offline/outbox/outbox.ts";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 
 interface NotArrivedProps {
   readonly entry: Entry;
@@ -13,7 +13,6 @@ interface NotArrivedProps {
 }
 
 export function NotArrived({ entry, terms, timeZone }: NotArrivedProps) {
-  const text = useText();
   const { dueAt } = terms;
   const notice = useRef<HTMLDivElement>(null);
   // It replaces a form that was much taller.

@@ -5,11 +5,10 @@ import { saveFile } from "../../../shared/files/save-file.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { bytesText } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 
 export function Receipt(props: { readonly receipt: SubmissionReceipt; readonly timeZone: string }) {
-  const text = useText();
   const { receipt, timeZone } = props;
   const when = fullDateTimeIn(receipt.receivedAt, timeZone);
   return (
@@ -45,7 +44,6 @@ export interface SignedReceiptProps {
 }
 
 export function SignedReceipt({ receipt, name, json }: SignedReceiptProps) {
-  const text = useText();
   return (
     <>
       <pre className="receipt-text">{receipt}</pre>

@@ -1,11 +1,11 @@
 /** A student's own work: the draft, the attempts, the receipt and the grade. */
 import type { UseQueryResult } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useMe } from "../../../app/frame/me.ts";
 import { read } from "../../../client/client.ts";
 import type { Assignment, MySubmission, SubmissionReceipt } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
-import { useMe } from "../../../app/frame/me.ts";
 import { UnsentEntries } from "../../../client/offline/outbox/entry-list.tsx";
 import { submissionDraftName } from "../../../client/offline/outbox/unsaved-text.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
@@ -17,7 +17,7 @@ import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { hasDraft } from "../../../ui/forms/draft.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { Badge, bytesText } from "../../../ui/pieces.tsx";
-import { locale, useText } from "../../../ui/text.ts";
+import { locale, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { DraftDesk } from "../drafts/draft-desk.tsx";
 import { assignmentPath, useQueuedWork } from "../drafts/queued-work.ts";
@@ -32,7 +32,6 @@ const justAfterMs = 100;
 type Submission = NonNullable<MySubmission["submission"]>;
 
 export function MyWork({ assignment }: { readonly assignment: Assignment }) {
-  const text = useText();
   const { assignmentId, timeZone } = assignment;
   const mine = useRead("assignments.getMySubmission", { assignmentId });
   useReadAtDates(mine);
@@ -135,7 +134,6 @@ function isAllHandedIn({ submission, draft }: MySubmission, assignmentId: string
 
 /** Confirms that the work arrived, until there's a grade. */
 function Received(props: { readonly mine: MySubmission; readonly timeZone: string }) {
-  const text = useText();
   const { submission } = props.mine;
   const latest = submission?.attempts[0];
   if (!submission?.isHandedIn || submission.grade !== null || latest === undefined) return null;
@@ -149,7 +147,6 @@ function Received(props: { readonly mine: MySubmission; readonly timeZone: strin
 
 /** The student's own dates and group. */
 function Terms(props: { readonly terms: MySubmission["terms"]; readonly assignment: Assignment }) {
-  const text = useText();
   const { terms, assignment } = props;
   const { timeZone } = assignment;
   const names = new Intl.ListFormat(locale).format(terms.members.map(({ name }) => name));
@@ -174,7 +171,6 @@ function Terms(props: { readonly terms: MySubmission["terms"]; readonly assignme
 
 /** Says why nothing can be submitted. */
 function Closed({ mine }: { readonly mine: MySubmission }) {
-  const text = useText();
   const { draft, submission, terms } = mine;
   const hasDraft = draft.files.length > 0 || draft.text !== "";
   if (submission?.grade && !hasDraft) return null;
@@ -198,7 +194,6 @@ interface AttemptsProps {
 }
 
 function Attempts({ assignment, submission, terms, mayWithdraw, onWithdrawn }: AttemptsProps) {
-  const text = useText();
   const [isAsking, setAsking] = useState(false);
   const withdraw = useCommand("assignments.withdrawSubmission");
   const { assignmentId } = assignment;
@@ -254,7 +249,6 @@ interface AttemptProps {
 }
 
 function Attempt({ assignment, submissionId, attempt: each }: AttemptProps) {
-  const text = useText();
   const [error, setError] = useState<unknown>(null);
   const { attempt, files, receivedAt, late, withdrawnAt, receipt } = each;
   const when = dateTimeIn(receivedAt, assignment.timeZone);

@@ -1,17 +1,17 @@
 /** Where people write a message, reply to one, or edit their own. */
 import { type KeyboardEvent, type SyntheticEvent, useEffect, useRef, useState } from "react";
 import { FileTrigger } from "react-aria-components/FileTrigger";
-import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx";
-import { useFiles } from "../../../shared/attachments/attachments-field.tsx";
 import { command } from "../../../client/client.ts";
 import type { ChatMessage } from "../../../client/contract.ts";
 import { forgetDraft } from "../../../client/drafts.ts";
+import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx";
+import { useFiles } from "../../../shared/attachments/attachments-field.tsx";
 import { UploadList } from "../../../shared/files/upload-list.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { useKeptState } from "../../../ui/forms/draft.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { hasKeyboard } from "../../../ui/media.ts";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 import type { RoomDetails } from "../chat-room.tsx";
 import { authorName } from "./message.tsx";
@@ -36,7 +36,6 @@ export interface ComposerProps {
 }
 
 export function Composer({ room, outbox, intent, onIntent, onTyping }: ComposerProps) {
-  const text = useText();
   const { roomId, courseId } = room;
   const draft = `chat-message:${roomId}`;
   const field = useRef<HTMLTextAreaElement>(null);

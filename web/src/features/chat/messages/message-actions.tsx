@@ -1,11 +1,11 @@
 /** What people can do with a message. */
 import { useState } from "react";
-import { command } from "../../../client/client.ts";
 import { useMe } from "../../../app/frame/me.ts";
+import { command } from "../../../client/client.ts";
 import { ReportDialog } from "../../../shared/moderation/report-dialog.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Menu, type MenuAction } from "../../../ui/menu.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 import { setStudentMuted } from "../rooms/mute-student.tsx";
 import type { MessageProps } from "./message.tsx";
@@ -14,7 +14,6 @@ import { ReactionMenu } from "./reactions.tsx";
 const kind = "chat_message";
 
 export function MessageActions({ name, ...props }: MessageProps & { readonly name: string }) {
-  const text = useText();
   const { message, details, onIntent } = props;
   const { messageId, author } = message;
   const { roomId, courseId } = details.room;

@@ -1,11 +1,11 @@
 /** The messages of a room. It stays at the end while new ones arrive, unless people have scrolled up. */
 import { Fragment, useEffect, useRef, useState } from "react";
-import type { ChatMessage } from "../../../client/contract.ts";
 import { useMe } from "../../../app/frame/me.ts";
+import type { ChatMessage } from "../../../client/contract.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { dateTimeText, EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { reasonOf } from "../../../ui/toast.tsx";
 import type { RoomDetails } from "../chat-room.tsx";
 import type { Intent } from "./composer.tsx";
@@ -37,7 +37,6 @@ export function MessageList({
   onIntent,
   onAtEnd,
 }: MessageListProps) {
-  const text = useText();
   const personId = useMe().person.id;
   const { messages, hasOlder, hasNewer, focus, readSeq, openedSeq } = state;
   const scroller = useRef<HTMLDivElement>(null);
@@ -154,7 +153,6 @@ function More({ label, load }: { readonly label: string; readonly load: () => Pr
 }
 
 function UnsentMessage({ item, outbox }: { readonly item: Unsent; readonly outbox: Outbox }) {
-  const text = useText();
   return (
     <div className="message" data-unsent="">
       <div className="message-main">

@@ -1,16 +1,16 @@
 /** One message, with its quotation, files, sources and reactions. */
 
 import { createElement, Fragment, memo, type ReactNode } from "react";
-import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx";
+import { useMe } from "../../../app/frame/me.ts";
 import { read } from "../../../client/client.ts";
 import type { ChatMessage } from "../../../client/contract.ts";
-import { useMe } from "../../../app/frame/me.ts";
+import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx";
 import { placeLabel } from "../../../shared/links/place-label.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { Avatar, Badge, dateTimeText, timeText } from "../../../ui/pieces.tsx";
-import { text, useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { RoomDetails } from "../chat-room.tsx";
 import type { Intent } from "./composer.tsx";
 import { MessageActions } from "./message-actions.tsx";
@@ -33,7 +33,6 @@ export const Message = memo(function Message({
   isFocused,
   ...props
 }: MessageProps & { readonly isContinued: boolean; readonly isFocused: boolean }) {
-  const text = useText();
   const { message } = props;
   const ownMention = `@${useMe().person.name}`;
   return (
@@ -74,7 +73,6 @@ function Picture({ message: { author } }: Pick<MessageProps, "message">) {
 }
 
 function Content({ mentions, ...props }: MessageProps & { readonly mentions: readonly string[] }) {
-  const text = useText();
   const { message, timeline } = props;
   const { replyTo, citations } = message;
   const reference = (number: number) => {

@@ -4,7 +4,7 @@ import { Popover } from "react-aria-components/Popover";
 import { command } from "../../../client/client.ts";
 import type { ChatMessage } from "../../../client/contract.ts";
 import { IconButton } from "../../../ui/button.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 import type { MessageProps } from "./message.tsx";
 
@@ -29,7 +29,6 @@ function toggle({ message, details, timeline }: MessageProps, reaction: Name): v
 }
 
 export function Reactions(props: MessageProps) {
-  const text = useText();
   if (props.message.reactions.length === 0) return null;
   return (
     <div className="message-reactions">
@@ -50,7 +49,6 @@ export function Reactions(props: MessageProps) {
 }
 
 export function ReactionMenu({ label, ...props }: MessageProps & { readonly label: string }) {
-  const text = useText();
   return (
     <MenuTrigger>
       <IconButton icon="smile" label={label} />

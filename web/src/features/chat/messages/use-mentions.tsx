@@ -2,7 +2,7 @@
 import { type KeyboardEvent, type RefObject, useId, useRef, useState } from "react";
 import { useRead } from "../../../client/data.ts";
 import { Badge } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 
 interface Suggestion {
   /** Null for the tutor. */
@@ -25,7 +25,6 @@ export interface MentionOptions {
 }
 
 export function useMentions({ room: { courseId, roomId }, field, typed, setTyped }: MentionOptions) {
-  const text = useText();
   const listId = useId();
   const chosen = useRef(new Map<string, string>());
   const [caret, setCaret] = useState<number | null>(null);

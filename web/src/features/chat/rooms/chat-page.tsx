@@ -1,12 +1,12 @@
 /** The chat of a course: the list of rooms next to the open one. A phone shows one of the two. */
 import { Navigate, useParams } from "@tanstack/react-router";
-import { useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useRead } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { Button } from "../../../ui/button.tsx";
 import { useMedia } from "../../../ui/media.ts";
 import { EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { RoomList } from "./list-rooms.tsx";
 import { RoomView } from "./room-view.tsx";
 import { useOpenRoom } from "./use-open-room.ts";
@@ -35,7 +35,6 @@ export function ChatPage() {
 }
 
 function NoRooms() {
-  const text = useText();
   const course = useCourse();
   const open = useOpenRoom();
   return (

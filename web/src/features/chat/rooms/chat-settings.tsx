@@ -1,21 +1,20 @@
 /** The school's rule for direct messages. */
 import { useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { SystemPath } from "../../../shared/system-path.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../messages.ts";
 
 const rules = ["off", "with_staff", "everyone"] as const;
 
 export function ChatSettingsPage() {
-  const text = useText();
   const settings = useRead("chat.getChatSettings", {});
   return (
     <>
@@ -30,7 +29,6 @@ export function ChatSettingsPage() {
 }
 
 function SettingsForm({ settings }: { readonly settings: ReadOutput<"chat.getChatSettings"> }) {
-  const text = useText();
   const { run } = useCommand("chat.updateChatSettings");
   const [directMessages, setDirectMessages] = useState(settings.directMessages);
   async function submit(_fields: unknown, key: string) {

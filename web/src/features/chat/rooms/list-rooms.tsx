@@ -1,9 +1,9 @@
 /** The rooms of a course with their unread messages, and the ways to add one. */
 import { Link, useNavigate } from "@tanstack/react-router";
 import { type ReactNode, useId, useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button, IconButton } from "../../../ui/button.tsx";
@@ -11,7 +11,7 @@ import { Dialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { Avatar, Badge } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { useOpenRoom } from "./use-open-room.ts";
 
 type List = ReadOutput<"chat.listRooms">;
@@ -26,7 +26,6 @@ export function RoomList({
   readonly list: List;
   readonly openRoomId: string | undefined;
 }) {
-  const text = useText();
   const course = useCourse();
   const open = useOpenRoom();
   const [dialog, setDialog] = useState<"room" | "direct" | null>(null);
@@ -102,7 +101,6 @@ function Section(props: {
 }
 
 function RoomLink({ room, unread }: { readonly room: Room; readonly unread: number | undefined }) {
-  const text = useText();
   const { courseId, roomId } = room;
   return (
     <li>
@@ -128,7 +126,6 @@ function RoomLink({ room, unread }: { readonly room: Room; readonly unread: numb
 }
 
 function CreateRoomDialog({ onClose }: { readonly onClose: () => void }) {
-  const text = useText();
   const { courseId } = useCourse();
   const { run } = useCommand("chat.createRoom");
   const navigate = useNavigate();
@@ -153,7 +150,6 @@ function FindPersonDialog(props: {
   readonly onChoose: (personId: string) => void;
   readonly onClose: () => void;
 }) {
-  const text = useText();
   const { courseId } = useCourse();
   const [search, setSearch] = useState("");
   const found = useRead(

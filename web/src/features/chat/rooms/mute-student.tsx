@@ -1,11 +1,12 @@
 /** Muting a student in the chat of a course, and the list of muted students. */
+
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import { command } from "../../../client/client.ts";
 import { refresh, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { dateTimeText } from "../../../ui/pieces.tsx";
-import { text, useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 
 interface Student {
@@ -33,7 +34,6 @@ export function MutedStudentsDialog({
   readonly courseId: string;
   readonly onClose: () => void;
 }) {
-  const text = useText();
   const muted = useRead("chat.listMutedStudents", { courseId });
   return (
     <Dialog title={text("muting.list")} isOpen isLive onClose={onClose}>

@@ -8,13 +8,12 @@ import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Menu, type MenuAction } from "../../../ui/menu.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 import type { RoomDetails } from "../chat-room.tsx";
 import { MutedStudentsDialog } from "./mute-student.tsx";
 
 export function RoomMenu({ room, isBlocked }: Pick<RoomDetails, "room" | "isBlocked">) {
-  const text = useText();
   const course = useCourse();
   const navigate = useNavigate();
   const mute = useCommand("chat.muteRoom");

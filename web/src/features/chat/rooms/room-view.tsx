@@ -1,12 +1,12 @@
 /** The open room: its name, who is here and who is typing, and its messages. */
 import { Link, useLocation } from "@tanstack/react-router";
 import { useRef } from "react";
-import { useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useMe } from "../../../app/frame/me.ts";
+import { useRead } from "../../../client/data.ts";
 import { useRoom } from "../../../client/rooms/use-room.ts";
 import { Icon } from "../../../ui/icon.tsx";
-import { locale, text, useText } from "../../../ui/text.ts";
+import { locale, text } from "../../../ui/text.ts";
 import { Conversation, type RoomDetails } from "../chat-room.tsx";
 import { RoomMenu } from "./room-menu.tsx";
 
@@ -36,7 +36,6 @@ function OpenRoom({
   readonly details: RoomDetails;
   readonly hasBackLink: boolean;
 }) {
-  const text = useText();
   const { room } = details;
   const ownId = useMe().person.id;
   const hash = useLocation({ select: (location) => location.hash });

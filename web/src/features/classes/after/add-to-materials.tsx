@@ -10,7 +10,7 @@ import { Dialog } from "../../../ui/dialog.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { FileDrop } from "../../../ui/forms/file-drop.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { pictureFile } from "../board/board-picture.tsx";
 import type { LiveClass } from "../classes.ts";
@@ -25,7 +25,6 @@ interface AddProps {
 const noModule = "none";
 
 export function AddToMaterials({ liveClass, picture, onClose }: AddProps) {
-  const text = useText();
   const { history } = useRouter();
   const { classId, courseId, title, notes } = liveClass;
   const outline = useRead("courses.getOutline", { courseId }).data;

@@ -2,13 +2,13 @@
 import { useRef, useState } from "react";
 import { pathOf } from "../../../client/client.ts";
 import { useRead } from "../../../client/data.ts";
-import { lazyPart } from "../../../shared/lazy-part.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
+import { lazyPart } from "../../../shared/lazy-part.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { Badge } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { BoardPicture, pageOfShape } from "../board/board-picture.tsx";
 import type { LiveClass, Shape } from "../classes.ts";
 import { useQuestionReport } from "../live/report-question.tsx";
@@ -19,7 +19,6 @@ import { PollBars } from "./poll-bars.tsx";
 const ChatRoom = lazyPart(async () => (await import("../../chat/chat-room.tsx")).ChatRoom);
 
 export function AfterClass({ liveClass }: { readonly liveClass: LiveClass }) {
-  const text = useText();
   const { classId, canHost, notes, recording, slides, chatRoomId } = liveClass;
   const [isAdding, setAdding] = useState(false);
   const picture = useRef<SVGSVGElement>(null);
@@ -91,7 +90,6 @@ export function AfterClass({ liveClass }: { readonly liveClass: LiveClass }) {
 }
 
 function Results({ classId }: { readonly classId: string }) {
-  const text = useText();
   const { polls = [], questions = [] } = useRead("classes.getClassResults", { classId }).data ?? {};
   const report = useQuestionReport();
   return (

@@ -2,17 +2,17 @@
 
 import { useEffect, useState } from "react";
 import { batchesOf } from "../../../../../src/base/batches.ts";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import { pathOf } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, usePages } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { findByName } from "../../../shared/course/find-by-name.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Badge, timeText } from "../../../ui/pieces.tsx";
 import { Segments } from "../../../ui/segments.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 
 type Student = ReadOutput<"classes.listAttendance">["items"][number];
@@ -23,7 +23,6 @@ const statuses = ["present", "absent", "late", "excused"] as const;
 const markedAtOnce = 300;
 
 export function Attendance({ classId }: { readonly classId: string }) {
-  const text = useText();
   const list = usePages("classes.listAttendance", { classId, limit: 100 });
   const { data, hasNextPage, isFetching, isError, fetchNextPage } = list;
   useEffect(() => {
@@ -53,7 +52,6 @@ export function Attendance({ classId }: { readonly classId: string }) {
 }
 
 function Roster({ classId, students }: { readonly classId: string; readonly students: readonly Student[] }) {
-  const text = useText();
   const isOpen = useIsOpen();
   const [tapped, setTapped] = useState<Status>("present");
   const [search, setSearch] = useState("");

@@ -1,12 +1,11 @@
 /** The result of a poll. */
-import { locale, useText } from "../../../ui/text.ts";
+import { locale, text } from "../../../ui/text.ts";
 
 export function PollBars({
   options,
 }: {
   readonly options: readonly { readonly text: string; readonly votes: number }[];
 }) {
-  const text = useText();
   const total = options.reduce((sum, { votes }) => sum + votes, 0);
   const percent = new Intl.NumberFormat(locale, { style: "percent" });
   return (

@@ -3,7 +3,7 @@ import stylesUrl from "js-draw/Editor.css?url";
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { Button } from "../../../ui/button.tsx";
 import { Segments } from "../../../ui/segments.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { Shape } from "../classes.ts";
 import { useClass } from "../live/class-context.ts";
 import { BoardSync } from "./board-sync.ts";
@@ -27,7 +27,6 @@ export function BoardEditor({
   readonly shapes: readonly Shape[];
   readonly pager: ReactNode;
 }) {
-  const text = useText();
   const { view, send } = useClass();
   const place = useRef<HTMLDivElement>(null);
   const [open, setOpen] = useState<{ readonly surface: Surface; readonly sync: BoardSync } | null>(null);

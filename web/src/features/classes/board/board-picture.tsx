@@ -1,6 +1,6 @@
 /** The whiteboard for people who only look at it. It needs no library, and screen readers get its texts. */
 import { memo, type Ref } from "react";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { Shape } from "../classes.ts";
 
 /** In the units of shapes. Each page is below the one before. */
@@ -24,7 +24,6 @@ interface BoardPictureProps {
 }
 
 export function BoardPicture({ shapes, firstPage, pageCount = 1, ref }: BoardPictureProps) {
-  const text = useText();
   const top = (firstPage - 1) * pageHeight;
   const height = pageCount * pageHeight;
   const words = shapes

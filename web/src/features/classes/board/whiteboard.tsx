@@ -2,7 +2,7 @@
 import { useSyncExternalStore } from "react";
 import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Skeleton } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { useClass } from "../live/class-context.ts";
 import { Pager } from "../live/pager.tsx";
 import { BoardPicture, pagesMax } from "./board-picture.tsx";
@@ -17,7 +17,6 @@ const BoardEditor = lazyPart(
 );
 
 export function Whiteboard() {
-  const text = useText();
   const { board, view, me, send } = useClass();
   const shapes = useSyncExternalStore(board.subscribe, board.shapes);
   const { boardPage: page } = view;

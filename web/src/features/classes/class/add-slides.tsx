@@ -3,19 +3,19 @@ import { useMutation } from "@tanstack/react-query";
 import { useEffect, useEffectEvent, useState } from "react";
 import { read } from "../../../client/client.ts";
 import { useCommand, usePages } from "../../../client/data.ts";
-import { JobProgress, useJob } from "../../../shared/job.tsx";
-import { useWhole } from "../../materials/contents/use-whole.ts";
 import { atNode } from "../../../client/nodes.ts";
 import { bytesOf } from "../../../shared/files/file-bytes.ts";
 import { UploadList } from "../../../shared/files/upload-list.tsx";
 import { useUploads } from "../../../shared/files/upload-queue.ts";
+import { JobProgress, useJob } from "../../../shared/job.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { FileDrop } from "../../../ui/forms/file-drop.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { Badge } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { useWhole } from "../../materials/contents/use-whole.ts";
 import type { LiveClass } from "../classes.ts";
 
 interface AddSlidesProps {
@@ -25,7 +25,6 @@ interface AddSlidesProps {
 }
 
 export function AddSlides({ liveClass: { classId, courseId }, onAdded, onClose }: AddSlidesProps) {
-  const text = useText();
   const upload = useCommand("classes.uploadClassFile");
   const exportDeck = useCommand("decks.exportDeck");
   const decks = usePages("decks.listDecks", { courseId }).data?.pages[0]?.items ?? [];
@@ -121,7 +120,6 @@ function ExportedDeck({
   readonly exportId: string;
   readonly onFile: (file: File) => void;
 }) {
-  const text = useText();
   const { data, error } = useJob("decks.getDeckExport", { exportId });
   const [failure, setFailure] = useState<unknown>(null);
   const [isAccepted, setAccepted] = useState(false);

@@ -12,7 +12,7 @@ import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Segments } from "../../../ui/segments.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { classPath, type ListedClass } from "../classes.ts";
 
 const quarterHourMs = 15 * minuteMs;
@@ -25,7 +25,6 @@ interface ClassFormProps {
 }
 
 export function ClassForm({ courseId, edited, onClose }: ClassFormProps) {
-  const text = useText();
   const { history } = useRouter();
   const create = useCommand("classes.createClass");
   const update = useCommand("classes.updateClass");

@@ -1,10 +1,9 @@
 /** Asks before a class ends for everyone. */
 import { useCommand } from "../../../client/data.ts";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 
 export function EndClass({ classId, onClose }: { readonly classId: string; readonly onClose: () => void }) {
-  const text = useText();
   const end = useCommand("classes.endClass");
   return (
     <ConfirmDialog

@@ -1,17 +1,17 @@
 /** The page of a class: the way in, the classroom, and what remains afterward. */
 import { useParams, useRouter } from "@tanstack/react-router";
 import { useState } from "react";
-import { useCommand, useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
-import { lazyPart } from "../../../shared/lazy-part.ts";
+import { useCommand, useRead } from "../../../client/data.ts";
 import { ActionsMenu } from "../../../shared/actions-menu.tsx";
 import { AssignedTo } from "../../../shared/assign/assigned-to.tsx";
 import { IfOpen, useIsLimited } from "../../../shared/course/if-open.tsx";
+import { lazyPart } from "../../../shared/lazy-part.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Badge, PageHead, Skeleton } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 import { AfterClass } from "../after/after-class.tsx";
 import { classesPath, type LiveClass, whenText } from "../classes.ts";
@@ -31,7 +31,6 @@ export function ClassPage() {
 }
 
 function ClassDetails({ liveClass }: { readonly liveClass: LiveClass }) {
-  const text = useText();
   const { classId, courseId, title, description, state, canHost, isInRoom } = liveClass;
   const [hasJoined, setJoined] = useState(false);
   // If it's started again, cameras must not come on automatically.
@@ -76,7 +75,6 @@ function ClassDetails({ liveClass }: { readonly liveClass: LiveClass }) {
 }
 
 function ClassActions({ liveClass }: { readonly liveClass: LiveClass }) {
-  const text = useText();
   const { history } = useRouter();
   const { classId, courseId, title, state, slides } = liveClass;
   const isLimited = useIsLimited(classId);

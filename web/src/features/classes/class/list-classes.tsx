@@ -1,12 +1,12 @@
 /** The live classes of a course: those that are live or coming up, and past ones. */
 import { useState } from "react";
-import { usePages } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
+import { usePages } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Badge, EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { classPath, whenText } from "../classes.ts";
 import { AttendanceGrading } from "../roll-call/set-attendance-grading.tsx";
 import { ClassForm } from "./class-form.tsx";
@@ -14,7 +14,6 @@ import { ClassForm } from "./class-form.tsx";
 type Classes = ReturnType<typeof usePages<"classes.listClasses">>;
 
 export function ClassesPage() {
-  const text = useText();
   const course = useCourse();
   const { courseId, mayTeach } = course;
   const [isCreating, setCreating] = useState(false);
@@ -64,7 +63,6 @@ export function ClassesPage() {
 }
 
 function ClassList({ classes }: { readonly classes: Classes }) {
-  const text = useText();
   return (
     <>
       <ul className="list">

@@ -3,12 +3,11 @@ import { useCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { LiveClass } from "../classes.ts";
 import { DeviceCheck } from "../media/device-check.tsx";
 
 export function Lobby({ liveClass, onJoin }: { readonly liveClass: LiveClass; readonly onJoin: () => void }) {
-  const text = useText();
   const { classId, state, canHost, hasVideo, meetingUrl, slides } = liveClass;
   const start = useCommand("classes.startClass");
   const isLive = state === "live";
@@ -63,7 +62,6 @@ interface MeetingLinkProps {
 
 /** Opens the meeting in another program, if the class has one. */
 export function MeetingLink({ url, onOpen }: MeetingLinkProps) {
-  const text = useText();
   if (url === "") return null;
   return (
     <a className="button" data-look="plain" href={url} target="_blank" rel="noreferrer" onClick={onOpen}>

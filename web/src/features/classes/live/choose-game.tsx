@@ -1,16 +1,15 @@
 /** Puts one of the course's live games on the stage, or a new one. */
 import { useState } from "react";
-import { useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
-import { CreateGame } from "../../games/game/create-game.tsx";
-import type { Game } from "../../games/game-types.ts";
+import { useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { CreateGame } from "../../games/game/create-game.tsx";
+import type { Game } from "../../games/game-types.ts";
 import { useClass } from "./class-context.ts";
 
 export function ChooseGame({ onClose }: { readonly onClose: () => void }) {
-  const text = useText();
   const { liveClass, send } = useClass();
   const { courseId } = liveClass;
   const [isCreating, setCreating] = useState(false);

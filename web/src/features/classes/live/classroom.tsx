@@ -4,7 +4,7 @@ import { useRoom } from "../../../client/rooms/use-room.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { Badge, PageHead, PageTitle, Skeleton } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { BoardStore } from "../board/board-store.ts";
 import { EndClass } from "../class/end-class.tsx";
@@ -23,7 +23,6 @@ interface ClassroomProps {
 }
 
 export function Classroom({ liveClass, onLeave }: ClassroomProps) {
-  const text = useText();
   const { classId, title, hasVideo } = liveClass;
   const [board] = useState(() => new BoardStore(classId));
   const [isEnding, setEnding] = useState(false);
@@ -41,7 +40,7 @@ export function Classroom({ liveClass, onLeave }: ClassroomProps) {
   const isInvited = view?.people.find(({ personId }) => personId === memberId)?.isInvited === true;
   useEffect(() => {
     if (isInvited) toast(text("classes.invited"));
-  }, [isInvited, text]);
+  }, [isInvited]);
 
   if (status === "ended")
     return (

@@ -3,7 +3,7 @@ import { useState } from "react";
 import { useCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Menu, type MenuAction } from "../../../ui/menu.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 import { ClassForm } from "../class/class-form.tsx";
 import { MeetingLink } from "../class/lobby.tsx";
@@ -17,7 +17,6 @@ const icons = {
 } as const;
 
 export function Controls() {
-  const text = useText();
   const { liveClass, view, me, send, call } = useClass();
   // Phones can't share their screen.
   const sources = call.allowed.filter(
@@ -56,7 +55,6 @@ export function Controls() {
 }
 
 function HostControls() {
-  const text = useText();
   const { liveClass, view, send } = useClass();
   const { studentsSpeak, studentsDraw } = view;
   const [dialog, setDialog] = useState<"poll" | "edit" | null>(null);
@@ -96,7 +94,6 @@ function HostControls() {
 
 /** Returns a function that mutes one student, or all. */
 export function useMute(): (personId?: string) => void {
-  const text = useText();
   const { classId } = useClass().liveClass;
   const { run } = useCommand("classes.muteStudents");
   return (personId) =>

@@ -1,6 +1,6 @@
 /** Says which slide or page everyone sees. Hosts can turn it. */
 import { IconButton } from "../../../ui/button.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 
 interface PagerProps {
   readonly label: string;
@@ -12,7 +12,6 @@ interface PagerProps {
 }
 
 export function Pager({ label, page, pageCount, onTurn }: PagerProps) {
-  const text = useText();
   return (
     <div className="class-pager">
       {onTurn && (

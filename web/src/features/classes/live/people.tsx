@@ -5,7 +5,7 @@ import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Menu } from "../../../ui/menu.tsx";
 import { Avatar, Badge } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { ClassRoom } from "../classes.ts";
 import { useClass } from "./class-context.ts";
 import { useMute } from "./controls.tsx";
@@ -16,7 +16,6 @@ type Person = ClassRoom["view"]["people"][number];
 const shownMax = 40;
 
 export function People() {
-  const text = useText();
   const { view, me, send } = useClass();
   const { host } = me;
   const [sought, setSought] = useState("");
@@ -56,7 +55,6 @@ export function People() {
 }
 
 function StudentMenu({ student: { personId, name, isInvited, isHandRaised } }: { readonly student: Person }) {
-  const text = useText();
   const { liveClass, send } = useClass();
   const [isRemoving, setRemoving] = useState(false);
   const mute = useMute();
@@ -101,7 +99,6 @@ function StudentMenu({ student: { personId, name, isInvited, isHandRaised } }: {
 
 /** Shows hosts who is next, whichever panel they have open. */
 export function RaisedHands() {
-  const text = useText();
   const { liveClass, view, send } = useClass();
   const first = view.people.find(({ isHandRaised }) => isHandRaised);
   if (first === undefined) return null;

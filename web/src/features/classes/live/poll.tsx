@@ -4,13 +4,12 @@ import { CallError } from "../../../client/client.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { PollBars } from "../after/poll-bars.tsx";
 import type { ClassRoom } from "../classes.ts";
 import { useClass } from "./class-context.ts";
 
 export function Poll({ poll }: { readonly poll: NonNullable<ClassRoom["view"]["poll"]> }) {
-  const text = useText();
   const { me, send } = useClass();
   const [isDismissed, setDismissed] = useState(false);
   const { pollId, question, options } = poll;
@@ -51,7 +50,6 @@ export function Poll({ poll }: { readonly poll: NonNullable<ClassRoom["view"]["p
 }
 
 export function OpenPoll({ onClose }: { readonly onClose: () => void }) {
-  const text = useText();
   const { liveClass, send } = useClass();
   async function open({ question = "", options = "" }: Readonly<Record<string, string>>) {
     const lines = options.split("\n").filter((line) => line.trim() !== "");

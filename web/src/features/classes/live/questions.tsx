@@ -2,12 +2,11 @@
 import { type FormEvent, useState } from "react";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { useClass } from "./class-context.ts";
 import { useQuestionReport } from "./report-question.tsx";
 
 export function Questions() {
-  const text = useText();
   const { view, me, send } = useClass();
   const { host } = me;
   const report = useQuestionReport();
@@ -62,7 +61,6 @@ export function Questions() {
 }
 
 function Ask() {
-  const text = useText();
   const { send } = useClass();
   const [typed, setTyped] = useState("");
   const [isPending, setPending] = useState(false);

@@ -3,11 +3,10 @@ import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
 import { ReportDialog } from "../../../shared/moderation/report-dialog.tsx";
 import { Menu } from "../../../ui/menu.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 
 /** Put `dialog` outside the list, so that it stays open if the question is withdrawn in the meantime. */
 export function useQuestionReport() {
-  const text = useText();
   const { courseId = "" } = useParams({ strict: false });
   const [id, setId] = useState<string | null>(null);
   return {

@@ -1,15 +1,14 @@
 /** Next to the stage, or below it on a phone: the poll, the chat, questions and people. */
 import { useState } from "react";
-import { ChatRoom } from "../../chat/chat-room.tsx";
 import { Segments } from "../../../ui/segments.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { ChatRoom } from "../../chat/chat-room.tsx";
 import { useClass } from "./class-context.ts";
 import { People, RaisedHands } from "./people.tsx";
 import { Poll } from "./poll.tsx";
 import { Questions } from "./questions.tsx";
 
 export function SidePanel() {
-  const text = useText();
   const { liveClass, view, me } = useClass();
   const [tab, setTab] = useState<"chat" | "questions" | "people">("chat");
   const questionCount = view.questions.length;

@@ -1,10 +1,10 @@
 /** The slide that the host is on. Each browser draws it from the PDF, so it's sharp, and screen readers get its text. */
 import { useCallback, useEffect, useEffectEvent, useRef, useState } from "react";
 import { read } from "../../../client/client.ts";
+import { ErrorNotice } from "../../../ui/notice.tsx";
+import { text } from "../../../ui/text.ts";
 import { usePdf } from "../../materials/documents/pdf-document.ts";
 import { PdfPage } from "../../materials/documents/pdf-page.tsx";
-import { ErrorNotice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
 import { useClass } from "./class-context.ts";
 import { Pager } from "./pager.tsx";
 import "../../materials/messages.ts";
@@ -18,7 +18,6 @@ const turningKeys: Readonly<Record<string, number>> = {
 };
 
 export function Slides({ bytes }: { readonly bytes: number }) {
-  const text = useText();
   const { liveClass, view, me, send } = useClass();
   const { classId } = liveClass;
   const getUrl = useCallback(async () => (await read("classes.downloadSlides", { classId })).url, [classId]);

@@ -1,13 +1,13 @@
 /** The large part of the classroom, which shows everyone what the host has chosen. A shared screen comes first. */
 import { useState } from "react";
-import { hostPath, joinPath } from "../../games/paths.ts";
 import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { useMedia } from "../../../ui/media.ts";
 import { Skeleton } from "../../../ui/pieces.tsx";
 import { Segments } from "../../../ui/segments.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { hostPath, joinPath } from "../../games/paths.ts";
 import { Whiteboard } from "../board/whiteboard.tsx";
 import { AddSlides } from "../class/add-slides.tsx";
 import { MeetingLink } from "../class/lobby.tsx";
@@ -20,7 +20,6 @@ const ChooseGame = lazyPart(async () => (await import("./choose-game.tsx")).Choo
 const kinds = ["people", "slides", "board", "game"] as const;
 
 export function Stage() {
-  const text = useText();
   const { liveClass, view, me, call } = useClass();
   const isNarrow = useMedia("(max-width: 56rem)");
   const { slides } = liveClass;
@@ -57,7 +56,6 @@ export function Stage() {
 }
 
 function NoVideo() {
-  const text = useText();
   const { liveClass, view, me, call } = useClass();
   const isConnecting = liveClass.hasVideo && call.problem === null;
   return (
@@ -80,7 +78,6 @@ function NoVideo() {
 
 /** Slides and games are chosen in a dialog the first time. */
 function StageChoice() {
-  const text = useText();
   const { liveClass, view, send } = useClass();
   const [dialog, setDialog] = useState<"slides" | "game" | null>(null);
   const close = () => setDialog(null);

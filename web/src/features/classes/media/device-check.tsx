@@ -3,13 +3,12 @@ import { useEffect, useRef, useState } from "react";
 import { Button } from "../../../ui/button.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { type DeviceKind, deviceProblem, useDeviceChoice } from "./devices.ts";
 
 const levelEveryMs = 100;
 
 export function DeviceCheck() {
-  const text = useText();
   const camera = useDevice("camera");
   const microphone = useDevice("microphone");
   const video = useRef<HTMLVideoElement>(null);
@@ -114,7 +113,6 @@ async function openDevice(kind: DeviceKind, deviceId: string): Promise<OpenDevic
 
 /** How loud the microphone is. */
 function Level({ stream }: { readonly stream: MediaStream }) {
-  const text = useText();
   const [level, setLevel] = useState(0);
   useEffect(() => {
     const context = new AudioContext();

@@ -5,13 +5,12 @@ import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { Avatar } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { useClass } from "../live/class-context.ts";
 import type { Tile } from "./use-call.ts";
 
 /** Hosts and the latest speakers get a tile. The tiles keep their order, so that faces don't jump around. */
 export function Tiles({ countMax }: { readonly countMax: number }) {
-  const text = useText();
   const { call, view } = useClass();
   const hostIds = new Set(view.people.filter(({ isHost }) => isHost).map(({ personId }) => personId));
   const isHost = (tile: Tile) => Number(hostIds.has(tile.personId));
@@ -70,7 +69,6 @@ export function Video({ track, label }: { readonly track: Track; readonly label:
 
 /** Plays the sound, and says if something is wrong with the call. */
 export function CallStatus() {
-  const text = useText();
   const { sounds, problem, isSoundBlocked, actions } = useClass().call;
   return (
     <>

@@ -1,18 +1,17 @@
 /** A student's own attendance, and the way to check in with a code. */
 import { useEffect, useRef } from "react";
 import { asciiDigits } from "../../../../../src/base/typed-number.ts";
-import { useCommand, useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useCommand, useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { pressSubmit } from "../../../ui/forms/plain-form.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { LiveClass } from "../classes.ts";
 
 export function MyAttendance({ liveClass: { classId, isInRoom } }: { readonly liveClass: LiveClass }) {
-  const text = useText();
   const mine = useRead("classes.getMyAttendance", { classId });
   return (
     <Loaded of={mine}>
@@ -32,7 +31,6 @@ export function MyAttendance({ liveClass: { classId, isInRoom } }: { readonly li
 
 /** A scanned code is sent immediately. If it expired while the student signed in, they type the one that is on the screen now. */
 function CheckIn({ classId }: { readonly classId: string }) {
-  const text = useText();
   const checkIn = useCommand("classes.checkIn");
   const around = useRef<HTMLDivElement>(null);
   const scanned = new URLSearchParams(location.search).get("code") ?? "";

@@ -1,12 +1,12 @@
 /** The host's page of a class in a room: the code for the projector, or the names to tap. */
 import { useState } from "react";
-import { useCommand, useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useCommand, useRead } from "../../../client/data.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { QrCode } from "../../../ui/qr-code.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 import { Attendance } from "../after/list-attendance.tsx";
 import { classPath, type LiveClass } from "../classes.ts";
@@ -16,7 +16,6 @@ interface Props {
 }
 
 export function RollCall({ liveClass }: Props) {
-  const text = useText();
   const isLive = liveClass.state === "live";
   // Once the page has shown a code, it's probably on a projector. Names then only appear on request.
   const [isProjected, setProjected] = useState(false);
@@ -36,7 +35,6 @@ export function RollCall({ liveClass }: Props) {
 }
 
 function StartCheckIn({ liveClass: { classId, hasSchoolNetworks } }: Props) {
-  const text = useText();
   const [isNetworkOnly, setNetworkOnly] = useState(false);
   const start = useCommand("classes.startCheckIn");
   return (
@@ -58,7 +56,6 @@ function StartCheckIn({ liveClass: { classId, hasSchoolNetworks } }: Props) {
 }
 
 function Code({ liveClass }: Props) {
-  const text = useText();
   const { classId } = liveClass;
   const current = useRead("classes.getCheckInCode", { classId });
   const end = useCommand("classes.endClass");

@@ -3,7 +3,7 @@ import { numberIn } from "../../../../../src/base/typed-number.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 
 export function AttendanceGrading({
@@ -13,7 +13,6 @@ export function AttendanceGrading({
   readonly courseId: string;
   readonly onClose: () => void;
 }) {
-  const text = useText();
   const grading = useRead("classes.getAttendanceGrading", { courseId }).data;
   const set = useCommand("classes.setAttendanceGrading");
   if (grading === undefined) return null;

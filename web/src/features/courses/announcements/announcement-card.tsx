@@ -2,21 +2,21 @@
 
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
-import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx";
 import { read } from "../../../client/client.ts";
 import type { Announcement, Course } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
-import { lazyPart } from "../../../shared/lazy-part.ts";
 import { AssignedTo } from "../../../shared/assign/assigned-to.tsx";
+import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx";
 import { isOpen } from "../../../shared/course/course-context.ts";
 import { useIsLimited } from "../../../shared/course/if-open.tsx";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
+import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
 import type { MenuAction } from "../../../ui/menu.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { Avatar, Badge, DateTime, dateTimeText } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { useReadOnSight } from "./read-on-sight.ts";
 import "./announcements.css";
@@ -37,7 +37,6 @@ export interface AnnouncementCardProps {
 }
 
 export function AnnouncementCard({ course, announcement, isAlone = false }: AnnouncementCardProps) {
-  const text = useText();
   const { announcementId, courseId, title, body, postedBy, state, removedAt, isPinned, isUnread } =
     announcement;
   const isLimited = useIsLimited(announcementId);
@@ -159,7 +158,6 @@ export function AnnouncementCard({ course, announcement, isAlone = false }: Anno
 }
 
 function When({ announcement, course }: Pick<AnnouncementCardProps, "announcement" | "course">) {
-  const text = useText();
   const { state, postedAt, editedAt } = announcement;
   if (state === "scheduled")
     return (
@@ -179,7 +177,6 @@ function When({ announcement, course }: Pick<AnnouncementCardProps, "announcemen
 
 /** Shows instructors how many students have read it. */
 function Readers({ announcement }: { readonly announcement: Announcement }) {
-  const text = useText();
   const [isShown, setShown] = useState(false);
   const { readers, state } = announcement;
   if (readers === null || state !== "posted") return null;

@@ -1,11 +1,11 @@
 /** Creates or edits an announcement. */
 
 import { useState } from "react";
-import { AttachmentsField, useFiles } from "../../../shared/attachments/attachments-field.tsx";
 import { CallError, command, read } from "../../../client/client.ts";
 import type { Announcement, Course } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
 import { AssignToField, assignToIn } from "../../../shared/assign/assign-to.tsx";
+import { AttachmentsField, useFiles } from "../../../shared/attachments/attachments-field.tsx";
 import { PageConflict } from "../../../shared/conflicts/page-conflict.tsx";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { fieldOf, instantOf } from "../../../shared/dates/course-time.ts";
@@ -17,7 +17,7 @@ import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form, notSent } from "../../../ui/forms/form.tsx";
 import { Segments } from "../../../ui/segments.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../messages.ts";
 
@@ -32,7 +32,6 @@ export interface AnnouncementDialogProps {
 
 export function AnnouncementDialog(props: AnnouncementDialogProps) {
   const { announcement, isOpen, onClose } = props;
-  const text = useText();
   return (
     <Dialog
       title={text(announcement === null ? "announcements.post" : "announcements.edit")}
@@ -60,7 +59,6 @@ function parted(whole: string): { readonly title: string; readonly body: string 
 }
 
 function AnnouncementForm({ course, announcement, onClose }: AnnouncementDialogProps) {
-  const text = useText();
   const { courseId, timeZone } = course;
   const post = useCommand("courses.postAnnouncement");
   const update = useCommand("courses.updateAnnouncement");

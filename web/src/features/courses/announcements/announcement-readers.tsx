@@ -1,10 +1,10 @@
+import { Paged } from "../../../app/frame/loaded.tsx";
 import type { Announcement } from "../../../client/contract.ts";
 import { usePages } from "../../../client/data.ts";
-import { Paged } from "../../../app/frame/loaded.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { dateTimeText } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 
 export interface ReadersDialogProps {
@@ -13,7 +13,6 @@ export interface ReadersDialogProps {
 }
 
 export function ReadersDialog({ announcement: { announcementId, title }, onClose }: ReadersDialogProps) {
-  const text = useText();
   const list = usePages("courses.listAnnouncementReaders", { announcementId });
   return (
     <Dialog title={text("announcements.readers", { title })} isOpen onClose={onClose}>

@@ -1,17 +1,16 @@
 /** The announcement's own page, for links from search, notifications, emails and the calendar. */
 import { Link, useParams } from "@tanstack/react-router";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import { isNotFound } from "../../../client/client.ts";
 import { useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import { EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { AnnouncementCard } from "./announcement-card.tsx";
 import "../messages.ts";
 
 export function AnnouncementPage() {
-  const text = useText();
   const course = useCourse();
   const { announcementId = "" } = useParams({ strict: false });
   const announcement = useRead("courses.getAnnouncement", { announcementId });

@@ -1,13 +1,13 @@
 /** The announcements of a course. Instructors also see scheduled and removed ones. */
 import { useState } from "react";
+import { Paged } from "../../../app/frame/loaded.tsx";
 import type { Announcement, Course } from "../../../client/contract.ts";
 import { useCommand, usePages, useRead } from "../../../client/data.ts";
-import { Paged } from "../../../app/frame/loaded.tsx";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { Button } from "../../../ui/button.tsx";
 import { EmptyState } from "../../../ui/pieces.tsx";
 import { Segments } from "../../../ui/segments.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { AnnouncementCard } from "./announcement-card.tsx";
 import { AnnouncementDialog } from "./announcement-dialog.tsx";
@@ -19,7 +19,6 @@ type List = (typeof lists)[number];
 
 export function AnnouncementsPage() {
   const course = useCourse();
-  const text = useText();
   const [list, setList] = useState<List>("posted");
   const [isPosting, setPosting] = useState(false);
   const mayChange = course.mayTeach && isOpen(course);
@@ -84,7 +83,6 @@ function Announcements({ course, list }: { readonly course: Course; readonly lis
 }
 
 function Nothing({ list, mayTeach }: { readonly list: List; readonly mayTeach: boolean }) {
-  const text = useText();
   if (list === "scheduled") return <EmptyState icon="clock" title={text("announcements.emptyScheduled")} />;
   if (list === "removed")
     return (
@@ -104,7 +102,6 @@ function Nothing({ list, mayTeach }: { readonly list: List; readonly mayTeach: b
 }
 
 function MarkAllRead({ course }: { readonly course: Course }) {
-  const text = useText();
   const { courseId } = course;
   const { run, isPending } = useCommand("courses.markAnnouncementsRead");
   const notices = useCommand("notices.markNoticesRead");

@@ -2,10 +2,10 @@
 import { Link, useNavigate, useParams, useSearch } from "@tanstack/react-router";
 import { useState } from "react";
 import { numberIn } from "../../../../../src/base/typed-number.ts";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { CommandInput, Course, ReadOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
 import { copyChoices } from "../../../shared/features.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { hasStopped, JobProgress, useJob } from "../../../shared/job.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -16,7 +16,7 @@ import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { PageHead } from "../../../ui/pieces.tsx";
 import { Table } from "../../../ui/table.tsx";
-import { labelOf, locale, type MessageKey, useText } from "../../../ui/text.ts";
+import { labelOf, locale, type MessageKey, text } from "../../../ui/text.ts";
 import "../course-pages.css";
 import "../messages.ts";
 
@@ -42,7 +42,6 @@ export function CopyCoursePage() {
 }
 
 function Head({ course: { courseId, code, title } }: { readonly course: Course }) {
-  const text = useText();
   return (
     <PageHead
       title={text("copy.title")}
@@ -58,7 +57,6 @@ function Head({ course: { courseId, code, title } }: { readonly course: Course }
 }
 
 function Wizard({ course }: { readonly course: Course }) {
-  const text = useText();
   const { courseId } = course;
   const navigate = useNavigate();
   const { run } = useCommand("courses.copyCourse");
@@ -126,7 +124,7 @@ function Wizard({ course }: { readonly course: Course }) {
                     )
                   }
                 >
-                  {choiceText(choice, preview.data, text)}
+                  {choiceText(choice, preview.data)}
                 </Checkbox>
               ))}
             </div>
@@ -167,14 +165,13 @@ function Wizard({ course }: { readonly course: Course }) {
   );
 }
 
-function choiceText(choice: Choice, preview: Preview | undefined, text: ReturnType<typeof useText>): string {
+function choiceText(choice: Choice, preview: Preview | undefined): string {
   const label = labelOf(`copy.${choice}`);
   const count = preview?.counts.find((each) => each.choice === choice)?.items;
   return count === undefined ? label : text("copy.withCount", { label, count });
 }
 
 function Dates({ preview }: { readonly preview: Preview }) {
-  const text = useText();
   const { dates, datesTotal, shiftDays, timeZone } = preview;
   if (datesTotal === 0) return <p className="soft">{text("copy.noDates")}</p>;
   const shown = dates.map((date, index) => ({ ...date, key: `${index} ${date.title} ${date.field}` }));
@@ -217,7 +214,6 @@ function fieldKey(field: string): MessageKey {
 
 /** What will be different in the copy, one line per kind. */
 function Notes({ notes }: { readonly notes: Preview["notes"] }) {
-  const text = useText();
   if (notes.length === 0) return null;
   const byKind = [...Map.groupBy(notes, ({ kind }) => kind)];
   return (
@@ -249,7 +245,6 @@ function wallText(at: number, timeZone: string): string {
 }
 
 function Progress({ copyId, courseId }: { readonly copyId: string; readonly courseId: string }) {
-  const text = useText();
   const copy = useJob("courses.getCourseCopy", { copyId });
   return (
     <Loaded of={copy}>

@@ -2,7 +2,7 @@ import { Link } from "@tanstack/react-router";
 import type { Course } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { Select } from "../../../ui/forms/choices.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 
 export interface CourseFilter {
@@ -27,7 +27,6 @@ export interface CourseFiltersProps {
 }
 
 export function CourseFilters({ filter, onChange, mayTrash }: CourseFiltersProps) {
-  const text = useText();
   const terms = useRead("courses.listTerms", {});
   const names = [...(terms.data?.items ?? []), ...(terms.data?.unlisted ?? [])]
     .filter(({ courses }) => courses > 0)

@@ -1,15 +1,15 @@
 /** The home of a course: what to continue, what is due and new, and what waits for its instructors. */
 import { Link } from "@tanstack/react-router";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { Course } from "../../../client/contract.ts";
 import { usePages, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
-import { lazyPart } from "../../../shared/lazy-part.ts";
-import { LiveNow, News, ToDo } from "../../progress/get-today.tsx";
-import { ModuleProgress } from "../../progress/module-progress.tsx";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
+import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { NextStep } from "../../../shared/practice/next-step.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { LiveNow, News, ToDo } from "../../progress/get-today.tsx";
+import { ModuleProgress } from "../../progress/module-progress.tsx";
 import { AnnouncementCard } from "../announcements/announcement-card.tsx";
 import { RoleBadge } from "../members/role-badge.tsx";
 import { FirstSteps } from "./first-steps.tsx";
@@ -20,7 +20,6 @@ const TopDecisions = lazyPart(
 );
 
 export function CourseHomePage() {
-  const text = useText();
   const course = useCourse();
   const { courseId } = course;
   const today = useRead("progress.getToday", { courseId });
@@ -61,7 +60,6 @@ export function CourseHomePage() {
 
 /** A pinned announcement comes before newer ones, as it does in the list. */
 function LatestAnnouncement({ course }: { readonly course: Course }) {
-  const text = useText();
   const { courseId } = course;
   const first = usePages("courses.listAnnouncements", { courseId, list: "posted" }).data?.pages[0]?.items[0];
   if (first === undefined) return null;

@@ -1,10 +1,9 @@
 import { Link, useNavigate, useParams } from "@tanstack/react-router";
 import { useState } from "react";
-import type { Course } from "../../../client/contract.ts";
-import { useCommand, useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useMe } from "../../../app/frame/me.ts";
-import { ExternalId } from "../../rosters/set-external-id.tsx";
+import type { Course } from "../../../client/contract.ts";
+import { useCommand, useRead } from "../../../client/data.ts";
 import { AccessLink } from "../../../shared/access-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
@@ -12,8 +11,9 @@ import { languageName } from "../../../ui/language-names.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { bytesText, PageHead } from "../../../ui/pieces.tsx";
 import { ProgressBar } from "../../../ui/progress.tsx";
-import { type MessageKey, useText } from "../../../ui/text.ts";
+import { type MessageKey, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { ExternalId } from "../../rosters/set-external-id.tsx";
 import { StateBadge } from "./course-state.tsx";
 import { UpdateCourseDialog } from "./update-course.tsx";
 import "../course-pages.css";
@@ -26,7 +26,6 @@ export function CourseSettingsPage() {
 }
 
 function Settings({ course }: { readonly course: Course }) {
-  const text = useText();
   const { courseId, code, title } = course;
   const isAdmin = useMe().roles.includes("admin");
   return (
@@ -73,7 +72,6 @@ const stateTexts = {
 } as const satisfies Record<Course["state"], MessageKey>;
 
 function CourseState({ course }: { readonly course: Course }) {
-  const text = useText();
   const { courseId, state, title } = course;
   const publish = useCommand("courses.publishCourse");
   const unpublish = useCommand("courses.unpublishCourse");
@@ -128,7 +126,6 @@ function CourseState({ course }: { readonly course: Course }) {
 }
 
 function Facts({ course }: { readonly course: Course }) {
-  const text = useText();
   const [isEditing, setEditing] = useState(false);
   const facts = [
     [text("title"), course.title],
@@ -159,7 +156,6 @@ function Facts({ course }: { readonly course: Course }) {
 }
 
 function Storage({ courseId }: { readonly courseId: string }) {
-  const text = useText();
   const storage = useRead("courses.getCourseStorage", { courseId });
   return (
     <section className="section" aria-labelledby="storage">
@@ -184,7 +180,6 @@ function Storage({ courseId }: { readonly courseId: string }) {
 }
 
 function End({ course }: { readonly course: Course }) {
-  const text = useText();
   const { courseId, title, state } = course;
   const archive = useCommand("courses.archiveCourse");
   const trash = useCommand("courses.trashCourse");

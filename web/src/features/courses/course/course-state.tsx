@@ -4,12 +4,11 @@ import { useCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { Badge } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../messages.ts";
 
 export function StateBadge({ state }: { readonly state: Course["state"] }) {
-  const text = useText();
   if (state === "published") return null;
   return (
     <Badge {...(state === "draft" ? { tone: "warm" as const } : {})}>{text(`life.state.${state}`)}</Badge>
@@ -17,7 +16,6 @@ export function StateBadge({ state }: { readonly state: Course["state"] }) {
 }
 
 export function StateNotice({ course }: { readonly course: Course }) {
-  const text = useText();
   const publish = useCommand("courses.publishCourse");
   const { courseId, state, mayManage } = course;
   // Every page of an archived course already has a banner.

@@ -6,7 +6,7 @@ import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../messages.ts";
 
@@ -18,7 +18,6 @@ export interface CreateCourseDialogProps {
 }
 
 export function CreateCourseDialog({ isOpen, onClose, term }: CreateCourseDialogProps) {
-  const text = useText();
   const { run } = useCommand("courses.createCourse");
   const navigate = useNavigate();
 

@@ -3,11 +3,10 @@ import type { Course } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Line } from "../../../shared/short-list.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 
 export function FirstSteps({ course: { courseId, joinCode, state } }: { readonly course: Course }) {
-  const text = useText();
   const students = useRead("courses.listEnrolments", { courseId, role: "student", limit: 1 }).data?.items;
   if (students?.length !== 0) return null;
   const canJoin = joinCode !== null && state === "published";

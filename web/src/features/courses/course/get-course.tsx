@@ -8,7 +8,7 @@ import { CourseContext } from "../../../shared/course/course-context.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { EmptyState, PageHead, Skeleton } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { JoinCourseDialog } from "../members/join-course.tsx";
 import { StateNotice } from "./course-state.tsx";
 import "../announcements/announcements.css";
@@ -34,7 +34,6 @@ export function CoursePage() {
 }
 
 function CourseNotFound() {
-  const text = useText();
   const [isJoining, setJoining] = useState(false);
   return (
     <>

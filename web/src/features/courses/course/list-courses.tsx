@@ -2,13 +2,13 @@
 
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
-import type { Course, SchoolRole } from "../../../client/contract.ts";
-import { usePages, useRead } from "../../../client/data.ts";
 import { Paged } from "../../../app/frame/loaded.tsx";
 import { mayCreateCourses, useMe } from "../../../app/frame/me.ts";
+import type { Course, SchoolRole } from "../../../client/contract.ts";
+import { usePages, useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { EmptyState, PageHead } from "../../../ui/pieces.tsx";
-import { type MessageKey, useText } from "../../../ui/text.ts";
+import { type MessageKey, text } from "../../../ui/text.ts";
 import { JoinCourseDialog } from "../members/join-course.tsx";
 import { CourseCard } from "./course-card.tsx";
 import { type CourseFilter, CourseFilters, filterOf, noFilter } from "./course-filters.tsx";
@@ -17,7 +17,6 @@ import "../course-pages.css";
 import "../messages.ts";
 
 export function CoursesPage() {
-  const text = useText();
   const me = useMe();
   const isAdmin = me.roles.includes("admin");
   const [filter, setFilter] = useState<CourseFilter>(noFilter);

@@ -1,15 +1,14 @@
 import { useNavigate } from "@tanstack/react-router";
-import { useCommand, usePages } from "../../../client/data.ts";
 import { Paged } from "../../../app/frame/loaded.tsx";
+import { useCommand, usePages } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { dateTimeText, EmptyState, PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../messages.ts";
 
 export function TrashPage() {
-  const text = useText();
   const trash = usePages("courses.listTrashedCourses", {});
   const restore = useCommand("courses.restoreCourse");
   const navigate = useNavigate();

@@ -2,12 +2,11 @@
 import { useState } from "react";
 import { command } from "../../../client/client.ts";
 import { IconButton } from "../../../ui/button.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 import "../messages.ts";
 
 export function PreviewCourse({ courseId }: { readonly courseId: string }) {
-  const text = useText();
   const [isPending, setPending] = useState(false);
   async function begin() {
     setPending(true);

@@ -13,7 +13,7 @@ import { ConflictNotice } from "../../../ui/forms/conflict-notice.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form, notSent } from "../../../ui/forms/form.tsx";
 import { languageOptions } from "../../../ui/language-names.ts";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../course-pages.css";
 import "../messages.ts";
@@ -27,7 +27,6 @@ export interface UpdateCourseDialogProps {
 }
 
 export function UpdateCourseDialog({ course, isOpen, onClose }: UpdateCourseDialogProps) {
-  const text = useText();
   return (
     <Dialog title={text("course.edit")} isOpen={isOpen} onClose={onClose}>
       <CourseForm course={course} onClose={onClose} />
@@ -36,7 +35,6 @@ export function UpdateCourseDialog({ course, isOpen, onClose }: UpdateCourseDial
 }
 
 function CourseForm({ course, onClose }: { readonly course: Course; readonly onClose: () => void }) {
-  const text = useText();
   const { run } = useCommand("courses.updateCourse");
   // Only changed fields are sent, so that other people's changes to the rest are kept.
   const [begun, setBegun] = useState(course);
@@ -135,7 +133,6 @@ interface ConflictProps {
 
 /** The other person's changes, with a choice between the two versions. */
 function Conflict({ theirs, course, onKeepMine, onUseTheirs }: ConflictProps) {
-  const text = useText();
   const labels = {
     title: text("title"),
     code: text("courses.code"),

@@ -1,10 +1,10 @@
 /** Where instructors sort students into groups. */
 
 import { useState } from "react";
+import { Paged } from "../../../app/frame/loaded.tsx";
 import { command } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { refresh, useCommand, usePages } from "../../../client/data.ts";
-import { Paged } from "../../../app/frame/loaded.tsx";
 import { IfOpen, UnlessLimited, useIsLimited, useIsOpen } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog, Dialog } from "../../../ui/dialog.tsx";
@@ -15,7 +15,7 @@ import { Form } from "../../../ui/forms/form.tsx";
 import { Menu } from "../../../ui/menu.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { dateTimeText } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { GroupSet } from "./list-groups.tsx";
 
@@ -26,7 +26,6 @@ type Open = { readonly kind: "add" } | { readonly kind: "rename" | "remove"; rea
 const nowhere = "nowhere";
 
 export function GroupDesk({ set }: { readonly set: GroupSet }) {
-  const text = useText();
   const { groupSetId } = set;
   const isOpenCourse = useIsOpen();
   const groups = usePages("courses.listGroups", { groupSetId });
@@ -210,7 +209,6 @@ interface GroupDialogsProps {
 }
 
 function GroupDialogs({ groupSetId, groups, open, onClose }: GroupDialogsProps) {
-  const text = useText();
   const { run: add } = useCommand("courses.addGroups");
   const { run: rename } = useCommand("courses.renameGroup");
   const { run: remove } = useCommand("courses.removeGroup");

@@ -9,7 +9,7 @@ import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { GroupSet } from "./list-groups.tsx";
 
@@ -23,7 +23,6 @@ interface GroupSetFormProps {
 
 export function GroupSetForm({ courseId, set: opened, onClose, onSaved }: GroupSetFormProps) {
   const { timeZone } = useCourse();
-  const text = useText();
   // With the version that people saw, the server refuses to overwrite newer changes.
   const [set] = useState(opened);
   const { run: create } = useCommand("courses.createGroupSet");

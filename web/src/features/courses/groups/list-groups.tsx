@@ -1,14 +1,14 @@
 /** The groups of a course. Instructors form them; students see and choose theirs. */
 import { useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { Course, ReadOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog, Dialog } from "../../../ui/dialog.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { EmptyState } from "../../../ui/pieces.tsx";
-import { labelOf, useText } from "../../../ui/text.ts";
+import { labelOf, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../course-pages.css";
 import { GroupDesk } from "./group-desk.tsx";
@@ -33,7 +33,6 @@ export function GroupsPage() {
 }
 
 function GroupSets({ course, sets }: { readonly course: Course; readonly sets: readonly GroupSet[] }) {
-  const text = useText();
   const { run: remove } = useCommand("courses.removeGroupSet");
   const [chosenId, setChosenId] = useState<string | null>(null);
   const [open, setOpen] = useState<Open>(null);
@@ -111,7 +110,6 @@ function GroupSets({ course, sets }: { readonly course: Course; readonly sets: r
 
 /** Lists what uses the group set before it's removed. */
 function Uses({ set }: { readonly set: GroupSet }) {
-  const text = useText();
   const uses = useRead("courses.listGroupSetUses", { groupSetId: set.groupSetId });
   return (
     <>

@@ -1,17 +1,16 @@
 /** A student's own groups. If sign-up is open, they can choose or leave one. */
 
-import { useCommand, usePages } from "../../../client/data.ts";
 import { Paged } from "../../../app/frame/loaded.tsx";
+import { useCommand, usePages } from "../../../client/data.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { listText } from "../../../ui/list-text.ts";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { Badge, dateTimeText, EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { GroupSet } from "./list-groups.tsx";
 
 export function MyGroups({ sets }: { readonly sets: readonly GroupSet[] }) {
-  const text = useText();
   if (sets.length === 0) return <EmptyState icon="people" title={text("groups.none")} />;
   return (
     <div className="stack-wide">
@@ -23,7 +22,6 @@ export function MyGroups({ sets }: { readonly sets: readonly GroupSet[] }) {
 }
 
 function MySet({ set }: { readonly set: GroupSet }) {
-  const text = useText();
   const { groupSetId, myGroup, sizeMax } = set;
   const maySignUp = useIsOpen() && set.signUpOpen;
   const groups = usePages("courses.listGroups", { groupSetId });

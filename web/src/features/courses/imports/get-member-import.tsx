@@ -1,10 +1,11 @@
 /** An import of members: first its preview, then its progress and result. */
 import { Link, useParams } from "@tanstack/react-router";
 import { useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import { command, read } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { usePages, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { ImportPreview } from "../../../shared/imports/import-preview.tsx";
 import {
   AnotherFile,
@@ -15,10 +16,9 @@ import {
 } from "../../../shared/imports/import-view.tsx";
 import { hasLines, PersonLines } from "../../../shared/imports/person-lines.tsx";
 import { useJob } from "../../../shared/job.tsx";
-import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../course-pages.css";
 import "../messages.ts";
 
@@ -33,7 +33,6 @@ export function MemberImportPage() {
 }
 
 function View({ one }: { readonly one: MemberImport }) {
-  const text = useText();
   const isOpenCourse = useIsOpen();
   const { importId, courseId, adds, changes, removals, invited, skipped } = one;
   const downloads: ImportDownload[] = [
@@ -90,7 +89,6 @@ function View({ one }: { readonly one: MemberImport }) {
 }
 
 function Preview({ one }: { readonly one: MemberImport }) {
-  const text = useText();
   const sendsMail = useRead("identity.getSchool", {}).data?.sendsMail === true;
   const { importId, adds, changes, removals, unknown, invalid } = one;
   const onlyInvites = unknown > 0 && adds + changes + removals === 0;
@@ -137,7 +135,6 @@ function Preview({ one }: { readonly one: MemberImport }) {
 }
 
 function Rows({ one }: { readonly one: MemberImport }) {
-  const text = useText();
   const [outcome, setOutcome] = useState<Outcome | "all">("all");
   const rows = usePages("courses.listRosterRows", {
     importId: one.importId,

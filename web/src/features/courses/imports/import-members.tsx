@@ -3,18 +3,17 @@ import { Link, useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
 import { command } from "../../../client/client.ts";
 import { usePages, useRead } from "../../../client/data.ts";
-import { csvTypes, EarlierImports, ImportUpload } from "../../../shared/imports/start-import.tsx";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
+import { csvTypes, EarlierImports, ImportUpload } from "../../../shared/imports/start-import.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../course-pages.css";
 import "../messages.ts";
 
 const none = "none";
 
 export function ImportMembersPage() {
-  const text = useText();
   const { courseId } = useCourse();
   const isOpenCourse = useIsOpen();
   const imports = usePages("courses.listRosterImports", { courseId });
@@ -37,7 +36,6 @@ export function ImportMembersPage() {
 }
 
 function NewImport({ courseId }: { readonly courseId: string }) {
-  const text = useText();
   const navigate = useNavigate();
   const sets = useRead("courses.listGroupSets", { courseId });
   const [removeMissing, setRemoveMissing] = useState(false);

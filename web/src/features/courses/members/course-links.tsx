@@ -4,9 +4,9 @@ import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import { dayMs } from "../../../../../src/base/time-units.ts";
 import { numberIn } from "../../../../../src/base/typed-number.ts";
+import { Paged } from "../../../app/frame/loaded.tsx";
 import type { Course, ReadOutput } from "../../../client/contract.ts";
 import { useCommand, usePages } from "../../../client/data.ts";
-import { Paged } from "../../../app/frame/loaded.tsx";
 import { CopyField } from "../../../shared/copy-field.tsx";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { useSections } from "../../../shared/course/section-filter.tsx";
@@ -22,7 +22,7 @@ import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Menu, type MenuAction } from "../../../ui/menu.tsx";
 import { Badge, DateTime } from "../../../ui/pieces.tsx";
 import { type Column, Table } from "../../../ui/table.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../course-pages.css";
 import "../messages.ts";
@@ -44,7 +44,6 @@ export function CourseLinks({
   readonly course: Course;
   readonly onWho: (link: CourseLink) => void;
 }) {
-  const text = useText();
   const { courseId } = course;
   const links = usePages("courses.listCourseLinks", { courseId });
   const { run: show } = useCommand("courses.showCourseLink");
@@ -132,7 +131,6 @@ interface LinkTableProps {
 }
 
 function LinkTable({ courseId, links, onShow, onRevoke, onWho }: LinkTableProps) {
-  const text = useText();
   const sections = useSections(courseId);
   const columns: readonly Column<CourseLink>[] = [
     {
@@ -208,7 +206,6 @@ interface LinkFormProps {
 
 function LinkForm({ courseId, onClose, onMade }: LinkFormProps) {
   const { timeZone } = useCourse();
-  const text = useText();
   const { run } = useCommand("courses.createCourseLink");
   const [role, setRole] = useState<(typeof roles)[number]>("student");
   const sections = useSections(courseId).map((each) => ({ value: each.sectionId, label: each.name }));

@@ -9,7 +9,7 @@ import { Select } from "../../../ui/forms/choices.tsx";
 import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../course-pages.css";
 import "../messages.ts";
@@ -25,7 +25,6 @@ export interface EnrolPersonDialogProps {
 }
 
 export function EnrolPersonDialog({ course, person, isOpen, onClose }: EnrolPersonDialogProps) {
-  const text = useText();
   const title = person === null ? text("people.add") : text("people.changeRoleTitle", { name: person.name });
   return (
     <Dialog title={title} isOpen={isOpen} onClose={onClose}>
@@ -35,7 +34,6 @@ export function EnrolPersonDialog({ course, person, isOpen, onClose }: EnrolPers
 }
 
 function EnrolForm({ course, person, onClose }: Omit<EnrolPersonDialogProps, "isOpen">) {
-  const text = useText();
   const { run } = useCommand("courses.enrolPerson");
   const [role, setRole] = useState<CourseRole>(person?.role ?? "student");
 

@@ -8,7 +8,7 @@ import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { Menu, type MenuAction } from "../../../ui/menu.tsx";
 import { Avatar, Badge, DateTime } from "../../../ui/pieces.tsx";
 import { type Column, Table } from "../../../ui/table.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { ChangeSectionsDialog } from "../sections/set-sections-of-people.tsx";
 import { RoleBadge } from "./role-badge.tsx";
 
@@ -29,7 +29,6 @@ export function EnrolmentTable({
   onEnd,
   onRestore,
 }: EnrolmentTableProps) {
-  const text = useText();
   const sections = useSections(course.courseId);
   const [chosenIds, setChosenIds] = useState<readonly string[]>([]);
   const [moved, setMoved] = useState<readonly Enrolment[] | null>(null);

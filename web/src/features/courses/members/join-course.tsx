@@ -8,7 +8,7 @@ import { Dialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../course-pages.css";
 import "../messages.ts";
@@ -19,7 +19,6 @@ export interface JoinCourseDialogProps {
 }
 
 export function JoinCourseDialog({ isOpen, onClose }: JoinCourseDialogProps) {
-  const text = useText();
   return (
     <Dialog title={text("courses.join")} isOpen={isOpen} onClose={onClose}>
       <p className="soft">{text("join.intro")}</p>
@@ -37,7 +36,6 @@ export function JoinCourseDialog({ isOpen, onClose }: JoinCourseDialogProps) {
 
 /** The same form as a page, so that people can share its address. */
 export function JoinCoursePage() {
-  const text = useText();
   const { code } = useSearch({ strict: false }) as { readonly code?: string };
   return (
     <div className="stack join-page">
@@ -55,7 +53,6 @@ interface JoinFormProps {
 }
 
 function JoinForm({ code = "", onJoined, children }: JoinFormProps) {
-  const text = useText();
   const { run } = useCommand("courses.joinCourse");
   const navigate = useNavigate();
 

@@ -1,14 +1,14 @@
 /** The QR code and join code in large print, for a projector. */
 import { Link, useParams, useSearch } from "@tanstack/react-router";
 import { type ReactNode, useEffect, useRef, useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { CommandOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { PageTitle, Skeleton } from "../../../ui/pieces.tsx";
 import { QrCode } from "../../../ui/qr-code.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../course-pages.css";
 import "../messages.ts";
 
@@ -43,7 +43,6 @@ interface PosterProps {
 }
 
 function CodePoster({ joinCode, ...props }: PosterProps & { readonly joinCode: string | null }) {
-  const text = useText();
   if (joinCode === null)
     return (
       <Poster {...props} address={null}>
@@ -60,7 +59,6 @@ function CodePoster({ joinCode, ...props }: PosterProps & { readonly joinCode: s
 }
 
 function LinkPoster({ linkId, ...props }: PosterProps & { readonly linkId: string }) {
-  const text = useText();
   const { run, error } = useCommand("courses.showCourseLink");
   const [shown, setShown] = useState<CommandOutput<"courses.showCourseLink"> | null>(null);
   const asked = useRef(false);
@@ -88,7 +86,6 @@ function Poster({
   address,
   children,
 }: PosterProps & { readonly address: string | null; readonly children: ReactNode }) {
-  const text = useText();
   const poster = useRef<HTMLElement>(null);
   return (
     <div className="stack">

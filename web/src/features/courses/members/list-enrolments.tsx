@@ -1,9 +1,9 @@
 /** The people of a course, with its join code and invitation links. */
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
+import { Paged } from "../../../app/frame/loaded.tsx";
 import type { Course, CourseRole, Enrolment } from "../../../client/contract.ts";
 import { useCommand, usePages } from "../../../client/data.ts";
-import { Paged } from "../../../app/frame/loaded.tsx";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { SectionFilter, useSectionFilter } from "../../../shared/course/section-filter.tsx";
@@ -14,7 +14,7 @@ import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { EmptyState } from "../../../ui/pieces.tsx";
 import { useSettled } from "../../../ui/settled.ts";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { SectionDialog, SectionList } from "../sections/list-sections.tsx";
 import { CourseLinks } from "./course-links.tsx";
@@ -40,7 +40,6 @@ export function CoursePeoplePage() {
 function PeopleTab({ course: found }: { readonly course: Course }) {
   // In an archived course, the list is read-only.
   const course = isOpen(found) ? found : { ...found, mayManage: false, joinCode: null };
-  const text = useText();
   const { courseId } = course;
   const [search, setSearch] = useState("");
   const [role, setRole] = useState<CourseRole | "all">("all");

@@ -9,7 +9,7 @@ import { forgetLink, keepLink, keptLink } from "../../../shared/kept-link.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { dateTimeText } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 
 type Opened = CommandOutput<"courses.openCourseLink">;
@@ -27,7 +27,6 @@ export function EnrolPage() {
 }
 
 function Enrol({ token }: { readonly token: string }) {
-  const text = useText();
   const [look, setLook] = useState<Look | null>(null);
   const [error, setError] = useState<unknown>(null);
 
@@ -38,7 +37,7 @@ function Enrol({ token }: { readonly token: string }) {
       ([opened, me]) => setLook({ opened, me }),
       setError,
     );
-  }, [token, text]);
+  }, [token]);
 
   return (
     <Gate>
@@ -56,7 +55,6 @@ function Enrol({ token }: { readonly token: string }) {
 }
 
 function Broken({ error }: { readonly error: unknown }) {
-  const text = useText();
   const isRefused = error instanceof CallError && !error.isPassing;
   useEffect(() => {
     if (isRefused) forgetLink();
@@ -75,7 +73,6 @@ function Broken({ error }: { readonly error: unknown }) {
 }
 
 function Offer({ token, look }: { readonly token: string; readonly look: Look }) {
-  const text = useText();
   const [isPending, setPending] = useState(false);
   const [error, setError] = useState<unknown>(null);
   const { opened, me } = look;

@@ -6,13 +6,12 @@ import { useCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../course-pages.css";
 import "../messages.ts";
 
 export function JoinCodeCard({ course }: { readonly course: Course }) {
-  const text = useText();
   const { courseId, joinCode } = course;
   const renew = useCommand("courses.renewJoinCode");
   const set = useCommand("courses.setJoinCode");

@@ -1,10 +1,9 @@
 import type { Course } from "../../../client/contract.ts";
 import { Badge } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 
 export function RoleBadge({ role }: { readonly role: Course["myRole"] }) {
-  const text = useText();
   const label = text(`courseRole.${role ?? "none"}`);
   if (role === "instructor" || role === "teaching_assistant") return <Badge tone="accent">{label}</Badge>;
   return role === null ? <Badge tone="warm">{label}</Badge> : <Badge>{label}</Badge>;

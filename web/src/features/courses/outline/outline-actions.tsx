@@ -7,7 +7,7 @@ import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { Menu, type MenuAction } from "../../../ui/menu.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 import "../messages.ts";
 
@@ -21,7 +21,6 @@ export interface OutlineActionsProps {
 }
 
 export function OutlineActions({ outline, heading, module }: OutlineActionsProps) {
-  const text = useText();
   const [isRenaming, setRenaming] = useState(false);
   const change = useChanges(heading, module);
   const thing = module ?? heading;
@@ -96,7 +95,6 @@ function headingsFor(outline: Outline, module: Module | undefined) {
 
 /** The commands for one heading or module, with the versions that people saw. */
 function useChanges(heading: Heading | undefined, module: Module | undefined) {
-  const text = useText();
   const updateHeading = useCommand("courses.updateHeading");
   const updateModule = useCommand("courses.updateModule");
   const moveHeading = useCommand("courses.moveHeading");

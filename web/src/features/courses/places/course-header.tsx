@@ -2,10 +2,10 @@
 import { Link, useMatch, useParams } from "@tanstack/react-router";
 import { PaletteButton } from "../../../app/frame/palette/palette-button.tsx";
 import { isOpen } from "../../../shared/course/course-context.ts";
-import { AskTutor } from "../../tutor/chat/ask-button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { PageTitle } from "../../../ui/pieces.tsx";
-import { labelOf, useText } from "../../../ui/text.ts";
+import { labelOf, text } from "../../../ui/text.ts";
+import { AskTutor } from "../../tutor/chat/ask-button.tsx";
 import { StateBadge } from "../course/course-state.tsx";
 import { PreviewCourse } from "../course/preview-course.tsx";
 import { hueOf } from "../course/spine.tsx";
@@ -16,7 +16,6 @@ import "./places.css";
 
 /** With `isWide`, it lines up with a page that fills the screen. */
 export function CourseHeader({ isWide = false }: { readonly isWide?: boolean }) {
-  const text = useText();
   const places = useCoursePlaces();
   const isInCourse = useParams({ strict: false, select: ({ courseId }) => courseId !== undefined });
   // Other pages, such as an assignment, have a heading and a button for the tutor of their own.
@@ -67,7 +66,6 @@ export function CourseHeader({ isWide = false }: { readonly isWide?: boolean }) 
 }
 
 function Tabs({ of: { course, tabs, openTab, openPlace } }: { readonly of: CoursePlaces }) {
-  const text = useText();
   const openName = openTab?.under ?? openTab?.name;
   const shown = [
     ...tabs.filter(({ place, under }) => place === openPlace && under === undefined),

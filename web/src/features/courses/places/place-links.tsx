@@ -5,7 +5,7 @@ import { useRead } from "../../../client/data.ts";
 import type { Place } from "../../../shared/feature.ts";
 import { Icon, type IconName } from "../../../ui/icon.tsx";
 import { isPlainClick } from "../../../ui/plain-click.ts";
-import { labelOf, useText } from "../../../ui/text.ts";
+import { labelOf, text } from "../../../ui/text.ts";
 import type { CoursePlaces } from "./use-places.ts";
 import "../messages.ts";
 
@@ -28,7 +28,6 @@ export interface PlaceLinksProps {
 
 /** Leaves out places without a tab for this person. */
 export function PlaceLinks({ of: { course, tabs, openPlace }, places, className }: PlaceLinksProps) {
-  const text = useText();
   return places.map((place) => {
     const first = tabs.find((tab) => tab.place === place);
     if (first === undefined) return null;
@@ -72,7 +71,6 @@ export function NavLink({ href, className, isCurrent, children }: NavLinkProps) 
 }
 
 export function UnreadAnnouncements({ courseId }: { readonly courseId: string }) {
-  const text = useText();
   const count = useRead("courses.countUnreadAnnouncements", { courseId }).data?.items[0]?.unread ?? 0;
   if (count === 0) return null;
   return (

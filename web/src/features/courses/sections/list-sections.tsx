@@ -7,7 +7,7 @@ import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Menu } from "../../../ui/menu.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../messages.ts";
 
@@ -15,7 +15,6 @@ type Section = ReadOutput<"courses.listSections">["items"][number];
 
 /** Hidden if the course has no sections. */
 export function SectionList({ courseId }: { readonly courseId: string }) {
-  const text = useText();
   const sections = useSections(courseId);
   const { run: remove } = useCommand("courses.deleteSection");
   const [renamed, setRenamed] = useState<Section | null>(null);
@@ -77,7 +76,6 @@ interface SectionDialogProps {
 }
 
 export function SectionDialog({ courseId, section, onClose }: SectionDialogProps) {
-  const text = useText();
   const { run: create } = useCommand("courses.createSection");
   const { run: rename } = useCommand("courses.renameSection");
   return (

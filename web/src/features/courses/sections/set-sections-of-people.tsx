@@ -6,7 +6,7 @@ import { useCommand } from "../../../client/data.ts";
 import { useSections } from "../../../shared/course/section-filter.tsx";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../messages.ts";
 
@@ -21,7 +21,6 @@ interface Props {
 }
 
 export function ChangeSectionsDialog({ courseId, people, onSaved, onClose }: Props) {
-  const text = useText();
   const sections = useSections(courseId);
   const { run: place } = useCommand("courses.setSectionsOfPeople");
   const { run: limit } = useCommand("courses.limitAssistant");

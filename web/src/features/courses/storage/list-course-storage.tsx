@@ -1,10 +1,10 @@
 /** Lets admins see and limit how much space courses use. */
 import { useState } from "react";
 import { numberIn } from "../../../../../src/base/typed-number.ts";
-import type { ReadOutput } from "../../../client/contract.ts";
-import { useCommand, usePages } from "../../../client/data.ts";
 import { Paged } from "../../../app/frame/loaded.tsx";
 import { RefreshButton } from "../../../app/frame/refresh-button.tsx";
+import type { ReadOutput } from "../../../client/contract.ts";
+import { useCommand, usePages } from "../../../client/data.ts";
 import { SystemPath } from "../../../shared/system-path.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
@@ -12,7 +12,7 @@ import { Form } from "../../../ui/forms/form.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { bytesText, EmptyState, PageHead } from "../../../ui/pieces.tsx";
 import { Table } from "../../../ui/table.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../course-pages.css";
 import "../messages.ts";
@@ -24,7 +24,6 @@ type Changed = { readonly entry: Entry | null; readonly bytesMax: number };
 const gigabyte = 1_000_000_000;
 
 export function StoragePage() {
-  const text = useText();
   const list = usePages("courses.listCourseStorage", {});
   const [changed, setChanged] = useState<Changed | null>(null);
   const schoolMax = list.data?.pages[0]?.schoolBytesMax;
@@ -110,7 +109,6 @@ export function StoragePage() {
 }
 
 function LimitDialog({ changed, onClose }: { readonly changed: Changed; readonly onClose: () => void }) {
-  const text = useText();
   const { run } = useCommand("courses.setStorageLimit");
   const { entry, bytesMax } = changed;
   const of = entry === null ? {} : { courseId: entry.course.courseId };

@@ -1,8 +1,8 @@
 import { useState } from "react";
-import type { ReadOutput } from "../../../client/contract.ts";
-import { useCommand, useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useMe } from "../../../app/frame/me.ts";
+import type { ReadOutput } from "../../../client/contract.ts";
+import { useCommand, useRead } from "../../../client/data.ts";
 import { dayText } from "../../../shared/dates/day-text.ts";
 import { SystemPath } from "../../../shared/system-path.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -13,7 +13,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { Menu } from "../../../ui/menu.tsx";
 import { Badge, EmptyState, PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../messages.ts";
 
@@ -23,7 +23,6 @@ type Term = Terms["items"][number];
 type Edited = { readonly term: Term | null; readonly name: string };
 
 export function TermsPage() {
-  const text = useText();
   const isAdmin = useMe().roles.includes("admin");
   const terms = useRead("courses.listTerms", {});
   const [edited, setEdited] = useState<Edited | null>(null);
@@ -118,7 +117,6 @@ function Unlisted({
   readonly terms: Terms["unlisted"];
   readonly onAdd: (name: string) => void;
 }) {
-  const text = useText();
   return (
     <section className="section" aria-labelledby="unlisted">
       <h2 id="unlisted">{text("terms.unlisted")}</h2>
@@ -141,7 +139,6 @@ function Unlisted({
 }
 
 function TermDialog({ edited, onClose }: { readonly edited: Edited; readonly onClose: () => void }) {
-  const text = useText();
   const { term } = edited;
   const create = useCommand("courses.createTerm");
   const update = useCommand("courses.updateTerm");

@@ -3,19 +3,18 @@ import { useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
 import { numberIn } from "../../../../../src/base/typed-number.ts";
 import { useCommand } from "../../../client/data.ts";
-import { MaterialPicker } from "../../materials/contents/material-picker.tsx";
-import { ModelNotice } from "../../models/get-course-model.tsx";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { MaterialPicker } from "../../materials/contents/material-picker.tsx";
+import { ModelNotice } from "../../models/get-course-model.tsx";
 import { type Deck, themeOptions } from "./decks.ts";
 
 export function NewDeckPage() {
-  const text = useText();
   const navigate = useNavigate();
   const { courseId } = useCourse();
   const create = useCommand("decks.createDeck");

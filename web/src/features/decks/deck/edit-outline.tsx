@@ -12,7 +12,7 @@ import { Draft, textRows, useKeptState } from "../../../ui/forms/draft.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form, notSent } from "../../../ui/forms/form.tsx";
 import { Menu } from "../../../ui/menu.tsx";
-import { type Text, useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { Repairs } from "../slides/notes.tsx";
 import { copyFigure } from "./copy-figure.ts";
@@ -23,14 +23,13 @@ type Entry = DeckView["outline"][number] & { readonly key: string };
 const shownAtOnce = 25;
 
 /** How to type what is more than a list of points. */
-function hintFor(kind: Entry["kind"], text: Text) {
+function hintFor(kind: Entry["kind"]) {
   return kind === "code" || kind === "table" || kind === "chart" || kind === "quiz"
     ? { hint: text(`decks.brief.${kind}`) }
     : {};
 }
 
 export function OutlineEditor({ view: { deck, outline, repairs } }: { readonly view: DeckView }) {
-  const text = useText();
   const isDisabled = !useIsOpen();
   const { deckId, version } = deck;
   const draft = `deck-outline:${deckId}`;
@@ -148,7 +147,7 @@ export function OutlineEditor({ view: { deck, outline, repairs } }: { readonly v
         <TextField
           name={`outline.${at}.brief`}
           label={text(figure ? "decks.field.caption" : "decks.brief")}
-          {...hintFor(entry.kind, text)}
+          {...hintFor(entry.kind)}
           value={entry.brief}
           onChange={(brief) => change({ brief })}
           rows={Math.min(12, entry.brief.split("\n").length + 1)}

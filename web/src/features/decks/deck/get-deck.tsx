@@ -1,10 +1,10 @@
 /** A deck: first its outline, then its slides. */
 import { Link, useNavigate, useParams, useSearch } from "@tanstack/react-router";
 import { useState } from "react";
-import { useCommand, useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
-import { JobProgress, useJob } from "../../../shared/job.tsx";
+import { useCommand, useRead } from "../../../client/data.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
+import { JobProgress, useJob } from "../../../shared/job.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -13,7 +13,7 @@ import { Icon } from "../../../ui/icon.tsx";
 import { Menu } from "../../../ui/menu.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { ExportDialog } from "../exports/export-deck.tsx";
 import { SlideEditor } from "../slides/editor.tsx";
 import { RegenerateDialog } from "../slides/regenerate-slides.tsx";
@@ -44,7 +44,6 @@ export function DeckPage() {
 }
 
 function DeckHead({ view: { deck, slides }, slide }: { readonly view: DeckView; readonly slide: number }) {
-  const text = useText();
   const navigate = useNavigate();
   const mayChange = useIsOpen();
   const remove = useCommand("decks.removeDeck");
@@ -119,7 +118,6 @@ function DeckHead({ view: { deck, slides }, slide }: { readonly view: DeckView; 
 }
 
 function DeckPath({ courseId }: { readonly courseId: string }) {
-  const text = useText();
   const course = useRead("courses.getCourse", { courseId }).data;
   return (
     <Breadcrumbs>
@@ -131,7 +129,6 @@ function DeckPath({ courseId }: { readonly courseId: string }) {
 
 /** The progress of the job, or a way to continue after it has stopped. */
 function Writing({ view: { deck, slides, job } }: { readonly view: DeckView }) {
-  const text = useText();
   const stop = useCommand("decks.stopWriting");
   const write = useCommand("decks.regenerateSlides");
   const { deckId, stage } = deck;

@@ -1,15 +1,14 @@
 /** The slide decks of a course. */
 import { Link } from "@tanstack/react-router";
-import { usePages } from "../../../client/data.ts";
 import { Paged } from "../../../app/frame/loaded.tsx";
+import { usePages } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import { Badge, DateTime, EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 
 export function DecksPage() {
-  const text = useText();
   const course = useCourse();
   const { courseId } = course;
   const decks = usePages("decks.listDecks", { courseId });

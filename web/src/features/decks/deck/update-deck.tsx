@@ -6,11 +6,10 @@ import { Select } from "../../../ui/forms/choices.tsx";
 import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { type Deck, themeOptions } from "./decks.ts";
 
 export function DeckSettings({ deck, onClose }: { readonly deck: Deck; readonly onClose: () => void }) {
-  const text = useText();
   const update = useCommand("decks.updateDeck");
   const [theme, setTheme] = useState(deck.theme);
   const { deckId, version } = deck;

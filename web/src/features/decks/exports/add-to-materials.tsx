@@ -8,7 +8,7 @@ import { useUploads } from "../../../shared/files/upload-queue.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { Deck } from "../deck/decks.ts";
 
@@ -29,7 +29,6 @@ export function AddToMaterials({
   getUrl,
   children,
 }: AddProps) {
-  const text = useText();
   const navigate = useNavigate();
   const outline = useRead("courses.getOutline", { courseId }).data;
   const upload = useCommand("materials.courseMaterialUpload");

@@ -10,7 +10,7 @@ import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { bytesText } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { Deck } from "../deck/decks.ts";
 import { AddToMaterials } from "./add-to-materials.tsx";
 
@@ -22,7 +22,6 @@ interface ExportProps {
 
 export function ExportDialog(props: ExportProps) {
   const { deck, isForStudents, onClose } = props;
-  const text = useText();
   const start = useCommand("decks.exportDeck");
   const [format, setFormat] = useState<"pptx" | "pdf">("pptx");
   const [withAnswers, setWithAnswers] = useState(!isForStudents);
@@ -71,7 +70,6 @@ export function ExportDialog(props: ExportProps) {
 }
 
 function Export({ deck, isForStudents, onClose, exportId }: ExportProps & { readonly exportId: string }) {
-  const text = useText();
   const { data, error } = useJob("decks.getDeckExport", { exportId });
   const [failure, setFailure] = useState<unknown>(null);
   const getUrl = async () => (await read("decks.downloadDeck", { exportId })).url;

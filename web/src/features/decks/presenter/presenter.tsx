@@ -4,11 +4,11 @@ import { type PointerEvent, useEffect, useRef, useState } from "react";
 import { Dialog } from "react-aria-components/Dialog";
 import { Heading } from "react-aria-components/Heading";
 import { Modal } from "react-aria-components/Modal";
-import { useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useRead } from "../../../client/data.ts";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { type DeckView, useDrawn } from "../deck/decks.ts";
 import { Notes } from "../slides/notes.tsx";
 import { Picture, Spoken } from "../slides/picture.tsx";
@@ -34,7 +34,6 @@ function setFullScreen(isOn: boolean): void {
 }
 
 function Presenter({ view, start }: { readonly view: DeckView; readonly start: number }) {
-  const text = useText();
   const navigate = useNavigate();
   const { deckId, courseId, title } = view.deck;
   const [place, go] = usePlace(deckId, start);

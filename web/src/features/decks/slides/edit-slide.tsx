@@ -5,7 +5,7 @@ import { Dialog } from "../../../ui/dialog.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField, type TextFieldProps } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { kindOptions, numbered, type Slide, type SlideKind, slideKinds } from "../deck/decks.ts";
 import { ImageField } from "./image-field.tsx";
 import { fieldsOf, linesIn, notANumberIn, type SlideFields, slideOf } from "./slide-fields.ts";
@@ -24,7 +24,6 @@ interface SlideDialogProps {
 }
 
 export function SlideDialog({ deckId, saved, onSave, onClose }: SlideDialogProps) {
-  const text = useText();
   const [kind, setKind] = useState(slideKinds.find((each) => saved?.slide?.[each]) ?? "bullets");
   const [fields, setFields] = useState(() => fieldsOf(saved?.slide ?? { title: saved?.title ?? "" }));
   const [sources] = useState(saved?.slide?.sources ?? []);

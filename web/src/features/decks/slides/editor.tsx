@@ -7,7 +7,7 @@ import { Button } from "../../../ui/button.tsx";
 import { Menu } from "../../../ui/menu.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { type DeckView, numbered, useDrawn } from "../deck/decks.ts";
 import { SlideDialog } from "./edit-slide.tsx";
@@ -17,7 +17,6 @@ import { Picture, Spoken } from "./picture.tsx";
 import { RegenerateDialog } from "./regenerate-slides.tsx";
 
 export function SlideEditor({ view, position }: { readonly view: DeckView; readonly position: number }) {
-  const text = useText();
   const navigate = useNavigate();
   const mayChange = useIsOpen();
   const add = useCommand("decks.addSlide");

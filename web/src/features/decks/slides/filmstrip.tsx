@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from "react";
 import { ListBox, ListBoxItem } from "react-aria-components/ListBox";
 import { useDragAndDrop } from "react-aria-components/useDragAndDrop";
 import { Icon, type IconName } from "../../../ui/icon.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { type DeckView, useDrawn } from "../deck/decks.ts";
 import { Picture } from "./picture.tsx";
 
@@ -18,7 +18,6 @@ interface FilmstripProps extends At {
 }
 
 export function Filmstrip({ view, position, onSelect, onMove }: FilmstripProps) {
-  const text = useText();
   const list = useRef<HTMLDivElement>(null);
   const positionOf = (key: unknown) => view.slides.findIndex(({ slideId }) => slideId === key);
   const { dragAndDropHooks } = useDragAndDrop({

@@ -5,7 +5,7 @@ import { UploadList } from "../../../shared/files/upload-list.tsx";
 import { useUploads } from "../../../shared/files/upload-queue.ts";
 import { FileDrop } from "../../../ui/forms/file-drop.tsx";
 import { useKeptField } from "../../../ui/forms/kept-field.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { useImageUrl } from "./picture.tsx";
 
 interface ImageFieldProps {
@@ -16,7 +16,6 @@ interface ImageFieldProps {
 }
 
 export function ImageField({ deckId, name, value, onChange }: ImageFieldProps) {
-  const text = useText();
   const url = useImageUrl(value);
   const { change, keeper } = useKeptField({ field: name, value, onChange });
   const { queue, items } = useUploads(async (uploadId, _file, key) =>

@@ -4,11 +4,10 @@ import { useParams } from "@tanstack/react-router";
 import { placeAddress } from "../../../../../src/base/place-address.ts";
 import { placeLabel } from "../../../shared/links/place-label.ts";
 import { Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { type DeckView, numbered, type Slide } from "../deck/decks.ts";
 
 export function Notes({ slide: { notes, sources } }: { readonly slide: Slide }) {
-  const text = useText();
   const { courseId = "" } = useParams({ strict: false });
   return (
     <div className="stack-tight">

@@ -1,11 +1,11 @@
 /** Asks what should be different before slides are written again. */
 import { useCommand } from "../../../client/data.ts";
-import { ModelNotice, useHasChatModel } from "../../models/get-course-model.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { ModelNotice, useHasChatModel } from "../../models/get-course-model.tsx";
 import type { Deck } from "../deck/decks.ts";
 
 interface RegenerateProps {
@@ -15,7 +15,6 @@ interface RegenerateProps {
 }
 
 export function RegenerateDialog({ deck: { deckId, courseId }, slideIds, onClose }: RegenerateProps) {
-  const text = useText();
   const regenerate = useCommand("decks.regenerateSlides");
   const hasModel = useHasChatModel(courseId, "slides");
   return (

@@ -10,7 +10,7 @@ import { Button } from "../../../ui/button.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { Game } from "../game-types.ts";
 import { gamePath, hostPath } from "../paths.ts";
 import {
@@ -37,7 +37,6 @@ interface CreateGameProps {
 const onlyPolls = "polls";
 
 export function PlayLiveButton({ courseId, source }: { readonly courseId: string; readonly source: Source }) {
-  const text = useText();
   const [isOpen, setOpen] = useState(false);
   return (
     <>
@@ -56,7 +55,6 @@ export function CreateGame({
   onLive = ({ gameId }) => location.assign(hostPath(gameId)),
   onClose,
 }: CreateGameProps) {
-  const text = useText();
   const { history } = useRouter();
   const create = useCommand("games.createGame");
   const [chosen, setChosen] = useState(first);
@@ -124,7 +122,6 @@ export function CreateGame({
 }
 
 function Preview({ preview }: { readonly preview: ReadOutput<"games.previewGame"> }) {
-  const text = useText();
   const { questionCount, skipped, examsInProgress, upcomingExams } = preview;
   const title = examsInProgress[0] ?? upcomingExams[0];
   const titles = [...skipped.slice(0, 3), ...(skipped.length > 3 ? ["…"] : [])].join(" · ");

@@ -11,14 +11,13 @@ import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { Game } from "../game-types.ts";
 import { gamesPath } from "../paths.ts";
 import { CreateGame } from "./create-game.tsx";
 
 export function GameActions({ game }: { readonly game: Game }) {
-  const text = useText();
   const { history } = useRouter();
   const { gameId, courseId, title, settings } = game;
   const [asked, ask] = useState<"again" | "edit" | "delete" | null>(null);
@@ -64,7 +63,6 @@ export function GameActions({ game }: { readonly game: Game }) {
 }
 
 function UpdateGame({ game, onClose }: { readonly game: Game; readonly onClose: () => void }) {
-  const text = useText();
   const { gameId, courseId, version, closesAt, isPractice } = game;
   const update = useCommand("games.updateGame");
   const timeZone = useRead("courses.getCourse", { courseId }).data?.timeZone;

@@ -1,8 +1,8 @@
 /** How each question was answered, and how each player did. */
 import { type CSSProperties, useState } from "react";
-import { useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { RefreshButton } from "../../../app/frame/refresh-button.tsx";
+import { useRead } from "../../../client/data.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { ShortText } from "../../../shared/markdown/short-text.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -10,7 +10,7 @@ import { Icon } from "../../../ui/icon.tsx";
 import { Badge, EmptyState } from "../../../ui/pieces.tsx";
 import { Segments } from "../../../ui/segments.tsx";
 import { type Column, Table } from "../../../ui/table.tsx";
-import { locale, useText } from "../../../ui/text.ts";
+import { locale, text } from "../../../ui/text.ts";
 import type { Game, Report } from "../game-types.ts";
 import { gameImageUrl } from "../paths.ts";
 import { teamName } from "../teams.ts";
@@ -29,7 +29,6 @@ const symbols = {
 };
 
 export function GameReport({ game }: { readonly game: Game }) {
-  const text = useText();
   const [view, setView] = useState<(typeof views)[number]>("questions");
   const found = useRead("games.getGameReport", { gameId: game.gameId });
   const refresh = !game.isOver && <RefreshButton of={found} />;
@@ -85,7 +84,6 @@ function QuestionResult({
   readonly reported: Report["questions"][number];
   readonly gameId: string;
 }) {
-  const text = useText();
   const { number, question, reveal, meanMs, isMissed } = reported;
   const { answered: count = 0, correct = 0, counts = [] } = reveal.distribution ?? {};
   const imageUrl = gameImageUrl(gameId);
@@ -137,7 +135,6 @@ function Players({
   readonly report: Report;
   readonly scoredCount: number;
 }) {
-  const text = useText();
   const [shown, setShown] = useState(playersAtFirst);
   const teamColumn: Column<ReportedPlayer> = {
     title: text("games.column.team"),
@@ -186,7 +183,6 @@ function Players({
 }
 
 function PlayerName({ player: { name, accountName, kind } }: { readonly player: ReportedPlayer }) {
-  const text = useText();
   return (
     <span>
       <bdi>{accountName ?? name}</bdi>{" "}
@@ -196,7 +192,6 @@ function PlayerName({ player: { name, accountName, kind } }: { readonly player: 
 }
 
 function Marks({ marks }: Pick<ReportedPlayer, "marks">) {
-  const text = useText();
   return (
     <ol className="game-marks">
       {[...marks.entries()].map(([at, mark]) => {

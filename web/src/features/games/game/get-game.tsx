@@ -1,13 +1,13 @@
 /** The page of a game: the way in, a student's own result, and the report for instructors. */
 
 import { useParams } from "@tanstack/react-router";
-import { useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useRead } from "../../../client/data.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
 import { EmptyState, PageHead } from "../../../ui/pieces.tsx";
-import { locale, useText } from "../../../ui/text.ts";
+import { locale, text } from "../../../ui/text.ts";
 import type { Game } from "../game-types.ts";
 import { gamesPath, spacedCode } from "../paths.ts";
 import { GameActions } from "./game-actions.tsx";
@@ -23,7 +23,6 @@ export function GamePage() {
 }
 
 function GameDetails({ game }: { readonly game: Game }) {
-  const text = useText();
   const { courseId, canHost, isOver, code } = game;
   const isHomework = game.settings.pace === "homework";
   return (
@@ -75,7 +74,6 @@ function GameDetails({ game }: { readonly game: Game }) {
 }
 
 function OwnResult({ game }: { readonly game: Game }) {
-  const text = useText();
   const { own, isOver, isPractice, settings, scoredCount: count } = game;
   const openHint = isPractice
     ? "games.practiceHint"

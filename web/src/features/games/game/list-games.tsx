@@ -1,17 +1,16 @@
 /** The games of one course, and of all of a person's courses. */
 import { useState } from "react";
-import { useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useRead } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { EmptyState, PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { CreateGame } from "./create-game.tsx";
 import { GameList } from "./game-list.tsx";
 
 export function AllGamesPage() {
-  const text = useText();
   const list = useRead("games.listGames", {});
   return (
     <>
@@ -30,7 +29,6 @@ export function AllGamesPage() {
 }
 
 export function CourseGamesPage() {
-  const text = useText();
   const course = useCourse();
   const { courseId, mayTeach } = course;
   const [isCreating, setCreating] = useState(false);
@@ -68,7 +66,6 @@ export function CourseGamesPage() {
 }
 
 function EnterCodeLink({ look }: { readonly look: "plain" | "primary" }) {
-  const text = useText();
   return (
     <a className="button" data-look={look} href="/play">
       {text("games.enterCode")}

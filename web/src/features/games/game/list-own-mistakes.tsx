@@ -1,15 +1,15 @@
 /** The questions that a student missed in a game, each with a way to learn it. */
-import { useRead } from "../../../client/data.ts";
+
 import { useMe } from "../../../app/frame/me.ts";
+import { useRead } from "../../../client/data.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
+import { text } from "../../../ui/text.ts";
 import { MistakeHelp } from "../../tutor/chat/mistake-help.tsx";
-import { useText } from "../../../ui/text.ts";
 import type { Game } from "../game-types.ts";
 import { gameImageUrl } from "../paths.ts";
 import "../messages.ts";
 
 export function OwnMistakes({ game: { courseId, gameId } }: { readonly game: Game }) {
-  const text = useText();
   const enabled = useMe().view === null;
   const mistakes = useRead("games.listOwnMistakes", { gameId }, { enabled }).data?.items ?? [];
   if (mistakes.length === 0) return null;

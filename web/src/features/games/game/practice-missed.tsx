@@ -5,12 +5,11 @@ import { useCommand } from "../../../client/data.ts";
 import { IfOpen, UnlessLimited } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { Game } from "../game-types.ts";
 import { gamePath, homeworkPath } from "../paths.ts";
 
 export function PracticeMissed({ game: { gameId, courseId, canHost } }: { readonly game: Game }) {
-  const text = useText();
   const { history } = useRouter();
   const { run, isPending, error } = useCommand("games.practiceMissed");
   const refusal = error instanceof CallError ? error : null;

@@ -4,7 +4,7 @@ import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { Game } from "../game-types.ts";
 
 export type Settings = Game["settings"];
@@ -57,7 +57,6 @@ interface SettingsFieldsProps {
 }
 
 export function SettingsFields({ settings, onChange, timeZone, needsPolls }: SettingsFieldsProps) {
-  const text = useText();
   const { pace, scoring, seconds, countdownSeconds, teamCount } = settings;
   const isLive = pace !== "homework";
   const secondsText = (count: number) => text("games.seconds", { count });
@@ -162,7 +161,6 @@ function NumberSelect({ label, numbers, value, describe, onChange }: NumberSelec
 }
 
 function PollFields() {
-  const text = useText();
   const [polls, setPolls] = useState<readonly { readonly key: number; readonly type: PollType }[]>([]);
   const add = (type: PollType) => setPolls([...polls, { key: (polls.at(-1)?.key ?? 0) + 1, type }]);
   return (

@@ -3,14 +3,14 @@ import { useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
 import { command, read } from "../../../client/client.ts";
 import { usePages } from "../../../client/data.ts";
-import { csvTypes, EarlierImports, ImportUpload } from "../../../shared/imports/start-import.tsx";
 import { IfOpen, UnlessLimited, useIsOpen } from "../../../shared/course/if-open.tsx";
+import { csvTypes, EarlierImports, ImportUpload } from "../../../shared/imports/start-import.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { saveCsv } from "../../../ui/csv-pieces.ts";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 
 const forms = {
@@ -27,7 +27,6 @@ export function CsvDialog({
   readonly courseId: string;
   readonly onClose: () => void;
 }) {
-  const text = useText();
   return (
     <Dialog title={text("csv.title")} isOpen={true} onClose={onClose}>
       <Export courseId={courseId} />
@@ -39,7 +38,6 @@ export function CsvDialog({
 }
 
 function Import({ courseId }: { readonly courseId: string }) {
-  const text = useText();
   const navigate = useNavigate();
   async function start(uploadId: string, key: string) {
     const { importId } = await command("grades.uploadGradeImport", { courseId, uploadId }, key);
@@ -65,7 +63,6 @@ function Import({ courseId }: { readonly courseId: string }) {
 }
 
 function Export({ courseId }: { readonly courseId: string }) {
-  const text = useText();
   const isOpenCourse = useIsOpen();
   const [form, setForm] = useState<Form>("plain");
   const [isPending, setPending] = useState(false);

@@ -1,21 +1,21 @@
 /** An import of grades: first its preview and conflicts, then its result. */
 import { Link, useParams } from "@tanstack/react-router";
 import { useState } from "react";
+import { Loaded, Paged } from "../../../app/frame/loaded.tsx";
 import { read } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, usePages } from "../../../client/data.ts";
-import { Loaded, Paged } from "../../../app/frame/loaded.tsx";
+import { useCourse } from "../../../shared/course/course-context.ts";
+import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { ImportPreview } from "../../../shared/imports/import-preview.tsx";
 import { hasEndedEarly, ImportState, ImportView } from "../../../shared/imports/import-view.tsx";
 import { useJob } from "../../../shared/job.tsx";
-import { useCourse } from "../../../shared/course/course-context.ts";
-import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { Badge, DateTime, EmptyState, type Tone } from "../../../ui/pieces.tsx";
 import { Segments } from "../../../ui/segments.tsx";
 import { type Column, Table } from "../../../ui/table.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../grades.css";
 import "../messages.ts";
 import { pointsText } from "../../../shared/numbers.ts";
@@ -33,7 +33,6 @@ const tones: Readonly<Record<Outcome, Tone | undefined>> = {
 };
 
 export function GradeImportPage() {
-  const text = useText();
   const { courseId } = useCourse();
   const { importId = "" } = useParams({ strict: false });
   const one = useJob("grades.getGradeImport", { importId });
@@ -49,7 +48,6 @@ export function GradeImportPage() {
 }
 
 function View({ one }: { readonly one: GradeImport }) {
-  const text = useText();
   return (
     <>
       <p className="row">
@@ -98,7 +96,6 @@ function View({ one }: { readonly one: GradeImport }) {
 
 /** Grades are imported from a dialog, not from a page of their own. */
 function AnotherGradeFile() {
-  const text = useText();
   const { courseId } = useCourse();
   const [isOpen, setOpen] = useState(false);
   return (
@@ -112,7 +109,6 @@ function AnotherGradeFile() {
 }
 
 function Decide({ one }: { readonly one: GradeImport }) {
-  const text = useText();
   const resolve = useCommand("grades.resolveGradeConflicts");
   const { importId } = one;
   const choose = (choice: "file" | "here") =>
@@ -159,7 +155,6 @@ function Decide({ one }: { readonly one: GradeImport }) {
 }
 
 function Cells({ one }: { readonly one: GradeImport }) {
-  const text = useText();
   const [shown, setShown] = useState<Outcome | "all">(one.conflicts > 0 ? "conflict" : "all");
   const cells = usePages("grades.listGradeImportCells", {
     importId: one.importId,
@@ -216,7 +211,6 @@ function Cells({ one }: { readonly one: GradeImport }) {
 }
 
 function Here({ cell }: { readonly cell: Cell }) {
-  const text = useText();
   const mark = cell.hereExcused
     ? text("gradebook.excused")
     : cell.herePoints === null
@@ -235,7 +229,6 @@ function Here({ cell }: { readonly cell: Cell }) {
 }
 
 function Choice({ cell, one }: { readonly cell: Cell; readonly one: GradeImport }) {
-  const text = useText();
   const { run, isPending, error } = useCommand("grades.resolveGradeConflicts");
   if (cell.skipped !== null) return <p className="field-error">{cell.skipped}</p>;
   if (cell.outcome !== "conflict") return <>{cell.reason ?? text(`csv.becomes.${cell.outcome}`)}</>;

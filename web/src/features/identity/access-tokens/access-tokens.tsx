@@ -1,19 +1,18 @@
 /** Access tokens, which let programs act for a person. */
 import { useState } from "react";
+import { Paged } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, usePages } from "../../../client/data.ts";
-import { Paged } from "../../../app/frame/loaded.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { DateTime, EmptyState } from "../../../ui/pieces.tsx";
-import { labelOf, locale, useText } from "../../../ui/text.ts";
+import { labelOf, locale, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { CreateAccessTokenDialog } from "./create-access-token.tsx";
 
 type AccessToken = ReadOutput<"identity.listAccessTokens">["items"][number];
 
 export function AccessTokensSection() {
-  const text = useText();
   const tokens = usePages("identity.listAccessTokens", {});
   const revoke = useCommand("identity.revokeAccessToken");
   const [chosen, setChosen] = useState<AccessToken | null>(null);
@@ -74,7 +73,6 @@ export function AccessTokensSection() {
 
 /** Empty if the token can do everything that its owner can. */
 function TokenLimits({ token: { readOnly, areas, courseIds } }: { readonly token: AccessToken }) {
-  const text = useText();
   const named = areas.map((area) => labelOf(`tokens.area.${area}`));
   const limits = [
     ...(readOnly ? [text("tokens.readOnly")] : []),
@@ -87,7 +85,6 @@ function TokenLimits({ token: { readOnly, areas, courseIds } }: { readonly token
 }
 
 function TokenFacts({ token }: { readonly token: AccessToken }) {
-  const text = useText();
   return (
     <div className="grow stack-tight">
       <div className="row">

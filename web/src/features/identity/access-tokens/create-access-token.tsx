@@ -10,7 +10,7 @@ import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { type ChosenLimits, TokenLimitsFields } from "./token-limits.tsx";
 
 const daysOffered = ["7", "30", "90", "365"] as const;
@@ -24,7 +24,6 @@ export interface CreateAccessTokenDialogProps {
 }
 
 export function CreateAccessTokenDialog({ isOpen, onClose }: CreateAccessTokenDialogProps) {
-  const text = useText();
   const [created, setCreated] = useState<Created | null>(null);
 
   function close() {
@@ -80,7 +79,6 @@ interface CreateFormProps {
 }
 
 function CreateForm({ onCreated, onCancel }: CreateFormProps) {
-  const text = useText();
   const create = useCommand("identity.createAccessToken");
   const [end, setEnd] = useState<End>("90");
   const [lastDay, setLastDay] = useState("");

@@ -2,7 +2,7 @@
 import { usePages } from "../../../client/data.ts";
 import { tokenAreas } from "../../../shared/features.ts";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
-import { labelOf, useText } from "../../../ui/text.ts";
+import { labelOf, text } from "../../../ui/text.ts";
 
 export interface ChosenLimits {
   readonly areas: readonly string[];
@@ -15,7 +15,6 @@ export interface TokenLimitsFieldsProps {
 }
 
 export function TokenLimitsFields({ value, onChange }: TokenLimitsFieldsProps) {
-  const text = useText();
   const courses = usePages("courses.listCourses", {});
   const mine = courses.data?.pages.flatMap(({ items }) => items) ?? [];
   const toggled = (list: readonly string[], one: string, isChosen: boolean) =>

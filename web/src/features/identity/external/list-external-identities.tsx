@@ -4,12 +4,11 @@ import { useCommand, useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { DateTime } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 
 /** Leave out `personId` for your own. Shows nothing in a school without single sign-on. */
 export function LinkedAccountsSection(whose: { readonly personId?: string }) {
-  const text = useText();
   const links = useRead("identity.listExternalIdentities", whose).data?.items ?? [];
   const isOwn = whose.personId === undefined;
   const options = useRead("sso.listSignInOptions", {}, { enabled: isOwn }).data?.items ?? [];

@@ -2,10 +2,10 @@
 
 import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import { command, read } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { usePages, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { ImportPreview } from "../../../shared/imports/import-preview.tsx";
 import {
   AnotherFile,
@@ -20,7 +20,7 @@ import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { listText } from "../../../ui/list-text.ts";
 import { Notice } from "../../../ui/notice.tsx";
 import { PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 import "../people/people-messages.ts";
 import "../people/people.css";
@@ -37,7 +37,6 @@ export function PeopleImportPage() {
 }
 
 function View({ one }: { readonly one: PeopleImport }) {
-  const text = useText();
   const { id: importId, state, adds, changes, deactivations, skipped } = one;
   const downloads: ImportDownload[] = [
     {
@@ -87,7 +86,6 @@ function View({ one }: { readonly one: PeopleImport }) {
 }
 
 function Preview({ one }: { readonly one: PeopleImport }) {
-  const text = useText();
   const sendsMail = useRead("identity.getSchool", {}).data?.sendsMail === true;
   const [wantsMail, setWantsMail] = useState(true);
   const { id: importId, adds, changes, deactivations, invalid } = one;
@@ -118,7 +116,6 @@ function Preview({ one }: { readonly one: PeopleImport }) {
 }
 
 function Rows({ one }: { readonly one: PeopleImport }) {
-  const text = useText();
   const [outcome, setOutcome] = useState<Outcome | "all">("all");
   const rows = usePages("identity.listPeopleImportRows", {
     importId: one.id,

@@ -6,14 +6,13 @@ import { usePages } from "../../../client/data.ts";
 import { csvTypes, EarlierImports, ImportUpload } from "../../../shared/imports/start-import.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 import "../people/people-messages.ts";
 import "../people/people.css";
 import { PeoplePath } from "../people/people-path.tsx";
 
 export function ImportPeoplePage() {
-  const text = useText();
   const navigate = useNavigate();
   const [deactivateMissing, setDeactivateMissing] = useState(false);
   async function start(uploadId: string, key: string) {

@@ -10,7 +10,7 @@ import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { locale, useText } from "../../../ui/text.ts";
+import { locale, text } from "../../../ui/text.ts";
 import { besideField } from "../field-problems.ts";
 import "../../../shared/gate/gate-messages.ts";
 import { NewPassword } from "../passwords/new-password.tsx";
@@ -24,7 +24,6 @@ export function InvitationPage() {
 }
 
 function Invited({ token }: { readonly token: string }) {
-  const text = useText();
   const [invitation, setInvitation] = useState<Invitation | null>(null);
   const [error, setError] = useState<unknown>(null);
   const title = text("invitation.title");
@@ -65,7 +64,6 @@ function Invited({ token }: { readonly token: string }) {
 
 /** Shows the server's message if the invitation is the problem. Other errors may pass, so people can try again. */
 function BrokenInvitation({ error, onRetry }: { readonly error: unknown; readonly onRetry: () => void }) {
-  const text = useText();
   if (!(error instanceof CallError) || !error.code.startsWith("invitation_"))
     return <ErrorNotice error={error} onRetry={onRetry} />;
   return (
@@ -86,7 +84,6 @@ interface AcceptFormProps {
 }
 
 function AcceptForm({ token, invitation }: AcceptFormProps) {
-  const text = useText();
   const [broken, setBroken] = useState<unknown>(null);
   const { schoolName, name, email, expiresAt } = invitation;
   const until = new Intl.DateTimeFormat(locale, { dateStyle: "long" }).format(expiresAt);

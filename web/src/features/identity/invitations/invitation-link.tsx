@@ -3,7 +3,7 @@ import type { Person } from "../../../client/contract.ts";
 import { CopyField } from "../../../shared/copy-field.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { DateTime } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 
 export interface InvitationLinkProps {
   readonly person: Person;
@@ -19,7 +19,6 @@ export interface InvitationLinkProps {
 
 export function InvitationLink(props: InvitationLinkProps) {
   const { person, link, expiresAt, label, isMailed = false, onDone, onAnother } = props;
-  const text = useText();
   return (
     <>
       <p>

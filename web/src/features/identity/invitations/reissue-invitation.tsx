@@ -1,13 +1,13 @@
 /** Creates a new link for someone who hasn't joined yet. */
 import { useState } from "react";
+import { useMe } from "../../../app/frame/me.ts";
 import type { CommandOutput, Person } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
-import { useMe } from "../../../app/frame/me.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { InvitationLink } from "./invitation-link.tsx";
 
 export interface ReissueInvitationDialogProps {
@@ -16,7 +16,6 @@ export interface ReissueInvitationDialogProps {
 }
 
 export function ReissueInvitationDialog({ person, onClose }: ReissueInvitationDialogProps) {
-  const text = useText();
   const reissue = useCommand("identity.reissueInvitation");
   const [issued, setIssued] = useState<CommandOutput<"identity.reissueInvitation"> | null>(null);
 

@@ -6,7 +6,7 @@ import { Button } from "../../../ui/button.tsx";
 import { PlainForm } from "../../../ui/forms/plain-form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { PageTitle } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { SignIn } from "../sessions/sign-in.tsx";
 import "../messages.ts";
 
@@ -14,7 +14,6 @@ import "../messages.ts";
 const thisComputer = /^http:\/\/127\.0\.0\.1:\d{1,5}\/callback$/;
 
 export function AuthorizeCliPage() {
-  const text = useText();
   const query = new URLSearchParams(location.search);
   const redirectUri = query.get("redirect_uri") ?? "";
   const isValid =

@@ -1,6 +1,7 @@
 /** The texts about passkeys, for the sign-in and account pages. */
-import passkeys from "../en/passkeys.json";
+
 import { addMessages } from "../../../ui/text.ts";
+import passkeys from "../en/passkeys.json";
 
 addMessages(passkeys);
 

@@ -1,14 +1,14 @@
 /** The passkeys on the account page. */
 import { useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { Badge, DateTime } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { besideField } from "../field-problems.ts";
 import { CurrentPassword } from "../passwords/current-password.tsx";
@@ -23,7 +23,6 @@ type Passkey = ReadOutput<"identity.getSignInMethods">["passkeys"][number];
 type Open = { readonly kind: "add" } | { readonly kind: "remove"; readonly passkey: Passkey } | null;
 
 export function PasskeysSection() {
-  const text = useText();
   const methods = useRead("identity.getSignInMethods", {});
   const [open, setOpen] = useState<Open>(null);
   const close = () => setOpen(null);
@@ -67,7 +66,6 @@ export function PasskeysSection() {
 }
 
 function PasskeyItem({ passkey, onRemove }: { readonly passkey: Passkey; readonly onRemove: () => void }) {
-  const text = useText();
   const { name, isSynced, madeAt, usedAt } = passkey;
   return (
     <li className="row row-apart">
@@ -89,7 +87,6 @@ function PasskeyItem({ passkey, onRemove }: { readonly passkey: Passkey; readonl
 }
 
 function AddDialog({ onClose }: { readonly onClose: () => void }) {
-  const text = useText();
   const begin = useCommand("identity.beginPasskey");
   const add = useCommand("identity.addPasskey");
   const [codes, setCodes] = useState<readonly string[] | null>(null);
@@ -148,7 +145,6 @@ function AddDialog({ onClose }: { readonly onClose: () => void }) {
 }
 
 function RemoveDialog({ passkey, onClose }: { readonly passkey: Passkey; readonly onClose: () => void }) {
-  const text = useText();
   const remove = useCommand("identity.removePasskey");
 
   async function takeOff(currentPassword: string, key: string) {
@@ -185,7 +181,6 @@ interface ActionsProps {
 }
 
 function Actions({ isPending, look, action, onClose }: ActionsProps) {
-  const text = useText();
   return (
     <div className="dialog-actions">
       <Button onPress={onClose}>{text("cancel")}</Button>

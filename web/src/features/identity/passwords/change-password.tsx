@@ -1,17 +1,16 @@
 /** Changes the person's password. All other sessions end, in case someone else knew the old one. */
 import { useState } from "react";
-import { useCommand } from "../../../client/data.ts";
 import { useMe } from "../../../app/frame/me.ts";
+import { useCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { besideField } from "../field-problems.ts";
 import { CurrentPassword, useHasPassword } from "./current-password.tsx";
 import { NewPassword } from "./new-password.tsx";
 
 export function ChangePasswordSection() {
-  const text = useText();
   const { person } = useMe();
   const change = useCommand("identity.changePassword");
   const hasPassword = useHasPassword();

@@ -6,7 +6,7 @@ import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { InvitationLink } from "../invitations/invitation-link.tsx";
 
 export interface CreatePasswordResetDialogProps {
@@ -15,7 +15,6 @@ export interface CreatePasswordResetDialogProps {
 }
 
 export function CreatePasswordResetDialog({ person, onClose }: CreatePasswordResetDialogProps) {
-  const text = useText();
   const create = useCommand("identity.createPasswordReset");
   const [endsTokens, setEndsTokens] = useState(true);
   const [made, setMade] = useState<CommandOutput<"identity.createPasswordReset"> | null>(null);

@@ -1,7 +1,7 @@
 /** Asks for the password before a change to sign-in. People without one confirm by signing in again instead. */
 import { useRead } from "../../../client/data.ts";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 
 /** Most people have one, so that's the answer while it loads. */
@@ -10,7 +10,6 @@ export function useHasPassword(): boolean {
 }
 
 export function CurrentPassword({ label, name }: { readonly label: string; readonly name: string }) {
-  const text = useText();
   if (useHasPassword())
     return <TextField label={label} name={name} type="password" autoComplete="current-password" isRequired />;
   return (

@@ -7,11 +7,10 @@ import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../../../shared/gate/gate-messages.ts";
 
 export function ForgotPasswordPage() {
-  const text = useText();
   const [school, setSchool] = useState<School | null>(null);
   const [error, setError] = useState<unknown>(null);
   const [asked, setAsked] = useState<string | null>(null);

@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../../../shared/gate/gate-messages.ts";
 import { passwordLengthMax, passwordLengthMin, strengthOf } from "./password-strength.ts";
 
@@ -28,7 +28,6 @@ const tones = {
 } as const;
 
 export function NewPassword({ label, name, email }: NewPasswordProps) {
-  const text = useText();
   const [password, setPassword] = useState("");
   const [isShown, setShown] = useState(false);
   const strength = strengthOf(password, email);

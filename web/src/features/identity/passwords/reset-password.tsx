@@ -8,7 +8,7 @@ import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { besideField } from "../field-problems.ts";
 import "../../../shared/gate/gate-messages.ts";
 import { NewPassword } from "./new-password.tsx";
@@ -21,7 +21,6 @@ export function ResetPasswordPage() {
 }
 
 function Reset({ token }: { readonly token: string }) {
-  const text = useText();
   const [opened, setOpened] = useState<Opened | null>(null);
   const [error, setError] = useState<unknown>(null);
   const [done, setDone] = useState(false);

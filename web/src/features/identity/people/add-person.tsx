@@ -1,14 +1,14 @@
 /** Adds someone to the school and shows their invitation link. */
 import { useState } from "react";
+import { useMe } from "../../../app/frame/me.ts";
 import type { Person, SchoolRole } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
-import { useMe } from "../../../app/frame/me.ts";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { besideField } from "../field-problems.ts";
 import { InvitationLink } from "../invitations/invitation-link.tsx";
 import { RoleChoices } from "./role-choices.tsx";
@@ -21,7 +21,6 @@ interface Added {
 }
 
 export function AddPersonDialog({ onClose }: { readonly onClose: () => void }) {
-  const text = useText();
   const [added, setAdded] = useState<Added | null>(null);
   const title =
     added === null ? text("person.addTitle") : text("person.addedTitle", { name: added.person.name });
@@ -48,7 +47,6 @@ interface AddFormProps {
 }
 
 function AddForm({ onAdded, onCancel }: AddFormProps) {
-  const text = useText();
   const add = useCommand("identity.addPerson");
   const [chosen, setChosen] = useState<readonly SchoolRole[]>(["student"]);
   const { sendsMail } = useMe().school;

@@ -5,11 +5,10 @@ import { useAddressToken } from "../../../shared/gate/address-token.ts";
 import { Gate } from "../../../shared/gate/gate.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../../../shared/gate/gate-messages.ts";
 
 export function ConfirmEmailPage() {
-  const text = useText();
   const token = useAddressToken();
   const [email, setEmail] = useState<string | null>(null);
   const [error, setError] = useState<unknown>(null);

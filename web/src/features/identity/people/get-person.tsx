@@ -1,17 +1,17 @@
 /** A person's page, for admins. */
 
 import { Link, useParams } from "@tanstack/react-router";
-import { PersonPrivacySection } from "../../consent/privacy-links.tsx";
-import type { ReadOutput } from "../../../client/contract.ts";
-import { useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useMe } from "../../../app/frame/me.ts";
-import { PersonLinks } from "../../observers/person-links.tsx";
-import { ExternalId } from "../../rosters/set-external-id.tsx";
+import type { ReadOutput } from "../../../client/contract.ts";
+import { useRead } from "../../../client/data.ts";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { Badge, DateTime, PageHead } from "../../../ui/pieces.tsx";
-import { type MessageKey, useText } from "../../../ui/text.ts";
+import { type MessageKey, text } from "../../../ui/text.ts";
+import { PersonPrivacySection } from "../../consent/privacy-links.tsx";
+import { PersonLinks } from "../../observers/person-links.tsx";
+import { ExternalId } from "../../rosters/set-external-id.tsx";
 import { LinkedAccountsSection } from "../external/list-external-identities.tsx";
 import { PersonDataSection } from "../personal-data/erase-person.tsx";
 import { PersonState } from "./person-state.tsx";
@@ -30,7 +30,6 @@ export function PersonPage() {
 }
 
 function PersonView({ person }: { readonly person: PersonDetails }) {
-  const text = useText();
   const me = useMe();
   return (
     <>
@@ -105,7 +104,6 @@ const mailKinds: readonly string[] = [
 ];
 
 function Mails({ person }: { readonly person: PersonDetails }) {
-  const text = useText();
   const nameOf = (kind: string) =>
     text(`person.mail.${mailKinds.includes(kind) ? kind : "message"}` as MessageKey);
   return (

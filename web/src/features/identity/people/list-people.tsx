@@ -1,17 +1,17 @@
 /** Everyone in the school, for admins. */
 import { Link, useNavigate, useRouter, useSearch } from "@tanstack/react-router";
 import { useEffect, useState } from "react";
-import type { Person } from "../../../client/contract.ts";
-import { useCommand, usePages } from "../../../client/data.ts";
 import { Paged } from "../../../app/frame/loaded.tsx";
 import { useMe } from "../../../app/frame/me.ts";
+import type { Person } from "../../../client/contract.ts";
+import { useCommand, usePages } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { EmptyState, PageHead } from "../../../ui/pieces.tsx";
 import { useSettled } from "../../../ui/settled.ts";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { AddPersonDialog } from "./add-person.tsx";
 import "../messages.ts";
@@ -25,7 +25,6 @@ import { PeopleTable } from "./people-table.tsx";
 type Step = { readonly kind: "deactivate" | "invite"; readonly person: Person } | { readonly kind: "add" };
 
 export function PeoplePage() {
-  const text = useText();
   const me = useMe();
   const navigate = useNavigate();
   const router = useRouter();

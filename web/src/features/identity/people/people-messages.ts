@@ -1,6 +1,7 @@
 /** The texts for the pages of people and imports. */
-import people from "../en/people.json";
+
 import { addMessages } from "../../../ui/text.ts";
+import people from "../en/people.json";
 
 addMessages(people);
 

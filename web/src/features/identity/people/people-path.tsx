@@ -1,12 +1,11 @@
 /** The link back to the list of people. */
 import { Link } from "@tanstack/react-router";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "./people-messages.ts";
 
 /** Set `isInImports` for pages below the imports. */
 export function PeoplePath({ isInImports = false }: { readonly isInImports?: boolean }) {
-  const text = useText();
   return (
     <Breadcrumbs>
       <Link to="/people">{text("person.title")}</Link>

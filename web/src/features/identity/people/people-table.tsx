@@ -4,7 +4,7 @@ import type { Person } from "../../../client/contract.ts";
 import { Menu, type MenuAction } from "../../../ui/menu.tsx";
 import { Avatar, Badge, DateTime } from "../../../ui/pieces.tsx";
 import { type Column, Table } from "../../../ui/table.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { PersonState } from "./person-state.tsx";
 
 export interface PeopleTableProps {
@@ -17,7 +17,6 @@ export interface PeopleTableProps {
 }
 
 export function PeopleTable(props: PeopleTableProps) {
-  const text = useText();
   const columns: readonly Column<Person>[] = [
     { title: text("name"), isLead: true, cell: (person) => <NameCell person={person} /> },
     { title: text("person.roles"), cell: (person) => <RolesCell person={person} /> },
@@ -54,7 +53,6 @@ function NameCell({ person }: { readonly person: Person }) {
 }
 
 function RolesCell({ person }: { readonly person: Person }) {
-  const text = useText();
   return (
     <span className="row">
       {person.roles.map((role) => (
@@ -68,7 +66,6 @@ function RolesCell({ person }: { readonly person: Person }) {
 
 function ActionsCell(props: PeopleTableProps & { readonly person: Person }) {
   const { person, myId, onInvite, onDeactivate, onActivate } = props;
-  const text = useText();
   const actions: MenuAction[] = [];
   if (person.active)
     actions.push({

@@ -1,13 +1,13 @@
 /** How a person signs in and where they're signed in, for admins. */
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
-import { useCommand, usePages } from "../../../client/data.ts";
 import { Paged } from "../../../app/frame/loaded.tsx";
+import { useCommand, usePages } from "../../../client/data.ts";
 import { ViewAsButton } from "../../../shared/people/view-as.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { DateTime } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { ReissueInvitationDialog } from "../invitations/reissue-invitation.tsx";
 import { CreatePasswordResetDialog } from "../passwords/create-password-reset.tsx";
@@ -17,7 +17,6 @@ import type { PersonDetails } from "./get-person.tsx";
 type Step = "reset" | "invite" | "end" | "keys" | "deactivate";
 
 export function PersonAccess({ person, isMe }: { readonly person: PersonDetails; readonly isMe: boolean }) {
-  const text = useText();
   const [step, setStep] = useState<Step | null>(null);
   const end = useCommand("identity.endPersonSessions");
   const resetKeys = useCommand("identity.resetTwoStep");

@@ -1,11 +1,10 @@
 import type { Person } from "../../../client/contract.ts";
 import { Badge } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 
 /** Whether a person is invited, has joined or is deactivated. */
 export function PersonState({ person }: { readonly person: Pick<Person, "active" | "hasJoined"> }) {
-  const text = useText();
   if (!person.active) return <Badge tone="danger">{text("person.state.inactive")}</Badge>;
   return person.hasJoined ? (
     <Badge tone="good">{text("person.state.joined")}</Badge>

@@ -1,7 +1,7 @@
 /** Checkboxes for the roles in the school. */
 import type { SchoolRole } from "../../../client/contract.ts";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 
 const roles: readonly SchoolRole[] = ["student", "instructor", "admin"];
 
@@ -12,7 +12,6 @@ export interface RoleChoicesProps {
 
 /** Shows an error if nothing is selected. The form must also refuse to send that. */
 export function RoleChoices({ chosen, onChange }: RoleChoicesProps) {
-  const text = useText();
   return (
     <fieldset className="people-roles">
       <legend className="field-label">{text("person.roles")}</legend>

@@ -1,15 +1,14 @@
 /** The person's language, for pages, emails and notifications. */
 import type { Language } from "../../../../../src/base/languages.ts";
-import { useCommand } from "../../../client/data.ts";
 import { useMe } from "../../../app/frame/me.ts";
+import { useCommand } from "../../../client/data.ts";
 import { showLanguage } from "../../../client/language.ts";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { languageName, languageOptions } from "../../../ui/language-names.ts";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 
 export function LanguageChoice() {
-  const text = useText();
   const { language, school } = useMe();
   const { run, error } = useCommand("identity.setLanguage");
 

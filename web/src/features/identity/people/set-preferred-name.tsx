@@ -1,14 +1,14 @@
 /** The name that a person goes by. */
-import { useCommand } from "../../../client/data.ts";
+
 import { useMe } from "../../../app/frame/me.ts";
+import { useCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 
 export function PreferredNameForm() {
-  const text = useText();
   const { person } = useMe();
   const { run } = useCommand("identity.setPreferredName");
 

@@ -1,14 +1,14 @@
 /** The person's time zone, for due dates, quiet hours and email summaries. */
-import { useCommand } from "../../../client/data.ts";
+
 import { useMe } from "../../../app/frame/me.ts";
+import { useCommand } from "../../../client/data.ts";
 import { TimeZoneSelect } from "../../../ui/forms/time-zone-select.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { timeZoneText } from "../../../ui/time-zone-text.ts";
 import { toast } from "../../../ui/toast.tsx";
 
 export function TimeZoneChoice() {
-  const text = useText();
   const { timeZone, school } = useMe();
   const { run, error } = useCommand("identity.setTimeZone");
 

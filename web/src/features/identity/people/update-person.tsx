@@ -5,14 +5,13 @@ import { useCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { besideField } from "../field-problems.ts";
 import type { PersonDetails } from "./get-person.tsx";
 import { RoleChoices } from "./role-choices.tsx";
 
 export function UpdatePersonForm({ person }: { readonly person: PersonDetails }) {
-  const text = useText();
   const update = useCommand("identity.updatePerson");
   const shownEmail = person.pendingEmail ?? person.email;
   const [roles, setRoles] = useState<readonly SchoolRole[]>(person.roles);

@@ -11,7 +11,7 @@ import { Form } from "../../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { dateTimeText } from "../../../ui/pieces.tsx";
 import { Table } from "../../../ui/table.tsx";
-import { labelOf, useText } from "../../../ui/text.ts";
+import { labelOf, text } from "../../../ui/text.ts";
 import type { PersonDetails } from "../people/get-person.tsx";
 import { ExportButton } from "./export-person.tsx";
 import "./person-data-messages.ts";
@@ -25,7 +25,6 @@ export function PersonDataSection({
   readonly person: PersonDetails;
   readonly isMe: boolean;
 }) {
-  const text = useText();
   const preview = useCommand("identity.previewErasure");
   const [isErasing, setErasing] = useState(false);
   const [erasureId, setErasureId] = useState<string | null>(null);
@@ -82,7 +81,6 @@ function ErasePersonDialog({
   readonly error: unknown;
   readonly onClose: () => void;
 }) {
-  const text = useText();
   const navigate = useNavigate();
   const [isBegun, setBegun] = useState(false);
   // The person's page is updated while they are deleted, and loses the name.
@@ -148,7 +146,6 @@ function ConfirmErasure({
   readonly onBegun: () => void;
   readonly onClose: () => void;
 }) {
-  const text = useText();
   const erase = useCommand("identity.erasePerson");
   const [typed, setTyped] = useState("");
   return (
@@ -191,7 +188,6 @@ function ConfirmErasure({
 
 /** Data that couldn't be erased yet, and what admins can do about it. */
 function Remains({ remains }: { readonly remains: Erasure["remains"] }) {
-  const text = useText();
   return (
     <Table
       caption={text("data.remains")}
@@ -212,7 +208,6 @@ function Remains({ remains }: { readonly remains: Erasure["remains"] }) {
 }
 
 function Shares({ erasure }: { readonly erasure: Erasure }) {
-  const text = useText();
   if (erasure.shares.length === 0) return null;
   return (
     <Table

@@ -5,12 +5,11 @@ import { useCommand } from "../../../client/data.ts";
 import { atNode } from "../../../client/nodes.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "./person-data-messages.ts";
 
 export function OwnDataSection() {
-  const text = useText();
   return (
     <section className="section" aria-labelledby="own-data">
       <h2 id="own-data">{text("data.own")}</h2>
@@ -22,7 +21,6 @@ export function OwnDataSection() {
 
 /** Starts an export and downloads the archive. */
 export function ExportButton({ personId }: { readonly personId?: string }) {
-  const text = useText();
   const begin = useCommand("identity.exportPerson");
   const [isFetching, setFetching] = useState(false);
   const [error, setError] = useState<unknown>(null);

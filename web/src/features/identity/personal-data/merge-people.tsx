@@ -1,9 +1,9 @@
 /** Merges two accounts: find the other one, compare them, type the name to confirm, then follow the progress. */
 import { Link, useNavigate, useParams, useSearch } from "@tanstack/react-router";
 import { useState } from "react";
+import { Loaded, Paged } from "../../../app/frame/loaded.tsx";
 import type { Person } from "../../../client/contract.ts";
 import { usePages, useRead } from "../../../client/data.ts";
-import { Loaded, Paged } from "../../../app/frame/loaded.tsx";
 import { JobProgress, useJob } from "../../../shared/job.tsx";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -11,7 +11,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { Avatar, PageHead } from "../../../ui/pieces.tsx";
 import { useSettled } from "../../../ui/settled.ts";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { type MergeAddress, readMergeAddress } from "./merge-address.ts";
 import { MergePreview } from "./merge-preview.tsx";
 import "../messages.ts";
@@ -19,7 +19,6 @@ import "../people/people.css";
 import "../people/people-messages.ts";
 
 export function MergePeoplePage() {
-  const text = useText();
   const navigate = useNavigate();
   const { personId = "" } = useParams({ strict: false });
   const address = readMergeAddress(useSearch({ strict: false }));
@@ -72,7 +71,6 @@ interface OtherAccountProps {
 
 /** Duplicates usually have the same name, so search for that first. */
 function OtherAccount({ one, onChoose }: OtherAccountProps) {
-  const text = useText();
   const [search, setSearch] = useState(one.name.split(" ")[0] ?? "");
   const asked = useSettled(search.trim());
   const people = usePages("identity.listPeople", asked === "" ? {} : { search: asked });
@@ -121,7 +119,6 @@ function OtherAccount({ one, onChoose }: OtherAccountProps) {
 }
 
 function MergeProgress({ mergeId }: { readonly mergeId: string }) {
-  const text = useText();
   const merge = useJob("identity.getPersonMerge", { mergeId });
   return (
     <Loaded of={merge}>

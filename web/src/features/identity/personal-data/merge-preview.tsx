@@ -11,7 +11,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { Avatar, Badge } from "../../../ui/pieces.tsx";
 import { type Column, Table } from "../../../ui/table.tsx";
-import { type MessageKey, useText } from "../../../ui/text.ts";
+import { type MessageKey, text } from "../../../ui/text.ts";
 
 type Preview = ReadOutput<"identity.previewMerge">;
 type Share = Preview["shares"][number];
@@ -27,7 +27,6 @@ export interface MergePreviewProps {
 
 export function MergePreview({ fromId, intoId, onSwap, onAnother, onBegun }: MergePreviewProps) {
   const preview = useRead("identity.previewMerge", { fromId, intoId });
-  const text = useText();
   return (
     <div className="stack-wide">
       <Loaded of={preview}>
@@ -82,7 +81,6 @@ function Account({ person, mark, isKept = false }: AccountProps) {
 }
 
 function Outcome({ preview }: { readonly preview: Preview }) {
-  const text = useText();
   const { from, into, roles, fromTwoStep, shares, conflicts } = preview;
   const columns: readonly Column<Share>[] = [
     { title: text("merge.what"), isLead: true, cell: (share) => share.title },
@@ -106,7 +104,7 @@ function Outcome({ preview }: { readonly preview: Preview }) {
               <li key={`${conflict.code} ${conflict.about}`}>
                 <div className="grow stack-tight">
                   <p className="item-title">{conflict.about}</p>
-                  <p className="soft">{conflictText(conflict, text)}</p>
+                  <p className="soft">{conflictText(conflict)}</p>
                 </div>
               </li>
             ))}
@@ -134,7 +132,7 @@ const conflictCodes = [
   "two_open_attempts",
 ];
 
-function conflictText({ code, into, from, result }: Conflict, text: ReturnType<typeof useText>): string {
+function conflictText({ code, into, from, result }: Conflict): string {
   const key = `merge.conflict.${conflictCodes.includes(code) ? code : "other"}` as MessageKey;
   const said = (value: string) =>
     code === "roles_differ"
@@ -150,7 +148,6 @@ function Confirm({
   readonly preview: Preview;
   readonly onBegun: (mergeId: string) => void;
 }) {
-  const text = useText();
   const merge = useCommand("identity.mergePeople");
   const [typed, setTyped] = useState("");
   const isTyped = typed.trim().toLowerCase() === from.name.trim().toLowerCase();

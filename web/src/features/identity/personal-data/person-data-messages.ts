@@ -1,6 +1,7 @@
 /** The texts about exporting and erasing a person's data. */
-import personData from "../en/person-data.json";
+
 import { addMessages } from "../../../ui/text.ts";
+import personData from "../en/person-data.json";
 
 addMessages(personData);
 

@@ -5,7 +5,7 @@ import type { School } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../messages.ts";
 
@@ -13,7 +13,6 @@ const logoPixels = 96;
 const defaultColor = "#17594a";
 
 export function BrandingSection({ school }: { readonly school: School }) {
-  const text = useText();
   const update = useCommand("identity.updateSchool");
   const [chosen, setChosen] = useState<string | null>(null);
   const [isUnreadable, setUnreadable] = useState(false);

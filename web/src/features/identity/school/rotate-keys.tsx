@@ -4,11 +4,10 @@ import { useCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { dateTimeText } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 
 export function KeysSection() {
-  const text = useText();
   const rotate = useCommand("identity.rotateKeys");
   const [isAsking, setAsking] = useState(false);
 

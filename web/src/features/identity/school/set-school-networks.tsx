@@ -1,15 +1,15 @@
 /** The networks to which instructors can limit a quiz. */
-import { useCommand, useRead } from "../../../client/data.ts";
+
 import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useCommand, useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../messages.ts";
 
 export function SchoolNetworks() {
-  const text = useText();
   const stored = useRead("identity.getSchoolNetworks", {});
   const set = useCommand("identity.setSchoolNetworks");
   async function save({ networks = "" }: Readonly<Record<string, string>>, key: string) {

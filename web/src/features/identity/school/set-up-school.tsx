@@ -10,14 +10,13 @@ import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { besideField } from "../field-problems.ts";
 import "../../../shared/gate/gate-messages.ts";
 import { NewPassword } from "../passwords/new-password.tsx";
 import { deviceKey } from "../sessions/sign-in.tsx";
 
 export function SetUpPage() {
-  const text = useText();
   const token = useAddressToken();
   const [school, setSchool] = useState<School | null>(null);
   const [error, setError] = useState<unknown>(null);
@@ -55,7 +54,6 @@ export function SetUpPage() {
 }
 
 function SetUpForm({ token }: { readonly token: string }) {
-  const text = useText();
   const [email, setEmail] = useState("");
   const [invalid, setInvalid] = useState<string | null>(null);
 

@@ -3,7 +3,7 @@
 import { numberIn } from "../../../../../src/base/typed-number.ts";
 import type { School } from "../../../client/contract.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 
 const gigabyte = 1_000_000_000;
 
@@ -30,7 +30,6 @@ interface StorageFieldsProps {
 }
 
 export function StorageFields({ texts, onChange }: StorageFieldsProps) {
-  const text = useText();
   return (
     <>
       <h3>{text("school.storage")}</h3>

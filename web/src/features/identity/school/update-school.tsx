@@ -2,10 +2,10 @@
 
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import { CallError } from "../../../client/client.ts";
 import type { School } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { showLanguage } from "../../../client/language.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
@@ -15,7 +15,7 @@ import { Form, notSent } from "../../../ui/forms/form.tsx";
 import { TimeZoneSelect } from "../../../ui/forms/time-zone-select.tsx";
 import { languageOptions } from "../../../ui/language-names.ts";
 import { PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { timeZoneText } from "../../../ui/time-zone-text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { BrandingSection } from "./branding.tsx";
@@ -43,7 +43,6 @@ const adminPages = [
 const requirements = ["nobody", "admins", "teachers"] as const;
 
 export function SchoolPage() {
-  const text = useText();
   const school = useRead("identity.getSchool", {});
   return (
     <>
@@ -84,7 +83,6 @@ interface SettingsProps {
 
 /** New data from the server never overwrites what people have typed. */
 function Settings({ school, onReload }: SettingsProps) {
-  const text = useText();
   const update = useCommand("identity.updateSchool");
   const [start, setStart] = useState(school);
   const [name, setName] = useState(school.name);

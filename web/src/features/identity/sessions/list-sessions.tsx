@@ -1,19 +1,18 @@
 /** Where the person is signed in, with buttons to sign out elsewhere. */
 import { useState } from "react";
+import { Paged } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, usePages } from "../../../client/data.ts";
-import { Paged } from "../../../app/frame/loaded.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Badge, DateTime } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { deviceName } from "./device-name.ts";
 
 type Session = ReadOutput<"identity.listSessions">["items"][number];
 
 export function SessionsSection() {
-  const text = useText();
   const sessions = usePages("identity.listSessions", {});
   const revoke = useCommand("identity.revokeSession");
   const endOthers = useCommand("identity.endOtherSessions");
@@ -88,7 +87,6 @@ export function SessionsSection() {
 }
 
 function SessionFacts({ session, device }: { readonly session: Session; readonly device: string }) {
-  const text = useText();
   return (
     <div className="grow stack-tight">
       <div className="row">
@@ -117,7 +115,6 @@ function SessionFacts({ session, device }: { readonly session: Session; readonly
 
 /** Names the browser and system, or repeats what the client calls itself. */
 export function useDeviceText(): (agent: string) => string {
-  const text = useText();
   return (agent) => {
     const name = deviceName(agent);
     if (name === null) return agent === "" ? text("sessions.unknownDevice") : agent;

@@ -3,7 +3,7 @@
 import type { ReadOutput, School } from "../../../client/contract.ts";
 import { Button } from "../../../ui/button.tsx";
 import { listText } from "../../../ui/list-text.ts";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../../../shared/gate/gate-messages.ts";
 
 export type SignInOption = ReadOutput<"sso.listSignInOptions">["items"][number];
@@ -15,7 +15,6 @@ interface ProviderLinksProps {
 }
 
 export function ProviderLinks({ options, next }: ProviderLinksProps) {
-  const text = useText();
   return (
     <>
       {options.map(({ providerId: provider, name }, index) => (
@@ -39,7 +38,6 @@ interface DemoAccountsProps {
 }
 
 export function DemoAccounts({ accounts, onChoose }: DemoAccountsProps) {
-  const text = useText();
   return (
     <section className="stack-tight" aria-labelledby="demo">
       <h2 id="demo">{text("signIn.demoTitle")}</h2>

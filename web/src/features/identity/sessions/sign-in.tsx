@@ -2,13 +2,13 @@
 import { useEffect, useRef, useState } from "react";
 import { command, nextAddress, read } from "../../../client/client.ts";
 import type { School } from "../../../client/contract.ts";
-import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Gate } from "../../../shared/gate/gate.tsx";
+import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { PlainForm } from "../../../ui/forms/plain-form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { SecondStepProps } from "../two-step/second-step.tsx";
 import type { SignInOption } from "./sign-in-choices.tsx";
 
@@ -33,7 +33,6 @@ export interface SignInProps {
 }
 
 export function SignIn({ lead, onSignedIn, onlyEmail }: SignInProps) {
-  const text = useText();
   const [school, setSchool] = useState<School | null>(null);
   const [error, setError] = useState<unknown>(null);
   const [email, setEmail] = useState(onlyEmail ?? "");

@@ -1,18 +1,17 @@
 /** Unlocks private data after a change to sign-in that the person didn't make. */
 import { useState } from "react";
-import { useCommand } from "../../../client/data.ts";
 import { useMe } from "../../../app/frame/me.ts";
+import { useCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { besideField } from "../field-problems.ts";
 import { useHasPassword } from "../passwords/current-password.tsx";
 
 export function UnlockSection() {
-  const text = useText();
   const { person, isLocked } = useMe();
   const command = useCommand("identity.unlockPrivateData");
   const hasPassword = useHasPassword();

@@ -1,6 +1,7 @@
 /** The texts about two-step sign-in, for the sign-in and account pages. */
-import secondStep from "../en/second-step.json";
+
 import { addMessages } from "../../../ui/text.ts";
+import secondStep from "../en/second-step.json";
 
 addMessages(secondStep);
 

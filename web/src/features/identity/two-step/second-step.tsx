@@ -7,7 +7,7 @@ import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { PlainForm } from "../../../ui/forms/plain-form.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { answerWithPasskey } from "../passkeys/passkeys.ts";
 import { RecoveryCodes } from "./recovery-codes.tsx";
 import { TotpQr } from "./totp-qr.tsx";
@@ -24,7 +24,6 @@ export interface SecondStepProps {
 }
 
 export function SecondStep({ challengeToken, step, onSignedIn, onAgain }: SecondStepProps) {
-  const text = useText();
   const [codes, setCodes] = useState<{
     readonly list: readonly string[];
     readonly deviceToken: string;
@@ -100,7 +99,6 @@ export function SecondStep({ challengeToken, step, onSignedIn, onAgain }: Second
 
 /** Creates a new secret, once, and shows it. */
 function RequiredEnrolment({ challengeToken }: { readonly challengeToken: string }) {
-  const text = useText();
   const [key] = useState(() => crypto.randomUUID());
   const [begun, setBegun] = useState<CommandOutput<"identity.beginRequiredTotp"> | null>(null);
   const [error, setError] = useState<unknown>(null);
@@ -118,7 +116,6 @@ function RequiredEnrolment({ challengeToken }: { readonly challengeToken: string
 
 /** The QR code for the app, and the secret as text. */
 export function TotpSecret({ uri, secret }: { readonly uri: string; readonly secret: string }) {
-  const text = useText();
   return (
     <div className="stack">
       <TotpQr uri={uri} label={text("secondStep.qr")} />

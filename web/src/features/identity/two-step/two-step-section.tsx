@@ -1,14 +1,14 @@
 /** Two-step sign-in on the account page. */
 import { useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { CommandOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { DateTime } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { besideField } from "../field-problems.ts";
 import { CurrentPassword } from "../passwords/current-password.tsx";
@@ -19,7 +19,6 @@ import "./second-step-messages.ts";
 type Asking = "setUp" | "remove" | "renew";
 
 export function TwoStepSection() {
-  const text = useText();
   const methods = useRead("identity.getSignInMethods", {});
   const [asking, setAsking] = useState<Asking | null>(null);
   return (
@@ -59,7 +58,6 @@ interface StepProps {
 }
 
 function SetUpDialog({ onClose }: StepProps) {
-  const text = useText();
   const begin = useCommand("identity.beginTotp");
   const confirm = useCommand("identity.confirmTotp");
   const [begun, setBegun] = useState<CommandOutput<"identity.beginTotp"> | null>(null);
@@ -110,7 +108,6 @@ function SetUpDialog({ onClose }: StepProps) {
 }
 
 function RenewDialog({ onClose }: StepProps) {
-  const text = useText();
   const renew = useCommand("identity.renewRecoveryCodes");
   const [codes, setCodes] = useState<readonly string[] | null>(null);
   return (
@@ -131,7 +128,6 @@ function RenewDialog({ onClose }: StepProps) {
 }
 
 function RemoveDialog({ onClose }: StepProps) {
-  const text = useText();
   const remove = useCommand("identity.removeTotp");
   return (
     <Dialog title={text("twoStep.remove")} isOpen onClose={onClose}>
@@ -155,7 +151,6 @@ interface PasswordFormProps {
 }
 
 function PasswordForm({ lead, action, onPassword }: PasswordFormProps) {
-  const text = useText();
   return (
     <Form
       draft={null}

@@ -3,11 +3,10 @@ import { useCommand, useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { bytesText, DateTime } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 
 export function UploadsSection() {
-  const text = useText();
   const uploads = useRead("identity.listUploads", {});
   const cancel = useCommand("identity.cancelUpload");
   const items = uploads.data?.items ?? [];

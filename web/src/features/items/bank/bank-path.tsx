@@ -2,11 +2,10 @@
 import { useRead } from "../../../client/data.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "./messages.ts";
 
 export function BankPath({ courseId }: { readonly courseId: string }) {
-  const text = useText();
   const course = useRead("courses.getCourse", { courseId }).data;
   return (
     <Breadcrumbs>

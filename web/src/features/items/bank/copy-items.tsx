@@ -1,11 +1,11 @@
 /** Copies questions from another course that the person teaches. */
 import { useState } from "react";
-import { usePages } from "../../../client/data.ts";
 import { Paged } from "../../../app/frame/loaded.tsx";
+import { usePages } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { ListedItem } from "../item-types.ts";
 import { copyTo } from "./in-batches.ts";
@@ -19,7 +19,6 @@ export function CopyItemsDialog({
   readonly courseId: string;
   readonly onClose: () => void;
 }) {
-  const text = useText();
   const courses = usePages("courses.listCourses", {});
   const [chosen, setChosen] = useState<string | null>(null);
   const [copied, setCopied] = useState<readonly string[]>([]);

@@ -2,13 +2,13 @@
 
 import { useNavigate, useParams } from "@tanstack/react-router";
 import { useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useCommand, useRead } from "../../../client/data.ts";
 import { forgetDraft } from "../../../client/drafts.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { newItem, withType } from "../editor/blanks.ts";
 import { ItemEditor } from "../editor/item-editor.tsx";
@@ -19,7 +19,6 @@ import "./messages.ts";
 
 export function NewItemPage() {
   const { courseId = "" } = useParams({ strict: false });
-  const text = useText();
   const navigate = useNavigate();
   const bank = useRead("items.getBank", { courseId });
   const create = useCommand("items.createItem");

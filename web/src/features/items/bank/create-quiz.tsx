@@ -8,7 +8,7 @@ import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { quizPath, surveyPath } from "../../../shared/links/quiz-path.ts";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { ListedItem } from "../item-types.ts";
 import "./messages.ts";
 
@@ -36,7 +36,6 @@ interface CreateQuizProps {
 }
 
 export function CreateQuiz({ courseId, items = [], suggestedTitle = "", onClose }: CreateQuizProps) {
-  const text = useText();
   const router = useRouter();
   const isLimited = useIsLimited();
   const assigned = useDefaultAssignTo(courseId);

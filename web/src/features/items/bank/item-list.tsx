@@ -2,9 +2,9 @@
 
 import { Link } from "@tanstack/react-router";
 import { type ReactNode, useRef, useState } from "react";
+import { Paged } from "../../../app/frame/loaded.tsx";
 import { read } from "../../../client/client.ts";
 import { usePages } from "../../../client/data.ts";
-import { Paged } from "../../../app/frame/loaded.tsx";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
@@ -13,7 +13,7 @@ import { Menu, type MenuAction } from "../../../ui/menu.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { Badge, EmptyState } from "../../../ui/pieces.tsx";
 import { useSettled } from "../../../ui/settled.ts";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { StoredSummary } from "../item-summary.tsx";
 import { ItemTitle } from "../item-title.tsx";
 import type { ItemPool, ListedItem } from "../item-types.ts";
@@ -39,7 +39,6 @@ export interface ItemListProps {
 
 export function ItemList(props: ItemListProps) {
   const { courseId, filter, onFilter, selected, onSelect, excludedIds = [], actionsOf } = props;
-  const text = useText();
   const asked = { courseId, ...filter, search: useSettled(filter.search) };
   const list = usePages("items.listItems", asked);
   const total = list.data?.pages[0]?.total;
@@ -136,7 +135,6 @@ function ItemRow({
   readonly actions: readonly MenuAction[] | undefined;
   readonly children: ReactNode;
 }) {
-  const text = useText();
   const [isOpen, setOpen] = useState(false);
   const { courseId, itemId, title: name } = item;
   const facts = [

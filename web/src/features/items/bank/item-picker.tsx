@@ -7,7 +7,7 @@ import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { ListedItem } from "../item-types.ts";
 import { ItemList, noFilter } from "./item-list.tsx";
 import "./messages.ts";
@@ -21,7 +21,6 @@ export interface ItemPickerProps {
 }
 
 export function ItemPicker(props: ItemPickerProps) {
-  const text = useText();
   return (
     <Dialog title={text("bank.pick")} isOpen onClose={props.onClose}>
       <Picking {...props} />
@@ -31,7 +30,6 @@ export function ItemPicker(props: ItemPickerProps) {
 
 /** The inside of the dialog. */
 export function Picking({ courseId, excludedIds = [], onPick, onClose }: ItemPickerProps) {
-  const text = useText();
   const [filter, setFilter] = useState(noFilter);
   const [selected, setSelected] = useState<readonly ListedItem[]>([]);
   const picked = selected.filter(({ itemId }) => !excludedIds.includes(itemId));

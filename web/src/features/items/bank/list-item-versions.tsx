@@ -1,13 +1,13 @@
 /** The versions of a question, to look at and restore. */
 import { useState } from "react";
-import { useCommand, usePages } from "../../../client/data.ts";
 import { Paged } from "../../../app/frame/loaded.tsx";
+import { useCommand, usePages } from "../../../client/data.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { Badge, DateTime } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { StoredSummary } from "../item-summary.tsx";
 import type { ListedItem } from "../item-types.ts";
@@ -20,7 +20,6 @@ export function HistoryDialog({
   readonly item: ListedItem;
   readonly onClose: () => void;
 }) {
-  const text = useText();
   const { itemId } = item;
   const versions = usePages("items.listItemVersions", { itemId });
   const restore = useCommand("items.restoreItemVersion");

@@ -3,9 +3,8 @@
 import { useMutation } from "@tanstack/react-query";
 import { useParams, useRouter } from "@tanstack/react-router";
 import { useState } from "react";
-import { useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
-import { PlayLiveButton } from "../../games/game/create-game.tsx";
+import { useRead } from "../../../client/data.ts";
 import { IfOpen, useIsOpen } from "../../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -14,8 +13,9 @@ import { Menu, type MenuAction } from "../../../ui/menu.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { EmptyState, PageHead } from "../../../ui/pieces.tsx";
 import { Segments } from "../../../ui/segments.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { PlayLiveButton } from "../../games/game/create-game.tsx";
 import type { ListedItem } from "../item-types.ts";
 import { CopyItemsDialog } from "./copy-items.tsx";
 import { CreateQuiz } from "./create-quiz.tsx";
@@ -27,7 +27,6 @@ import "./messages.ts";
 
 export function BankPage() {
   const { courseId = "" } = useParams({ strict: false });
-  const text = useText();
   const bank = useRead("items.getBank", { courseId });
   const [isCopying, setCopying] = useState(false);
   const { history } = useRouter();
@@ -67,7 +66,6 @@ export function BankPage() {
 }
 
 function Bank({ courseId }: { readonly courseId: string }) {
-  const text = useText();
   const [filter, setFilter] = useState(lastFilters.get(courseId) ?? noFilter);
   const [selected, setSelected] = useState<readonly ListedItem[]>([]);
   const [organizing, setOrganizing] = useState<readonly ListedItem[] | null>(null);

@@ -5,7 +5,7 @@ import { Dialog } from "../../../ui/dialog.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { field, type Slot } from "../editor/slot.ts";
 import { Names } from "../editor/slot-fields.tsx";
@@ -21,7 +21,6 @@ export interface OrganizeDialogProps {
 }
 
 export function OrganizeDialog({ courseId, items, onDone, onClose }: OrganizeDialogProps) {
-  const text = useText();
   const bank = useRead("items.getBank", { courseId }).data;
   const [value, set] = useState<Record<"category" | "addTags" | "removeTags", string[]>>({
     category: [],

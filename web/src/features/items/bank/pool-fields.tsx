@@ -2,7 +2,7 @@
 import { useRead } from "../../../client/data.ts";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { DraftContext } from "../../../ui/forms/kept-field.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { difficulties, type ItemPool, itemTypes } from "../item-types.ts";
 import "./messages.ts";
 
@@ -13,7 +13,6 @@ export interface PoolFieldsProps {
 }
 
 export function PoolFields({ courseId, pool, onChange }: PoolFieldsProps) {
-  const text = useText();
   const { categories = [], tags = [] } = useRead("items.getBank", { courseId }).data ?? {};
   const any = { value: "any", label: text("bank.any") } as const;
   /** What is chosen stays on offer, even if no question has it anymore. */

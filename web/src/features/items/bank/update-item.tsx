@@ -2,17 +2,17 @@
 
 import { useParams, useRouter } from "@tanstack/react-router";
 import { useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import { CallError, read } from "../../../client/client.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
 import { replaceDraft } from "../../../client/drafts.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { changedFields } from "../../../ui/forms/changed-fields.ts";
 import { ConflictNotice } from "../../../ui/forms/conflict-notice.tsx";
 import { notSent } from "../../../ui/forms/form.tsx";
 import { Badge, PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { ItemEditor } from "../editor/item-editor.tsx";
 import { ItemSummary, StoredSummary } from "../item-summary.tsx";
@@ -23,7 +23,6 @@ import "./messages.ts";
 
 export function ItemPage() {
   const { courseId = "", itemId = "" } = useParams({ strict: false });
-  const text = useText();
   const found = useRead("items.getItem", { itemId });
   const isOpen = useIsOpen();
   const [showsHistory, setShowsHistory] = useState(false);
@@ -78,7 +77,6 @@ function Editing({
   readonly onReload: () => void;
 }) {
   const { courseId, itemId } = item;
-  const text = useText();
   const router = useRouter();
   const update = useCommand("items.updateItem");
   const [theirs, setTheirs] = useState<number | null>(null);

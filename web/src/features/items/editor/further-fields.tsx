@@ -3,7 +3,7 @@ import { useContext } from "react";
 import { useRead } from "../../../client/data.ts";
 import type { CriterionDraft } from "../../../shared/grading/rubric-draft.ts";
 import { RubricGrid } from "../../../shared/grading/rubric-grid.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { difficulties, type ItemContent, type NewItem } from "../item-types.ts";
 import { MarkdownField } from "./markdown-field.tsx";
 import { Rows } from "./rows.tsx";
@@ -18,7 +18,6 @@ interface Props {
 const outcomes = ["feedbackIfCorrect", "feedbackIfPartial", "feedbackIfWrong"] as const;
 
 export function FeedbackFields({ slot, isByHand }: Props & { readonly isByHand: boolean }) {
-  const text = useText();
   const isUsed = (["feedback", "hints", ...outcomes] as const).some((name) => slot.value[name].length > 0);
   return (
     <Fold title={text(isByHand ? "bank.feedback" : "bank.feedbackAndHints")} isUsed={isUsed}>
@@ -43,7 +42,6 @@ export function FeedbackFields({ slot, isByHand }: Props & { readonly isByHand: 
 }
 
 export function ParameterFields({ slot }: Props) {
-  const text = useText();
   const { parameters } = slot.value;
   const free =
     [..."abcdfghkmnpqrstuvwxyz"].find((letter) => !parameters.some(({ name }) => name === letter)) ?? "";
@@ -113,7 +111,6 @@ const templatePoints = 10;
 
 /** For answers that a person grades. */
 export function GradingFields({ slot, rubric }: Props & { readonly rubric: Slot<CriterionDraft[]> }) {
-  const text = useText();
   return (
     <>
       <MarkdownField label={text("bank.field.modelAnswer")} slot={field(slot, "modelAnswer")} isTall />
@@ -129,7 +126,6 @@ export function GradingFields({ slot, rubric }: Props & { readonly rubric: Slot<
 }
 
 export function FilingFields({ slot }: { readonly slot: Slot<NewItem> }) {
-  const text = useText();
   const { courseId } = useContext(EditorContext);
   const bank = useRead("items.getBank", { courseId }).data;
   return (

@@ -1,6 +1,6 @@
 /** Gaps: made from a selected word, each with its own key. */
 import { IconButton } from "../../../ui/button.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { ItemContent } from "../item-types.ts";
 import { type Gap, newKey } from "./blanks.ts";
 import { AnswerFields, keyOf, NumberFields, OptionFields } from "./key-fields.tsx";
@@ -37,7 +37,6 @@ function wordOf({ kind, numbers, answers, options }: Gap): string {
 }
 
 export function GapFields({ slot }: { readonly slot: Slot<ItemContent> }) {
-  const text = useText();
   const content = slot.value;
   const gaps = field(slot, "gaps");
   const remove = (gap: Gap) =>

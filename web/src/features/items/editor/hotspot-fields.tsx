@@ -8,7 +8,7 @@ import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { Segments } from "../../../ui/segments.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { ItemContent } from "../item-types.ts";
 import { placed, RegionPicture } from "../region-picture.tsx";
 import type { Region } from "./blanks.ts";
@@ -21,7 +21,6 @@ import "../bank/messages.ts";
 type Point = Region["points"][number];
 
 export function HotspotFields({ slot }: { readonly slot: Slot<ItemContent> }) {
-  const text = useText();
   const store = useItemImages();
   const [isChoosing, setChoosing] = useState(false);
   const [image, regions] = [field(slot, "image"), field(slot, "regions")];
@@ -88,7 +87,6 @@ function moveByKey(event: KeyboardEvent, { x, y }: Point, move: (point: Point) =
 const capture = (event: PointerEvent) => event.currentTarget.setPointerCapture(event.pointerId);
 
 function Drawing({ image, regions }: { readonly image: string; readonly regions: Slot<Region[]> }) {
-  const text = useText();
   const { images } = useContext(EditorContext);
   const hintId = useId();
   const [shape, setShape] = useState<Region["shape"]>("rectangle");

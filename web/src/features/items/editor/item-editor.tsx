@@ -4,8 +4,8 @@ import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { type ReactNode, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { imageIdsIn } from "../../../../../src/slices/items/item/image-ids.ts";
-import { readQuery } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
+import { readQuery } from "../../../client/data.ts";
 import type { SurfaceHandle } from "../../../shared/editor/surface.ts";
 import { type CriterionDraft, draftsOf, inputOf } from "../../../shared/grading/rubric-draft.ts";
 import { Button } from "../../../ui/button.tsx";
@@ -14,7 +14,7 @@ import { useKeptState } from "../../../ui/forms/draft.tsx";
 import { Form, notSent } from "../../../ui/forms/form.tsx";
 import { DraftContext } from "../../../ui/forms/kept-field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { type ItemImage, itemTypes, type NewItem } from "../item-types.ts";
 import { withType } from "./blanks.ts";
 import { FeedbackFields, FilingFields, GradingFields, ParameterFields } from "./further-fields.tsx";
@@ -61,7 +61,6 @@ function editingOf({ content, title, category, tags, difficulty, points }: NewIt
 
 export function ItemEditor(props: ItemEditorProps) {
   const { courseId, draft, version, item: saved } = props;
-  const text = useText();
   const [editing, setEditing, seenVersion] = useKeptState<Editing>({
     name: draft,
     version,

@@ -1,7 +1,7 @@
 /** Options, accepted texts and accepted numbers: the key of a whole question, or of one gap. */
 
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { ItemType } from "../item-types.ts";
 import { balanced, type Gap, newAnswer, newNumber, newOption, type Option } from "./blanks.ts";
 import { ShortTextField } from "./markdown-field.tsx";
@@ -18,7 +18,6 @@ export function keyOf<Whole extends Key>(slot: Slot<Whole>): Slot<Key> {
 }
 
 export function OptionFields({ slot, type }: { readonly slot: Slot<Key>; readonly type: ItemType }) {
-  const text = useText();
   const options = field(slot, "options");
   const isMany = type === "multiple_choice";
   const isUsual = isMany
@@ -60,7 +59,6 @@ export function OptionFields({ slot, type }: { readonly slot: Slot<Key>; readonl
 }
 
 export function AnswerFields({ slot }: { readonly slot: Slot<Key> }) {
-  const text = useText();
   const { answers, typos } = slot.value;
   return (
     <>
@@ -100,7 +98,6 @@ export function AnswerFields({ slot }: { readonly slot: Slot<Key> }) {
 }
 
 export function NumberFields({ slot }: { readonly slot: Slot<Key> }) {
-  const text = useText();
   return (
     <FeedbackRows
       slot={field(slot, "numbers")}

@@ -6,7 +6,7 @@ import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
 import { splitAtSelection } from "../../../shared/editor/source-area.tsx";
 import type { SurfaceHandle } from "../../../shared/editor/surface.ts";
 import { IconButton } from "../../../ui/button.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { useItemImages } from "./item-images.ts";
 import type { Slot } from "./slot.ts";
 import { useProblem } from "./slot-fields.tsx";
@@ -40,7 +40,6 @@ export function MarkdownField({ slot, isTall = false, ...field }: MarkdownFieldP
 
 /** For options and other short texts, which are shown as typed. It grows with its text. */
 export function ShortTextField({ label, slot }: FieldProps) {
-  const text = useText();
   const id = useId();
   const area = useRef<HTMLTextAreaElement>(null);
   const images = useItemImages();

@@ -4,7 +4,7 @@ import { flushSync } from "react-dom";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { Menu } from "../../../ui/menu.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { MarkdownField } from "./markdown-field.tsx";
 import { entries, field, type Slot } from "./slot.ts";
 import { Percent, ProblemOf } from "./slot-fields.tsx";
@@ -21,7 +21,6 @@ export interface RowsProps<Row> {
 }
 
 export function Rows<Row>({ slot, nameOf, add, isFixed = false, children }: RowsProps<Row>) {
-  const text = useText();
   const list = useRef<HTMLDivElement>(null);
   const rows = slot.value;
 
@@ -75,7 +74,6 @@ export function FeedbackRows<Row extends { credit?: number; feedback: string }>(
   children,
   ...props
 }: RowsProps<Row> & { readonly credits?: "usual" | "custom" }) {
-  const text = useText();
   const [wish, setWish] = useState<boolean | null>(null);
   if (wish === null && (credits === "custom" || props.slot.value.some(({ feedback }) => feedback !== "")))
     setWish(true);

@@ -3,7 +3,7 @@ import { type ComponentProps, type ReactNode, useContext, useId, useState } from
 import { numberIn } from "../../../../../src/base/typed-number.ts";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { Icon } from "../../../ui/icon.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { EditorContext, type Slot } from "./slot.ts";
 
 interface Props<Value> {
@@ -108,14 +108,12 @@ export function Parsed<Value>({
 export const decimalIn = (typed: string) => Number(typed.trim() || Number.NaN) || numberIn(typed);
 
 export function Amount(props: Props<number>) {
-  const text = useText();
   const parse = (typed: string) => (Number.isFinite(decimalIn(typed)) ? decimalIn(typed) : null);
   return <Parsed {...props} data-number="" format={String} parse={parse} unreadable={text("number.none")} />;
 }
 
 /** A share, typed as a percentage. */
 export function Percent({ slot, min, ...props }: Props<number> & { readonly min: number }) {
-  const text = useText();
   const parse = (typed: string) => {
     const percent = decimalIn(typed.replace("%", ""));
     return percent >= min && percent <= 100 ? percent / 100 : null;

@@ -4,15 +4,15 @@ import { keepPreviousData, useMutation, useQuery } from "@tanstack/react-query";
 import { useContext, useState } from "react";
 import { CallError, type FieldProblem } from "../../../client/client.ts";
 import type { StreamInput } from "../../../client/contract.ts";
+import { stream } from "../../../client/stream-call.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { imageUrlOf } from "../../../shared/markdown/markdown-image.tsx";
-import { stream } from "../../../client/stream-call.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { Badge } from "../../../ui/pieces.tsx";
 import { useSettled } from "../../../ui/settled.ts";
 import { Table } from "../../../ui/table.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { ItemInput } from "../inputs/item-input.tsx";
 import type { ItemContent, ItemResponse, Trial } from "../item-types.ts";
 import { EditorContext } from "./slot.ts";
@@ -55,7 +55,6 @@ export function useTrial(courseId: string, content: ItemContent, seed: number) {
 }
 
 export function ProblemList({ problems }: Pick<Tried, "problems">) {
-  const text = useText();
   // The messages about a rubric's fields don't name them.
   const messages = problems.map(({ field, message }) =>
     /^content\.rubric\b.*\.(title|points)$/.test(field) ? text("bank.rubricUnfinished") : message,
@@ -77,7 +76,6 @@ export interface TryItProps {
 }
 
 export function TryIt({ content, tried: { trial, problems }, seed, onSeed }: TryItProps) {
-  const text = useText();
   const { images } = useContext(EditorContext);
   if (trial === null)
     return (
@@ -144,7 +142,6 @@ function Answering({
   trial,
   seed,
 }: Pick<TryItProps, "content" | "seed"> & { readonly trial: Trial }) {
-  const text = useText();
   const { courseId, images } = useContext(EditorContext);
   const [response, setResponse] = useState<ItemResponse | null>(null);
   const [tries, setTries] = useState(0);

@@ -1,5 +1,5 @@
 /** The fields for the answer, by type of question. */
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { ItemContent } from "../item-types.ts";
 import { newOption, newPrompt, type Option } from "./blanks.ts";
 import { GapFields } from "./gap-fields.tsx";
@@ -16,7 +16,6 @@ interface Props {
 }
 
 export function TypeFields({ slot }: Props) {
-  const text = useText();
   const { type } = slot.value;
   const scoring = (
     <Choice
@@ -106,7 +105,6 @@ export function TypeFields({ slot }: Props) {
 }
 
 function UnitFields({ slot }: Props) {
-  const text = useText();
   const hasUnits = slot.value.units.length > 0;
   return (
     <Fold title={text("bank.units")} isUsed={hasUnits}>
@@ -129,7 +127,6 @@ function UnitFields({ slot }: Props) {
 }
 
 function PairFields({ slot }: Props) {
-  const text = useText();
   const content = slot.value;
   const options = entries(field(slot, "options"));
   const extras = content.options.filter(({ id }) => !content.prompts.some(({ optionId }) => optionId === id));

@@ -2,17 +2,17 @@
 import { useMutation } from "@tanstack/react-query";
 import { useParams } from "@tanstack/react-router";
 import { useEffect, useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import { read } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { atNode } from "../../../client/nodes.ts";
 import { Button } from "../../../ui/button.tsx";
 import { saveText } from "../../../ui/csv-pieces.ts";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { EmptyState, PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { BankPath } from "../bank/bank-path.tsx";
 import { PoolFields } from "../bank/pool-fields.tsx";
 import type { ItemPool } from "../item-types.ts";
@@ -31,7 +31,6 @@ interface Choice {
 
 export function ExportItemsPage() {
   const { courseId = "" } = useParams({ strict: false });
-  const text = useText();
   const bank = useRead("items.getBank", { courseId });
   const [pool, setPool] = useState<ItemPool>({ category: [], tags: [] });
   const [format, setFormat] = useState<Choice["format"]>("moodle_xml");
@@ -92,7 +91,6 @@ async function download({ courseId, pool, format }: Choice): Promise<void> {
 }
 
 function Checked(choice: Choice) {
-  const text = useText();
   const { lines, isDone, error } = useCheck(choice);
   const [shown, setShown] = useState<Outcome | "all">("all");
   const [shownMax, setShownMax] = useState(shownAtOnce);

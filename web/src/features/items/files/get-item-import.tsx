@@ -2,20 +2,20 @@
 import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
 import { imageIdsIn } from "../../../../../src/slices/items/item/image-ids.ts";
+import { Loaded, Paged } from "../../../app/frame/loaded.tsx";
 import { read } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { usePages, useRead } from "../../../client/data.ts";
-import { Loaded, Paged } from "../../../app/frame/loaded.tsx";
+import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { ImportPreview } from "../../../shared/imports/import-preview.tsx";
 import { AnotherFile, hasEndedEarly, ImportState, ImportView } from "../../../shared/imports/import-view.tsx";
 import { useJob } from "../../../shared/job.tsx";
-import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { BankPath } from "../bank/bank-path.tsx";
 import { ItemSummary } from "../item-summary.tsx";
 import type { ItemContent } from "../item-types.ts";
@@ -27,7 +27,6 @@ interface Props {
 }
 
 export function ItemImportPage() {
-  const text = useText();
   const { courseId = "", importId = "" } = useParams({ strict: false });
   const one = useJob("items.getItemImport", { importId });
   return (
@@ -42,7 +41,6 @@ export function ItemImportPage() {
 }
 
 function View({ one }: Props) {
-  const text = useText();
   const { courseId, importId, state, format, ignoredColumns } = one;
   const notAdded = one.total - one.added;
   return (
@@ -88,7 +86,6 @@ function View({ one }: Props) {
 }
 
 function Decide({ one: { importId, exact, degraded, refused, duplicates } }: Props) {
-  const text = useText();
   const [path, setPath] = useState("");
   const [addDuplicates, setAddDuplicates] = useState(false);
   const category = path
@@ -122,7 +119,6 @@ function Decide({ one: { importId, exact, degraded, refused, duplicates } }: Pro
 }
 
 function Lines({ one }: Props) {
-  const text = useText();
   const { courseId, importId } = one;
   const [shown, setShown] = useState<Outcome | "all">("all");
   const lines = usePages(
@@ -160,7 +156,6 @@ function Lines({ one }: Props) {
 }
 
 function Preview({ courseId, content }: { readonly courseId: string; readonly content: ItemContent }) {
-  const text = useText();
   const [isOpen, setOpen] = useState(false);
   const imageIds = imageIdsIn(content);
   const found = useRead(

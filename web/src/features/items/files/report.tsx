@@ -7,14 +7,13 @@ import {
   type Outcome,
 } from "../../../shared/imports/fidelity-report.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { ItemTitle } from "../item-title.tsx";
 import "./messages.ts";
 
 export type { Outcome };
 
 export function Report(props: Omit<FidelityReportProps, "title">) {
-  const text = useText();
   return <FidelityReport title={text("itemFiles.questions")} {...props} />;
 }
 

@@ -3,13 +3,13 @@ import { useMutation } from "@tanstack/react-query";
 import { useNavigate, useParams } from "@tanstack/react-router";
 import { command, read } from "../../../client/client.ts";
 import { usePages } from "../../../client/data.ts";
-import { csvTypes, EarlierImports, ImportUpload } from "../../../shared/imports/start-import.tsx";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
+import { csvTypes, EarlierImports, ImportUpload } from "../../../shared/imports/start-import.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { saveCsv } from "../../../ui/csv-pieces.ts";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { BankPath } from "../bank/bank-path.tsx";
 import "./messages.ts";
 
@@ -17,7 +17,6 @@ const accepted = [".xml", ".zip", ".imscc", ".qti", ".gift", ".aiken", ...csvTyp
 
 export function ItemImportsPage() {
   const { courseId = "" } = useParams({ strict: false });
-  const text = useText();
   const navigate = useNavigate();
   const imports = usePages("items.listItemImports", { courseId });
   const template = useMutation({

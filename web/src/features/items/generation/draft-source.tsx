@@ -4,7 +4,7 @@ import type { ReadOutput } from "../../../client/contract.ts";
 import { placeLabel } from "../../../shared/links/place-label.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { useHighlightedQuote } from "../../../shared/places/show-destination.ts";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 
 type Source = ReadOutput<"items.getGeneration">["drafts"][number]["source"];
 
@@ -13,7 +13,6 @@ export function DraftSource({
 }: {
   readonly source: Source;
 }) {
-  const text = useText();
   const passage = useRef<HTMLDivElement>(null);
   useHighlightedQuote(passage, quote);
   const where = new Set([title, heading.split(" › ").at(-1), placeLabel(place)]);

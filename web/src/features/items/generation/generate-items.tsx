@@ -1,10 +1,8 @@
 /** Asks for questions about some materials. */
 import { useParams, useRouter, useSearch } from "@tanstack/react-router";
 import { useState } from "react";
-import { useCommand, usePages, useRead } from "../../../client/data.ts";
 import { Loaded, Paged } from "../../../app/frame/loaded.tsx";
-import { MaterialPicker } from "../../materials/contents/material-picker.tsx";
-import { ModelNotice, useHasChatModel } from "../../models/get-course-model.tsx";
+import { useCommand, usePages, useRead } from "../../../client/data.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
@@ -13,7 +11,9 @@ import { Form, notSent } from "../../../ui/forms/form.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { MaterialPicker } from "../../materials/contents/material-picker.tsx";
+import { ModelNotice, useHasChatModel } from "../../models/get-course-model.tsx";
 import { BankPath } from "../bank/bank-path.tsx";
 import { GenerationList } from "./list-generations.tsx";
 import type { Generation } from "./review-draft.tsx";
@@ -22,7 +22,6 @@ import "./messages.ts";
 export function GeneratePage() {
   const { courseId = "" } = useParams({ strict: false });
   const { like } = useSearch({ strict: false });
-  const text = useText();
   const earlier = usePages("items.listGenerations", { courseId });
   return (
     <>
@@ -58,7 +57,6 @@ function FormLike({ generationId }: { readonly generationId: string }) {
 }
 
 function GenerateForm({ courseId, like }: { readonly courseId: string; readonly like?: Generation }) {
-  const text = useText();
   const { history } = useRouter();
   const { run } = useCommand("items.generateItems");
   const hasModel = useHasChatModel(courseId, "questions");

@@ -1,16 +1,16 @@
 /** A set of drafts: its progress, its review, and the step from there to a quiz. */
 import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
-import { useCommand } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
-import { JobProgress, useJob } from "../../../shared/job.tsx";
-import { NoModelReason } from "../../models/get-course-model.tsx";
+import { useCommand } from "../../../client/data.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
+import { JobProgress, useJob } from "../../../shared/job.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { EmptyState, PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { NoModelReason } from "../../models/get-course-model.tsx";
 import { BankPath } from "../bank/bank-path.tsx";
 import { CreateQuiz } from "../bank/create-quiz.tsx";
 import { type Generation, Review } from "./review-draft.tsx";
@@ -22,7 +22,6 @@ const formPath = ({ courseId, generationId }: Pick<Generation, "courseId" | "gen
 
 export function GenerationPage() {
   const { courseId = "", generationId = "" } = useParams({ strict: false });
-  const text = useText();
   const found = useJob("items.getGeneration", { generationId });
   const [isCreatingQuiz, setCreatingQuiz] = useState(false);
   const { title = "", drafts = [], job = null } = found.data ?? {};
@@ -84,7 +83,6 @@ export function GenerationPage() {
 /** How far the job is, and why there are fewer or other questions than expected. */
 function Status({ generation }: { readonly generation: Generation }) {
   const { generationId, courseId, job, drafts, wanted, topic, dropped, noModelReason } = generation;
-  const text = useText();
   const stop = useCommand("items.stopGeneration");
   const whyNone = /\b(?:chapters?|ch\.?|sections?) ?\d/i.test(topic) ? "noneChapter" : "noneTopic";
   const flaws = dropped

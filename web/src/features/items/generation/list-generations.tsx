@@ -7,7 +7,7 @@ import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Badge, DateTime } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 
 type Listed = ReadOutput<"items.listGenerations">["items"][number];
 
@@ -18,7 +18,6 @@ export function GenerationList({
   readonly courseId: string;
   readonly generations: readonly Listed[];
 }) {
-  const text = useText();
   const { run } = useCommand("items.deleteGeneration");
   const [deleting, setDeleting] = useState<Listed | null>(null);
   return (

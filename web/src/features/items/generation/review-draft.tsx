@@ -10,7 +10,7 @@ import { Icon } from "../../../ui/icon.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { Badge } from "../../../ui/pieces.tsx";
 import { keyInReadingOrder } from "../../../ui/reading-order.ts";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { ItemEditor } from "../editor/item-editor.tsx";
 import { ItemSummary } from "../item-summary.tsx";
 import type { NewItem } from "../item-types.ts";
@@ -24,7 +24,6 @@ type Action = keyof typeof keys;
 const tones = { waiting: "warm", accepted: "good", rejected: "danger" } as const;
 
 export function Review({ generation: { courseId, drafts, images } }: { readonly generation: Generation }) {
-  const text = useText();
   const isOpen = useIsOpen();
   const { run, error, isPending } = useCommand("items.reviewDraft");
   const nextWaiting = (after: number) =>

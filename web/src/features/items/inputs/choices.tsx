@@ -1,7 +1,7 @@
 /** Radio buttons or checkboxes, each in a box that is easy to tap. */
 import { useId, useRef } from "react";
 import { Button } from "../../../ui/button.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { type ControlProps, LabelText, PartScore } from "./control.tsx";
 
 type ChoicesProps = Omit<ControlProps, "item" | "regions"> & {
@@ -10,7 +10,6 @@ type ChoicesProps = Omit<ControlProps, "item" | "regions"> & {
 
 export function Choices(props: ChoicesProps) {
   const { item, response, answer, imageUrl, questionId } = props;
-  const text = useText();
   const name = useId();
   const group = useRef<HTMLFieldSetElement>(null);
   const isMany = item.type === "multiple_choice";

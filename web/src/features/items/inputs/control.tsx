@@ -3,7 +3,7 @@ import { formulaPattern } from "../../../../../src/base/plain-text.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { ShortText } from "../../../shared/markdown/short-text.tsx";
 import { Badge } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { ItemResponse, ItemScore, ItemSolution, ShownItem } from "../item-types.ts";
 import "./messages.ts";
 
@@ -58,7 +58,6 @@ export function LabelText({
 
 /** Says in words and color how good an answer is. */
 export function Verdict({ fraction }: { readonly fraction: number }) {
-  const text = useText();
   if (fraction >= 1) return <Badge tone="good">{text("input.correct")}</Badge>;
   return (
     <Badge tone={fraction > 0 ? "warm" : "danger"}>

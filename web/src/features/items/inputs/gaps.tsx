@@ -2,7 +2,7 @@
 import { useMemo } from "react";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { tokensOf } from "../../../shared/markdown/markdown-tokens.ts";
-import { text, useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { ShownItem } from "../item-types.ts";
 import { type ControlProps, PartScore, partOf, typedLengthMax, unaided } from "./control.tsx";
 import { OptionSelect } from "./option-select.tsx";
@@ -14,7 +14,6 @@ const marker = /\uE000(\d+)\uE001/;
 
 export function Gaps(props: ControlProps) {
   const { item, imageUrl } = props;
-  const text = useText();
   const { source, below } = useMemo(() => layoutOf(item), [item]);
   const fill = (run: string) =>
     run
@@ -48,7 +47,6 @@ function plainRunsOf(node: unknown): string {
 }
 
 function Gap({ of, at }: { readonly of: ControlProps; readonly at: number }) {
-  const text = useText();
   const gap = of.item.gaps[at];
   if (gap === undefined) return null;
   const label = text("input.gap", { number: at + 1 });

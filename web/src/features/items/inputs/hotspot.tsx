@@ -1,7 +1,7 @@
 /** An image to put a pin on: by pointer, by arrow keys, or from a list of its regions. */
 import { type KeyboardEvent, type MouseEvent, useId } from "react";
 import { PatientImage } from "../../../shared/files/patient-image.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { Choices } from "./choices.tsx";
 import type { ControlProps } from "./control.tsx";
 
@@ -17,7 +17,6 @@ const onImage = (share: number) => Math.min(1, Math.max(0, Math.round(share * 1_
 export function Hotspot(props: ControlProps) {
   const { item, response, answer, regions, imageUrl, questionId } = props;
   const { point } = response;
-  const text = useText();
   const hintId = useId();
   const url = item.image && imageUrl(item.image.imageId);
   const pin = (x: number, y: number) => answer?.({ point: { x: onImage(x), y: onImage(y) } });

@@ -2,7 +2,7 @@
 import { type ReactNode, useId } from "react";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { imageUrlOf } from "../../../shared/markdown/markdown-image.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { ItemImage, ItemResponse, ItemScore, ItemSolution, ShownItem } from "../item-types.ts";
 import { Choices } from "./choices.tsx";
 import { blankResponse, type ControlProps } from "./control.tsx";
@@ -81,7 +81,6 @@ export function ItemInput({
 
 /** Files belong to an attempt, so its page adds the field for them. */
 function FileRule({ item }: ControlProps) {
-  const text = useText();
   const endings = item.extensions.map((extension) => `.${extension}`).join(", ");
   return (
     <p className="field-hint">

@@ -4,7 +4,7 @@ import { ListBox, ListBoxItem } from "react-aria-components/ListBox";
 import { Popover } from "react-aria-components/Popover";
 import { Select, SelectValue } from "react-aria-components/Select";
 import { Icon } from "../../../ui/icon.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { ShownItem } from "../item-types.ts";
 import { type ControlProps, LabelText, partOf } from "./control.tsx";
 
@@ -20,7 +20,6 @@ interface OptionSelectProps {
 const none = "(none)";
 
 export function OptionSelect({ of, partId, options, ...label }: OptionSelectProps) {
-  const text = useText();
   const { value, onChange } = partOf(of, partId);
   const chosen = options.find(({ id }) => id === value);
   const nothing = <em className="soft">{text("input.none")}</em>;

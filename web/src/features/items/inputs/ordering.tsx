@@ -1,12 +1,11 @@
 /** A list to put in order. Dragging is optional: buttons do the same (WCAG 2.2, 2.5.7). */
 import { useRef, useState } from "react";
 import { Button, IconButton } from "../../../ui/button.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { type ControlProps, LabelText, PartScore } from "./control.tsx";
 
 export function Ordering(props: ControlProps) {
   const { item, response, answer, imageUrl, questionId } = props;
-  const text = useText();
   const [news, setNews] = useState("");
   const dragged = useRef<string | null>(null);
   const options = item.options.toSorted(

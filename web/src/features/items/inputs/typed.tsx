@@ -5,7 +5,7 @@ import { exactReadings } from "../../../../../src/base/typed-number.ts";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { type ControlProps, typedLengthMax, unaided } from "./control.tsx";
 
 const essayLengthMax = 100_000;
@@ -13,7 +13,6 @@ const words = new Intl.Segmenter(undefined, { granularity: "word" });
 
 /** Numbers get the full keyboard too, because a phone's number pad has no minus sign or units. */
 export function ShortAnswer({ item, response, answer, questionId }: ControlProps) {
-  const text = useText();
   const hintId = useId();
   const [isTyping, setTyping] = useState(false);
   if (answer === null) return <Written value={response.text} />;
@@ -52,7 +51,6 @@ function hasNumber({ unit, needsUnit }: ControlProps["item"], typed: string): bo
 }
 
 export function Essay({ item, response, answer, questionId }: ControlProps) {
-  const text = useText();
   const countId = useId();
   // The template must not come back when people delete everything.
   const [isTouched, setTouched] = useState(false);
@@ -89,7 +87,6 @@ export function Essay({ item, response, answer, questionId }: ControlProps) {
 
 /** Essays from before the editor are plain text. As Markdown, their code and numbering can look different. */
 function WrittenEssay({ source }: { readonly source: string }) {
-  const text = useText();
   const [isAsTyped, setAsTyped] = useState(false);
   return (
     <div className="stack-tight">
@@ -110,7 +107,6 @@ function WrittenEssay({ source }: { readonly source: string }) {
 }
 
 function Written({ value }: { readonly value: string }) {
-  const text = useText();
   return (
     <p className="answer-given preserve" dir="auto">
       {value || <em className="soft">{text("input.none")}</em>}

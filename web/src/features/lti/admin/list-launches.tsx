@@ -1,14 +1,14 @@
 /** The debugger: each launch as it happens, why it failed, and its messages decoded. */
 import { useState } from "react";
+import { Loaded, Paged } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { usePages, useRead } from "../../../client/data.ts";
-import { Loaded, Paged } from "../../../app/frame/loaded.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { Badge, dateTimeText, type Tone } from "../../../ui/pieces.tsx";
 import { Segments } from "../../../ui/segments.tsx";
-import { text, useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 
 type Launch = ReadOutput<"lti.listLaunches">["items"][number];
 
@@ -29,7 +29,6 @@ function readable(claims: string): string {
 }
 
 export function Launches() {
-  const text = useText();
   const [shown, setShown] = useState<"all" | "problems">("all");
   const [open, setOpen] = useState<Launch | null>(null);
   const launches = usePages("lti.listLaunches", { onlyProblems: shown === "problems", limit: 10 });
@@ -66,7 +65,6 @@ export function Launches() {
 }
 
 function LaunchLine({ launch, onDecode }: { readonly launch: Launch; readonly onDecode: () => void }) {
-  const text = useText();
   const state = launch.problem === null ? launch.state : "failed";
   const facts = [
     dateTimeText(launch.at),
@@ -90,7 +88,6 @@ function LaunchLine({ launch, onDecode }: { readonly launch: Launch; readonly on
 }
 
 function Decoded({ launch, onClose }: { readonly launch: Launch; readonly onClose: () => void }) {
-  const text = useText();
   const claims = useRead("lti.getLaunchClaims", { launchId: launch.launchId });
   const { state, problem } = launch;
   return (

@@ -1,13 +1,13 @@
 /** The school's LTI tools and platforms, and their recent launches. */
 import { type ReactNode, useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Menu } from "../../../ui/menu.tsx";
 import { Badge } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../lti.css";
 import "../messages.ts";
@@ -34,7 +34,6 @@ export function RegistrationsPage() {
 }
 
 function Tools({ tools }: { readonly tools: readonly Tool[] }) {
-  const text = useText();
   const remove = useCommand("lti.removeTool");
   const [isAdding, setAdding] = useState(false);
   return (
@@ -70,7 +69,6 @@ function Tools({ tools }: { readonly tools: readonly Tool[] }) {
 }
 
 function Platforms({ platforms }: { readonly platforms: readonly Platform[] }) {
-  const text = useText();
   const remove = useCommand("lti.removePlatform");
   const [isAdding, setAdding] = useState(false);
   return (
@@ -108,7 +106,6 @@ interface RegistrationProps {
 }
 
 function Registration({ of: { name, isEnabled, version }, facts, editor, onRemove }: RegistrationProps) {
-  const text = useText();
   const [open, setOpen] = useState<"edit" | "remove" | null>(null);
   const close = () => setOpen(null);
   return (
@@ -161,7 +158,6 @@ const addressNames: readonly (keyof Addresses)[] = [
 ];
 
 function OwnAddresses({ addresses }: { readonly addresses: Addresses }) {
-  const text = useText();
   const rotate = useCommand("lti.rotateKey");
   const [isAsking, setAsking] = useState(false);
   return (

@@ -10,13 +10,12 @@ import { Dialog } from "../../../ui/dialog.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { linesIn } from "../typed-lists.ts";
 
 export type Platform = ReadOutput<"lti.listRegistrations">["platforms"][number];
 
 export function AddPlatformDialog({ onClose }: { readonly onClose: () => void }) {
-  const text = useText();
   const [url, setUrl] = useState("");
   const [error, setError] = useState<unknown>(null);
   const [isByHand, setByHand] = useState(false);
@@ -49,7 +48,6 @@ interface PlatformDialogProps {
 }
 
 export function PlatformDialog({ platform, onClose }: PlatformDialogProps) {
-  const text = useText();
   const { run } = useCommand("lti.savePlatform");
   async function save(fields: Readonly<Record<string, string>>, key: string) {
     const { name = "", issuer = "", clientId = "", authUrl = "", tokenUrl = "", jwksUrl = "" } = fields;

@@ -7,13 +7,12 @@ import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { linesIn, parametersIn } from "../typed-lists.ts";
 
 export type Tool = ReadOutput<"lti.listRegistrations">["tools"][number];
 
 export function AddToolDialog({ onClose }: { readonly onClose: () => void }) {
-  const text = useText();
   const { run } = useCommand("lti.beginToolRegistration");
   const [isByHand, setByHand] = useState(false);
   if (isByHand) return <ToolDialog tool={null} onClose={onClose} />;
@@ -46,7 +45,6 @@ export function AddToolDialog({ onClose }: { readonly onClose: () => void }) {
 const permissions = ["isEnabled", "sharesIdentity", "sendsGrades", "readsMembers"] as const;
 
 export function ToolDialog({ tool, onClose }: { readonly tool: Tool | null; readonly onClose: () => void }) {
-  const text = useText();
   const { run } = useCommand("lti.saveTool");
   async function save(fields: Readonly<Record<string, string>>, key: string) {
     const { name = "", loginUrl = "", launchUrl = "", jwksUrl = "" } = fields;

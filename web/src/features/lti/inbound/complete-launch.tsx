@@ -1,15 +1,15 @@
 /** Where a launch from another LMS signs someone in. The address has the launch, and this browser's storage its key. */
 import { useEffect, useState } from "react";
 import { CallError, command, read } from "../../../client/client.ts";
-import { deviceKey } from "../../identity/sessions/sign-in.tsx";
-import { SecondStep, type SecondStepProps } from "../../identity/two-step/second-step.tsx";
 import { Gate } from "../../../shared/gate/gate.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { PlainForm } from "../../../ui/forms/plain-form.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { PageTitle } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { reasonOf } from "../../../ui/toast.tsx";
+import { deviceKey } from "../../identity/sessions/sign-in.tsx";
+import { SecondStep, type SecondStepProps } from "../../identity/two-step/second-step.tsx";
 import "../messages.ts";
 
 type Stage =
@@ -66,7 +66,6 @@ async function nextStage({ proof, arrive }: ReturnType<typeof storedLaunch>): Pr
 }
 
 export function LaunchPage() {
-  const text = useText();
   const [launch] = useState(storedLaunch);
   const [stage, setStage] = useState<Stage>({ name: "opening" });
   useEffect(() => void nextStage(launch).then(setStage), [launch]);

@@ -1,16 +1,16 @@
 /** After a launch from another LMS: on to the activity, or first to connecting the course or selecting activities. */
 import { Link, Navigate, useParams } from "@tanstack/react-router";
 import { useState } from "react";
+import { Loaded, Paged } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, usePages, useRead } from "../../../client/data.ts";
-import { Loaded, Paged } from "../../../app/frame/loaded.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { PlainForm } from "../../../ui/forms/plain-form.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { PageHead } from "../../../ui/pieces.tsx";
-import { labelOf, useText } from "../../../ui/text.ts";
+import { labelOf, text } from "../../../ui/text.ts";
 import "../messages.ts";
 
 interface StepProps {
@@ -25,7 +25,6 @@ export function ArrivalPage() {
 }
 
 function Step(props: StepProps) {
-  const text = useText();
   const { next, path, platformName: platform } = props.arrival;
   if (next === "open") return <Navigate to={path ?? "/"} replace />;
   if (next === "connect") return <Connect {...props} />;
@@ -48,7 +47,6 @@ function Step(props: StepProps) {
 const newCourse = "new";
 
 function Connect({ launchId, arrival }: StepProps) {
-  const text = useText();
   const courses = usePages("courses.listCourses", { limit: 100 });
   const create = useCommand("courses.createCourse");
   const connect = useCommand("lti.connectCourse");
@@ -115,7 +113,6 @@ function Connect({ launchId, arrival }: StepProps) {
 }
 
 function SelectActivities({ launchId, arrival }: StepProps) {
-  const text = useText();
   const { run, isPending, error } = useCommand("lti.selectActivities");
   const [chosen, setChosen] = useState<readonly string[]>([]);
   const { activities, acceptsMany, contextTitle: title, platformName: platform } = arrival;

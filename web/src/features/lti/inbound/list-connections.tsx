@@ -5,12 +5,11 @@ import { useCommand, useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 
 type Connection = ReadOutput<"lti.listConnections">["items"][number];
 
 export function Connections({ courseId }: { readonly courseId: string }) {
-  const text = useText();
   const items = useRead("lti.listConnections", { courseId }).data?.items ?? [];
   const { run } = useCommand("lti.disconnectCourse");
   const [asked, setAsked] = useState<Connection | null>(null);

@@ -7,7 +7,7 @@ import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { parametersIn } from "../typed-lists.ts";
 
 interface AddLinkProps {
@@ -17,7 +17,6 @@ interface AddLinkProps {
 }
 
 export function AddLinkDialog({ courseId, tools, onClose }: AddLinkProps) {
-  const text = useText();
   const isLimited = useIsLimited();
   const add = useCommand("lti.addToolLink");
   const choose = useCommand("lti.beginDeepLinking");

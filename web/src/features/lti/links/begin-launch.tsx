@@ -1,13 +1,13 @@
 /** The page of a link to a tool: what the tool is told, the button that opens it, and your grade. */
 import { useParams } from "@tanstack/react-router";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { Badge, EmptyState } from "../../../ui/pieces.tsx";
-import { locale, text, useText } from "../../../ui/text.ts";
+import { locale, text } from "../../../ui/text.ts";
 import "../lti.css";
 import "../messages.ts";
 
@@ -23,7 +23,6 @@ export function gradeText({ points, pointsMax }: ToolLink["grades"][number]): st
 }
 
 export function LinkPage() {
-  const text = useText();
   const { courseId } = useCourse();
   const { linkId } = useParams({ strict: false });
   return (
@@ -37,7 +36,6 @@ export function LinkPage() {
 }
 
 function Launcher({ link }: { readonly link: ToolLink }) {
-  const text = useText();
   const course = useCourse();
   const { run, isPending, error } = useCommand("lti.beginLaunch");
   const { linkId, toolName: name, grades } = link;

@@ -1,9 +1,9 @@
 /** The links to tools in a course, and the courses in other LMSs that are connected to it. */
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { CommandInput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -11,7 +11,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { Menu, type MenuAction } from "../../../ui/menu.tsx";
 import { Badge, EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 import { Connections } from "../inbound/list-connections.tsx";
 import "../lti.css";
@@ -20,7 +20,6 @@ import { AddLinkDialog } from "./add-tool-link.tsx";
 import { gradeText, type ToolLink } from "./begin-launch.tsx";
 
 export function ToolsPage() {
-  const text = useText();
   const course = useCourse();
   const list = useRead("lti.listToolLinks", { courseId: course.courseId });
   const [isAdding, setAdding] = useState(false);
@@ -61,7 +60,6 @@ export function ToolsPage() {
 }
 
 function LinkLine({ link }: { readonly link: ToolLink }) {
-  const text = useText();
   const course = useCourse();
   const { linkId, title, grades } = link;
   return (
@@ -84,7 +82,6 @@ function LinkLine({ link }: { readonly link: ToolLink }) {
 }
 
 function LinkActions({ link }: { readonly link: ToolLink }) {
-  const text = useText();
   const { run } = useCommand("lti.updateToolLink");
   const [isRenaming, setRenaming] = useState(false);
   const { linkId, version, title: name, isPublished } = link;

@@ -1,9 +1,9 @@
 /** Adds, replaces and removes captions (WebVTT files) of a recording. */
 import { useState } from "react";
-import { UploadField } from "../../../shared/attachments/upload-field.tsx";
 import type { Material } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
 import { forgetDraft } from "../../../client/drafts.ts";
+import { UploadField } from "../../../shared/attachments/upload-field.tsx";
 import { useUploads } from "../../../shared/files/upload-queue.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -12,7 +12,7 @@ import { Draft } from "../../../ui/forms/draft.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../messages.ts";
 
@@ -22,7 +22,6 @@ export interface CaptionsDialogProps {
 }
 
 export function CaptionsDialog({ material, onClose }: CaptionsDialogProps) {
-  const text = useText();
   return (
     <Dialog title={text("captions.title")} isOpen={material !== null} onClose={onClose}>
       {material && <Captions material={material} />}
@@ -34,7 +33,6 @@ export function CaptionsDialog({ material, onClose }: CaptionsDialogProps) {
 }
 
 function Captions({ material }: { readonly material: Material }) {
-  const text = useText();
   const { materialId } = material;
   const now = useRead("materials.getMaterial", { materialId });
   const captions = now.data?.captions ?? material.captions;

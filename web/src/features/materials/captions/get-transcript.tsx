@@ -1,8 +1,8 @@
 /** Draft captions of a recording: asking for them, waiting for them, and correcting them. */
 import { useParams } from "@tanstack/react-router";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { JobProgress, useJob } from "../../../shared/job.tsx";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
@@ -11,14 +11,13 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { EmptyState, PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { TranscriptEditor } from "./save-transcript.tsx";
 import "./messages.ts";
 
 type Drafting = ReadOutput<"materials.getTranscript"> & { readonly materialId: string };
 
 export function TranscriptPage() {
-  const text = useText();
   const { courseId = "", materialId = "" } = useParams({ strict: false });
   const material = useRead("materials.getMaterial", { materialId });
   const drafting = useJob("materials.getTranscript", { materialId });
@@ -51,7 +50,6 @@ export function TranscriptPage() {
 }
 
 function Running({ job, materialId }: Pick<Drafting, "job" | "materialId">) {
-  const text = useText();
   const discard = useCommand("materials.discardTranscript");
   return (
     <div className="card stack">
@@ -71,7 +69,6 @@ function Running({ job, materialId }: Pick<Drafting, "job" | "materialId">) {
 }
 
 function Start({ server, transcript, materialId }: Drafting) {
-  const text = useText();
   const { run } = useCommand("materials.startTranscript");
   if (server === "not_set_up" || server === "refused") {
     const why = server === "refused" ? server : "notSetUp";

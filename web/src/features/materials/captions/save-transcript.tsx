@@ -17,7 +17,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { useKeptField } from "../../../ui/forms/kept-field.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { Badge, EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../messages.ts";
 import "./messages.ts";
@@ -48,7 +48,6 @@ export function TranscriptEditor(props: EditorProps) {
 }
 
 function Editor(props: EditorProps) {
-  const text = useText();
   const { material, transcript } = props;
   const { materialId, revision } = material;
   // They are kept as one field of the draft, so that no correction is lost with the tab.
@@ -166,7 +165,6 @@ function Editor(props: EditorProps) {
 }
 
 function Actions(props: EditorProps & { readonly corrections: Corrections }) {
-  const text = useText();
   const { materialId } = props.material;
   const { version, state } = props.transcript;
   const saving = useCommand("materials.saveTranscript");

@@ -2,7 +2,7 @@
 import { useMemo } from "react";
 import { speechOf } from "../../../../../src/base/subtitles.ts";
 import { placeLabel } from "../../../shared/links/place-label.ts";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 
 export interface TranscriptProps {
@@ -15,7 +15,6 @@ export interface TranscriptProps {
 const decode = (innerHTML: string) => Object.assign(document.createElement("textarea"), { innerHTML }).value;
 
 export function Transcript({ subtitles, onPlay }: TranscriptProps) {
-  const text = useText();
   const speech = useMemo(
     () => [...Map.groupBy(speechOf(subtitles, decode), ({ second }) => second)],
     [subtitles],

@@ -1,10 +1,10 @@
 /** The contents of a course, module by module. Instructors can also add, sort, publish and remove them. */
 import { useRouter } from "@tanstack/react-router";
 import { useState } from "react";
-import type { Course } from "../../../client/contract.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
-import { lazyPart } from "../../../shared/lazy-part.ts";
+import type { Course } from "../../../client/contract.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
+import { lazyPart } from "../../../shared/lazy-part.ts";
 import { places } from "../../../shared/links/place-link.tsx";
 import { useRemembered } from "../../../shared/remembered.ts";
 import { Button } from "../../../ui/button.tsx";

@@ -3,9 +3,9 @@
 import { Fragment } from "react";
 import { plainText } from "../../../../../src/base/plain-text.ts";
 import type { Material } from "../../../client/contract.ts";
-import { iconOf } from "../../../shared/features.ts";
 import { UnsavedBadge } from "../../../client/offline/unsaved-badge.tsx";
 import { LockReasons } from "../../../shared/course/lock-reasons.tsx";
+import { iconOf } from "../../../shared/features.ts";
 import { iconOfKind, kindKey, kindOfMaterial, titleOfFile } from "../../../shared/files/file-kind.ts";
 import { placeLabel } from "../../../shared/links/place-label.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";

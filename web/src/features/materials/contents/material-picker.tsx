@@ -1,13 +1,13 @@
 /** Chooses the materials that questions or slides are made from. */
 
 import { useState } from "react";
-import { usePages, useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
+import { usePages, useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { useKeptField } from "../../../ui/forms/kept-field.tsx";
 import { listText } from "../../../ui/list-text.ts";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { useWhole } from "./use-whole.ts";
 import "../messages.ts";
 import "./material-picker.css";
@@ -24,7 +24,6 @@ interface Props {
 
 /** Only offers materials whose text has been read. */
 export function MaterialPicker({ courseId, value, onChange }: Props) {
-  const text = useText();
   const [filter, setFilter] = useState("");
   const outline = useRead("courses.getOutline", { courseId }).data;
   const index = useRead("search.getCourseIndex", { courseId, kind: "material" });

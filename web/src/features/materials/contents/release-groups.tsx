@@ -1,8 +1,9 @@
 /** The groups that can see a material. If none are selected, everyone can. */
-import { useRead } from "../../../client/data.ts";
+
 import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useRead } from "../../../client/data.ts";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 
 export interface ReleaseGroupsProps {
@@ -12,7 +13,6 @@ export interface ReleaseGroupsProps {
 }
 
 export function ReleaseGroups({ courseId, chosen, onChange }: ReleaseGroupsProps) {
-  const text = useText();
   const sets = useRead("courses.listGroupSets", { courseId });
   return (
     <fieldset className="stack-tight release-after">

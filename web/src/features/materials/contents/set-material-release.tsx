@@ -9,7 +9,7 @@ import { Dialog } from "../../../ui/dialog.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { ReleaseGroups } from "./release-groups.tsx";
 import "../messages.ts";
@@ -21,7 +21,6 @@ export interface MaterialReleaseDialogProps {
 }
 
 export function MaterialReleaseDialog({ material, materials, onClose }: MaterialReleaseDialogProps) {
-  const text = useText();
   return (
     <Dialog title={text("release.title")} isOpen={material !== null} onClose={onClose}>
       {material && <ReleaseForm material={material} materials={materials} onClose={onClose} />}
@@ -34,7 +33,6 @@ type ReleaseDate = "publishAt" | "availableFrom" | "availableUntil";
 type Prerequisite = NonNullable<Material["release"]>["after"][number];
 
 function ReleaseForm({ material, materials, onClose }: ReleaseFormProps) {
-  const text = useText();
   const { timeZone } = useCourse();
   const { materialId, version, courseId, release } = material;
   const set = useCommand("materials.setMaterialRelease");

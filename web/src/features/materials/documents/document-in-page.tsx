@@ -1,13 +1,13 @@
 /** Shows an office document in the page. Its text is ready soon after the upload. */
 import type { ReactNode } from "react";
-import type { Material } from "../../../client/contract.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
-import { JobProgress, useJob } from "../../../shared/job.tsx";
+import type { Material } from "../../../client/contract.ts";
 import { kindOfMaterial } from "../../../shared/files/file-kind.ts";
 import { useDocumentHtml } from "../../../shared/files/use-document-html.ts";
+import { JobProgress, useJob } from "../../../shared/job.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { EmptyState, Skeleton } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { EndMark } from "../reading/end-mark.tsx";
 import { DocumentHtml } from "./document-html.tsx";
 import "../messages.ts";
@@ -21,7 +21,6 @@ export interface DocumentInPageProps {
 }
 
 export function DocumentInPage({ material, onEnd, children }: DocumentInPageProps) {
-  const text = useText();
   const { materialId, revision, title } = material;
   const found = useJob("materials.getMaterialDocument", { materialId, revision });
   const isWaiting = found.data?.state === "waiting";

@@ -5,15 +5,15 @@ import { type ReactNode, useState } from "react";
 import { decodeWithDetector } from "../../../../../src/base/text-encoding.ts";
 import { textTypeOf } from "../../../../../src/base/text-kinds.ts";
 import { shownMarkdown } from "../../../../../src/engines/inspector/passages/markdown-file.ts";
-import type { MaterialFile } from "../../../client/contract.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
+import type { MaterialFile } from "../../../client/contract.ts";
 import { anotherUrl, bytesOf } from "../../../shared/files/file-bytes.ts";
 import type { FileKind } from "../../../shared/files/file-kind.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Sheet } from "../../../shared/sheet.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { Transcript } from "../captions/transcript.tsx";
 import { EndMark } from "../reading/end-mark.tsx";
 import { TextLines } from "./text-lines.tsx";
@@ -51,7 +51,6 @@ export function FileInPage({
   onEnd = () => {},
   children,
 }: FileInPageProps) {
-  const text = useText();
   if (textTypeOf(file.mediaType, file.fileName) !== null)
     return <TextInPage file={file} title={title} isMaterial={isMaterial} getUrl={getUrl} onEnd={onEnd} />;
   if (kind === "image")
@@ -74,7 +73,6 @@ function TextInPage({
   getUrl,
   onEnd,
 }: PartProps & { readonly isMaterial: boolean }) {
-  const text = useText();
   const isLong = file.bytes > textBytesMax;
   const content = useQuery({
     queryKey: ["file text", file.sha256],
@@ -110,7 +108,6 @@ function TextInPage({
 }
 
 function ImageInPage({ file, title, about, getUrl, onEnd }: PartProps & { readonly about: string }) {
-  const text = useText();
   const [attempt, setAttempt] = useState(0);
   const url = useQuery({
     queryKey: ["file address", file.sha256, attempt],

@@ -3,7 +3,7 @@
 import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from "react";
 import type { PDFDocumentProxy } from "../../../shared/files/pdf-open.ts";
 import { moves, showCitedIn } from "../../../shared/places/show-destination.ts";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { Found, Hit } from "./pdf-find.ts";
 import { PdfPage } from "./pdf-page.tsx";
 
@@ -21,7 +21,6 @@ export interface PdfDeskProps {
 
 export function PdfDesk(props: PdfDeskProps) {
   const { pdf, size, title, scale, found, hit, desk, onPage, onPageFailed } = props;
-  const text = useText();
   const near = useNearPages(desk, pdf);
   const sizes = useSizes(pdf, near);
   useKeptPlace(desk, scale);

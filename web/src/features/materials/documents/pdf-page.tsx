@@ -2,7 +2,7 @@
 import { type CSSProperties, useEffect, useRef, useState } from "react";
 import { type PDFDocumentProxy, TextLayer } from "../../../shared/files/pdf-open.ts";
 import { SheetOverlay } from "../../../shared/sheet.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { placesOf } from "./find-text.ts";
 
 /** With more pixels, phones show an empty canvas. */
@@ -25,7 +25,6 @@ export interface PdfPageProps {
 
 export function PdfPage(props: PdfPageProps) {
   const { document: pdf, page, width, height, scale, isNear, sought, hit, onFailed } = props;
-  const text = useText();
   const place = useRef<HTMLDivElement>(null);
   const [hasFailed, setFailed] = useState(false);
   const [drawn, setDrawn] = useState(0);

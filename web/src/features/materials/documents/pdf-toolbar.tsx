@@ -1,7 +1,7 @@
 /** The toolbar of the PDF reader. */
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { IconButton } from "../../../ui/button.tsx";
-import { locale, useText } from "../../../ui/text.ts";
+import { locale, text } from "../../../ui/text.ts";
 import type { Found } from "./pdf-find.ts";
 
 export interface PdfToolbarProps {
@@ -16,7 +16,6 @@ export interface PdfToolbarProps {
 }
 
 export function PdfToolbar({ page, pages, percent, onPage, onZoom, onFit, find, children }: PdfToolbarProps) {
-  const text = useText();
   return (
     <div className="pdf-toolbar" role="toolbar" aria-label={text("reader.toolbar")}>
       <div className="pdf-tools">
@@ -58,7 +57,6 @@ interface PageBoxProps {
 }
 
 function PageBox({ page, pages, onPage }: PageBoxProps) {
-  const text = useText();
   const [typed, setTyped] = useState<string | null>(null);
   function go() {
     const wanted = Number.parseInt(typed ?? "", 10);
@@ -100,7 +98,6 @@ export interface FindProps {
 }
 
 function Find({ onOpen, typed, onType, found, at, onStep }: FindProps) {
-  const text = useText();
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => input.current?.focus(), []);
   const { sought, hits, searching } = found;

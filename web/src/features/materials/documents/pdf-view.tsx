@@ -12,7 +12,7 @@ import type { PDFDocumentProxy } from "../../../shared/files/pdf-open.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { bytesText, Skeleton } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { goToPage, PdfDesk } from "./pdf-desk.tsx";
 import { type OpenPdf, usePdf } from "./pdf-document.ts";
 import { useFind } from "./pdf-find.ts";
@@ -168,7 +168,6 @@ interface NotOpenProps {
 }
 
 function NotOpen({ opened, title, bytes }: NotOpenProps) {
-  const text = useText();
   const { error, isLocked, loaded, reopen } = opened;
   if (error === null)
     return (

@@ -8,7 +8,7 @@ import { Dialog } from "../../../ui/dialog.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { bytesText } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 import "../materials.css";
 
@@ -22,7 +22,6 @@ interface DownloadMaterialsProps {
 const chosenMax = 100;
 
 export function DownloadMaterialsDialog({ materials, ...props }: DownloadMaterialsProps) {
-  const text = useText();
   return (
     <Dialog title={text("zip.title")} isOpen onClose={props.onClose}>
       <Choose {...props} materials={materials.filter(({ locks }) => locks.length === 0)} />
@@ -31,7 +30,6 @@ export function DownloadMaterialsDialog({ materials, ...props }: DownloadMateria
 }
 
 function Choose({ courseId, materials, onClose }: DownloadMaterialsProps) {
-  const text = useText();
   const [left, setLeft] = useState<ReadonlySet<string>>(new Set());
   const [isPending, setPending] = useState(false);
   const [error, setError] = useState<unknown>(null);

@@ -1,22 +1,21 @@
 /** Shows instructors what search and the tutor have read from a file, so that they can compare it with the original. */
 import { useParams } from "@tanstack/react-router";
 import { withImagesFrom } from "../../../../../src/base/place-address.ts";
+import { Loaded, Paged } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { usePages, useRead } from "../../../client/data.ts";
-import { Loaded, Paged } from "../../../app/frame/loaded.tsx";
 import { placeLabel } from "../../../shared/links/place-label.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { EmptyState, PageTitle } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 import "../materials.css";
 
 type Passage = ReadOutput<"search.readPassages">["items"][number];
 
 export function ExtractedTextPage() {
-  const text = useText();
   const { courseId = "", materialId = "" } = useParams({ strict: false });
   const material = useRead("materials.getMaterial", { materialId });
   const index = useRead("search.getCourseIndex", { courseId, kind: "material" });
@@ -53,7 +52,6 @@ export function ExtractedTextPage() {
 }
 
 function Passages({ courseId, materialId }: Readonly<Record<"courseId" | "materialId", string>>) {
-  const text = useText();
   const passages = usePages("search.readPassages", { courseId, sourceId: materialId });
   return (
     <Paged of={passages}>

@@ -2,12 +2,11 @@
 
 import { useLocation, useParams } from "@tanstack/react-router";
 import { useCallback, useEffect, useRef, useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useMe } from "../../../app/frame/me.ts";
 import { isNotFound, read } from "../../../client/client.ts";
 import type { Material } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
-import { useMe } from "../../../app/frame/me.ts";
-import { lazyPart } from "../../../shared/lazy-part.ts";
 import { atNode } from "../../../client/nodes.ts";
 import { ContentLanguage } from "../../../shared/course/content-language.ts";
 import { isOpen } from "../../../shared/course/course-context.ts";
@@ -15,16 +14,17 @@ import { IfOpen, useIsOpen } from "../../../shared/course/if-open.tsx";
 import { LockReasons } from "../../../shared/course/lock-reasons.tsx";
 import { kindKey, kindOfMaterial } from "../../../shared/files/file-kind.ts";
 import type { PDFDocumentProxy } from "../../../shared/files/pdf-open.ts";
+import { lazyPart } from "../../../shared/lazy-part.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { useDestination } from "../../../shared/places/destination.ts";
 import { usePageInAddress } from "../../../shared/places/page-in-address.ts";
 import { useShownDestination } from "../../../shared/places/show-destination.ts";
-import { AskTutor } from "../../tutor/chat/ask-button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { Badge, bytesText, EmptyState, PageTitle } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { AskTutor } from "../../tutor/chat/ask-button.tsx";
 import { IndexingProblem } from "../contents/item-summary.tsx";
 import { type Contents, useContents } from "../contents/use-contents.ts";
 import { useIndexingProblems } from "../contents/use-indexing-problems.ts";
@@ -85,7 +85,6 @@ interface ReaderProps {
 }
 
 function Reader({ material, contents, isRevisionGone }: ReaderProps) {
-  const text = useText();
   const { materialId, courseId, title, file, state, revision, locks } = material;
   const course = useRead("courses.getCourse", { courseId });
   const { view } = useMe();
@@ -231,7 +230,6 @@ function Reader({ material, contents, isRevisionGone }: ReaderProps) {
 
 /** Says that this isn't the latest revision, with a link to it. */
 function RevisionNotice({ material, isGone }: { readonly material: Material; readonly isGone: boolean }) {
-  const text = useText();
   const { courseId, materialId, revision, latestRevision } = material;
   if (isGone)
     return (
@@ -252,7 +250,6 @@ function RevisionNotice({ material, isGone }: { readonly material: Material; rea
 
 /** Explains why the material is locked. */
 function Locked({ material }: { readonly material: Material }) {
-  const text = useText();
   return (
     <div className="reader-body">
       <EmptyState icon="key" title={text("lock.title")}>
@@ -264,7 +261,6 @@ function Locked({ material }: { readonly material: Material }) {
 
 /** Shows where a link leads before people open it. */
 function LinkCard({ material, onOpen }: { readonly material: Material; readonly onOpen: () => void }) {
-  const text = useText();
   const url = material.url ?? "";
   return (
     <div className="reader-body">
@@ -292,7 +288,6 @@ export interface DownloadLinkProps {
 
 /** Gets the link when people click, so that it can't have expired. */
 function DownloadLink({ getUrl, fileName }: DownloadLinkProps) {
-  const text = useText();
   const [failed, setFailed] = useState(false);
   return (
     <button

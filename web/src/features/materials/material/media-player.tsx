@@ -4,14 +4,14 @@ import { useQueries, useQuery } from "@tanstack/react-query";
 import { type KeyboardEvent, useEffect, useRef, useState } from "react";
 import type { Place } from "../../../../../src/base/place-address.ts";
 import { decodeText } from "../../../../../src/base/text-kinds.ts";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import { read } from "../../../client/client.ts";
 import type { Material } from "../../../client/contract.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { atNode } from "../../../client/nodes.ts";
 import { anotherUrl, bytesOf } from "../../../shared/files/file-bytes.ts";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { Transcript } from "../captions/transcript.tsx";
 import "../messages.ts";
 import "../../../shared/files/reader.css";
@@ -64,7 +64,6 @@ export interface MediaPlayerProps {
 }
 
 export function MediaPlayer({ material, isVideo, getUrl, startAt, place, onPlace, onEnd }: MediaPlayerProps) {
-  const text = useText();
   const { materialId, revision, title, captions } = material;
   const [speed, setSpeed] = useState<Speed>("1");
   // Links expire after minutes, so a long recording needs many. Only errors at the same place end the attempts.

@@ -9,7 +9,7 @@ import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../messages.ts";
 
@@ -20,7 +20,6 @@ export interface UpdateMaterialDialogProps {
 }
 
 export function UpdateMaterialDialog({ material, onClose }: UpdateMaterialDialogProps) {
-  const text = useText();
   const update = useCommand("materials.updateMaterial");
 
   async function save(fields: Readonly<Record<string, string>>, key: string) {

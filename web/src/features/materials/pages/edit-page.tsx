@@ -2,11 +2,11 @@
 
 import { Navigate, useParams, useRouter } from "@tanstack/react-router";
 import { useEffect, useRef, useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import { CallError, command, read } from "../../../client/client.ts";
 import type { Material } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
 import { draftOf, forgetDraft, keepField } from "../../../client/drafts.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { PageConflict } from "../../../shared/conflicts/page-conflict.tsx";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
@@ -15,7 +15,7 @@ import { imageUrlOf } from "../../../shared/markdown/markdown-image.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { PageTitle } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../messages.ts";
 import "../../../shared/files/reader.css";
@@ -70,7 +70,6 @@ interface EditorProps {
 type Kept = "kept" | "keeping" | "failed";
 
 function Editor({ material, saved, begun }: EditorProps) {
-  const text = useText();
   const router = useRouter();
   const { materialId, courseId, title } = material;
   // If the page closed before its text was saved, the browser's copy is newer than the server's.

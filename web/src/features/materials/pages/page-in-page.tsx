@@ -1,17 +1,17 @@
 /** Shows a page that was written in Lyceum. */
+
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { Material } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { imageUrlOf } from "../../../shared/markdown/markdown-image.tsx";
 import { EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { EndMark } from "../reading/end-mark.tsx";
 import "../messages.ts";
 import "../../../shared/files/reader.css";
 
 export function PageInPage({ material, onEnd }: { readonly material: Material; readonly onEnd: () => void }) {
-  const text = useText();
   const { materialId, revision, title } = material;
   const page = useRead("materials.getPage", { materialId, revision });
   return (

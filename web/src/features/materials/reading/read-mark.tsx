@@ -2,12 +2,11 @@
 import type { Material } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 import "../messages.ts";
 
 export function ReadMark({ material }: { readonly material: Material }) {
-  const text = useText();
   const mark = useCommand("materials.markMaterialRead");
   const isRead = (material.myReading?.readAt ?? null) !== null;
   return (

@@ -1,16 +1,15 @@
 /** Shows instructors who has read what. */
 
-import { usePages } from "../../../client/data.ts";
 import { Paged } from "../../../app/frame/loaded.tsx";
+import { usePages } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { EmptyState, relativeText } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 import "../materials.css";
 
 export function ReadersPage() {
-  const text = useText();
   const { courseId } = useCourse();
   const materials = usePages("materials.listMaterialReaders", { courseId });
   const students = usePages("materials.listStudentReading", { courseId });

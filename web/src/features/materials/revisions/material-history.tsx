@@ -1,15 +1,16 @@
 /** The revisions of a material, with buttons to open or restore one. */
-import { UploadField } from "../../../shared/attachments/upload-field.tsx";
+
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { Material } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
+import { UploadField } from "../../../shared/attachments/upload-field.tsx";
 import { useUploads } from "../../../shared/files/upload-queue.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { Badge, DateTime } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../messages.ts";
 
@@ -19,7 +20,6 @@ export interface MaterialHistoryDialogProps {
 }
 
 export function MaterialHistoryDialog({ material, onClose }: MaterialHistoryDialogProps) {
-  const text = useText();
   return (
     <Dialog title={text("history.title")} isOpen={material !== null} onClose={onClose}>
       {material && <History material={material} onClose={onClose} />}
@@ -28,7 +28,6 @@ export function MaterialHistoryDialog({ material, onClose }: MaterialHistoryDial
 }
 
 function History({ material, onClose }: { readonly material: Material; readonly onClose: () => void }) {
-  const text = useText();
   const { materialId, courseId, kind, title } = material;
   const now = useRead("materials.getMaterial", { materialId });
   const revisions = useRead("materials.listMaterialRevisions", { materialId });

@@ -8,11 +8,11 @@ import { refresh, useRead } from "../../../client/data.ts";
 import { askIfSignedOut } from "../../../client/session.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { WeekRing } from "../../../shared/practice/week-ring.tsx";
-import { AskAbout } from "../../tutor/chat/ask-button.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { Badge, relativeText } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { AskAbout } from "../../tutor/chat/ask-button.tsx";
 import { ReportProblem } from "../guide/report-problem.tsx";
 import { PassageLink } from "../passage.tsx";
 import { Finish, Footer, Screen, StepHeading, Waiting } from "../screen.tsx";
@@ -35,7 +35,6 @@ interface FlashcardsProps {
 }
 
 function Flashcards({ courseId, onRestart }: FlashcardsProps) {
-  const text = useText();
   const [session, setSession] = useState<Session | null>(null);
   const [queue, setQueue] = useState<readonly Card[]>([]);
   const [turn, setTurn] = useState(0);
@@ -87,7 +86,6 @@ interface FlashcardProps {
 }
 
 function Flashcard({ courseId, card, onRate }: FlashcardProps) {
-  const text = useText();
   const [isTurned, setTurned] = useState(false);
   const [isSending, setSending] = useState(false);
   const [error, setError] = useState<unknown>(null);
@@ -178,7 +176,6 @@ function Flashcard({ courseId, card, onRate }: FlashcardProps) {
 }
 
 function SessionEnd({ courseId, session, onRestart }: FlashcardsProps & { readonly session: Session }) {
-  const text = useText();
   const overview = useRead("practice.getOverview", { courseId }).data;
   const count = session.cards.length;
   const hasMore = overview !== undefined && overview.cards.due + overview.cards.unseen > 0;

@@ -3,10 +3,10 @@ import { useState } from "react";
 import { useCommand } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
-import type { MappedSkill } from "../../skills/map/skill-dialog.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import type { MappedSkill } from "../../skills/map/skill-dialog.tsx";
 import type { Term } from "./use-changes.ts";
 
 interface TermDialogProps {
@@ -16,7 +16,6 @@ interface TermDialogProps {
 }
 
 export function TermDialog({ of, onClose }: TermDialogProps) {
-  const text = useText();
   const { courseId } = useCourse();
   const { run } = useCommand("practice.saveTerm");
   const [old, which] = "termId" in of ? [of, { termId: of.termId }] : [null, of];
@@ -57,7 +56,6 @@ export function SplitDialog({
   readonly skill: MappedSkill;
   readonly onClose: () => void;
 }) {
-  const text = useText();
   const { run } = useCommand("skills.splitSkill");
   const [sectionId, setSectionId] = useState(sections[0]?.id ?? "");
   async function split(_fields: unknown, key: string) {

@@ -1,18 +1,18 @@
 /** The instructor's study guide: what students have reported, and a module's topics to review. */
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
-import { useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useRead } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
-import { RemovedSkills } from "../../skills/map/set-skill-removed.tsx";
-import { type CourseMap, SkillDialog } from "../../skills/map/skill-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { RemovedSkills } from "../../skills/map/set-skill-removed.tsx";
+import { type CourseMap, SkillDialog } from "../../skills/map/skill-dialog.tsx";
 import { TermDialog } from "./dialogs.tsx";
 import { type GuideAddress, GuideHead } from "./pieces.tsx";
 import { ReviewedTopic } from "./reviewed-topic.tsx";
@@ -32,7 +32,6 @@ export function GuideReview(address: GuideAddress) {
 }
 
 function Chapter({ guide, map }: { readonly guide: Review; readonly map: CourseMap }) {
-  const text = useText();
   const { courseId } = useCourse();
   const changes = useChanges();
   const [isAdding, setAdding] = useState(false);
@@ -114,7 +113,6 @@ function Report({
   readonly report: Review["reports"][number];
   readonly changes: Changes;
 }) {
-  const text = useText();
   const { courseId } = useCourse();
   const [isEditing, setEditing] = useState(false);
   const id = `report-${subjectId}`;

@@ -1,17 +1,17 @@
 /** A module's topics and key terms for a student, to read or print. */
+
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { SkillButtons } from "../../../shared/practice/round-link.tsx";
-import { LevelBadge } from "../../skills/mastery/level.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Badge, EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { LevelBadge } from "../../skills/mastery/level.tsx";
 import { type GuideAddress, GuideHead, Objectives, SourceLink } from "./pieces.tsx";
 
 export function StudentGuide(address: GuideAddress) {
-  const text = useText();
   return (
     <Loaded of={useRead("practice.getGuide", address)}>
       {(guide) => {
@@ -43,7 +43,6 @@ function Topic({
   objectives,
   terms,
 }: ReadOutput<"practice.getGuide">["topics"][number]) {
-  const text = useText();
   return (
     <section className="card stack-tight">
       <div className="row row-apart">

@@ -7,7 +7,7 @@ import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { Icon } from "../../../ui/icon.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 
 export interface GuideAddress {
   readonly courseId: string;
@@ -24,7 +24,6 @@ interface HeadProps {
 const general = "general";
 
 export function GuideHead({ guide: { modules, moduleId }, lead, children }: HeadProps) {
-  const text = useText();
   const { courseId } = useCourse();
   const navigate = useNavigate();
   const open = (module: string) =>
@@ -60,7 +59,6 @@ export function GuideHead({ guide: { modules, moduleId }, lead, children }: Head
 }
 
 export function Objectives({ of }: { readonly of: readonly string[] }) {
-  const text = useText();
   if (of.length === 0) return null;
   return (
     <div dir="auto">
@@ -72,7 +70,6 @@ export function Objectives({ of }: { readonly of: readonly string[] }) {
 
 /** Opens the material where it teaches a topic or defines a term. */
 export function SourceLink({ path, title }: { readonly path: string | null; readonly title: string }) {
-  const text = useText();
   if (path === null) return null;
   return (
     <PlaceLink className="guide-source" href={path}>

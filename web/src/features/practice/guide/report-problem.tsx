@@ -3,7 +3,7 @@ import { useState } from "react";
 import { command } from "../../../client/client.ts";
 import type { CommandInput } from "../../../client/contract.ts";
 import { Button } from "../../../ui/button.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 
 interface ReportProps {
@@ -12,7 +12,6 @@ interface ReportProps {
 }
 
 export function ReportProblem({ about, isAutomatic }: ReportProps) {
-  const text = useText();
   const [isSent, setSent] = useState(false);
   const send = () =>
     command("practice.reportProblem", about).then(

@@ -3,10 +3,10 @@ import { useState } from "react";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { ShortText } from "../../../shared/markdown/short-text.tsx";
-import { type CourseMap, SkillDialog } from "../../skills/map/skill-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Badge } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { type CourseMap, SkillDialog } from "../../skills/map/skill-dialog.tsx";
 import { SplitDialog, TermDialog } from "./dialogs.tsx";
 import { Objectives, SourceLink } from "./pieces.tsx";
 import { type RowAction, RowMenu, RowName } from "./row-actions.tsx";
@@ -20,7 +20,6 @@ interface TopicProps {
 }
 
 export function ReviewedTopic({ topic, above, map, changes }: TopicProps) {
-  const text = useText();
   const [dialog, setDialog] = useState<"edit" | "add" | "split" | null>(null);
   const close = () => setDialog(null);
   const { skillId, title, terms, samples } = topic;
@@ -88,7 +87,6 @@ export function ReviewedTopic({ topic, above, map, changes }: TopicProps) {
 }
 
 function TermRow({ term, changes }: { readonly term: Term; readonly changes: Changes }) {
-  const text = useText();
   const [isEditing, setEditing] = useState(false);
   const actions: RowAction[] = [
     { id: "E", label: text("guide.editTerm"), run: () => setEditing(true) },
@@ -125,7 +123,6 @@ function TermRow({ term, changes }: { readonly term: Term; readonly changes: Cha
 }
 
 function Samples({ topic: { samples, questions }, changes }: Pick<TopicProps, "topic" | "changes">) {
-  const text = useText();
   return (
     <details>
       <summary>{text("guide.samples", { number: samples.length, total: questions })}</summary>

@@ -3,7 +3,7 @@ import type { KeyboardEvent } from "react";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { Menu, type MenuAction } from "../../../ui/menu.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 
 export interface RowAction extends MenuAction {
   /** The letter that runs it. */
@@ -49,7 +49,6 @@ export function RowName({ title, actions }: RowProps) {
 }
 
 export function RowMenu({ title, actions }: RowProps) {
-  const text = useText();
   return (
     <IfOpen>
       <Menu label={text("skills.actions", { title })} actions={actions} />

@@ -2,7 +2,7 @@
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 
 export type Review = ReadOutput<"practice.getGuideReview">;
@@ -22,7 +22,6 @@ function announce(change: Promise<unknown>, message: string, undo?: () => Promis
 }
 
 export function useChanges() {
-  const text = useText();
   const { courseId } = useCourse();
   const setRule = useCommand("practice.setRule");
   const approveTerms = useCommand("practice.approveTerms");

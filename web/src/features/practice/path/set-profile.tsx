@@ -7,7 +7,7 @@ import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Icon, type IconName } from "../../../ui/icon.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { Footer, Screen, StepHeading, Waiting } from "../screen.tsx";
 
 type Profile = NonNullable<ReadOutput<"practice.getProfile">["profile"]>;
@@ -41,7 +41,6 @@ const interestsMax = 8;
 const interestLengthMax = 40;
 
 export function GoalsPage() {
-  const text = useText();
   const read = useRead("practice.getProfile", {});
   if (read.data !== undefined) return <Onboarding saved={read.data.profile ?? blank} />;
   return (
@@ -52,7 +51,6 @@ export function GoalsPage() {
 }
 
 function Onboarding({ saved }: { readonly saved: Profile }) {
-  const text = useText();
   const { history } = useRouter();
   const save = useCommand("practice.setProfile");
   const [profile, setProfile] = useState(saved);
@@ -150,7 +148,6 @@ function Interests({
   readonly chosen: string[];
   readonly onChange: (chosen: string[]) => void;
 }) {
-  const text = useText();
   const [typed, setTyped] = useState("");
   const offered = new Set([...topics.map((topic) => text(`practice.goals.topic.${topic}`)), ...chosen]);
   const isFull = chosen.length >= interestsMax;

@@ -3,20 +3,20 @@
 import { type FormEvent, useRef, useState } from "react";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { refresh, useRead } from "../../../client/data.ts";
-import { ItemInput } from "../../items/inputs/item-input.tsx";
-import { Solution } from "../../items/inputs/solution.tsx";
-import type { ItemResponse } from "../../items/item-types.ts";
 import { commandOrQueue } from "../../../client/offline/outbox/outbox.ts";
 import { useIsOffline } from "../../../client/offline/use-device.ts";
 import { askIfSignedOut } from "../../../client/session.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { imageUrlOf } from "../../../shared/markdown/picture.tsx";
-import { AskAbout } from "../../tutor/chat/ask-button.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { Badge } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { ItemInput } from "../../items/inputs/item-input.tsx";
+import { Solution } from "../../items/inputs/solution.tsx";
+import type { ItemResponse } from "../../items/item-types.ts";
+import { AskAbout } from "../../tutor/chat/ask-button.tsx";
 import { ReportProblem } from "../guide/report-problem.tsx";
 import { PassageQuote } from "../passage.tsx";
 import { Footer, StepHeading } from "../screen.tsx";
@@ -38,7 +38,6 @@ interface AnswerProps {
 export function AnswerQuestion(props: AnswerProps) {
   const { address, question, onAnswer, onContinue } = props;
   const { item, images, reason, skillTitle } = question;
-  const text = useText();
   // An ordering is an answer as it stands.
   const [response, setResponse] = useState<ItemResponse | null>(() =>
     item.type === "ordering"
@@ -133,7 +132,6 @@ function Feedback({
   result,
   comesBack,
 }: AnswerProps & { readonly result: Result }) {
-  const text = useText();
   const passage = useRead("practice.findPassage", address, { live: false }).data?.passage;
   const { score, solution } = result;
   const verdict = verdictOf(result);

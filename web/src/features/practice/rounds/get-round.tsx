@@ -9,7 +9,7 @@ import { useOutbox } from "../../../client/offline/outbox/outbox.ts";
 import { RoundLink, type StartAddress } from "../../../shared/practice/round-link.tsx";
 import { WeekRing } from "../../../shared/practice/week-ring.tsx";
 import { Badge } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { Finish, Footer, Screen, Waiting } from "../screen.tsx";
 import { AnswerQuestion } from "./answer-question.tsx";
 import { answeredPositions, roundPath } from "./offline-rounds.ts";
@@ -17,7 +17,6 @@ import { answeredPositions, roundPath } from "./offline-rounds.ts";
 type Round = ReadOutput<"practice.getRound">;
 
 export function RoundPage() {
-  const text = useText();
   const { courseId = "", roundId = "" } = useParams({ strict: false });
   const read = useRead("practice.getRound", { courseId, roundId });
   /** The question whose feedback is on the screen. */
@@ -57,7 +56,6 @@ export function RoundPage() {
 }
 
 function Summary({ courseId, round }: { readonly courseId: string; readonly round: Round }) {
-  const text = useText();
   const week = useRead("practice.getOverview", { courseId }).data?.week;
   const firstTries = round.questions.filter(({ reason }) => reason !== "retry");
   const correct = firstTries.filter(({ result }) => result?.score.fraction === 1).length;
@@ -103,7 +101,6 @@ function Summary({ courseId, round }: { readonly courseId: string; readonly roun
 
 /** The end of a round whose answers are still in the outbox. */
 function Queued({ courseId, count }: { readonly courseId: string; readonly count: number }) {
-  const text = useText();
   return (
     <>
       <Finish icon="clock" title={text("practice.queued", { count })} lead={text("practice.queuedLead")} />
@@ -113,7 +110,6 @@ function Queued({ courseId, count }: { readonly courseId: string; readonly count
 }
 
 function Onward(props: { readonly courseId: string; readonly wish: StartAddress; readonly label: string }) {
-  const text = useText();
   const { courseId, wish, label } = props;
   return (
     <Footer>

@@ -7,12 +7,11 @@ import { useIsOffline } from "../../../client/offline/use-device.ts";
 import { askIfSignedOut } from "../../../client/session.ts";
 import type { StartAddress } from "../../../shared/practice/round-link.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { Screen, Waiting } from "../screen.tsx";
 import { findSavedRound } from "./offline-rounds.ts";
 
 export function StartRoundPage() {
-  const text = useText();
   const navigate = useNavigate();
   const { courseId = "" } = useParams({ strict: false });
   const { kind = "practice", skill } = useSearch({ strict: false }) as StartAddress;

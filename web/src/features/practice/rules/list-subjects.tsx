@@ -1,15 +1,15 @@
 /** What practice is made of, for instructors: they pin skills, and choose which questions and cards students get. */
 import { useState } from "react";
+import { Paged } from "../../../app/frame/loaded.tsx";
 import type { CommandInput, ReadOutput } from "../../../client/contract.ts";
 import { useCommand, usePages } from "../../../client/data.ts";
-import { Paged } from "../../../app/frame/loaded.tsx";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { Badge, EmptyState } from "../../../ui/pieces.tsx";
 import { Segments } from "../../../ui/segments.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../messages.ts";
 
@@ -27,7 +27,6 @@ type List = keyof typeof kinds;
 const subjectsMax = 100;
 
 export function PracticeSetupPage() {
-  const text = useText();
   const course = useCourse();
   const { courseId } = course;
   const [list, setList] = useState<List>("skills");
@@ -97,7 +96,6 @@ interface RowProps {
 }
 
 function Row({ list, subject: { title, detail, rule, availability }, onSet }: RowProps) {
-  const text = useText();
   const isLocked = availability === "reserved" || availability === "manual";
   const isIncluded =
     availability === null ? rule !== "excluded" : availability === "revealed" || availability === "allowed";

@@ -2,7 +2,7 @@
 import type { ReadOutput } from "../../../client/contract.ts";
 import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Table } from "../../../ui/table.tsx";
-import { locale, useText } from "../../../ui/text.ts";
+import { locale, text } from "../../../ui/text.ts";
 
 type Week = ReadOutput<"progress.getDashboard">["weeks"][number];
 
@@ -25,7 +25,6 @@ export function ActivityChart({
   readonly weeks: readonly Week[];
   readonly students: number;
 }) {
-  const text = useText();
   const last = weeks.at(-1);
   return (
     <section className="card stack" aria-labelledby="activity">

@@ -1,13 +1,13 @@
 /** A class as its instructors see it: where to act, how it's doing, and each student. */
 
 import { useNavigate, useSearch } from "@tanstack/react-router";
-import { useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { RefreshButton } from "../../../app/frame/refresh-button.tsx";
+import { useRead } from "../../../client/data.ts";
 import { SectionFilter, useSectionFilter } from "../../../shared/course/section-filter.tsx";
 import { EmptyState } from "../../../ui/pieces.tsx";
 import { Segments } from "../../../ui/segments.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { Interventions } from "../interventions/list-interventions.tsx";
 import { StudentsProgress } from "../list-student-progress.tsx";
 import { ActivityChart } from "./activity-chart.tsx";
@@ -21,7 +21,6 @@ import "./messages.ts";
 const views = ["overview", "students", "skills"] as const;
 
 export function ClassPage({ courseId }: { readonly courseId: string }) {
-  const text = useText();
   const navigate = useNavigate();
   const search = useSearch({ strict: false }) as { readonly view?: string };
   const view = views.find((each) => each === search.view) ?? "overview";
@@ -50,7 +49,6 @@ export function ClassPage({ courseId }: { readonly courseId: string }) {
 }
 
 function Overview({ courseId }: { readonly courseId: string }) {
-  const text = useText();
   const input = { courseId, ...useSectionFilter(courseId) };
   const decisions = useRead("progress.listDecisions", input);
   const dashboard = useRead("progress.getDashboard", input);

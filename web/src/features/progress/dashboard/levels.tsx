@@ -1,7 +1,7 @@
 /** The levels of mastery in charts. Each has a sign as well as a color. */
 import type { ReactNode } from "react";
 import { Icon } from "../../../ui/icon.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 
 export const levels = ["mastered", "learning", "needs_practice", "not_started"] as const;
 type Level = (typeof levels)[number];
@@ -22,7 +22,6 @@ export function LevelMark({ level }: { readonly level: Level }) {
 }
 
 export function LevelLegend() {
-  const text = useText();
   return (
     <ul className="level-legend" aria-hidden="true">
       {levels.map((level) => (

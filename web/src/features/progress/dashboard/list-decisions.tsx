@@ -6,7 +6,7 @@ import { useCommand, useRead } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { namesText } from "../interventions/names-text.ts";
 import { ContactDialog } from "../interventions/record-intervention.tsx";
@@ -19,7 +19,6 @@ const onHomeMax = 3;
 
 /** For the home of a course. It's also there when nothing stands out, as the way to the class's progress. */
 export function TopDecisions({ courseId }: { readonly courseId: string }) {
-  const text = useText();
   const items = useRead("progress.listDecisions", { courseId }).data?.items;
   if (items === undefined) return null;
   return (
@@ -47,7 +46,6 @@ interface DecisionListProps {
 }
 
 export function DecisionList({ courseId, decisions, isMain = false }: DecisionListProps) {
-  const text = useText();
   const isArchived = useCourse().state === "archived";
   const pin = useCommand("progress.recordIntervention");
   const [contacting, setContacting] = useState<Decision | null>(null);

@@ -1,15 +1,15 @@
 /** Each student's level in each skill, as a heat map. It's a real table, so screen readers can move through it. */
 import { Link } from "@tanstack/react-router";
 import { useDeferredValue, useState } from "react";
-import type { ReadOutput } from "../../../client/contract.ts";
-import { usePages, useRead } from "../../../client/data.ts";
 import { Paged } from "../../../app/frame/loaded.tsx";
 import { RefreshButton } from "../../../app/frame/refresh-button.tsx";
+import type { ReadOutput } from "../../../client/contract.ts";
+import { usePages, useRead } from "../../../client/data.ts";
 import { useSectionFilter } from "../../../shared/course/section-filter.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { LevelLegend, LevelMark } from "./levels.tsx";
 
 type Listed = ReadOutput<"progress.listStudentMastery">;
@@ -21,7 +21,6 @@ const everyModule = "all";
 const general = "general";
 
 export function StudentMastery({ courseId }: { readonly courseId: string }) {
-  const text = useText();
   const [module, setModule] = useState(everyModule);
   const [typed, setTyped] = useState("");
   const search = useDeferredValue(typed);
@@ -75,7 +74,6 @@ interface HeatMapProps {
 }
 
 function HeatMap({ courseId, skills, rows }: HeatMapProps) {
-  const text = useText();
   return (
     <>
       <LevelLegend />

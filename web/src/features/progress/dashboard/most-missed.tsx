@@ -1,7 +1,7 @@
 /** The questions of quizzes and games that most students got wrong. */
 import type { ReadOutput } from "../../../client/contract.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "./messages.ts";
 
 interface MostMissedProps {
@@ -10,7 +10,6 @@ interface MostMissedProps {
 }
 
 export function MostMissed({ courseId, questions }: MostMissedProps) {
-  const text = useText();
   if (questions.length === 0) return null;
   return (
     <section className="stack" aria-labelledby="most-missed">

@@ -3,7 +3,7 @@ import { useState } from "react";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { LevelLegend, levels } from "./levels.tsx";
 
 type Skill = ReadOutput<"progress.getDashboard">["skills"][number];
@@ -17,7 +17,6 @@ interface SkillBarsProps {
 }
 
 export function SkillBars({ courseId, skills, students }: SkillBarsProps) {
-  const text = useText();
   const [isWhole, setWhole] = useState(false);
   const started = skills
     .filter(({ notStarted }) => notStarted < students)
@@ -54,7 +53,6 @@ export function SkillBars({ courseId, skills, students }: SkillBarsProps) {
 }
 
 function Bar({ skill, students }: { readonly skill: Skill; readonly students: number }) {
-  const text = useText();
   const { mastered, learning, needsPractice, notStarted } = skill;
   const counts = { mastered, learning, needs_practice: needsPractice, not_started: notStarted };
   const description = text("classSkills.bar", { mastered, learning, needsPractice, notStarted });

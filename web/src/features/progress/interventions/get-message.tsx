@@ -1,15 +1,14 @@
 /** A message from an instructor, as its recipient sees it. */
 import { useParams } from "@tanstack/react-router";
-import { useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useRead } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { DateTime } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 
 export function MessagePage() {
-  const text = useText();
   const { courseId, mayTeach } = useCourse();
   const { messageId = "" } = useParams({ strict: false });
   const message = useRead("progress.getMessage", { interventionId: messageId });

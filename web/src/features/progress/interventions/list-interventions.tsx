@@ -1,21 +1,20 @@
 /** What instructors did to help, and what changed in the 14 days after. */
 import { useState } from "react";
+import { Loaded, Paged } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, usePages, useRead } from "../../../client/data.ts";
-import { Loaded, Paged } from "../../../app/frame/loaded.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { dateTimeText } from "../../../ui/pieces.tsx";
 import { type Column, Table } from "../../../ui/table.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { namesText } from "./names-text.ts";
 
 type Intervention = ReadOutput<"progress.listInterventions">["items"][number];
 type Measure = ReadOutput<"progress.getInterventionOutcome">["measures"][number];
 
 export function Interventions({ courseId }: { readonly courseId: string }) {
-  const text = useText();
   const list = usePages("progress.listInterventions", { courseId });
   return (
     <section className="stack" aria-labelledby="interventions">
@@ -49,7 +48,6 @@ interface EntryProps {
 }
 
 function Entry({ courseId, intervention, startsOpen }: EntryProps) {
-  const text = useText();
   const remove = useCommand("progress.removeIntervention");
   const [isOpen, setOpen] = useState(startsOpen);
   const [isRemoving, setRemoving] = useState(false);
@@ -122,7 +120,6 @@ function Outcome({
   readonly intervention: Intervention;
   readonly heading: string;
 }) {
-  const text = useText();
   const outcome = useRead("progress.getInterventionOutcome", { interventionId });
   return (
     <Loaded of={outcome} lines={2}>

@@ -6,7 +6,7 @@ import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Segments } from "../../../ui/segments.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { Decision } from "../dashboard/list-decisions.tsx";
 import "../dashboard/dashboard.css";
@@ -22,7 +22,6 @@ export function ReachOut({
   readonly courseId: string;
   readonly student: Decision["students"][number];
 }) {
-  const text = useText();
   const [isOpen, setOpen] = useState(false);
   const about = { topic: "needs_help" as const, subject: null, students: [student] };
   return (
@@ -46,7 +45,6 @@ export function ContactDialog({
   about: { topic, subject, students },
   onClose,
 }: ContactDialogProps) {
-  const text = useText();
   const { run } = useCommand("progress.recordIntervention");
   const [action, setAction] = useState<(typeof actions)[number]>("message");
   const [leftOut, setLeftOut] = useState<readonly string[]>([]);

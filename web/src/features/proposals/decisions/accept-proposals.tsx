@@ -7,13 +7,12 @@ import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { Verdict } from "../task/agreement.tsx";
 import { answerPath, inBatches, isByWording, type Task } from "../task/task.ts";
 
 export function AcceptProposals({ task }: { readonly task: Task }) {
-  const text = useText();
   const [isOpen, setOpen] = useState(false);
   const ready = task.answers.flatMap(({ state, answerId, version, runId }) =>
     state === "proposed" && runId !== null ? [{ answerId, version, runId }] : [],

@@ -12,7 +12,7 @@ import { textRows, useKeptState } from "../../../ui/forms/draft.tsx";
 import { Form, notSent } from "../../../ui/forms/form.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { pressSubmit } from "../../../ui/forms/plain-form.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { StateBadge } from "../task/answer-list.tsx";
 import { inBatches, type OpenAnswer, seenOf } from "../task/task.ts";
@@ -31,7 +31,6 @@ interface DecideGradeProps {
 }
 
 export function DecideGrade({ taskId, found, others, onSaved, onConflict }: DecideGradeProps) {
-  const text = useText();
   const { answer, grade, proposed, criteria, reasons } = found;
   const { answerId, version } = answer;
   const draft = `proposal-grade:${answerId}`;
@@ -187,7 +186,6 @@ function Summary({
 }: {
   readonly found: OpenAnswer;
 }) {
-  const text = useText();
   const pointsOf = (points: number) =>
     text("ai.points", { points: pointsText(points), max: pointsText(pointsMax) });
   return (
@@ -217,7 +215,6 @@ function Reason({
   readonly found: OpenAnswer;
   readonly reason: OpenAnswer["reasons"][number];
 }) {
-  const text = useText();
   const level = titleOf(found, reason);
   return (
     <div className="ai-reason stack-tight">

@@ -10,7 +10,7 @@ import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { PageTitle, Skeleton } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { answerPath, type OpenAnswer, queueOf, type Task, taskPath } from "../task/task.ts";
 import { DecideGrade } from "./decide-grade.tsx";
 import { Group } from "./grade-group.tsx";
@@ -38,7 +38,6 @@ export function AnswerPage() {
 }
 
 function Desk({ task, found }: { readonly task: Task; readonly found: OpenAnswer }) {
-  const text = useText();
   const { history } = useRouter();
   const isOpenCourse = useIsOpen();
   const [conflict, setConflict] = useState<unknown>(null);
@@ -133,7 +132,6 @@ function Desk({ task, found }: { readonly task: Task; readonly found: OpenAnswer
 }
 
 function Answer({ found, children }: { readonly found: OpenAnswer; readonly children: ReactNode }) {
-  const text = useText();
   const { concerns } = found.answer;
   return (
     <section className="ai-answer stack" tabIndex={0} aria-label={text("ai.answer")}>

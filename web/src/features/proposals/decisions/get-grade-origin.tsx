@@ -1,7 +1,7 @@
 /** Below a student's grade: what proposed it, and who decided. */
 import { useParams } from "@tanstack/react-router";
 import { useRead } from "../../../client/data.ts";
-import { addMessages, useText } from "../../../ui/text.ts";
+import { addMessages, text } from "../../../ui/text.ts";
 import gradeOrigin from "../en/origin.json";
 
 addMessages(gradeOrigin);
@@ -13,7 +13,6 @@ declare module "../../../ui/text.ts" {
 }
 
 export function GradeOrigin({ answerId }: { readonly answerId: string }) {
-  const text = useText();
   const { courseId = "" } = useParams({ strict: false });
   const origin = useRead("proposals.getGradeOrigin", { courseId, answerId }).data?.origin;
   if (!origin) return null;

@@ -1,6 +1,6 @@
 /** The answers that say the same as the open one. Those that are selected get its grade. */
 import { Checkbox } from "../../../ui/forms/choices.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { OpenAnswer } from "../task/task.ts";
 
 interface GroupProps {
@@ -10,7 +10,6 @@ interface GroupProps {
 }
 
 export function Group({ group, chosen, onChange }: GroupProps) {
-  const text = useText();
   const ids = group.map(({ answer }) => answer.answerId);
   return (
     <fieldset className="rubric-criterion">

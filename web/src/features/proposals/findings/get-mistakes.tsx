@@ -12,7 +12,7 @@ import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { Badge, dateTimeText, EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { FormDialogButton } from "../form-dialog-button.tsx";
 import { StartStep } from "../task/start-step.tsx";
@@ -44,7 +44,6 @@ export function MistakesPage() {
 }
 
 function Mistakes({ task }: { readonly task: Task }) {
-  const text = useText();
   const { data, error, refetch } = useRead("proposals.getMistakes", { taskId: task.taskId });
   return (
     <>
@@ -91,7 +90,6 @@ function Mistakes({ task }: { readonly task: Task }) {
 }
 
 function MistakeCard(props: MistakeProps) {
-  const text = useText();
   const { title, description, examples, materials } = props.mistake;
   const quotes = examples.map(({ answer, quote }) => (
     <blockquote key={answer.answerId} className="ai-quote" dir="auto">
@@ -136,7 +134,6 @@ function MistakeCard(props: MistakeProps) {
 }
 
 function AddFeedback({ task: { taskId }, mistake, id, wording }: MistakeProps) {
-  const text = useText();
   const [leftOut, setLeftOut] = useState<readonly string[]>([]);
   const graded = mistake.examples.filter(({ answer }) => answer.state === "graded");
   const chosen = graded
@@ -185,7 +182,6 @@ function AddFeedback({ task: { taskId }, mistake, id, wording }: MistakeProps) {
 }
 
 function DraftLesson({ task, mistake, id, wording }: MistakeProps) {
-  const text = useText();
   const { history } = useRouter();
   const { run } = useCommand("materials.createPage");
   const { courseId } = task;

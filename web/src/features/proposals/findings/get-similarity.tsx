@@ -3,7 +3,7 @@ import { useRead } from "../../../client/data.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { Badge, dateTimeText, EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { StartStep } from "../task/start-step.tsx";
 import { percentText, type Task } from "../task/task.ts";
 import { TaskFrame } from "../task/task-frame.tsx";
@@ -13,7 +13,6 @@ export function SimilarityPage() {
 }
 
 function Similarity({ task }: { readonly task: Task }) {
-  const text = useText();
   const { data, error, refetch } = useRead("proposals.getSimilarity", { taskId: task.taskId });
   return (
     <>

@@ -4,7 +4,7 @@ import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { dateTimeText } from "../../../ui/pieces.tsx";
 import { Table } from "../../../ui/table.tsx";
-import { locale, useText } from "../../../ui/text.ts";
+import { locale, text } from "../../../ui/text.ts";
 import { answerPath, percentText, type Task } from "./task.ts";
 
 const signed = new Intl.NumberFormat(locale, { maximumFractionDigits: 2, signDisplay: "exceptZero" }).format;
@@ -29,7 +29,6 @@ export function Verdict({
   readonly task: Task;
   readonly hidesGood?: boolean;
 }) {
-  const text = useText();
   if (trial === undefined) return null;
   const { count, tried, matched, error, model } = trial;
   if (count === 0 || !isCalibrated)
@@ -53,7 +52,6 @@ export function Verdict({
 }
 
 export function Agreement({ task }: { readonly task: Task }) {
-  const text = useText();
   if (task.trials.length === 0) return null;
   return (
     <>

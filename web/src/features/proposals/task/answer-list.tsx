@@ -5,7 +5,7 @@ import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Badge } from "../../../ui/pieces.tsx";
 import { Table } from "../../../ui/table.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { answerPath, type Line, type Task } from "./task.ts";
 
 const tones = {
@@ -20,11 +20,10 @@ const pageSize = 50;
 const pointsCell = (points: number | null) => (points === null ? null : pointsText(points));
 
 export function StateBadge({ state }: Pick<Line, "state">) {
-  return <Badge tone={tones[state]}>{useText()(`ai.state.${state}`)}</Badge>;
+  return <Badge tone={tones[state]}>{text(`ai.state.${state}`)}</Badge>;
 }
 
 export function AnswerList({ task }: { readonly task: Task }) {
-  const text = useText();
   const [shown, setShown] = useState(pageSize);
   const lines = Object.keys(tones).flatMap((each) => task.answers.filter(({ state }) => state === each));
   return (

@@ -1,11 +1,11 @@
 /** The steps of grading with AI, from reading the answers to the release. */
 import type { ReactNode } from "react";
 import { useRead } from "../../../client/data.ts";
-import { ModelNotice } from "../../models/get-course-model.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { ModelNotice } from "../../models/get-course-model.tsx";
 import { AcceptProposals } from "../decisions/accept-proposals.tsx";
 import { Agreement } from "./agreement.tsx";
 import { AnswerList } from "./answer-list.tsx";
@@ -15,7 +15,6 @@ import { TaskFrame } from "./task-frame.tsx";
 import { EditNotes } from "./update-notes.tsx";
 
 export function TaskPage() {
-  const text = useText();
   return (
     <TaskFrame>
       {(task) =>
@@ -52,7 +51,6 @@ interface Step {
 }
 
 function Steps({ task }: { readonly task: Task }) {
-  const text = useText();
   const { reason } =
     useRead("models.getCourseModel", { courseId: task.courseId, ability: "grade" }).data ?? {};
   const hasModel = reason === null;

@@ -4,13 +4,12 @@ import type { CommandInput } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
 import { IfOpen, UnlessLimited } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { taskPath } from "./task.ts";
 import "../messages.ts";
 
 export function GradeWithAi(work: CommandInput<"proposals.openTask">) {
-  const text = useText();
   const router = useRouter();
   const { run, isPending } = useCommand("proposals.openTask");
   const open = () =>

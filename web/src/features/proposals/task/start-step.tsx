@@ -1,13 +1,13 @@
 /** The button that starts a step, then its progress, or why it stopped. */
 import { type ReactNode, useState } from "react";
 import { useCommand } from "../../../client/data.ts";
-import { JobProgress } from "../../../shared/job.tsx";
-import { ModelNotice, NoModelReason, useHasChatModel } from "../../models/get-course-model.tsx";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
+import { JobProgress } from "../../../shared/job.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { ModelNotice, NoModelReason, useHasChatModel } from "../../models/get-course-model.tsx";
 import type { Task } from "./task.ts";
 
 interface StartStepProps {
@@ -22,7 +22,6 @@ interface StartStepProps {
 }
 
 export function StartStep({ task, step, label, isPrimary, withoutModel, children }: StartStepProps) {
-  const text = useText();
   const start = useCommand("proposals.startStep");
   const cancel = useCommand("proposals.cancelStep");
   const { taskId, courseId } = task;

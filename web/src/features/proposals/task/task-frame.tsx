@@ -6,7 +6,7 @@ import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { EmptyState, PageHead, Skeleton } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { Task } from "./task.ts";
 import "../messages.ts";
 import "../../../shared/grading/grading.css";
@@ -19,7 +19,6 @@ const tabs = [
 ] as const;
 
 export function TaskFrame({ children }: { readonly children: (task: Task) => ReactNode }) {
-  const text = useText();
   const { courseId = "", taskId = "" } = useParams({ strict: false });
   const { data: task, error, refetch } = useJob("proposals.getTask", { taskId });
   return (

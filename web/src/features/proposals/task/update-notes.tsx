@@ -1,12 +1,11 @@
 /** The notes and the model answer that proposals follow. */
 import { useCommand } from "../../../client/data.ts";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { FormDialogButton } from "../form-dialog-button.tsx";
 import type { Task } from "./task.ts";
 
 export function EditNotes({ task }: { readonly task: Task }) {
-  const text = useText();
   const { run } = useCommand("proposals.updateNotes");
   const { taskId, version } = task;
   return (

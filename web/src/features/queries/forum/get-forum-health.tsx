@@ -1,13 +1,14 @@
 /** How the forum is doing: the mood, and the share of questions that still wait, by week and by category. */
-import type { ReadOutput } from "../../../client/contract.ts";
-import { useRead } from "../../../client/data.ts";
+
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { RefreshButton } from "../../../app/frame/refresh-button.tsx";
+import type { ReadOutput } from "../../../client/contract.ts";
+import { useRead } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { percentText } from "../../../shared/numbers.ts";
 import { EmptyState } from "../../../ui/pieces.tsx";
 import { Table } from "../../../ui/table.tsx";
-import { locale, useText } from "../../../ui/text.ts";
+import { locale, text } from "../../../ui/text.ts";
 import "../messages.ts";
 import "../queries.css";
 
@@ -17,7 +18,6 @@ const days = new Intl.DateTimeFormat(locale, { day: "numeric", month: "short", t
 const sixDaysMs = 6 * 86_400_000;
 
 export function ForumHealthPage() {
-  const text = useText();
   const health = useRead("queries.getForumHealth", { courseId: useCourse().courseId });
   return (
     <Loaded of={health}>
@@ -60,7 +60,6 @@ interface HealthTableProps {
 }
 
 function HealthTable({ title, lead, rows }: HealthTableProps) {
-  const text = useText();
   return (
     <div className="stack forum-health">
       <h2>{title}</h2>
@@ -85,7 +84,6 @@ function HealthTable({ title, lead, rows }: HealthTableProps) {
 }
 
 function Share({ part, whole }: { readonly part: number; readonly whole: number }) {
-  const text = useText();
   if (whole === 0) return <span className="faint">{text("health.none")}</span>;
   const percent = Math.round((100 * part) / whole);
   return (

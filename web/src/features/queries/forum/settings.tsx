@@ -2,7 +2,7 @@
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { Select } from "../../../ui/forms/choices.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 
 export type ForumSettings = ReadOutput<"queries.getForumSettings">;
@@ -32,7 +32,6 @@ interface CategorySelectProps {
 
 /** Hidden if the course has no categories. */
 export function CategorySelect({ courseId, value, onChange, noneLabel }: CategorySelectProps) {
-  const text = useText();
   const { categories } = useForumSettings(courseId);
   if (categories.length === 0) return null;
   return (

@@ -3,11 +3,11 @@
 import { Link, useNavigate, useParams } from "@tanstack/react-router";
 import { useState } from "react";
 import { numberIn } from "../../../../../src/base/typed-number.ts";
-import { AttachmentsField } from "../../../shared/attachments/attachments-field.tsx";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { Course } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { AssignToField, assignToIn } from "../../../shared/assign/assign-to.tsx";
+import { AttachmentsField } from "../../../shared/attachments/attachments-field.tsx";
 import { isOpen } from "../../../shared/course/course-context.ts";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
 import { instantOf } from "../../../shared/dates/course-time.ts";
@@ -18,7 +18,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { EmptyState, PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { useAttachments } from "../attachments.tsx";
 import { CourseCrumbs } from "../crumbs.tsx";
 import { forumPath, post } from "../post.ts";
@@ -27,7 +27,6 @@ import "../messages.ts";
 import "../queries.css";
 
 export function StartDiscussionPage() {
-  const text = useText();
   const { courseId = "" } = useParams({ strict: false });
   const course = useRead("courses.getCourse", { courseId });
   return (
@@ -49,7 +48,6 @@ export function StartDiscussionPage() {
 }
 
 function DiscussionForm({ course: { courseId, mayTeach, timeZone } }: { readonly course: Course }) {
-  const text = useText();
   const navigate = useNavigate();
   const { allowsAnonymous } = useForumSettings(courseId);
   const draft = `discussion:${courseId}`;

@@ -5,7 +5,7 @@ import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { ForumSettings } from "./settings.tsx";
 import "../messages.ts";
@@ -19,7 +19,6 @@ interface SettingsDialogProps {
 }
 
 export function ForumSettingsDialog({ courseId, settings, onClose }: SettingsDialogProps) {
-  const text = useText();
   const { run } = useCommand("queries.updateForumSettings");
   const [newCount, setNewCount] = useState(settings.categories.length < categoriesMax ? 1 : 0);
   const rows: { readonly categoryId?: string; readonly name: string }[] = [

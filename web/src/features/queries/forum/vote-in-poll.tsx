@@ -4,7 +4,7 @@ import type { QueryThread } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 import "../queries.css";
 
@@ -15,7 +15,6 @@ interface PollProps {
 }
 
 export function Poll({ queryId, poll: { options, isMultiple, voterCount }, isClosed }: PollProps) {
-  const text = useText();
   const { run, isPending, error } = useCommand("queries.voteInPoll");
   const numbered = options.map((option, index) => ({ ...option, index }));
   function choose(pressed: number) {

@@ -3,7 +3,7 @@ import { numberIn } from "../../../../../src/base/typed-number.ts";
 import { useCommand } from "../../../client/data.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { useQuiz } from "../quiz/quiz-context.ts";
 import "../exams/messages.ts";
@@ -15,7 +15,6 @@ interface Props {
 }
 
 export function AddStudentTime({ student: { studentId, name }, onClose }: Props) {
-  const text = useText();
   const { quizId } = useQuiz();
   const add = useCommand("quizzes.addStudentTime");
   async function save({ minutes = "" }: Readonly<Record<string, string>>, key: string) {

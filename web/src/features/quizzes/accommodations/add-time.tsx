@@ -6,13 +6,12 @@ import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { hasAttempts, useQuiz } from "../quiz/quiz-context.ts";
 import "../results/messages.ts";
 
 export function AddTime() {
-  const text = useText();
   const quiz = useQuiz();
   const { quizId, review, rules } = quiz;
   const add = useCommand("quizzes.addTime");

@@ -1,7 +1,7 @@
 /** Who has more time or attempts, in all quizzes of a course or in one. */
 import { useState } from "react";
-import { useCommand, usePages } from "../../../client/data.ts";
 import { Paged } from "../../../app/frame/loaded.tsx";
+import { useCommand, usePages } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
@@ -10,7 +10,7 @@ import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Menu } from "../../../ui/menu.tsx";
 import { Badge, EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { useQuiz } from "../quiz/quiz-context.ts";
 import { type Accommodation, AccommodationDialog, type Scope } from "./set-accommodation.tsx";
 
@@ -24,7 +24,6 @@ export function QuizAccommodationsPage() {
 }
 
 function Accommodations({ scope }: { readonly scope: Scope }) {
-  const text = useText();
   const { courseId, quizId } = scope;
   const list = usePages("quizzes.listAccommodations", quizId === null ? { courseId } : { courseId, quizId });
   const [isAdding, setAdding] = useState(false);
@@ -60,7 +59,6 @@ function Accommodations({ scope }: { readonly scope: Scope }) {
 }
 
 function Row({ scope, accommodation }: { readonly scope: Scope; readonly accommodation: Accommodation }) {
-  const text = useText();
   const remove = useCommand("quizzes.removeAccommodation");
   const [dialog, open] = useState<"edit" | "remove" | null>(null);
   const { accommodationId, name, quizId, timeFactor, extraMinutes, extraAttempts, opensAt, closesAt } =

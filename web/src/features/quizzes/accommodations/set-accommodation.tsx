@@ -1,9 +1,9 @@
 /** Gives a student more time or attempts. The form starts with what they already have. */
 import { useState } from "react";
 import { numberIn } from "../../../../../src/base/typed-number.ts";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
 import { instantOf } from "../../../shared/dates/course-time.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
@@ -13,7 +13,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { useSettled } from "../../../ui/settled.ts";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../quiz/messages.ts";
 
@@ -47,7 +47,6 @@ function ChooseStudent({
   onChoose,
   onClose,
 }: Props & { readonly onChoose: (student: Student) => void }) {
-  const text = useText();
   const [typed, setTyped] = useState("");
   const search = useSettled(typed);
   const found = useRead("courses.listEnrolments", {
@@ -86,7 +85,6 @@ function ChooseStudent({
 }
 
 function Fields({ scope, student: { studentId, name }, onClose }: Props & { readonly student: Student }) {
-  const text = useText();
   const { courseId, quizId, timeZone } = scope;
   const set = useCommand("quizzes.setAccommodation");
   const found = useRead("quizzes.listAccommodations", {

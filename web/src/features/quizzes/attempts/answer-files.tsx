@@ -1,11 +1,11 @@
 /** The files of an answer. */
 import { useEffect, useState } from "react";
+import { command, read } from "../../../client/client.ts";
 import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx";
 import { UploadField } from "../../../shared/attachments/upload-field.tsx";
-import { command, read } from "../../../client/client.ts";
-import { blankResponse } from "../../items/inputs/control.tsx";
 import { useUploads } from "../../../shared/files/upload-queue.ts";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { blankResponse } from "../../items/inputs/control.tsx";
 import type { AnsweredQuestion } from "./answer-queue.ts";
 import type { OpenQuestionProps } from "./sitting.ts";
 import { tab } from "./this-tab.ts";
@@ -33,7 +33,6 @@ export function FilesField({
   entry,
 }: OpenQuestionProps) {
   const { position, item } = question;
-  const text = useText();
   const [files, setFiles] = useState(question.files);
   // Several files can arrive before the next render.
   const current = () => queue.entries()[position]?.answer.response?.fileIds ?? [];

@@ -2,15 +2,15 @@
 import { useQuery } from "@tanstack/react-query";
 import { Navigate, useParams } from "@tanstack/react-router";
 import { useLayoutEffect, useMemo, useState, useSyncExternalStore } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { readQuery, useCommand } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useRoom } from "../../../client/rooms/use-room.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { timeLimitText } from "../accommodations/rules-text.ts";
 import { PasswordField } from "./my-attempts.tsx";
 import { BackToQuiz } from "./pieces.tsx";
@@ -62,7 +62,6 @@ export function AttemptPage() {
 
 /** Shows the proctor that the student is online, and tells the student so. */
 function Presence({ quizId }: { readonly quizId: string }) {
-  const text = useText();
   useRoom("quizzes.presence", { id: quizId });
   return <p className="faint">{text("take.monitored")}</p>;
 }
@@ -74,7 +73,6 @@ function Elsewhere({
   readonly attemptId: string;
   readonly needsPassword: boolean;
 }) {
-  const text = useText();
   const resume = useCommand("quizzes.resumeAttempt");
   return (
     <div className="card prose">
@@ -116,7 +114,6 @@ function Paper({
   paper,
 }: OpenProps & { readonly paper: ReadOutput<"quizzes.getAttempt"> }) {
   const { instructions, marking, questions, images } = paper;
-  const text = useText();
   const queue = queueOf(attemptId);
   const entries = useSyncExternalStore(queue.subscribe, queue.entries);
   useLayoutEffect(() => queue.adopt(questions), [queue, questions]);

@@ -1,9 +1,9 @@
 /** A student's attempts on the page of a quiz, and the button that starts or continues one. */
 import { Link, useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { pointsText } from "../../../shared/numbers.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
@@ -12,7 +12,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { DateTime, dateTimeText } from "../../../ui/pieces.tsx";
-import { text, useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { timeLimitText } from "../accommodations/rules-text.ts";
 import { OpenExamBrowser, QuitExamBrowser } from "../exams/exam-browser.tsx";
 import { tab } from "./this-tab.ts";
@@ -34,7 +34,6 @@ export function MyAttempts(place: QuizAddress) {
 }
 
 function Attempts({ place, mine }: { readonly place: QuizAddress; readonly mine: Mine }) {
-  const text = useText();
   const [isStarting, setStarting] = useState(false);
   const { attempts, obstacle, unmet } = mine;
   const open = attempts.find(({ submittedAt }) => submittedAt === null);
@@ -115,7 +114,6 @@ function StartDialog({
   readonly mine: Mine;
   readonly onClose: () => void;
 }) {
-  const text = useText();
   const { start } = useStartAttempt(place);
   return (
     <Dialog title={text("take.startTitle")} isOpen onClose={onClose}>

@@ -2,13 +2,13 @@
 import { Link } from "@tanstack/react-router";
 import type { ReactNode } from "react";
 import type { ReadOutput } from "../../../client/contract.ts";
-import { Verdict } from "../../items/inputs/control.tsx";
-import { Solution } from "../../items/inputs/solution.tsx";
-import type { ItemImage } from "../../items/item-types.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { imageUrlOf } from "../../../shared/markdown/markdown-image.tsx";
 import { pointsText } from "../../../shared/numbers.ts";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { Verdict } from "../../items/inputs/control.tsx";
+import { Solution } from "../../items/inputs/solution.tsx";
+import type { ItemImage } from "../../items/item-types.ts";
 import type { AnsweredQuestion } from "./answer-queue.ts";
 import "./attempts.css";
 import "./messages.ts";
@@ -16,7 +16,6 @@ import "./messages.ts";
 export type Question = ReadOutput<"quizzes.previewQuiz">["questions"][number];
 
 export function BackToQuiz({ courseId, quizId }: Readonly<Record<"courseId" | "quizId", string>>) {
-  const text = useText();
   return (
     <p className="crumbs">
       <Link
@@ -49,7 +48,6 @@ export function QuestionCard({
   corner,
   children,
 }: QuestionCardProps) {
-  const text = useText();
   const title = text("take.question", { number: position + 1 });
   return (
     <>
@@ -87,7 +85,6 @@ export function Feedback({
   images,
   hidesVerdict,
 }: FeedbackProps) {
-  const text = useText();
   const prose = (source = "") => source !== "" && <Markdown source={source} imageUrl={imageUrlOf(images)} />;
   const titled = (title: string, body: ReactNode) =>
     body && (

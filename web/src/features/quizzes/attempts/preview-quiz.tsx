@@ -1,20 +1,19 @@
 /** A quiz as a student could get it, for people who teach. */
 import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadInput } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
-import { ItemInput } from "../../items/inputs/item-input.tsx";
-import type { ItemImage, ItemResponse } from "../../items/item-types.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { EmptyState, PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { ItemInput } from "../../items/inputs/item-input.tsx";
+import type { ItemImage, ItemResponse } from "../../items/item-types.ts";
 import { BackToQuiz, Feedback, type Question, QuestionCard } from "./pieces.tsx";
 
 export function PreviewPage() {
   const params = useParams({ from: "/frame/column/courses/$courseId/quizzes/$quizId/preview" });
-  const text = useText();
   const [seed, setSeed] = useState(1);
   const draw = { quizId: params.quizId, seed };
   const preview = useRead("quizzes.previewQuiz", draw);
@@ -53,7 +52,6 @@ interface TrialProps {
 }
 
 function Trial({ draw, question, images }: TrialProps) {
-  const text = useText();
   const [{ response, isChecked }, setTrial] = useState({
     response: null as ItemResponse | null,
     isChecked: false,

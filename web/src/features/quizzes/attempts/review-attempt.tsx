@@ -2,21 +2,21 @@
 
 import { useParams } from "@tanstack/react-router";
 import { useEffect, useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { draftOf, forgetDraft } from "../../../client/drafts.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
-import { ItemInput } from "../../items/inputs/item-input.tsx";
-import { GradeOrigin } from "../../proposals/decisions/get-grade-origin.tsx";
 import { RubricResult } from "../../../shared/grading/rubric-result.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { quizPath } from "../../../shared/links/quiz-path.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { pointsText } from "../../../shared/numbers.ts";
-import { MistakeHelp } from "../../tutor/chat/mistake-help.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { Badge, DateTime, dateTimeText, PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { ItemInput } from "../../items/inputs/item-input.tsx";
+import { GradeOrigin } from "../../proposals/decisions/get-grade-origin.tsx";
+import { MistakeHelp } from "../../tutor/chat/mistake-help.tsx";
 import { QuitExamBrowser } from "../exams/exam-browser.tsx";
 import { AnswerFileList } from "./answer-files.tsx";
 import { outcomeText } from "./my-attempts.tsx";
@@ -28,7 +28,6 @@ type Review = ReadOutput<"quizzes.reviewAttempt">;
 export function ReviewPage() {
   const params = useParams({ from: "/frame/column/courses/$courseId/quizzes/$quizId/attempts/$attemptId" });
   const { attemptId } = params;
-  const text = useText();
   const found = useRead("quizzes.reviewAttempt", { attemptId });
   const isSubmitted = found.data?.submittedAt != null;
   const [numbers] = useState(() =>
@@ -78,7 +77,6 @@ export function ReviewPage() {
 }
 
 function Receipt({ review }: { readonly review: Review }) {
-  const text = useText();
   return (
     <section className="card stack">
       <h2 aria-live="polite">{review.isTimeUp ? text("take.submitting") : outcomeText(review)}</h2>
@@ -141,7 +139,6 @@ function ReviewedQuestion({
   readonly question: Review["questions"][number];
 }) {
   const { response, result, correction, levels, comment, gradedBy: name } = question;
-  const text = useText();
   // The key's verdict would contradict a person who overruled it.
   const score = name === null ? (result?.score ?? null) : null;
   // It would also contradict the points of a question that was dropped, or that everyone gets.

@@ -3,13 +3,13 @@ import { hashKey } from "@tanstack/react-query";
 import { memo, useId, useRef, useState } from "react";
 import { stakes } from "../../../../../src/base/certainty.ts";
 import { useCommand } from "../../../client/data.ts";
-import { ItemInput } from "../../items/inputs/item-input.tsx";
-import type { ItemType } from "../../items/item-types.ts";
 import { pointsText } from "../../../shared/numbers.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { ItemInput } from "../../items/inputs/item-input.tsx";
+import type { ItemType } from "../../items/item-types.ts";
 import { FilesField } from "./answer-files.tsx";
 import type { Answer } from "./answer-queue.ts";
 import { Feedback, QuestionCard } from "./pieces.tsx";
@@ -32,7 +32,6 @@ export const OpenQuestion = memo(function OpenQuestion(props: OpenQuestionProps)
     entry: { answer, state, error },
   } = props;
   const { position, item, result, isGradedByHand } = question;
-  const text = useText();
   const isFinal = result?.triesLeft === 0;
   // People can type while the last check is on its way, but only the checked answer counts.
   const response = isFinal ? result.response : answer.response;
@@ -90,7 +89,6 @@ function Certainty({
   entry,
   onChange,
 }: OpenQuestionProps & { readonly onChange: (certainty: number) => void }) {
-  const text = useText();
   const name = useId();
   const points = (share: number) => pointsText(share * question.pointsMax);
   return (
@@ -125,7 +123,6 @@ function Check({
   isChecked,
 }: OpenQuestionProps & { readonly isChecked: boolean }) {
   const { position, result } = question;
-  const text = useText();
   const check = useCommand("quizzes.checkAnswer");
   const [error, setError] = useState<unknown>(null);
   const feedback = useRef<HTMLDivElement>(null);

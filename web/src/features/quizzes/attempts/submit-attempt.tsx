@@ -6,7 +6,7 @@ import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { listText } from "../../../ui/list-text.ts";
 import { Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { Entry } from "./answer-queue.ts";
 import { anchorOf } from "./pieces.tsx";
 import type { Sitting } from "./sitting.ts";
@@ -28,7 +28,6 @@ interface OverviewProps {
 }
 
 export function Overview({ sitting: { attemptId, queue }, entries, isUploading }: OverviewProps) {
-  const text = useText();
   const [isAsking, setAsking] = useState(false);
   const submitAttempt = useCommand("quizzes.submitAttempt");
   async function submit(key: string) {
@@ -85,7 +84,6 @@ export function Overview({ sitting: { attemptId, queue }, entries, isUploading }
 }
 
 function Jump({ entry: { answer, state } }: { readonly entry: Entry }) {
-  const text = useText();
   const number = answer.position + 1;
   const isAnswered = answer.response !== null;
   const label = [

@@ -1,7 +1,7 @@
 /** A student's ways into and out of Safe Exam Browser. */
 import { examCookieName, examPath } from "../../../../../src/base/browser/exam-browser.ts";
 import { useRead } from "../../../client/data.ts";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../attempts/messages.ts";
 
 const isInExamBrowser = document.cookie.includes(`${examCookieName}=`);
@@ -18,7 +18,6 @@ if (isInExamBrowser)
   );
 
 export function OpenExamBrowser({ quizId }: { readonly quizId: string }) {
-  const text = useText();
   const config = examPath(quizId, "config.seb");
   if (isInExamBrowser) return <p>{text("take.examBrowser.otherSettings")}</p>;
   return (
@@ -45,7 +44,6 @@ export function QuitExamBrowser({ quizId }: { readonly quizId: string }) {
 
 /** It quits without the proctor's password, so it's hidden while any attempt is open. */
 function QuitLink({ quizId }: { readonly quizId: string }) {
-  const text = useText();
   const mine = useRead("quizzes.getMyAttempts", { quizId }).data;
   if (!mine?.attempts.every(({ submittedAt }) => submittedAt !== null)) return null;
   return (

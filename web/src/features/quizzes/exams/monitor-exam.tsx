@@ -1,9 +1,9 @@
 /** The proctor's page: who has started, who is offline, and how much time each student has left. */
 
 import { useEffect, useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useRoom } from "../../../client/rooms/use-room.ts";
 import { findByName } from "../../../shared/course/find-by-name.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
@@ -12,7 +12,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { Badge, EmptyState } from "../../../ui/pieces.tsx";
 import { type Column, Table } from "../../../ui/table.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { AddStudentTime } from "../accommodations/add-student-time.tsx";
 import { useQuiz } from "../quiz/quiz-context.ts";
 import "../attempts/messages.ts";
@@ -35,7 +35,6 @@ const tones = {
 const tickMs = 10_000;
 
 export function MonitorPage() {
-  const text = useText();
   const { quizId, courseId, isMonitored } = useQuiz();
   const [search, setSearch] = useState("");
   const exam = useRead("quizzes.monitorExam", { quizId, ...useSectionFilter(courseId) });
@@ -81,7 +80,6 @@ interface StudentsProps {
 }
 
 function Students({ rows, search, serverAheadMs }: StudentsProps) {
-  const text = useText();
   const isOpenCourse = useIsOpen();
   const [chosen, choose] = useState<Student | null>(null);
   const [, tick] = useState(0);

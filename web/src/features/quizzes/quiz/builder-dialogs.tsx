@@ -3,11 +3,6 @@
 import { useState } from "react";
 import { numberIn } from "../../../../../src/base/typed-number.ts";
 import { useCommand } from "../../../client/data.ts";
-import { PoolFields } from "../../items/bank/pool-fields.tsx";
-import { newItem } from "../../items/editor/blanks.ts";
-import { ItemEditor } from "../../items/editor/item-editor.tsx";
-import { ItemTitle } from "../../items/item-title.tsx";
-import type { ItemPool } from "../../items/item-types.ts";
 import { courseImages } from "../../../shared/editor/course-images.ts";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
@@ -15,7 +10,12 @@ import { Dialog } from "../../../ui/dialog.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { PoolFields } from "../../items/bank/pool-fields.tsx";
+import { newItem } from "../../items/editor/blanks.ts";
+import { ItemEditor } from "../../items/editor/item-editor.tsx";
+import { ItemTitle } from "../../items/item-title.tsx";
+import type { ItemPool } from "../../items/item-types.ts";
 import type { Part, ShownPart, ShownSlot, Slot } from "./parts.ts";
 import { useQuiz } from "./quiz-context.ts";
 
@@ -30,7 +30,6 @@ export function PartDialog({
   onSave,
   onClose,
 }: Saving<Omit<Part, "slots">> & { readonly part: ShownPart | null }) {
-  const text = useText();
   const { courseId } = useQuiz();
   const { quizId } = useQuiz();
   return (
@@ -59,7 +58,6 @@ export function PartDialog({
 
 /** `slot` is null for a new draw. */
 export function SlotDialog({ slot, onSave, onClose }: Saving<Slot> & { readonly slot: ShownSlot | null }) {
-  const text = useText();
   const { quizId, courseId } = useQuiz();
   const itemId = slot?.itemId ?? null;
   const [pool, setPool] = useState<ItemPool>(slot?.draw?.pool ?? { category: [], tags: [] });
@@ -113,7 +111,6 @@ export function MoveDialog({
   onSave,
   onClose,
 }: Saving<number> & { readonly name: string; readonly count: number }) {
-  const text = useText();
   const { quizId } = useQuiz();
   return (
     <FormDialog
@@ -143,7 +140,6 @@ export function NewItemDialog({
   readonly onAdd: (slot: Slot) => void;
   readonly onClose: () => void;
 }) {
-  const text = useText();
   const { quizId, courseId } = useQuiz();
   const create = useCommand("items.createItem");
   return (

@@ -1,15 +1,15 @@
 /** One part in the builder, with its questions and draws. */
 
 import { useId, useState } from "react";
-import { ItemPicker } from "../../items/bank/item-picker.tsx";
-import { ItemTitle } from "../../items/item-title.tsx";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Menu, type MenuAction } from "../../../ui/menu.tsx";
 import { Badge, EmptyState } from "../../../ui/pieces.tsx";
-import { text, useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { ItemPicker } from "../../items/bank/item-picker.tsx";
+import { ItemTitle } from "../../items/item-title.tsx";
 import { MoveDialog, NewItemDialog, PartDialog, SlotDialog } from "./builder-dialogs.tsx";
 import {
   moved,
@@ -57,7 +57,6 @@ function arranging(
 export function BuilderPart(props: PartProps) {
   const { part, builder } = props;
   const { parts, isLocked, save, change } = builder;
-  const text = useText();
   const headingId = useId();
   const { courseId } = useQuiz();
   const [dialog, open] = useState<"part" | "bank" | "draw" | "item" | null>(null);
@@ -142,7 +141,6 @@ function SlotRow({ slot, ...props }: PartProps & { readonly slot: ShownSlot }) {
   const { part, builder } = props;
   const { parts, isLocked, save, change } = builder;
   const { item, draw } = slot;
-  const text = useText();
   const { courseId } = useQuiz();
   const [isEditing, setEditing] = useState(false);
   const [isMoving, setMoving] = useState(false);

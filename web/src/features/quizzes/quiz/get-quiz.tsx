@@ -1,8 +1,8 @@
 /** The page of a quiz: rules and attempts for students, tabs for instructors. */
 import { Link, Outlet, useParams } from "@tanstack/react-router";
 import { Fragment } from "react";
-import { useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useRead } from "../../../client/data.ts";
 import { AssignedTo } from "../../../shared/assign/assigned-to.tsx";
 import { isOpen } from "../../../shared/course/course-context.ts";
 import { HiddenByModule } from "../../../shared/course/hidden-by-module.tsx";
@@ -11,10 +11,10 @@ import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { quizPath } from "../../../shared/links/quiz-path.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
-import { WorkMode } from "../../tutor/rules/work-mode.tsx";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
 import { PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { WorkMode } from "../../tutor/rules/work-mode.tsx";
 import { attemptsText, timeLimitText } from "../accommodations/rules-text.ts";
 import { MyAttempts } from "../attempts/my-attempts.tsx";
 import { QuizActions } from "./quiz-actions.tsx";
@@ -34,7 +34,6 @@ const tabs = [
 
 export function QuizPage() {
   const { courseId = "", quizId = "" } = useParams({ strict: false });
-  const text = useText();
   const isLimited = useIsLimited();
   const course = useRead("courses.getCourse", { courseId }).data;
   const found = useRead("quizzes.getQuiz", { quizId });
@@ -93,7 +92,6 @@ export function QuizPage() {
 }
 
 function ForStudent({ quiz }: { readonly quiz: Quiz }) {
-  const text = useText();
   const { courseId, quizId, rules, settings, review, timeZone } = quiz;
   const times = reviewTimesOf(settings);
   const facts = [

@@ -1,22 +1,21 @@
 /** The quizzes and surveys of a course. Instructors also reach accommodations from here. */
 import { useRouter } from "@tanstack/react-router";
 import { useState } from "react";
-import { usePages, useRead } from "../../../client/data.ts";
 import { Paged } from "../../../app/frame/loaded.tsx";
-import { CreateQuiz } from "../../items/bank/create-quiz.tsx";
+import { usePages, useRead } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { quizPath } from "../../../shared/links/quiz-path.ts";
-import { SurveyRow } from "../../surveys/list-surveys.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Menu } from "../../../ui/menu.tsx";
 import { EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { CreateQuiz } from "../../items/bank/create-quiz.tsx";
+import { SurveyRow } from "../../surveys/list-surveys.tsx";
 import { factsText, QuizBadges } from "./quiz-facts.tsx";
 import "../../items/bank/messages.ts";
 
 export function QuizzesPage() {
-  const text = useText();
   const course = useCourse();
   const { courseId, mayTeach } = course;
   const [isCreating, setCreating] = useState(false);

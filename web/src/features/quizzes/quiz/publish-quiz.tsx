@@ -6,14 +6,13 @@ import { quizPath } from "../../../shared/links/quiz-path.ts";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { hasDraft } from "../../../ui/forms/draft.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { attemptsText, timeLimitText } from "../accommodations/rules-text.ts";
 import { settingsDraftOf, useQuiz } from "./quiz-context.ts";
 import { sizeText } from "./quiz-facts.tsx";
 
 export function PublishDialog({ onClose }: { readonly onClose: () => void }) {
-  const text = useText();
   const { history } = useRouter();
   const quiz = useQuiz();
   const { quizId, version, title, rules, settings, timeZone } = quiz;

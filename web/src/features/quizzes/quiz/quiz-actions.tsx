@@ -3,7 +3,6 @@ import { useRouter } from "@tanstack/react-router";
 import { useState } from "react";
 import { read } from "../../../client/client.ts";
 import { useCommand } from "../../../client/data.ts";
-import { PlayLiveButton } from "../../games/game/create-game.tsx";
 import { ActionsMenu } from "../../../shared/actions-menu.tsx";
 import { useDefaultAssignTo } from "../../../shared/assign/default-assign-to.ts";
 import { IfOpen, useIsLimited } from "../../../shared/course/if-open.tsx";
@@ -11,8 +10,9 @@ import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { quizPath } from "../../../shared/links/quiz-path.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { PlayLiveButton } from "../../games/game/create-game.tsx";
 import { inputOf } from "./parts.ts";
 import { PublishDialog } from "./publish-quiz.tsx";
 import { hasAttempts, useQuiz } from "./quiz-context.ts";
@@ -21,7 +21,6 @@ import "../../items/bank/messages.ts";
 type Action = "unpublish" | "duplicate" | "delete";
 
 export function QuizActions() {
-  const text = useText();
   const router = useRouter();
   const quiz = useQuiz();
   const { quizId, courseId, version, title, isPublished } = quiz;

@@ -4,7 +4,7 @@ import { datesText, dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { inOneLine } from "../../../ui/list-text.ts";
 import { Badge, type Tone } from "../../../ui/pieces.tsx";
-import { text, useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { QuizSummary } from "./quiz-context.ts";
 import "./messages.ts";
 
@@ -44,13 +44,11 @@ const tones: Partial<Record<State, Tone>> = {
 };
 
 export function StateBadge({ state }: { readonly state: State }) {
-  const text = useText();
   return <Badge tone={tones[state]}>{text(`quiz.state.${state}`)}</Badge>;
 }
 
 /** A student's state or grade, or the counts for instructors. */
 export function QuizBadges({ quiz }: { readonly quiz: QuizSummary }) {
-  const text = useText();
   const { mine, counts } = quiz;
   return (
     <span className="quiz-badges">

@@ -1,16 +1,16 @@
 /** The builder. Each change is saved immediately. */
 import { useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import { CallError } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { refresh, useCommand, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
-import { ItemTitle } from "../../items/item-title.tsx";
 import { useIsLimited, useIsOpen } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { InView } from "../../../ui/forms/conflict-notice.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { ItemTitle } from "../../items/item-title.tsx";
 import { PartDialog } from "./builder-dialogs.tsx";
 import { type Builder, BuilderPart } from "./builder-part.tsx";
 import { blankPart, inputOf, type Part } from "./parts.ts";
@@ -23,7 +23,6 @@ export function BuilderPage() {
 }
 
 function Parts({ stored }: { readonly stored: ReadOutput<"quizzes.getQuizSections"> }) {
-  const text = useText();
   const quiz = useQuiz();
   const isLimited = useIsLimited(quiz.quizId);
   const isLocked = !useIsOpen() || isLimited || hasAttempts(quiz);

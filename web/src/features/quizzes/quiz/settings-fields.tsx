@@ -11,7 +11,7 @@ import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { hasAttempts, type Quiz, useQuiz } from "./quiz-context.ts";
 import { reviewTimes } from "./review-times.ts";
 import "./messages.ts";
@@ -55,7 +55,6 @@ export function settingsIn(
 }
 
 export function SettingsFields({ settings }: { readonly settings: Settings }) {
-  const text = useText();
   const quiz = useQuiz();
   const { courseId, timeZone } = quiz;
   const inProgress = quiz.counts?.inProgress ?? 0;

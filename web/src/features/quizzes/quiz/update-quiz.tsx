@@ -5,18 +5,17 @@ import { useCommand } from "../../../client/data.ts";
 import { forgetDraft } from "../../../client/drafts.ts";
 import { assignToIn } from "../../../shared/assign/assign-to.tsx";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
-import { WorkMode } from "../../tutor/rules/work-mode.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { changedFields, contestedFields } from "../../../ui/forms/changed-fields.ts";
 import { ConflictNotice } from "../../../ui/forms/conflict-notice.tsx";
 import { Form, notSent } from "../../../ui/forms/form.tsx";
-import { locale, useText } from "../../../ui/text.ts";
+import { locale, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { WorkMode } from "../../tutor/rules/work-mode.tsx";
 import { settingsDraftOf, useQuiz } from "./quiz-context.ts";
 import { type Settings, SettingsFields, settingsIn } from "./settings-fields.tsx";
 
 export function SettingsPage() {
-  const text = useText();
   const quiz = useQuiz();
   const { quizId, courseId } = quiz;
   const isOpenCourse = useIsOpen();

@@ -2,14 +2,11 @@
 
 import { useParams, useRouter, useSearch } from "@tanstack/react-router";
 import { useEffect, useState } from "react";
-import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import { read } from "../../../client/client.ts";
 import { useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
-import { ItemInput } from "../../items/inputs/item-input.tsx";
-import { ItemTitle } from "../../items/item-title.tsx";
 import { atNode } from "../../../client/nodes.ts";
-import { GradeWithAi } from "../../proposals/task/open-task.tsx";
+import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx";
 import { useSectionFilter } from "../../../shared/course/section-filter.tsx";
 import { kindOf } from "../../../shared/files/file-kind.ts";
 import { PatientImage } from "../../../shared/files/patient-image.tsx";
@@ -22,8 +19,11 @@ import { IconButton } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { Badge, PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { ItemInput } from "../../items/inputs/item-input.tsx";
+import { ItemTitle } from "../../items/item-title.tsx";
+import { GradeWithAi } from "../../proposals/task/open-task.tsx";
 import { gradeText } from "../quiz/quiz-facts.tsx";
 import { type Answer, GradeForm, GradeLine } from "./grade-answer.tsx";
 import "./messages.ts";
@@ -31,7 +31,6 @@ import "./messages.ts";
 export function GraderPage() {
   const { courseId = "", quizId = "", itemId = "" } = useParams({ strict: false });
   const { answer: answerId } = useSearch({ strict: false });
-  const text = useText();
   const { history } = useRouter();
   const [hidesNames, setHidesNames] = useState(false);
   const quiz = useRead("quizzes.getQuiz", { quizId }).data;
@@ -151,7 +150,6 @@ export function GraderPage() {
 }
 
 function Work({ answer, name }: { readonly answer: Answer; readonly name: string }) {
-  const text = useText();
   const { item, response, images, points } = answer;
   return (
     <div className="stack">

@@ -1,12 +1,11 @@
 /** How the class did, and which questions look wrong. */
 
 import { useEffect } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { usePages, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
-import { ItemTitle } from "../../items/item-title.tsx";
-import { JobProgress } from "../../../shared/job.tsx";
 import { pointsText } from "../../../shared/grading/points-text.ts";
+import { JobProgress } from "../../../shared/job.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { quizPath } from "../../../shared/links/quiz-path.ts";
 import { ShortText } from "../../../shared/markdown/short-text.tsx";
@@ -14,7 +13,8 @@ import { Notice } from "../../../ui/notice.tsx";
 import { Badge, EmptyState } from "../../../ui/pieces.tsx";
 import { useSettled } from "../../../ui/settled.ts";
 import { Table } from "../../../ui/table.tsx";
-import { locale, text, useText } from "../../../ui/text.ts";
+import { locale, text } from "../../../ui/text.ts";
+import { ItemTitle } from "../../items/item-title.tsx";
 import { useQuiz } from "../quiz/quiz-context.ts";
 import { Regrade } from "./regrade-item.tsx";
 import "./messages.ts";
@@ -29,7 +29,6 @@ const findingsText = ({ findings }: Item) =>
   findings.map(({ kind, choice }) => text(`statistics.finding.${kind}`, { choice })).join(" ");
 
 export function StatisticsPage() {
-  const text = useText();
   const { quizId, counts, version } = useQuiz();
   const job = usePages("quizzes.listAskedItems", { quizId }).data?.pages[0]?.job ?? null;
   const found = useRead("quizzes.getQuizStatistics", { quizId });
@@ -61,7 +60,6 @@ export function StatisticsPage() {
 }
 
 function Suspicious({ items }: { readonly items: readonly Item[] }) {
-  const text = useText();
   const { courseId } = useQuiz();
   const found = items.filter(
     ({ findings, correction }) => correction === null && findings.some((each) => each.isSuspicious),
@@ -92,7 +90,6 @@ function Suspicious({ items }: { readonly items: readonly Item[] }) {
 }
 
 function Grades({ statistics }: { readonly statistics: Statistics }) {
-  const text = useText();
   const quiz = useQuiz();
   const { distribution, mean, reliability, students, ungraded } = statistics;
   if (mean === null)
@@ -142,7 +139,6 @@ function Grades({ statistics }: { readonly statistics: Statistics }) {
 }
 
 function Items({ statistics }: { readonly statistics: Statistics }) {
-  const text = useText();
   return (
     <div className="section">
       <h2>{text("quiz.tab.questions")}</h2>
@@ -174,7 +170,6 @@ function Items({ statistics }: { readonly statistics: Statistics }) {
 }
 
 function ItemCell({ item }: { readonly item: Item }) {
-  const text = useText();
   // What students type is never formatted, and a gap can hold either that or an option.
   const isTyped = ["short_text", "numeric", "gap_text"].includes(item.type);
   return (

@@ -19,7 +19,7 @@ import { Form, notSent } from "../../../ui/forms/form.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { pressSubmit } from "../../../ui/forms/plain-form.tsx";
 import { DateTime } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 
 export type Answer = ReadOutput<"quizzes.getAnswerToGrade">;
 type Grade = Answer["grades"][number];
@@ -43,7 +43,6 @@ export function GradeForm(props: Props) {
 }
 
 function Fields({ answer, onSaved, onReset }: Props & { readonly onReset: () => void }) {
-  const text = useText();
   const {
     answerId,
     criteria,
@@ -186,7 +185,6 @@ export function GradeLine({
 }: {
   readonly grade: Grade;
 }) {
-  const text = useText();
   return (
     <div>
       <p className="item-title">

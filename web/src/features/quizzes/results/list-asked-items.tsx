@@ -1,21 +1,20 @@
 /** The questions that students got, to grade or regrade one at a time. */
 
-import { usePages } from "../../../client/data.ts";
 import { Paged } from "../../../app/frame/loaded.tsx";
-import { ItemTitle } from "../../items/item-title.tsx";
-import { JobProgress } from "../../../shared/job.tsx";
+import { usePages } from "../../../client/data.ts";
 import { SectionFilter, useSectionFilter } from "../../../shared/course/section-filter.tsx";
+import { JobProgress } from "../../../shared/job.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { quizPath } from "../../../shared/links/quiz-path.ts";
 import { Badge, EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { ItemTitle } from "../../items/item-title.tsx";
 import { useQuiz } from "../quiz/quiz-context.ts";
 import { Regrade } from "./regrade-item.tsx";
 import "../../items/bank/messages.ts";
 import "./messages.ts";
 
 export function GradingPage() {
-  const text = useText();
   const quiz = useQuiz();
   const list = usePages("quizzes.listAskedItems", {
     quizId: quiz.quizId,

@@ -1,9 +1,9 @@
 /** Each student's attempts and grade. During an exam, it shows how far everyone is. */
 import { useState } from "react";
+import { Paged } from "../../../app/frame/loaded.tsx";
 import { read } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { usePages } from "../../../client/data.ts";
-import { Paged } from "../../../app/frame/loaded.tsx";
 import { IfOpen, UnlessLimited } from "../../../shared/course/if-open.tsx";
 import { SectionFilter, useSectionFilter } from "../../../shared/course/section-filter.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
@@ -16,7 +16,7 @@ import { ErrorNotice } from "../../../ui/notice.tsx";
 import { dateTimeText, EmptyState } from "../../../ui/pieces.tsx";
 import { useSettled } from "../../../ui/settled.ts";
 import { type Column, Table } from "../../../ui/table.tsx";
-import { text, useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { AddTime } from "../accommodations/add-time.tsx";
 import { timeLimitText } from "../accommodations/rules-text.ts";
 import { AccommodationDialog } from "../accommodations/set-accommodation.tsx";
@@ -29,7 +29,6 @@ type Result = ReadOutput<"quizzes.listResults">["items"][number];
 const filters = ["all", "in_progress", "submitted", "not_started"] as const;
 
 export function ResultsPage() {
-  const text = useText();
   const quiz = useQuiz();
   const { quizId, courseId } = quiz;
   const [filter, setFilter] = useState<(typeof filters)[number]>("all");

@@ -1,8 +1,7 @@
 /** Regrades one question, after showing whose grade changes. */
 import { useEffect, useState } from "react";
-import { queryClient, useCommand, usePages } from "../../../client/data.ts";
 import { Paged } from "../../../app/frame/loaded.tsx";
-import { ItemTitle } from "../../items/item-title.tsx";
+import { queryClient, useCommand, usePages } from "../../../client/data.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -10,8 +9,9 @@ import { Dialog } from "../../../ui/dialog.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { Table } from "../../../ui/table.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { ItemTitle } from "../../items/item-title.tsx";
 import { useQuiz } from "../quiz/quiz-context.ts";
 import "./messages.ts";
 
@@ -19,7 +19,6 @@ const actions = ["current_key", "full_credit", "dropped"] as const;
 type Props = { readonly item: { readonly itemId: string; readonly title: string } };
 
 export function Regrade({ item }: Props) {
-  const text = useText();
   const [isOpen, setOpen] = useState(false);
   const title = text("regrade.title", { title: item.title });
   if (!useQuiz().mayManage) return null;
@@ -36,7 +35,6 @@ export function Regrade({ item }: Props) {
 }
 
 function Preview({ item: { itemId }, onClose }: Props & { readonly onClose: () => void }) {
-  const text = useText();
   const { quizId, courseId, review } = useQuiz();
   const [action, setAction] = useState<(typeof actions)[number]>("current_key");
   const preview = usePages("quizzes.previewRegrade", { quizId, itemId, action });

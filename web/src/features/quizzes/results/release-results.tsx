@@ -4,7 +4,7 @@ import { useCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { hasAttempts, useQuiz } from "../quiz/quiz-context.ts";
 import { reviewTimesOf } from "../quiz/review-times.ts";
 
@@ -15,7 +15,6 @@ const parts = [
 ] as const;
 
 export function Release() {
-  const text = useText();
   const quiz = useQuiz();
   const { quizId, review, counts, isReleased } = quiz;
   const release = useCommand("quizzes.releaseResults");

@@ -1,18 +1,17 @@
 /** The instructor's map of skills. */
 import { useState } from "react";
-import { useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useRead } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Badge, EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { SkillGraph } from "../skill-graph.tsx";
 import { SkillTasks } from "./list-skill-tasks.tsx";
 import { RemovedSkills, SkillMenu } from "./set-skill-removed.tsx";
 import { SkillDialog } from "./skill-dialog.tsx";
 
 export function SkillMap() {
-  const text = useText();
   const course = useCourse();
   const read = useRead("skills.getSkillMap", { courseId: course.courseId });
   const [isAdding, setAdding] = useState(false);

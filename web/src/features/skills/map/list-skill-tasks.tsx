@@ -1,15 +1,15 @@
 /** The questions and criteria that test a skill, or that fit none, and moving them to another skill. */
 import { useState } from "react";
+import { Paged } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, usePages } from "../../../client/data.ts";
-import { Paged } from "../../../app/frame/loaded.tsx";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { Badge } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { MappedSkill } from "./skill-dialog.tsx";
 
@@ -24,7 +24,6 @@ interface SkillTasksProps {
 const noSkill = "none";
 
 export function SkillTasks({ skills, skillId }: SkillTasksProps) {
-  const text = useText();
   const { courseId } = useCourse();
   const tasks = usePages(
     "skills.listSkillTasks",
@@ -75,7 +74,6 @@ function MoveDialog({
   task: { taskId, title },
   onClose,
 }: SkillTasksProps & { readonly task: Task; readonly onClose: () => void }) {
-  const text = useText();
   const { courseId } = useCourse();
   const { run } = useCommand("skills.setTaskSkill");
   const [chosen, setChosen] = useState(skillId);

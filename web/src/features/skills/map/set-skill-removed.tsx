@@ -4,12 +4,11 @@ import { useCommand } from "../../../client/data.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Menu } from "../../../ui/menu.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 import { type CourseMap, type MappedSkill, SkillDialog } from "./skill-dialog.tsx";
 
 function useRemoval() {
-  const text = useText();
   const { run } = useCommand("skills.setSkillRemoved");
   return function setRemoved(skillId: string, isRemoved: boolean): void {
     run({ skillId, isRemoved }).then(
@@ -23,7 +22,6 @@ function useRemoval() {
 }
 
 export function SkillMenu({ map, skill }: { readonly map: CourseMap; readonly skill: MappedSkill }) {
-  const text = useText();
   const setRemoved = useRemoval();
   const [isEditing, setEditing] = useState(false);
   return (
@@ -49,7 +47,6 @@ export function RemovedSkills({
   removed,
   title: heading,
 }: Pick<CourseMap, "removed"> & { readonly title: string }) {
-  const text = useText();
   const setRemoved = useRemoval();
   if (removed.length === 0) return null;
   return (

@@ -1,19 +1,18 @@
 /** One skill for instructors: what tests it, and where it's taught. */
 import { useState } from "react";
-import { useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useRead } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { BackToSkills } from "../skill-graph.tsx";
 import { SkillMaterials } from "../skill-materials.tsx";
 import { SkillTasks } from "./list-skill-tasks.tsx";
 import { SkillDialog } from "./skill-dialog.tsx";
 
 export function SkillDetails({ skillId }: { readonly skillId: string }) {
-  const text = useText();
   const { courseId } = useCourse();
   const read = useRead("skills.getSkillMap", { courseId });
   const [isEditing, setEditing] = useState(false);

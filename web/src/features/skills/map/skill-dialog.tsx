@@ -6,7 +6,7 @@ import { useCourse } from "../../../shared/course/course-context.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 
 export type CourseMap = ReadOutput<"skills.getSkillMap">;
@@ -25,7 +25,6 @@ interface SkillDialogProps {
 const noModule = "none";
 
 export function SkillDialog({ map, skill, inGuide, onClose }: SkillDialogProps) {
-  const text = useText();
   const { courseId } = useCourse();
   const create = useCommand("skills.createSkill");
   const update = useCommand("skills.updateSkill");

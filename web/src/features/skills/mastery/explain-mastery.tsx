@@ -1,13 +1,14 @@
 /** What Lyceum believes about a student in one skill, and why. */
+
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { SkillButtons } from "../../../shared/practice/round-link.tsx";
 import { DateTime } from "../../../ui/pieces.tsx";
 import { ProgressBar } from "../../../ui/progress.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { BackToSkills, SkillLink } from "../skill-graph.tsx";
 import { SkillMaterials } from "../skill-materials.tsx";
 import { LevelBadge, type StudentSkill } from "./level.tsx";
@@ -23,7 +24,6 @@ export function MasteryExplanation({
   readonly skillId: string;
   readonly studentId: string | undefined;
 }) {
-  const text = useText();
   const { courseId } = useCourse();
   const input = { courseId, skillId, ...(studentId === undefined ? {} : { studentId }) };
   const explanation = useRead("skills.explainMastery", input);
@@ -83,7 +83,6 @@ export function MasteryExplanation({
 }
 
 function Estimate({ skill: { level, chance, answers, right } }: { readonly skill: StudentSkill }) {
-  const text = useText();
   return (
     <div className="card stack">
       {chance !== null && <ProgressBar label={text("skills.chance")} percent={Math.round(100 * chance)} />}
@@ -100,7 +99,6 @@ function SessionRow({
 }: {
   readonly session: Session;
 }) {
-  const text = useText();
   const kindName = text(`skills.kind.${knownKinds.find((known) => known === kind) ?? "other"}`);
   return (
     <li>

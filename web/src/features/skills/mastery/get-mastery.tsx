@@ -1,17 +1,16 @@
 /** A student's own map of skills. */
 import { Link } from "@tanstack/react-router";
-import { useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useRead } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { SkillButtons } from "../../../shared/practice/round-link.tsx";
 import { EmptyState } from "../../../ui/pieces.tsx";
 import { ProgressBar } from "../../../ui/progress.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { SkillGraph } from "../skill-graph.tsx";
 import { LevelBadge } from "./level.tsx";
 
 export function MasteryMap({ studentId }: { readonly studentId: string | undefined }) {
-  const text = useText();
   const { courseId } = useCourse();
   const mastery = useRead(
     "skills.getMastery",

@@ -1,7 +1,7 @@
 /** How a student's level in a skill looks. */
 import type { ReadOutput } from "../../../client/contract.ts";
 import { Badge, type Tone } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 
 export type StudentSkill = ReadOutput<"skills.getMastery">["skills"][number];
 
@@ -13,7 +13,6 @@ const tones: Readonly<Record<StudentSkill["level"], Tone | undefined>> = {
 };
 
 export function LevelBadge({ level }: Pick<StudentSkill, "level">) {
-  const text = useText();
   return (
     <span data-level={level}>
       <Badge tone={tones[level]}>{text(`skills.level.${level}`)}</Badge>

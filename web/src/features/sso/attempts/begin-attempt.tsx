@@ -2,13 +2,13 @@
 import { useCallback, useEffect, useState } from "react";
 import { CallError, command, nextAddress, read } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
-import { deviceKey, SignIn } from "../../identity/sessions/sign-in.tsx";
 import { Gate } from "../../../shared/gate/gate.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { PlainForm } from "../../../ui/forms/plain-form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { PageTitle } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { deviceKey, SignIn } from "../../identity/sessions/sign-in.tsx";
 import { DirectoryFields } from "./directory-fields.tsx";
 import { keepAttempt } from "./kept-attempt.ts";
 import "../../../shared/gate/gate-messages.ts";
@@ -17,7 +17,6 @@ import "../messages.ts";
 type Option = ReadOutput<"sso.listSignInOptions">["items"][number];
 
 export function BeginAttemptPage() {
-  const text = useText();
   const query = new URLSearchParams(location.search);
   const [providerId, isLink] = [query.get("provider"), query.has("link")];
   const [option, setOption] = useState<Option | null | undefined>(undefined);

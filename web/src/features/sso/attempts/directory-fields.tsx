@@ -1,9 +1,8 @@
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 
 /** The user name and password that a directory checks. */
 export function DirectoryFields() {
-  const text = useText();
   return (
     <>
       <TextField

@@ -2,18 +2,17 @@
 import { useEffect, useRef, useState } from "react";
 import { CallError, command } from "../../../client/client.ts";
 import type { CommandOutput } from "../../../client/contract.ts";
-import { deviceKey, SignIn } from "../../identity/sessions/sign-in.tsx";
-import { SecondStep } from "../../identity/two-step/second-step.tsx";
 import { Gate } from "../../../shared/gate/gate.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { PageTitle } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
+import { deviceKey, SignIn } from "../../identity/sessions/sign-in.tsx";
+import { SecondStep } from "../../identity/two-step/second-step.tsx";
 import { forgetAttempt, keptAttempt } from "./kept-attempt.ts";
 import { LinkByCode } from "./send-link-code.tsx";
 import "../messages.ts";
 
 export function FinishSignInPage() {
-  const text = useText();
   const [attempt] = useState(keptAttempt);
   const [tokens] = useState({
     attemptToken: attempt?.attemptToken ?? "",

@@ -6,7 +6,7 @@ import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { PlainForm } from "../../../ui/forms/plain-form.tsx";
 import { PageTitle } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 
 interface LinkByCodeProps {
@@ -19,7 +19,6 @@ interface LinkByCodeProps {
 }
 
 export function LinkByCode({ tokens, email, providerName, againPath, onCode }: LinkByCodeProps) {
-  const text = useText();
   const [isSent, setSent] = useState(false);
   async function send(_fields: unknown, key: string) {
     await command("sso.sendLinkCode", tokens, key);

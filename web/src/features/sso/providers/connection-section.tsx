@@ -5,7 +5,7 @@ import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { dateTimeText } from "../../../ui/pieces.tsx";
-import { type MessageKey, useText } from "../../../ui/text.ts";
+import { type MessageKey, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { Provider, ProviderProps } from "./provider.tsx";
 
@@ -51,7 +51,6 @@ const fieldsByPreset: Readonly<Record<Provider["preset"], readonly Field[]>> = {
 };
 
 export function ConnectionSection({ provider }: ProviderProps) {
-  const text = useText();
   const update = useCommand("sso.updateProvider");
   const { providerId, version, preset, connection, hasSecret, certificateExpiresAt } = provider;
 

@@ -1,18 +1,17 @@
 /** The school's identity providers, and a choice of new ones. */
 import { Link, useNavigate } from "@tanstack/react-router";
-import { useCommand, useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useCommand, useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { type Provider, StatusBadge } from "./provider.tsx";
 import "../messages.ts";
 
 const presets = ["google", "microsoft", "github", "auth0", "oidc", "saml", "ldap"] as const;
 
 export function ProvidersPage() {
-  const text = useText();
   const navigate = useNavigate();
   const providers = useRead("sso.listProviders", {});
   const add = useCommand("sso.addProvider");
@@ -62,7 +61,6 @@ export function ProvidersPage() {
 }
 
 function ProviderItem({ provider }: { readonly provider: Provider }) {
-  const text = useText();
   const { providerId, name, preset, rules } = provider;
   return (
     <li className="row row-apart">

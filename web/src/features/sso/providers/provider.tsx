@@ -1,7 +1,7 @@
 /** What the pages about providers share. */
 import type { ReadOutput } from "../../../client/contract.ts";
 import { Badge } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 
 export type Provider = ReadOutput<"sso.listProviders">["items"][number];
 
@@ -10,7 +10,6 @@ export interface ProviderProps {
 }
 
 export function StatusBadge({ provider: { isEnabled, issuer, testedAt, rules } }: ProviderProps) {
-  const text = useText();
   if (isEnabled)
     return <Badge tone="good">{text(rules.isRequired ? "sso.status.required" : "sso.status.on")}</Badge>;
   if (issuer === null) return <Badge tone="warm">{text("sso.status.notConnected")}</Badge>;

@@ -5,7 +5,7 @@ import { Button } from "../../../ui/button.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { ProviderProps } from "./provider.tsx";
 
@@ -13,7 +13,6 @@ const roles = ["student", "instructor", "admin"] as const;
 const switches = ["createsAccounts", "linksByEmail", "isRequired"] as const;
 
 export function RulesSection({ provider: { providerId, version, rules } }: ProviderProps) {
-  const text = useText();
   const update = useCommand("sso.updateProvider");
   const [defaultRole, setDefaultRole] = useState<(typeof roles)[number] | "none">(
     rules.defaultRole ?? "none",

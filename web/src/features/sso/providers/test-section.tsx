@@ -7,14 +7,13 @@ import { Form } from "../../../ui/forms/form.tsx";
 import { listText } from "../../../ui/list-text.ts";
 import { Notice } from "../../../ui/notice.tsx";
 import { Table } from "../../../ui/table.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { DirectoryFields } from "../attempts/directory-fields.tsx";
 import type { ProviderProps } from "./provider.tsx";
 
 type TestedSignIn = NonNullable<ReadOutput<"sso.getTestResult">["signIn"]>;
 
 export function TestSection({ provider }: ProviderProps) {
-  const text = useText();
   const { providerId, preset, issuer, testedAt, isEnabled } = provider;
   const begin = useCommand("sso.beginTest");
   const result = useRead("sso.getTestResult", { providerId }).data;
@@ -64,7 +63,6 @@ function scrollHereAfterTest(section: Element | null): void {
 }
 
 function TestResult({ signIn, roleClaim }: { readonly signIn: TestedSignIn; readonly roleClaim: string }) {
-  const text = useText();
   const { outcome, subject, name, email, accountName, roles, claims } = signIn;
   const getsIn = ["sign_in", "link", "prove", "create"].includes(outcome);
   const missing = text("sso.notSent");

@@ -1,13 +1,13 @@
 /** One identity provider, in the order of setting it up: connect, choose who gets in, test, turn on. */
 import { useNavigate, useParams } from "@tanstack/react-router";
 import { useState } from "react";
-import { useCommand, useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useCommand, useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { ConnectionSection } from "./connection-section.tsx";
 import { type ProviderProps, StatusBadge } from "./provider.tsx";
@@ -17,7 +17,6 @@ import "../messages.ts";
 import "./provider.css";
 
 export function ProviderPage() {
-  const text = useText();
   const { providerId } = useParams({ strict: false });
   const providers = useRead("sso.listProviders", {});
   return (
@@ -43,7 +42,6 @@ export function ProviderPage() {
 }
 
 function TurnOnSection({ provider }: ProviderProps) {
-  const text = useText();
   const navigate = useNavigate();
   const update = useCommand("sso.updateProvider");
   const remove = useCommand("sso.removeProvider");

@@ -8,7 +8,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { Badge } from "../../../ui/pieces.tsx";
-import { text, useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { StoredTurn } from "./session.ts";
 import type { ShownTurn } from "./shown-turns.ts";
@@ -22,7 +22,6 @@ export function AnswerActions({
   readonly turn: ShownTurn;
   readonly onRetry: (() => void) | null;
 }) {
-  const text = useText();
   const { answer, stored } = turn;
   const isOpen = useIsOpen();
   const [showsTrace, setShowsTrace] = useState(false);
@@ -89,7 +88,6 @@ async function copy(answer: Answer): Promise<void> {
 }
 
 function Rate({ turn: { turnId, rating, ratingComment } }: { readonly turn: StoredTurn }) {
-  const text = useText();
   const { run, error } = useCommand("tutor.rateAnswer");
   const [isCommenting, setCommenting] = useState(false);
   const close = () => setCommenting(false);

@@ -6,7 +6,7 @@ import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { Badge, dateTimeText } from "../../../ui/pieces.tsx";
-import { labelOf, type Text, useText } from "../../../ui/text.ts";
+import { labelOf, text } from "../../../ui/text.ts";
 import { Passage } from "./passage.tsx";
 import type { ShownTurn } from "./shown-turns.ts";
 
@@ -24,7 +24,6 @@ export function AnswerView({
   readonly progress: ReactNode;
   readonly onFollowLink: () => void;
 }) {
-  const text = useText();
   const { explanation, citations, outside, flags, verdict } = answer;
   const { source: sources = [], further = [] } = Object.groupBy(citations, ({ role, readOn }) =>
     readOn ? "shown" : role,
@@ -37,7 +36,7 @@ export function AnswerView({
     some.map((citation) => (
       <li key={citation.number}>
         <PlaceLink href={citation.path} onClick={onFollowLink}>
-          <SourceName number={citation.number} {...namesOf(citation, text)} />
+          <SourceName number={citation.number} {...namesOf(citation)} />
         </PlaceLink>
       </li>
     ));
@@ -136,7 +135,7 @@ export function AnswerView({
 }
 
 /** The innermost heading names a passage best. The material and the page say where it is. */
-function namesOf({ title, heading, place, origin }: Answer["citations"][number], text: Text) {
+function namesOf({ title, heading, place, origin }: Answer["citations"][number]) {
   const name = heading.split(" › ").at(-1) || title;
   const where =
     origin === undefined

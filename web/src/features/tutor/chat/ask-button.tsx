@@ -1,7 +1,7 @@
 /** Buttons that open the tutor's panel. They load with many pages, so they ask the server nothing. */
 import { useEffect, useState } from "react";
-import type { Course } from "../../../client/contract.ts";
 import { useMe } from "../../../app/frame/me.ts";
+import type { Course } from "../../../client/contract.ts";
 import { isOpen } from "../../../shared/course/course-context.ts";
 import { Button } from "../../../ui/button.tsx";
 import { labelOf } from "../../../ui/text.ts";

@@ -9,7 +9,7 @@ import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { listText } from "../../../ui/list-text.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { Skeleton } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { Composer } from "./composer.tsx";
 import { type Opening, showPanel } from "./opening.ts";
 import { type About, isExplaining, type Question, useChatSession } from "./session.ts";
@@ -33,7 +33,6 @@ export interface ChatProps {
 }
 
 export function Chat({ courseId, about, opening }: ChatProps) {
-  const text = useText();
   const { session, conversationId, turns: liveTurns } = useChatSession(courseId);
   const status = useRead("tutor.getTutorStatus", { courseId }).data;
   const isRunning = liveTurns.some((turn) => turn.isRunning);
@@ -129,7 +128,6 @@ export function Chat({ courseId, about, opening }: ChatProps) {
 }
 
 function WhoSees({ showsNames }: { readonly showsNames: boolean }) {
-  const text = useText();
   const models = useRead("models.getConsent", {}).data;
   const instructors = text(showsNames ? "chat.seenWithName" : "chat.seenWithoutName");
   if (models?.consent !== "any" || models.hosts.length === 0) return instructors;

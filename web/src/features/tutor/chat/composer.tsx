@@ -1,15 +1,15 @@
 /** Where people write their question, with a file or the text that they selected. */
 import { type KeyboardEvent, type SyntheticEvent, useEffect, useRef, useState } from "react";
 import { FileTrigger } from "react-aria-components/FileTrigger";
-import { useFiles } from "../../../shared/attachments/attachments-field.tsx";
 import { command } from "../../../client/client.ts";
 import { forgetDraft } from "../../../client/drafts.ts";
+import { useFiles } from "../../../shared/attachments/attachments-field.tsx";
 import { UploadList } from "../../../shared/files/upload-list.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { useKeptState } from "../../../ui/forms/draft.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { hasKeyboard } from "../../../ui/media.ts";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { Opening } from "./opening.ts";
 import type { Question } from "./session.ts";
 
@@ -26,7 +26,6 @@ export interface ComposerProps {
 }
 
 export function Composer({ courseId, opening, isRunning, mayAsk, onAsk, onStop }: ComposerProps) {
-  const text = useText();
   const draft = `tutor:${courseId}`;
   const field = useRef<HTMLTextAreaElement>(null);
   const [typed, setTyped] = useKeptState({

@@ -1,8 +1,8 @@
 /** Your earlier conversations in a course: open, rename or delete them. */
 import { useState } from "react";
+import { Paged } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, usePages } from "../../../client/data.ts";
-import { Paged } from "../../../app/frame/loaded.tsx";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { ConfirmDialog, Dialog } from "../../../ui/dialog.tsx";
 import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
@@ -10,7 +10,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { Menu } from "../../../ui/menu.tsx";
 import { DateTime } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { useChatSession } from "./session.ts";
 
@@ -23,7 +23,6 @@ export function Conversations({
   readonly courseId: string;
   readonly onOpened: () => void;
 }) {
-  const text = useText();
   const pages = usePages("tutor.listConversations", { courseId });
   return (
     <Paged of={pages}>
@@ -49,7 +48,6 @@ function Row({
   readonly conversation: Conversation;
   readonly onOpened: () => void;
 }) {
-  const text = useText();
   const { conversationId, courseId, title, askedAt } = conversation;
   const { session, conversationId: openId } = useChatSession(courseId);
   const isCurrent = conversationId === openId;

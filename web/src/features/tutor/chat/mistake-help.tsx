@@ -1,10 +1,10 @@
 /** What a student can do about a wrong answer in a quiz or game: read, ask and practice. */
 import { plainText } from "../../../../../src/base/plain-text.ts";
-import { useRead } from "../../../client/data.ts";
 import { useMe } from "../../../app/frame/me.ts";
+import { useRead } from "../../../client/data.ts";
 import { isOpen } from "../../../shared/course/course-context.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { AskAbout } from "./ask-button.tsx";
 import "../../../shared/practice/messages.ts";
 
@@ -21,7 +21,6 @@ interface MistakeHelpProps {
 
 /** Nothing for other people than the student, or while closed-book work pauses practice and the tutor. */
 export function MistakeHelp({ courseId, subjectId, answerId, number, question }: MistakeHelpProps) {
-  const text = useText();
   const course = useRead("courses.getCourse", { courseId }).data;
   const enabled = useMe().view === null && course?.myRole === "student" && isOpen(course);
   const { data, error } = useRead("practice.listMistakes", { courseId, subjectId }, { enabled });

@@ -5,14 +5,13 @@ import { Dialog } from "react-aria-components/Dialog";
 import { Modal, ModalOverlay } from "react-aria-components/Modal";
 import { IconButton } from "../../../ui/button.tsx";
 import { useMedia } from "../../../ui/media.ts";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { Chat, roomForPanel } from "./chat.tsx";
 import { Conversations } from "./list-conversations.tsx";
 import { closePanel, type Opening, showPanel } from "./opening.ts";
 import { useChatSession } from "./session.ts";
 
 export function Panel({ opening }: { readonly opening: Opening }) {
-  const text = useText();
   const { courseId } = opening;
   const { materialId, assignmentId } = useParams({ strict: false });
   const { session } = useChatSession(courseId);

@@ -6,7 +6,7 @@ import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { useKeySentence } from "../../../shared/places/show-destination.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { ShownTurn } from "./shown-turns.ts";
 
 interface PassageProps {
@@ -18,7 +18,6 @@ interface PassageProps {
 }
 
 export function Passage({ courseId, citation, markdown, children }: PassageProps) {
-  const text = useText();
   const { sourceId, quote } = citation;
   const quoted = useRef<HTMLDivElement>(null);
   useKeySentence(quoted, quote);

@@ -3,10 +3,10 @@
  * keeps arriving while they follow a citation or close the panel. If they close the tab, the server finishes the answer.
  */
 import { useSyncExternalStore } from "react";
+import { useMe } from "../../../app/frame/me.ts";
 import { isNotFound } from "../../../client/client.ts";
 import type { ReadOutput, StreamInput, StreamPiece } from "../../../client/contract.ts";
 import { queryClient } from "../../../client/data.ts";
-import { useMe } from "../../../app/frame/me.ts";
 import { Listeners } from "../../../client/listeners.ts";
 import { askIfSignedOut } from "../../../client/session.ts";
 import { stream } from "../../../client/stream-call.ts";

@@ -4,7 +4,7 @@ import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { type MessageKey, useText } from "../../../ui/text.ts";
+import { type MessageKey, text } from "../../../ui/text.ts";
 import { AnswerView } from "./answer.tsx";
 import { AnswerActions, stageLabel } from "./answer-actions.tsx";
 import { type About, isExplaining, type Question } from "./session.ts";
@@ -23,7 +23,6 @@ export interface TurnProps {
 export function TurnView(props: TurnProps) {
   const { turn, onAsk, onFollowLink } = props;
   const { answer, live } = turn;
-  const text = useText();
   const retry = onAsk && (() => onAsk(turn));
   const note = noteOf(turn);
   const reason = live?.pieces.flatMap((piece) => piece.note ?? piece.restart?.reason ?? []).at(-1);
@@ -78,7 +77,6 @@ function noteOf({ answer, stored, live }: ShownTurn): MessageKey | null {
 }
 
 function Working({ turn: { live, attachment } }: { readonly turn: ShownTurn }) {
-  const text = useText();
   const stage = live?.pieces.findLast((piece) => piece.stage !== undefined)?.stage;
   const place = live?.pieces.findLast((piece) => piece.queue !== undefined)?.queue?.place ?? 0;
   if (place > 0)
@@ -88,7 +86,6 @@ function Working({ turn: { live, attachment } }: { readonly turn: ShownTurn }) {
 }
 
 function NextSteps({ turn, courseId, about, onAsk, onFollowLink }: TurnProps) {
-  const text = useText();
   const { choices, links, verdict } = turn.answer;
   const isStudent = useRead("courses.getCourse", { courseId }).data?.myRole === "student";
   const offersInstructor =

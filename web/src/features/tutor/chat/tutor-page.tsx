@@ -1,12 +1,12 @@
 /** The Tutor tab of a course: the chat, next to earlier conversations. */
 import { useEffect, useRef } from "react";
 import { useMe } from "../../../app/frame/me.ts";
-import { lazyPart } from "../../../shared/lazy-part.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
+import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Button } from "../../../ui/button.tsx";
 import { EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { Chat } from "./chat.tsx";
 import { Conversations } from "./list-conversations.tsx";
 import { showPanel } from "./opening.ts";
@@ -25,7 +25,6 @@ export function TutorPage() {
 }
 
 function ChatWithHistory() {
-  const text = useText();
   const { courseId, mayTeach, myRole } = useCourse();
   const { view } = useMe();
   const { session } = useChatSession(courseId);

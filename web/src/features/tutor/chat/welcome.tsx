@@ -2,7 +2,7 @@
 import { useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import type { About, Question } from "./session.ts";
 
 const topicsMax = 2;
@@ -19,7 +19,6 @@ export function Welcome({
   readonly about: About;
   readonly onAsk: (question: Question) => void;
 }) {
-  const text = useText();
   const passages = useRead(
     "search.readPassages",
     { courseId, sourceId: materialId ?? "" },

@@ -8,7 +8,7 @@ import { Dialog } from "../../../ui/dialog.tsx";
 import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../teaching-messages.ts";
 
@@ -21,7 +21,6 @@ interface AnswerDialogProps {
 }
 
 export function AnswerDialog({ start, saved, onClose }: AnswerDialogProps) {
-  const text = useText();
   const { courseId } = useCourse();
   const create = useCommand("tutor.createCourseAnswer");
   const update = useCommand("tutor.updateCourseAnswer");

@@ -1,21 +1,20 @@
 /** One course answer. Citations and search results open this page. */
 import { useNavigate, useParams } from "@tanstack/react-router";
 import { useState } from "react";
-import { useCommand, useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useCommand, useRead } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { dateTimeText } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { AnswerDialog } from "./answer-dialog.tsx";
 import "../teaching-messages.ts";
 import "../teaching.css";
 
 export function CourseAnswerPage() {
-  const text = useText();
   const course = useCourse();
   const navigate = useNavigate();
   const { courseAnswerId = "" } = useParams({ strict: false });

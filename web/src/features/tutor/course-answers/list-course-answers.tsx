@@ -1,18 +1,17 @@
 /** The answers that instructors have published in a course. */
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
-import { usePages } from "../../../client/data.ts";
 import { Paged } from "../../../app/frame/loaded.tsx";
+import { usePages } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { Button } from "../../../ui/button.tsx";
 import { DateTime, EmptyState } from "../../../ui/pieces.tsx";
-import { labelOf, useText } from "../../../ui/text.ts";
+import { labelOf, text } from "../../../ui/text.ts";
 import { AnswerDialog } from "./answer-dialog.tsx";
 import "../teaching-messages.ts";
 import "../teaching.css";
 
 export function CourseAnswersPage() {
-  const text = useText();
   const course = useCourse();
   const { courseId, mayTeach } = course;
   const answers = usePages("tutor.listCourseAnswers", { courseId });

@@ -1,14 +1,14 @@
 /** What students ask the tutor, for the people who teach the course. */
 import { useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import { pathOf } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import { EmptyState } from "../../../ui/pieces.tsx";
 import { Segments } from "../../../ui/segments.tsx";
-import { labelOf, locale, useText } from "../../../ui/text.ts";
+import { labelOf, locale, text } from "../../../ui/text.ts";
 import { AskedQuestions } from "./list-asked-questions.tsx";
 import { Topics } from "./list-topics.tsx";
 import "../teaching-messages.ts";
@@ -18,7 +18,6 @@ const periods = ["week", "month", "year"] as const;
 const views = ["topics", "unanswered", "unhelpful", "all"] as const;
 
 export function InsightsPage() {
-  const text = useText();
   const { courseId } = useCourse();
   const [period, setPeriod] = useState<(typeof periods)[number]>("month");
   const [view, setView] = useState<(typeof views)[number]>("topics");
@@ -75,7 +74,6 @@ export function InsightsPage() {
 }
 
 function Figures({ figures }: { readonly figures: ReadOutput<"tutor.getInsights"> }) {
-  const text = useText();
   const { questions, answered, hinted, unanswered, offTopic, helpful, unhelpful } = figures;
   const share = (part: number, whole: number) =>
     whole === 0 ? "–" : (part / whole).toLocaleString(locale, { style: "percent" });

@@ -2,23 +2,22 @@
 
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
+import { Paged } from "../../../app/frame/loaded.tsx";
 import type { ReadInput, ReadOutput } from "../../../client/contract.ts";
 import { usePages } from "../../../client/data.ts";
-import { Paged } from "../../../app/frame/loaded.tsx";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { listText } from "../../../ui/list-text.ts";
 import { Badge, EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { AnswerDialog } from "../course-answers/answer-dialog.tsx";
 import { placeName } from "./place-name.ts";
 
 type Asked = ReadOutput<"tutor.listAskedQuestions">["items"][number];
 
 export function AskedQuestions(input: ReadInput<"tutor.listAskedQuestions">) {
-  const text = useText();
   const { courseId, topic, list = "all" } = input;
   const questions = usePages("tutor.listAskedQuestions", input);
   const [answering, setAnswering] = useState<Asked | null>(null);
@@ -60,7 +59,6 @@ export function AskedQuestions(input: ReadInput<"tutor.listAskedQuestions">) {
 }
 
 function Question({ asked, showsPlace }: { readonly asked: Asked; readonly showsPlace: boolean }) {
-  const text = useText();
   const { question, students, names, unhelpful, comments, answer, place } = asked;
   return (
     <div className="grow stack-tight">

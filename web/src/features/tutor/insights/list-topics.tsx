@@ -1,16 +1,15 @@
 /** The places in the course that students ask about, with those where they're stuck first. */
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
+import { Paged } from "../../../app/frame/loaded.tsx";
 import type { ReadInput } from "../../../client/contract.ts";
 import { usePages } from "../../../client/data.ts";
-import { Paged } from "../../../app/frame/loaded.tsx";
 import { Badge, EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { AskedQuestions } from "./list-asked-questions.tsx";
 import { placeName } from "./place-name.ts";
 
 export function Topics(scope: ReadInput<"tutor.getInsights">) {
-  const text = useText();
   const topics = usePages("tutor.listTopics", scope);
   // Only one at a time, because each list is kept up to date.
   const [opened, setOpened] = useState<string | null>(null);

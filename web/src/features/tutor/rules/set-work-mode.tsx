@@ -8,7 +8,7 @@ import { Select } from "../../../ui/forms/choices.tsx";
 import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../teaching-messages.ts";
 
@@ -20,7 +20,6 @@ interface ChangeProps {
 }
 
 export function ChangeWorkMode({ courseId, work }: ChangeProps) {
-  const text = useText();
   const [isOpen, setOpen] = useState(false);
   const title = text("workMode.changeFor", { title: work.title });
   return (
@@ -36,7 +35,6 @@ export function ChangeWorkMode({ courseId, work }: ChangeProps) {
 }
 
 function ModeForm({ courseId, work, onClose }: ChangeProps & { readonly onClose: () => void }) {
-  const text = useText();
   const set = useCommand("tutor.setWorkMode");
   const [mode, setMode] = useState(work.mode);
   async function save(_fields: unknown, key: string) {

@@ -1,7 +1,7 @@
 /** The checkboxes for the tutor's stages, in the school's form and in a course's. */
 import type { ReadOutput } from "../../../client/contract.ts";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../teaching-messages.ts";
 import "../teaching.css";
 
@@ -14,7 +14,6 @@ export function StageSwitches({
   readonly stages: Stages;
   readonly isLocked?: boolean;
 }) {
-  const text = useText();
   return (
     <fieldset className="bare stack" disabled={isLocked} aria-labelledby="stages">
       <div>

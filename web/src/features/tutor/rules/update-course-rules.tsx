@@ -1,14 +1,14 @@
 /** A course's rules for the tutor, for its instructors. */
 import { Link } from "@tanstack/react-router";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { Badge } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { ChangeWorkMode } from "./set-work-mode.tsx";
 import { Choice, StageSwitches, switchedStages } from "./stage-switches.tsx";
@@ -16,7 +16,6 @@ import "../teaching-messages.ts";
 import "../teaching.css";
 
 export function CourseRulesPage() {
-  const text = useText();
   const course = useCourse();
   const { courseId } = course;
   const rules = useRead("tutor.getCourseRules", { courseId });
@@ -57,7 +56,6 @@ export function CourseRulesPage() {
 }
 
 function RulesForm({ rules }: { readonly rules: ReadOutput<"tutor.getCourseRules"> }) {
-  const text = useText();
   const { courseId } = useCourse();
   const update = useCommand("tutor.updateCourseRules");
   async function save(fields: Readonly<Record<string, string>>, key: string) {

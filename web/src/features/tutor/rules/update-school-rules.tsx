@@ -1,20 +1,19 @@
 /** The school's rules for the tutor, for admins. */
 import { Link } from "@tanstack/react-router";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { ExportTrainingSet } from "../training/export-training-set.tsx";
 import { Choice, StageSwitches, switchedStages } from "./stage-switches.tsx";
 
 export function SchoolRulesPage() {
-  const text = useText();
   const rules = useRead("tutor.getSchoolRules", {});
   return (
     <>
@@ -39,7 +38,6 @@ export function SchoolRulesPage() {
 }
 
 function RulesForm({ rules }: { readonly rules: ReadOutput<"tutor.getSchoolRules"> }) {
-  const text = useText();
   const update = useCommand("tutor.updateSchoolRules");
   async function save(fields: Readonly<Record<string, string>>, key: string) {
     const changes = {

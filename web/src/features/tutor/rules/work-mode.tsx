@@ -1,15 +1,14 @@
 /** Says on the page of an assignment how the tutor helps with it. */
 
 import { useRead } from "../../../client/data.ts";
-import { lazyPart } from "../../../shared/lazy-part.ts";
 import { isOpen } from "../../../shared/course/course-context.ts";
-import { useText } from "../../../ui/text.ts";
+import { lazyPart } from "../../../shared/lazy-part.ts";
+import { text } from "../../../ui/text.ts";
 import "../teaching-messages.ts";
 
 const ChangeWorkMode = lazyPart(async () => (await import("./set-work-mode.tsx")).ChangeWorkMode);
 
 export function WorkMode({ courseId, workId }: { readonly courseId: string; readonly workId: string }) {
-  const text = useText();
   const course = useRead("courses.getCourse", { courseId }).data;
   const modes = useRead("tutor.listWorkModes", { courseId }).data;
   const work = modes?.items.find((item) => item.workId === workId);

@@ -5,12 +5,11 @@ import { Button } from "../../../ui/button.tsx";
 import { saveText } from "../../../ui/csv-pieces.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { ProgressBar } from "../../../ui/progress.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 
 const fileName = "training-set.jsonl";
 
 export function ExportTrainingSet() {
-  const text = useText();
   const { state, pieces, error, start, stop } = useStream("tutor.exportTrainingSet");
   const progress = pieces.findLast((piece) => piece.progress !== undefined)?.progress;
   const isRunning = state === "running";

@@ -1,19 +1,19 @@
 /** The article of a web page as it was fetched. Citations and search results open it at their passage. */
 import { useParams } from "@tanstack/react-router";
 import { Fragment, useEffect, useRef } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useMe } from "../../../app/frame/me.ts";
 import { command } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
-import { useMe } from "../../../app/frame/me.ts";
 import { isOpen } from "../../../shared/course/course-context.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { useDestination } from "../../../shared/places/destination.ts";
 import { useShownDestination } from "../../../shared/places/show-destination.ts";
-import { AskTutor } from "../../tutor/chat/ask-button.tsx";
 import { Badge, dateTimeText, PageTitle } from "../../../ui/pieces.tsx";
-import { locale, useText } from "../../../ui/text.ts";
+import { locale, text } from "../../../ui/text.ts";
+import { AskTutor } from "../../tutor/chat/ask-button.tsx";
 import { websitePath } from "../website/paths.ts";
 import "../messages.ts";
 import "../websites.css";
@@ -34,7 +34,6 @@ export function WebPagePage() {
 }
 
 function Reader({ article, courseId }: { readonly article: Article; readonly courseId: string | null }) {
-  const text = useText();
   const { pageId, websiteId, title, url, fetchedAt, language } = article.page;
   const course = useRead(
     "courses.getCourse",
@@ -80,7 +79,6 @@ function Reader({ article, courseId }: { readonly article: Article; readonly cou
 }
 
 function About({ article: { page, websiteTitle } }: { readonly article: Article }) {
-  const text = useText();
   const { publishedAt, language, readingLevel } = page;
   const facts = [
     [text("websites.source"), websiteTitle],

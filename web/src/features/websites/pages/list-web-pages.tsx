@@ -1,15 +1,15 @@
 /** The pages of a website. */
-import { usePages } from "../../../client/data.ts";
+
 import { Paged } from "../../../app/frame/loaded.tsx";
+import { usePages } from "../../../client/data.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { EmptyState } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 
 const topicsShownMax = 4;
 
 export function WebPages({ websiteId }: { readonly websiteId: string }) {
-  const text = useText();
   const pages = usePages("websites.listWebPages", { websiteId });
   return (
     <Paged of={pages}>

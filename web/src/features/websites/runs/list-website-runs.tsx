@@ -1,11 +1,11 @@
 /** The latest checks of a website: which pages were new, changed, removed or failed, and why. */
 import { useState } from "react";
+import { Loaded, Paged } from "../../../app/frame/loaded.tsx";
 import type { ReadInput, ReadOutput } from "../../../client/contract.ts";
 import { usePages, useRead } from "../../../client/data.ts";
-import { Loaded, Paged } from "../../../app/frame/loaded.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Badge, DateTime } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 import "../websites.css";
 
@@ -23,7 +23,6 @@ export function Runs({ websiteId }: { readonly websiteId: string }) {
 }
 
 function RunCard({ websiteId, run }: { readonly websiteId: string; readonly run: Run }) {
-  const text = useText();
   const [shown, setShown] = useState<(typeof outcomes)[number] | null>(null);
   return (
     <article className="card stack-tight">
@@ -57,7 +56,6 @@ function RunCard({ websiteId, run }: { readonly websiteId: string; readonly run:
 }
 
 function Visits(input: Pick<ReadInput<"websites.listRunVisits">, "websiteId" | "runId" | "outcome">) {
-  const text = useText();
   const visits = usePages("websites.listRunVisits", input);
   return (
     <Paged of={visits}>

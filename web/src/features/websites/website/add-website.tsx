@@ -6,7 +6,7 @@ import { useCommand, useRead } from "../../../client/data.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { type Website, websitePath } from "./paths.ts";
 import { CheckFields } from "./update-website.tsx";
@@ -19,7 +19,6 @@ interface AddWebsiteDialogProps {
 }
 
 export function AddWebsiteDialog({ courseId, usesLibrary, onClose }: AddWebsiteDialogProps) {
-  const text = useText();
   const router = useRouter();
   const { run } = useCommand("websites.addWebsite");
   const library = useRead("websites.listWebsites", {}, { enabled: usesLibrary }).data?.items ?? [];

@@ -1,9 +1,9 @@
 /** One website: its pages, and for instructors how its checks went. */
 import { useParams, useRouter } from "@tanstack/react-router";
 import { useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import { read } from "../../../client/client.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
-import { Loaded } from "../../../app/frame/loaded.tsx";
 import { atNode } from "../../../client/nodes.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
@@ -15,7 +15,7 @@ import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { dateTimeText, PageHead } from "../../../ui/pieces.tsx";
 import { ProgressBar } from "../../../ui/progress.tsx";
 import { Segments } from "../../../ui/segments.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { WebPages } from "../pages/list-web-pages.tsx";
 import { Runs } from "../runs/list-website-runs.tsx";
@@ -33,7 +33,6 @@ export function WebsitePage() {
 }
 
 function WebsiteView({ website }: { readonly website: Website }) {
-  const text = useText();
   const { websiteId, courseId, url, lastRun, checkedAt, nextRunAt } = website;
   const isOpen = useIsOpen();
   const [view, setView] = useState<(typeof views)[number]>("pages");
@@ -102,7 +101,6 @@ function LastRun({
   readonly run: NonNullable<Website["lastRun"]>;
   readonly hasPages: boolean;
 }) {
-  const text = useText();
   const done = Object.values(run.counts).reduce((sum, count) => sum + count, 0);
   if (run.endedAt === null)
     return (
@@ -134,7 +132,6 @@ interface ActionsProps {
 }
 
 function Actions({ website, mayChange, onError }: ActionsProps) {
-  const text = useText();
   const router = useRouter();
   const { websiteId, courseId, title } = website;
   const check = useCommand("websites.checkWebsite");

@@ -1,21 +1,20 @@
 /** The websites of a course, and those of the school's library. */
 import { type ReactNode, useState } from "react";
-import { useRead } from "../../../client/data.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useMe } from "../../../app/frame/me.ts";
+import { useRead } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { Badge, EmptyState, PageHead } from "../../../ui/pieces.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { AddWebsiteDialog } from "./add-website.tsx";
 import { type Website, websitePath, websitesPath } from "./paths.ts";
 import "../messages.ts";
 import "../websites.css";
 
 export function CourseWebsitesPage() {
-  const text = useText();
   const course = useCourse();
   const { roles } = useMe();
   const usesLibrary = course.mayTeach && roles.some((role) => role === "instructor" || role === "admin");
@@ -27,7 +26,6 @@ export function CourseWebsitesPage() {
 }
 
 export function LibraryPage() {
-  const text = useText();
   return (
     <>
       <PageHead
@@ -48,7 +46,6 @@ interface WebsitesProps {
 }
 
 function Websites({ courseId, mayAdd, usesLibrary, children }: WebsitesProps) {
-  const text = useText();
   const websites = useRead("websites.listWebsites", courseId === null ? {} : { courseId });
   const [isAdding, setAdding] = useState(false);
   const actions = mayAdd && (
@@ -100,7 +97,6 @@ function Websites({ courseId, mayAdd, usesLibrary, children }: WebsitesProps) {
 }
 
 function WebsiteRow({ website }: { readonly website: Website }) {
-  const text = useText();
   const { title, url, pages, lastRun } = website;
   return (
     <li>

@@ -6,7 +6,7 @@ import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
-import { useText } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { Website } from "./paths.ts";
 import "../messages.ts";
@@ -20,7 +20,6 @@ export function SettingsDialog({
   readonly website: Website;
   readonly onClose: () => void;
 }) {
-  const text = useText();
   const { websiteId } = website;
   const { run } = useCommand("websites.updateWebsite");
   const [interval, chooseInterval] = useState(website.interval);
@@ -54,7 +53,6 @@ interface CheckFieldsProps extends Pick<Website, "interval" | "pagesMax"> {
 }
 
 export function CheckFields({ interval, onInterval, pagesMax }: CheckFieldsProps) {
-  const text = useText();
   return (
     <>
       <Select
