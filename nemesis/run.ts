@@ -3,7 +3,7 @@
  *
  *   npm run nemesis                                            two minutes on three nodes, from a new seed
  *   npm run nemesis -- --minutes 30 --nodes 3,5 --seed 7       half an hour on each size
- *   npm run nemesis -- --minutes 30 --report docs/reports/nemesis.md
+ *   npm run nemesis -- --minutes 30 --report nemesis.md
  *   npm run nemesis -- --postgres                              on PostgreSQL, with a room and stalls inside commits
  *   npm run nemesis -- --keep                                  keeps the data and the logs
  *

@@ -19,19 +19,20 @@ interface Found {
   readonly checker: string;
 }
 
+/** Prints a table of the searches, and returns whether each one found its bug. */
 export async function plantAll(
   pool: Pool,
   level: LevelName,
   print: (line: string) => void,
-): Promise<{ readonly lines: string[]; readonly isComplete: boolean }> {
+): Promise<boolean> {
   const { faults } = await levelOf(level);
   // With the real store, nearly all checks look at the harm anyway.
   const hasOutcomes = level === "core";
-  const lines = [
+  const header = [
     `| bug | seeds until a check fails (median of 5; least–most) | which check |${hasOutcomes ? " seeds, looking only at what comes of it | which check |" : ""}`,
     `|---|---|---|${hasOutcomes ? "---|---|" : ""}`,
   ];
-  for (const line of lines) print(line);
+  for (const line of header) print(line);
   let isComplete = true;
   for (const fault of faults) {
     const withRules = await searchAll(pool, level, fault, true);
@@ -42,10 +43,9 @@ export async function plantAll(
       const outcome = isHarmless ? null : describe(await searchAll(pool, level, fault, false));
       line += ` ${outcome ?? "harms nobody's data | –"} |`;
     }
-    lines.push(line);
     print(line);
   }
-  return { lines, isComplete };
+  return isComplete;
 }
 
 function searchAll(pool: Pool, level: LevelName, fault: string, checksRules: boolean): Promise<Found[]> {

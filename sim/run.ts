@@ -8,7 +8,6 @@
  *   npm run sim -- --fault forget-vote        with a planted bug: seeds should fail
  *   npm run sim -- --outcomes                 checks only the harm of bugs, not broken rules
  *   npm run sim -- --planted                  plants every bug in turn and shows how many seeds find it
- *   npm run sim -- --report                   also writes the results to docs/reports/sim.md
  */
 import os from "node:os";
 import { parseArgs } from "node:util";
@@ -16,7 +15,6 @@ import { assert } from "#base/assert.ts";
 import { type LevelName, levelOf } from "./level.ts";
 import { plantAll } from "./planted.ts";
 import { Pool } from "./pool.ts";
-import { writeSection } from "./report.ts";
 import { Coverage } from "./trace.ts";
 import type { Failure } from "./worker.ts";
 
@@ -30,7 +28,6 @@ const { values } = parseArgs({
     outcomes: { type: "boolean", default: false },
     verbose: { type: "boolean", default: false },
     planted: { type: "boolean", default: false },
-    report: { type: "boolean", default: false },
     workers: { type: "string" },
   },
 });
@@ -111,19 +108,13 @@ async function runMany(): Promise<number> {
     ...covered(coverage),
   ];
   for (const line of lines) console.log(line);
-  if (values.report) writeSection(level === "core" ? "The core" : "The store", lines);
   return failures.length === 0 ? 0 : 1;
 }
 
 async function runPlanted(): Promise<number> {
   const pool = new Pool(workers);
   try {
-    const { lines, isComplete } = await plantAll(pool, level, (line) => console.log(line));
-    if (values.report)
-      writeSection(
-        level === "core" ? "Bugs planted in and around the core" : "Bugs planted under the store",
-        lines,
-      );
+    const isComplete = await plantAll(pool, level, (line) => console.log(line));
     return isComplete ? 0 : 1;
   } finally {
     pool.close();

@@ -15,7 +15,6 @@ def on_config(config):
     config.nav = [{"Start": ["README.md", *pages_in(start)]}]
     for section in sections:
         config.nav.append({section.partition("\n")[0]: pages_in(section)})
-    config.nav.append({"Reports": sorted(f"reports/{file.name}" for file in docs.glob("reports/*.md"))})
 
 
 def pages_in(markdown):

@@ -20,6 +20,8 @@ const besideCode = [
 const documents = [
   "README.md",
   "ARCHITECTURE.md",
+  "CHANGELOG.md",
+  "CODE_OF_CONDUCT.md",
   "CONTRIBUTING.md",
   "SECURITY.md",
   "THIRD-PARTY-NOTICES.md",

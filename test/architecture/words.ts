@@ -37,7 +37,7 @@ export function serverTexts(): Text[] {
 
 /** The paragraphs of the documents, without code. */
 export function documentTexts(): Text[] {
-  const files = [...filesOf("*.md"), ...filesOf("docs/{*,!(reports)/*}.md"), ...filesOf("src/**/README.md")];
+  const files = [...filesOf("*.md"), ...filesOf("docs/{*,*/*}.md"), ...filesOf("src/**/README.md")];
   return (
     files
       .filter(({ file }) => !["docs/style.md", "docs/glossary.md"].includes(file))

@@ -1,6 +1,6 @@
 /**
  * Uploads `count` bad files to a course, one by one, with the real limits. Each must be read, or the instructor must be
- * told what to do. Prints the table of `docs/reports/tutor-bad-files.md`.
+ * told what to do. Prints a table of what happened to each.
  */
 import assert from "node:assert/strict";
 import { setTimeout } from "node:timers/promises";

@@ -1,4 +1,4 @@
-/** The known attacks on OAuth 2.0 and OpenID Connect clients (RFC 9700), from docs/reports/integration-attacks.md. */
+/** The known attacks on OAuth 2.0 and OpenID Connect clients (RFC 9700), from docs/design/integration-attacks.md. */
 import assert from "node:assert/strict";
 import { generateKeyPairSync } from "node:crypto";
 import { after, test } from "node:test";

@@ -1,4 +1,4 @@
-/** The known attacks on SAML, from docs/reports/integration-attacks.md. Mallory has an account and wants Grace's. */
+/** The known attacks on SAML, from docs/design/integration-attacks.md. Mallory has an account and wants Grace's. */
 import assert from "node:assert/strict";
 import { X509Certificate } from "node:crypto";
 import { after, test } from "node:test";

@@ -1,6 +1,6 @@
 /**
  * Uses a school on three nodes, stops it, and searches every byte of its data folders, its log archive and a backup for
- * what people sent. It fails if anything is found in another place than docs/reports/encryption.md says, or isn't found
+ * what people sent. It fails if anything is found in another place than docs/design/encryption.md says, or isn't found
  * where the report says it is. In between, the master key is rotated, and a stored byte is changed.
  */
 

@@ -1,4 +1,4 @@
-/** The report in docs/ is the expected result of reading and writing every fixture. `REWRITE=1` writes it again. */
+/** fixtures.md is the expected result of reading and writing every fixture. `REWRITE=1` writes it again. */
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
@@ -15,7 +15,7 @@ import { readFile } from "./read-file.ts";
 import type { ReadItem } from "./read-item.ts";
 import { pairsOf } from "./writing.ts";
 
-const reportFile = new URL("../../../../docs/reports/question-formats.md", import.meta.url);
+const reportFile = new URL("./fixtures.md", import.meta.url);
 const marker = "<!-- The test writes everything below. -->\n";
 
 function table(titles: readonly string[], rows: readonly (readonly string[])[]): string {

@@ -1,6 +1,6 @@
 /**
  * Flags abuse, distress and frustration in a post. Each is its own label, because sentiment can't tell "this course is
- * awful" from "you are awful". docs/reports/moderation.md says how well it works.
+ * awful" from "you are awful". docs/results.md says how well it works.
  */
 import { tameText } from "#base/folding.ts";
 import { plainText } from "#base/plain-text.ts";

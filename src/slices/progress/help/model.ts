@@ -19,7 +19,7 @@ export const HelpParameters = z.object({
 });
 export type HelpParameters = z.output<typeof HelpParameters>;
 
-/** Trained on the earlier terms of OULAD. See docs/reports/who-needs-help.md. */
+/** Trained on the earlier terms of OULAD. See docs/results.md. */
 export const shippedParameters: HelpParameters = {
   weights: [0.69, 1.26, 0.94, 0.35, 2.38, 0.9, 0.19, 0.29],
   intercept: -0.87,

@@ -129,7 +129,7 @@ function similarityOf(one: Read, other: Read): number {
   return 0.65 * words + 0.35 * Math.exp(3 * (cosine(one.meaning, other.meaning) - 1));
 }
 
-/** What speaks for an answer. Fitted on half of two public sets: see docs/reports/grading.md. */
+/** What speaks for an answer. Fitted on half of two public sets: see docs/results.md. */
 const signs = {
   coverage: { usual: 0.27, weight: 2.25 },
   nearReference: { usual: 0.58, weight: 1.5 },

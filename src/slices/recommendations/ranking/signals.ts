@@ -10,7 +10,7 @@ export interface Signal {
   readonly scores: ReadonlyMap<string, number>;
 }
 
-/** How much each kind of signal counts. See docs/reports/recommendations.md. */
+/** How much each kind of signal counts. See docs/results.md. */
 export const weights = {
   pinned: 10,
   weak_skill: 1.2,
