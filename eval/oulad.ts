@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
 import { dayMs } from "#base/time-units.ts";
-import type { WorkRecord } from "#slices/courses/api.ts";
+import type { WorkRecord } from "#contributions/gradebook.ts";
 import type { FinishedClass } from "#slices/progress/help/model.ts";
 import { BadInput, readText } from "./inputs.ts";
 

@@ -15,8 +15,8 @@ function run(...words: readonly string[]): string {
   }
 }
 
-test("the generated files are those that the operations give; npm run write mends it", () => {
-  assert.deepEqual(staleFiles(), []);
+test("the generated files are those that the operations give; npm run write mends it", async () => {
+  assert.deepEqual(await staleFiles(), []);
 });
 
 test("buf finds nothing wrong with the .proto files", () => {

@@ -1,6 +1,6 @@
 /**
- * Writes the generated files (`npm run write`): the gRPC contract in `proto/`, the guides to settings and closed book, and
- * the vectors of the classifiers' examples.
+ * Writes the generated files (`npm run write`): the gRPC contract in `proto/`, the guides to settings and closed book, the
+ * list of contributions, and the vectors of the classifiers' examples.
  * With `--check`, it writes nothing and fails if a file is out of date. With `--release`, it also saves the contract as
  * `proto/released.binpb`. From then on, `buf breaking` refuses changes that would break its clients.
  */
@@ -12,6 +12,7 @@ import { buildContract, generatedFiles } from "#api/grpc/contract.ts";
 import { readFieldNumbers } from "#api/grpc/field-numbers.ts";
 import { createRegistry } from "#kernel/run/registry.ts";
 import { closedBookPage } from "./closed-book-page.ts";
+import { contributionsPage } from "./contributions-page.ts";
 import { updateExampleVectors } from "./example-vectors.ts";
 import { settingsPage } from "./settings/settings-page.ts";
 import { slices } from "./slices.ts";
@@ -26,10 +27,11 @@ export const buf = join(root, "node_modules/@bufbuild/buf/bin/buf");
 export const releasedImage = join(protoFolder, "released.binpb");
 
 /** The contents of every generated file, by path. Null for files to delete. */
-function wantedFiles(): Map<string, string | null> {
+async function wantedFiles(): Promise<Map<string, string | null>> {
   const wanted = new Map<string, string | null>([
     ["docs/operate/settings.md", settingsPage()],
     ["docs/teach/closed-book.md", closedBookPage(slices)],
+    ["docs/design/contributions.md", await contributionsPage(slices)],
   ]);
   for (const [name, text] of generatedFiles(buildContract(createRegistry(slices), readFieldNumbers())))
     wanted.set(`proto/${name}`, text);
@@ -43,12 +45,12 @@ function wantedFiles(): Map<string, string | null> {
 }
 
 /** The paths of generated files that are out of date. */
-export function staleFiles(): string[] {
-  return [...wantedFiles()].filter(([path, text]) => textOf(path) !== text).map(([path]) => path);
+export async function staleFiles(): Promise<string[]> {
+  return [...(await wantedFiles())].filter(([path, text]) => textOf(path) !== text).map(([path]) => path);
 }
 
-function write(): void {
-  for (const [path, text] of wantedFiles()) {
+async function write(): Promise<void> {
+  for (const [path, text] of await wantedFiles()) {
     if (textOf(path) === text) continue;
     if (text === null) rmSync(join(root, path));
     else {
@@ -69,7 +71,7 @@ function textOf(path: string): string | null {
 
 if (import.meta.main) {
   if (process.argv.includes("--check")) {
-    const stale = [...staleFiles(), ...(await updateExampleVectors({ isCheck: true }))];
+    const stale = [...(await staleFiles()), ...(await updateExampleVectors({ isCheck: true }))];
     if (stale.length > 0) {
       process.stderr.write(
         `These generated files are stale; run npm run write:\n${stale.map((path) => `  ${path}\n`).join("")}`,
@@ -77,7 +79,7 @@ if (import.meta.main) {
       process.exitCode = 1;
     }
   } else {
-    write();
+    await write();
     for (const path of await updateExampleVectors({ isCheck: false }))
       process.stdout.write(`wrote ${path}\n`);
     if (process.argv.includes("--release"))

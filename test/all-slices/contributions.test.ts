@@ -9,19 +9,15 @@ import { deriveContract } from "#api/grpc/schema-to-proto.ts";
 import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
 import { slices } from "#app/slices.ts";
 import { hourMs } from "#base/time-units.ts";
+import { courseContents } from "#contributions/contents.ts";
+import { copyChoice, groupSetUses, partsCopiedBy } from "#contributions/course-setup.ts";
+import { news } from "#contributions/news.ts";
+import { notification } from "#contributions/notifications.ts";
+import { dueWork } from "#contributions/work.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { createRegistry } from "#kernel/run/registry.ts";
-import {
-  copyChoice,
-  courseContents,
-  dueWork,
-  groupSetUses,
-  news,
-  notification,
-} from "#slices/courses/api.ts";
-import { partsCopiedBy } from "#slices/courses/contributions/course-setup.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { kindNames as searchKinds } from "#slices/search/kinds.ts";

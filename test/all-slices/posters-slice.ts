@@ -1,18 +1,14 @@
 /** A trial slice with a read, a room and a grade column. It knows nothing of exams, the tutor, assistants or hidden modules. */
 import { z } from "zod";
+import { courseContents } from "#contributions/contents.ts";
+import { gradedWork } from "#contributions/grades.ts";
+import type { Subject } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { holdsNobody } from "#kernel/declare/person-life.ts";
 import { roomFor } from "#kernel/declare/room.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import {
-  courseContents,
-  courseRow,
-  gradedWork,
-  onlyMembers,
-  type Subject,
-  teachesCourse,
-} from "#slices/courses/api.ts";
+import { courseRow, onlyMembers, teachesCourse } from "#slices/courses/api.ts";
 
 interface Tables {
   posters: { id: string; course_id: string; title: string; points: number; text: string };

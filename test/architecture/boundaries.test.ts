@@ -16,9 +16,10 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   raft: ["base"],
   engines: ["base", "raft"],
   kernel: ["base", "engines"],
-  slices: ["base", "engines", "kernel"],
+  contributions: ["base", "engines", "kernel"],
+  slices: ["base", "engines", "kernel", "contributions"],
   api: ["base", "engines", "kernel"],
-  app: ["base", "raft", "engines", "kernel", "slices", "api"],
+  app: ["base", "raft", "engines", "kernel", "contributions", "slices", "api"],
 };
 
 /** Which slice may use which through its `api.ts`. There must be no cycles. */
@@ -74,7 +75,7 @@ const isTest = (file: string) =>
   file.includes("/testing/");
 const imports = sources.flatMap(importsOf);
 
-test("imports go down only: base < raft < engines < kernel < slices, api < app", () => {
+test("imports go down only: base < raft < engines < kernel < contributions < slices, api < app", () => {
   const wrong = imports.filter(({ from, to }) => {
     if (!to.startsWith("src/") || isTest(from)) return false;
     const [room, target] = [from.split("/")[1] ?? "", to.split("/")[1] ?? ""];
@@ -90,7 +91,7 @@ test("imports go down only: base < raft < engines < kernel < slices, api < app",
 test("slices, and what they declare with, don't import what runs them", () => {
   const wrong = imports.filter(
     ({ from, to }) =>
-      /^src\/(slices|kernel\/declare)\//.test(from) &&
+      /^src\/(slices|contributions|kernel\/declare)\//.test(from) &&
       /^src\/kernel\/(run|live|streams)\//.test(to) &&
       !isTest(from),
   );
@@ -98,6 +99,29 @@ test("slices, and what they declare with, don't import what runs them", () => {
     wrong.map(({ from, to }) => `${from} imports ${to}`),
     [],
     "Move the type to kernel/declare, or get it from the operation's context.",
+  );
+});
+
+test("slices don't import what runs rooms", () => {
+  const wrong = imports.filter(
+    ({ from, to }) =>
+      /^src\/(slices|contributions)\//.test(from) && to.startsWith("src/kernel/rooms/") && !isTest(from),
+  );
+  assert.deepEqual(
+    wrong.map(({ from, to }) => `${from} imports ${to}`),
+    [],
+    "Use kernel/declare/room.ts.",
+  );
+});
+
+test("no slice passes on what is in src/contributions", () => {
+  const wrong = imports.filter(
+    ({ to, line }) => to.startsWith("src/contributions/") && line.startsWith("export"),
+  );
+  assert.deepEqual(
+    wrong.map(({ from, to }) => `${from} exports ${to}`),
+    [],
+    "Import it from #contributions where it is used.",
   );
 });
 
@@ -273,7 +297,10 @@ test("time, chance and the outside come in through ports, so that a test or the 
     /\bDate\.now\(|\bnew Date\(\)|\bMath\.random\(|\bsetTimeout\(|\bsetInterval\(|\bfetch\(|\bprocess\.env\b/;
   // A `.browser.ts` file only holds the text of a script for an endpoint's page.
   const pure = sources.filter(
-    (file) => /^src\/(raft|kernel|slices)\//.test(file) && !isTest(file) && !file.endsWith(".browser.ts"),
+    (file) =>
+      /^src\/(raft|kernel|contributions|slices)\//.test(file) &&
+      !isTest(file) &&
+      !file.endsWith(".browser.ts"),
   );
   const wrong = pure.filter((file) =>
     ambient.test(readFileSync(join(root, file), "utf8").replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*/g, "")),

@@ -11,7 +11,7 @@ const proofCode = ["{test/proofs,nemesis,bench}/**"];
 const platform = [
   ...storage,
   ...proofCode,
-  "src/{kernel,api,app}/**",
+  "src/{kernel,contributions,api,app}/**",
   "src/slices/{access,identity,courses}/**",
 ];
 const everyOperation = [...proofCode, "{src,proto}/**", "test/all-slices/**"];

@@ -12,7 +12,7 @@ import { textsInCode } from "./texts-in-code.ts";
 const src = join(import.meta.dirname, "../..");
 
 /** The command line, gRPC and the API reference are for programmers, and stay in English. */
-const sources = ["{slices,kernel,engines}/**/*.ts", "api/http/**/*.ts"];
+const sources = ["{slices,contributions,kernel,engines}/**/*.ts", "api/http/**/*.ts"];
 const notSources = [
   "**/*.test.ts",
   "**/{testing,testdata,migrations,generated}/**",

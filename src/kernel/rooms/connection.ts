@@ -2,13 +2,13 @@
 
 import type { Clock } from "#base/clock.ts";
 import type { Language } from "#base/languages.ts";
+import { takeToken } from "#base/token-bucket.ts";
 import { type Translate, translator } from "#engines/translations/translations.ts";
 import { Refusal, toFailure } from "../declare/errors.ts";
 import type { Log } from "../declare/log.ts";
 import type { Member, Room } from "../declare/room.ts";
 import type { Admission, Visitor } from "./admission.ts";
 import type { Attendee, Gateway } from "./gateway.ts";
-import { takeToken } from "./guesses.ts";
 import type { Sent } from "./link.ts";
 import type { Outbox, RoomWire } from "./outbox.ts";
 import { type RoomMessage, RoomRequest } from "./protocol.ts";

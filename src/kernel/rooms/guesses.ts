@@ -4,31 +4,18 @@
  * guesses can't keep the class out, and no one learns of a code that their neighbors don't have. Processes tell
  * each other about wrong codes, so more nodes don't mean more guesses.
  */
+
 import { LRUCache } from "lru-cache";
 import type { Clock } from "#base/clock.ts";
 import { networkOf } from "#base/network.ts";
+import { type Rate, takeToken } from "#base/token-bucket.ts";
 import { type Bus, everyNode } from "#engines/bus/port.ts";
 import { Refusal } from "../declare/errors.ts";
-
-/** A token bucket. */
-export interface Rate {
-  readonly burst: number;
-  readonly everyMs: number;
-}
 
 export const wrongCodes: Rate = { burst: 100, everyMs: 1_000 };
 const attemptsWhileLimited: Rate = { burst: 100, everyMs: 50 };
 const addressesMax = 20_000;
 const wrongCodeTopic = everyNode("wrong-codes");
-
-/**
- * Takes a token from a bucket that is full again at `fullAt`, and returns its new `fullAt`. Null if it's empty. This is
- * the generic cell rate algorithm (ITU-T I.371).
- */
-export function takeToken(fullAt: number, { burst, everyMs }: Rate, now: number): number | null {
-  const next = Math.max(fullAt, now) + everyMs;
-  return next - now > burst * everyMs ? null : next;
-}
 
 export class Guesses {
   readonly #buckets = new LRUCache<string, { wrong: number; limited: number }>({ max: addressesMax });

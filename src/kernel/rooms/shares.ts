@@ -1,9 +1,9 @@
 /** What one member, or one network of guests, may take of a room. New connections don't give them more. */
 import { minuteMs } from "#base/time-units.ts";
+import { type Rate, takeToken } from "#base/token-bucket.ts";
 import { postLimit } from "../access/posting.ts";
 import { Refusal } from "../declare/errors.ts";
 import type { Member } from "../declare/room.ts";
-import { type Rate, takeToken } from "./guesses.ts";
 
 export const requestRate: Rate = { burst: 60, everyMs: 50 };
 

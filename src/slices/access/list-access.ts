@@ -1,10 +1,11 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
+import { CourseRole } from "#contributions/membership.ts";
 import { decideOperation } from "#kernel/access/view.ts";
 import { decodeCursor, encodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import type { ThingKind } from "#kernel/declare/things.ts";
-import { CourseRole, membersOfCourse, rolesIn, staffRoles } from "#slices/courses/api.ts";
+import { membersOfCourse, rolesIn, staffRoles } from "#slices/courses/api.ts";
 import { actorOfPerson, peopleByIds } from "#slices/identity/api.ts";
 import { actsOf, outcome } from "./explain.ts";
 import { findThing, hidesOwner, policiesOf } from "./policy.ts";

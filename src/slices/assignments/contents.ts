@@ -1,7 +1,8 @@
 /** Assignments as activities among the materials. Students complete one by submitting. */
+
+import { courseContents } from "#contributions/contents.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
-import { courseContents } from "#slices/courses/api.ts";
 import {
   assignmentCreated,
   assignmentDeleted,

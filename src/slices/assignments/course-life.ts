@@ -1,9 +1,9 @@
 /** Copies assignments with a course, with new dates and without submissions, and deletes them with it. */
 
+import { groupSetUses } from "#contributions/course-setup.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { groupSetUses } from "#slices/courses/api.ts";
 import { withHiddenModules } from "#slices/materials/api.ts";
 import { dueKey } from "./assignment/settings.ts";
 import { attachmentBytes, attachmentRows, purgeAttachments } from "./attachments/attachment-life.ts";

@@ -1,12 +1,8 @@
 /** The dates of assignments in a period, as they apply to one person. For calendars. */
 
+import type { CalendarQuestion, DatedThing } from "#contributions/calendar.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import {
-  type CalendarQuestion,
-  type DatedThing,
-  groupsOfPersonAnywhere,
-  loadCalendarDates,
-} from "#slices/courses/api.ts";
+import { groupsOfPersonAnywhere, loadCalendarDates } from "#slices/courses/api.ts";
 import { loadVisibility } from "#slices/materials/api.ts";
 import { activityOf } from "./assignment/settings.ts";
 import { datesOf, loadDeadlines } from "./deadlines/extensions.ts";

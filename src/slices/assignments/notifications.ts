@@ -1,6 +1,8 @@
 /** Who is notified about assignments, submissions and grades. */
+
+import { notification } from "#contributions/notifications.ts";
 import { on } from "#kernel/declare/event.ts";
-import { notification, staffRoles } from "#slices/courses/api.ts";
+import { staffRoles } from "#slices/courses/api.ts";
 import { peopleOfAttempt, peopleOfExtension } from "./assignment/whom-it-concerns.ts";
 import { datesDueBetween, studentsOwing } from "./deadlines/due.ts";
 import { dueFor } from "./deadlines/due-for.ts";

@@ -4,6 +4,7 @@
  * policies.
  */
 
+import type { CourseAccess } from "#contributions/membership.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Fact, withFact } from "#kernel/access/explain-policy.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
@@ -17,7 +18,6 @@ import {
 } from "#kernel/declare/policy.ts";
 import {
   belongs,
-  type CourseAccess,
   coursePolicy,
   courseRow,
   denyOutside,

@@ -1,8 +1,9 @@
 /** The API's types and limits for assignments, as people see them in lists and on their page. */
 
 import { z } from "zod";
+import { WorkState } from "#contributions/work.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
-import { assignedDatesField, idField, WorkState } from "#slices/courses/api.ts";
+import { assignedDatesField, idField } from "#slices/courses/api.ts";
 import { LatePolicyKind, Resubmission, SubmissionKind, Withdrawal } from "./assignment/settings-schema.ts";
 
 /** Assignments per course. */

@@ -1,8 +1,11 @@
 /** Everything that belongs to the assignments slice. */
 
+import { calendarDates } from "#contributions/calendar.ts";
+import { copyChoice } from "#contributions/course-setup.ts";
+import { dueWork } from "#contributions/work.ts";
 import type { Question } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import { calendarDates, copyChoice, dueWork, type FoundRow, membersOfGroup } from "#slices/courses/api.ts";
+import { type FoundRow, membersOfGroup } from "#slices/courses/api.ts";
 import { listAnnotations } from "./annotations/list-annotations.ts";
 import { removeAnnotation } from "./annotations/remove-annotation.ts";
 import { saveAnnotation } from "./annotations/save-annotation.ts";
@@ -43,7 +46,6 @@ import { downloadFeedbackFile } from "./grading/download-feedback-file.ts";
 import { getGradeHistory } from "./grading/get-grade-history.ts";
 import { getGrades } from "./grading/get-grades.ts";
 import { getGrading } from "./grading/get-grading.ts";
-import { gradableAssignments } from "./grading/gradable.ts";
 import { gradeSubmission } from "./grading/grade-submission.ts";
 import { listGradingComments } from "./grading/list-grading-comments.ts";
 import { removeFeedbackFile } from "./grading/remove-feedback-file.ts";
@@ -272,7 +274,6 @@ export const assignmentsSlice = {
     assignmentsInContents,
     portableAssignments,
     gradedAssignments,
-    gradableAssignments,
     rubricEvidence,
     assignmentsOfGroupSet,
     calendarDates({ about: assignmentSubject, between: datedAssignments }),

@@ -1,13 +1,8 @@
 /** Where assignments and submissions are shown, and who sees them. */
 
+import type { SeenSubject, Subject } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import {
-  loadCourseAccess,
-  type SeenSubject,
-  type Subject,
-  teaches,
-  visibleStudents,
-} from "#slices/courses/api.ts";
+import { loadCourseAccess, teaches, visibleStudents } from "#slices/courses/api.ts";
 import { assignmentsSeenBy } from "./assignment/seen-assignments.ts";
 import type { AssignmentsTables } from "./tables.ts";
 

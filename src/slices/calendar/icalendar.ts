@@ -5,8 +5,8 @@
 
 import ical, { ICalCalendarMethod, ICalEventTransparency } from "ical-generator";
 import type { Language } from "#base/languages.ts";
+import { dateMeanings } from "#contributions/calendar.ts";
 import { translator } from "#engines/translations/translations.ts";
-import { dateMeanings } from "#slices/courses/api.ts";
 import type { CalendarItem } from "./schema.ts";
 
 const words = { event: "", due: "Due:", closes: "Closes:", opens: "Opens:" } as const;

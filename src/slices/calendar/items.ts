@@ -1,16 +1,11 @@
 /** Collects everything with a date that someone may see in a period, from all slices. */
 import type { Kysely } from "kysely";
+import { calendarDates, type DatedThing, dateKinds } from "#contributions/calendar.ts";
+import type { AttendedCourse } from "#contributions/membership.ts";
+import type { Subject } from "#contributions/subject.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
-import {
-  type AttendedCourse,
-  attendedCourses,
-  calendarDates,
-  type DatedThing,
-  dateKinds,
-  onlyAssigned,
-  type Subject,
-} from "#slices/courses/api.ts";
+import { attendedCourses, onlyAssigned } from "#slices/courses/api.ts";
 import type { CalendarItem } from "./schema.ts";
 import type { CalendarTables } from "./tables.ts";
 

@@ -1,7 +1,9 @@
 /** The API's types for the calendar, and all limits. */
 import { z } from "zod";
+import { dateKinds } from "#contributions/calendar.ts";
+import { pathField, subjectKindField } from "#contributions/subject.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
-import { dateKinds, idField, pathField, subjectKindField } from "#slices/courses/api.ts";
+import { idField } from "#slices/courses/api.ts";
 
 export const eventTitleLengthMax = 200;
 export const eventPlaceLengthMax = 200;

@@ -1,4 +1,6 @@
 /** Who is in a room. Reads, topics, files, notifications, search and moderation all ask `roomsOpenTo`. */
+
+import type { CourseAccess } from "#contributions/membership.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { withReasons } from "#kernel/access/explain-policy.ts";
 import { seesPrivateRows } from "#kernel/access/view.ts";
@@ -13,7 +15,6 @@ import {
   type Policy,
 } from "#kernel/declare/policy.ts";
 import {
-  type CourseAccess,
   coursePolicy,
   courseRow,
   type FoundRow,

@@ -1,8 +1,8 @@
 /** Everything that belongs to the chat slice. */
 
+import { copyChoice } from "#contributions/course-setup.ts";
 import { muting } from "#kernel/access/posting.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import { copyChoice } from "#slices/courses/api.ts";
 import { indexedChats } from "./contributions/indexed.ts";
 import { moderatedMessages } from "./contributions/moderated.ts";
 import { chatNotifications, roomActs, roomThing } from "./contributions/subject.ts";

@@ -1,21 +1,16 @@
 /** Where people come across classes: on the home page and the calendar, in search and in notifications. */
+
+import { calendarDates } from "#contributions/calendar.ts";
+import { liveNow } from "#contributions/live-now.ts";
+import type { AttendedCourse } from "#contributions/membership.ts";
+import { notification } from "#contributions/notifications.ts";
+import { courseParts } from "#contributions/parts.ts";
+import type { Subject, Viewing } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import { editionOf, idsOf, type SourceChange, searchable } from "#kernel/declare/indexed-source.ts";
 import { actsOn, type ThingKind } from "#kernel/declare/things.ts";
-import {
-  type AttendedCourse,
-  audienceOfCourse,
-  calendarDates,
-  courseParts,
-  liveNow,
-  loadAccessByCourse,
-  notification,
-  onlyAssigned,
-  type Subject,
-  takesPart,
-  type Viewing,
-} from "#slices/courses/api.ts";
+import { audienceOfCourse, loadAccessByCourse, onlyAssigned, takesPart } from "#slices/courses/api.ts";
 import { classesByIds, selectClasses } from "./class/classes.ts";
 import { getClass } from "./class/get-class.ts";
 import { updateClass } from "./class/update-class.ts";

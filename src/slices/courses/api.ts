@@ -2,7 +2,6 @@
 
 export {
   belongs,
-  type CourseAccess,
   decideResults,
   denyOutside,
   isLimited,
@@ -22,8 +21,8 @@ export {
   optionalCoursePolicy,
 } from "./access/decide-in-course.ts";
 export { loadAccessByCourse, loadCourseAccess } from "./access/load-course-access.ts";
-export { type Assigned, everyoneElse, loadAssigned } from "./assign/assigned.ts";
-export { type Dates, decideDates } from "./assign/dates.ts";
+export { everyoneElse, loadAssigned } from "./assign/assigned.ts";
+export { decideDates } from "./assign/dates.ts";
 export { keepGroupWork } from "./assign/keep-work.ts";
 export {
   assignedDeadlines,
@@ -40,114 +39,6 @@ export {
 } from "./assign/save-assign-to.ts";
 export { AssignTo, assignedDatesField } from "./assign/schema.ts";
 export { loadCalendarDates, loadStaffDates } from "./assign/shown-dates.ts";
-export { type ApprovedAnswer, approvedAnswers } from "./contributions/approved-answers.ts";
-export {
-  type CalendarQuestion,
-  calendarDates,
-  type DatedThing,
-  dateKinds,
-  dateMeanings,
-} from "./contributions/calendar.ts";
-export {
-  type ActivityChange,
-  activityPositions,
-  type ContentsPosition,
-  courseContents,
-} from "./contributions/contents.ts";
-export { copyChoice, groupSetUses } from "./contributions/course-setup.ts";
-export {
-  type CourseEvidence,
-  type Evidence,
-  type GradedCriterion,
-  learningEvidence,
-} from "./contributions/evidence.ts";
-export {
-  type Deciding,
-  type GivenGrade,
-  type GradableAnswer,
-  type GradableTask,
-  gradableWork,
-  type TaskAddress,
-} from "./contributions/gradable.ts";
-export {
-  type ColumnQuestion,
-  type GradeStanding,
-  gradebookFacts,
-  type TotalsQuestion,
-  type WorkRecord,
-} from "./contributions/gradebook.ts";
-export {
-  type GradedWork,
-  type GraderQuestion,
-  type GradeSource,
-  gradedWork,
-  type ItemUse,
-  markKey,
-  type NewGrade,
-  type NewGradesQuestion,
-  type OpenWork,
-  type StudentMark,
-  taskFiles,
-  type UseState,
-  unmarked,
-  type WaitingWork,
-} from "./contributions/grades.ts";
-export { launchable } from "./contributions/launchable.ts";
-export { liveNow } from "./contributions/live-now.ts";
-export {
-  type NewsQuestion,
-  type NewThing,
-  news,
-  type UnansweredQuestion,
-  unansweredQuestions,
-} from "./contributions/news.ts";
-export {
-  type DueDate,
-  type NotificationKind,
-  notification,
-  type Occasion,
-} from "./contributions/notifications.ts";
-export { courseParts } from "./contributions/parts.ts";
-export {
-  emptyPortableItem,
-  type ImportStep,
-  type Inspection,
-  type PortableItem,
-  type PortableKind,
-  type PortableKindName,
-  portableContent,
-  portableKindFor,
-  portableKinds,
-} from "./contributions/portable.ts";
-export { type PracticeOffer, type PracticeWish, practiceOffers } from "./contributions/practice.ts";
-export {
-  courseReading,
-  MaterialLock,
-  type OwnReading,
-  type ReaderQuestion,
-  readingStates,
-  type StartedQuestion,
-  type StartedReading,
-  type StudentReading,
-} from "./contributions/reading.ts";
-export { StudyMedium, studyItems } from "./contributions/study-items.ts";
-export {
-  pathField,
-  type SeenSubject,
-  type Subject,
-  subjectKindField,
-  type Viewing,
-} from "./contributions/subject.ts";
-export {
-  type ClassQuestion,
-  type CourseWork,
-  dueWork,
-  lastActive,
-  type OwnWork,
-  type PersonQuestion,
-  type StudentWork,
-  WorkState,
-} from "./contributions/work.ts";
 export { coursesArchivedBefore, trashExpiredCourse } from "./course/expired-courses.ts";
 export { foldKey } from "./course/keys.ts";
 export { courseLanguage, courseLanguagesAfter } from "./course/languages.ts";
@@ -193,11 +84,7 @@ export {
 } from "./groups/groups-of-people.ts";
 export { courseImageExporter, importCourseImages, portableImageAddress } from "./images/portable-images.ts";
 export { syncedCourses, syncedEnrolments, syncedTerms } from "./imports/synced-records.ts";
-export {
-  type AttendedCourse,
-  attendedCourses,
-  coursesStudiedBy,
-} from "./members/attended.ts";
+export { attendedCourses, coursesStudiedBy } from "./members/attended.ts";
 export {
   audienceOfCourse,
   audienceOfPerson,
@@ -239,7 +126,6 @@ export {
 export { belongsToCourse, managesCourse, teachesCourse } from "./policy.ts";
 export {
   CourseName,
-  CourseRole,
   codeField,
   codeLengthMax,
   courseIdField,
@@ -264,15 +150,5 @@ export {
 } from "./sections/sections-of-people.ts";
 export { requireStorage } from "./storage/storage.ts";
 export { changedBy, nextVersion, requireVersion, type Versioned } from "./versions.ts";
-export { instructorSettings } from "./work/assistant-limits.ts";
-export { type ClosedBook, closedAmong, closedBooks } from "./work/closed-book.ts";
-export {
-  type Asking,
-  type DeclaredWork,
-  dueWorkOf,
-  hiddenByModules,
-  workInCourse,
-  workInGradebook,
-  workOpenTo,
-  workSeenBy,
-} from "./work/course-work.ts";
+export { closedAmong } from "./work/closed-book.ts";
+export { dueWorkOf, workInCourse, workInGradebook, workOpenTo, workSeenBy } from "./work/course-work.ts";

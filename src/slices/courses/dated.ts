@@ -1,9 +1,10 @@
 /** Announcements by date, for calendars and the home page. */
+
+import type { CalendarQuestion, DatedThing } from "#contributions/calendar.ts";
+import type { NewsQuestion, NewThing } from "#contributions/news.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { decideAnnouncement } from "./announcements/announcement-policy.ts";
 import { notAssignedTo } from "./assign/look-ups.ts";
-import type { CalendarQuestion, DatedThing } from "./contributions/calendar.ts";
-import type { NewsQuestion, NewThing } from "./contributions/news.ts";
 import type { CoursesTables } from "./tables.ts";
 
 /**

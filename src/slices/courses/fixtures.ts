@@ -4,10 +4,11 @@
  */
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
+import type { CourseRole } from "#contributions/membership.ts";
 import type { Person as PersonActor, SchoolRole, SessionScope } from "#kernel/declare/actor.ts";
 import { type TestKernel, tokenOf } from "#kernel/testing.ts";
 import { buildPerson, buildSchool } from "../identity/fixtures.ts";
-import type { Course, CourseRole, Enrolment } from "./schema.ts";
+import type { Course, Enrolment } from "./schema.ts";
 
 export const personas = [
   "admin",

@@ -1,9 +1,10 @@
 /** Who is notified about announcements and enrollments. */
+
+import { CourseRole } from "#contributions/membership.ts";
+import { notification, type Occasion } from "#contributions/notifications.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
-import { notification, type Occasion } from "./contributions/notifications.ts";
 import { announcementPosted, announcementPostedToSome, coursePublished, enrolmentStarted } from "./events.ts";
-import { CourseRole } from "./schema.ts";
 import { announcementSubject, courseSubject } from "./subjects.ts";
 import type { CoursesTables } from "./tables.ts";
 

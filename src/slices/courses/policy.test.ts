@@ -4,11 +4,11 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { runTranscript } from "#base/data-driven.ts";
+import { type CourseAccess, courseRoles } from "#contributions/membership.ts";
 import { anonymous, type Person, type SchoolRole, type SessionScope } from "#kernel/declare/actor.ts";
 import { allowIf } from "#kernel/declare/policy.ts";
 import {
   belongs,
-  type CourseAccess,
   courseAccessOf,
   hideFromOutsiders,
   manages,
@@ -17,7 +17,6 @@ import {
   teaches,
 } from "./access/course-access.ts";
 import { decideCreateCourse, decideListCourses } from "./policy.ts";
-import { courseRoles } from "./schema.ts";
 import { matrixOf } from "./testing.ts";
 
 const claims = { belongs, teaches, manages, studies };

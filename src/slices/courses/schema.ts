@@ -2,12 +2,13 @@
 
 import { z } from "zod";
 import { dayMs, minuteMs } from "#base/time-units.ts";
+import { copyChoicesOf } from "#contributions/course-setup.ts";
+import { CourseRole } from "#contributions/membership.ts";
 import { declaredKinds, kindsMax } from "#kernel/contributions/declared-kinds.ts";
 import { languageField } from "#kernel/declare/language-field.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
-import { copyChoicesOf } from "./contributions/course-setup.ts";
 
 export const codeLengthMax = 32;
 export const termLengthMax = 40;
@@ -45,10 +46,6 @@ export const modulesMax = 400;
 export const joinAttemptsMax = 20;
 export const joinAttemptsWindowMs = 10 * minuteMs;
 
-export const courseRoles = ["instructor", "teaching_assistant", "student", "observer"] as const;
-/** Someone's role in a course. Observers see its contents, but no submissions or questions. */
-export const CourseRole = z.enum(courseRoles).meta({ id: "CourseRole" });
-export type CourseRole = z.output<typeof CourseRole>;
 /** The roles that teach. */
 export const staffRoles: readonly CourseRole[] = ["instructor", "teaching_assistant"];
 

@@ -1,5 +1,8 @@
 /** Everything that belongs to the courses slice. */
 
+import { calendarDates } from "#contributions/calendar.ts";
+import { copyChoice } from "#contributions/course-setup.ts";
+import { news } from "#contributions/news.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { previewAsStudent } from "./access/preview-as-student.ts";
 import { viewAsStudent } from "./access/view-as-student.ts";
@@ -16,9 +19,6 @@ import { postScheduled } from "./announcements/post-scheduled.ts";
 import { removeAnnouncement } from "./announcements/remove-announcement.ts";
 import { updateAnnouncement } from "./announcements/update-announcement.ts";
 import { getAssignTo } from "./assign/get-assign-to.ts";
-import { calendarDates } from "./contributions/calendar.ts";
-import { copyChoice } from "./contributions/course-setup.ts";
-import { news } from "./contributions/news.ts";
 import { copyCourse } from "./copies/copy-course.ts";
 import { getCourseCopy } from "./copies/get-course-copy.ts";
 import { makeCopy } from "./copies/make-copy.ts";

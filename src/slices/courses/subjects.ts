@@ -1,9 +1,10 @@
 /** Where courses and announcements are shown, and who sees them. */
+
+import type { Subject } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { belongs } from "./access/course-access.ts";
 import { loadAccessByCourse } from "./access/load-course-access.ts";
 import { announcementsSeenBy } from "./announcements/seen-announcements.ts";
-import type { Subject } from "./contributions/subject.ts";
 import type { CoursesTables } from "./tables.ts";
 
 export const courseSubject = {

@@ -1,5 +1,6 @@
 /** The tables of the courses slice. */
 import type { Language } from "#base/languages.ts";
+import type { CourseRole } from "#contributions/membership.ts";
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import type { TextAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
@@ -7,7 +8,7 @@ import type { TableFacts } from "#kernel/declare/slice.ts";
 import { type AssignTables, assignTables } from "./assign/tables.ts";
 import { type MemberImportTables, memberImportTables } from "./imports/tables.ts";
 import type { LinkRole } from "./members/course-link-schema.ts";
-import type { CopyState, CourseRole, EnrolmentOrigin } from "./schema.ts";
+import type { CopyState, EnrolmentOrigin } from "./schema.ts";
 
 export interface CoursesTable {
   id: string;

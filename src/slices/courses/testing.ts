@@ -6,6 +6,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
+import type { CourseAccess } from "#contributions/membership.ts";
 import {
   type EngineChoice,
   eachEngine,
@@ -17,7 +18,7 @@ import type { Slice } from "#kernel/declare/slice.ts";
 import { migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { identitySlice } from "../identity/slice.ts";
-import { type CourseAccess, coursesTaughtBy } from "./api.ts";
+import { coursesTaughtBy } from "./api.ts";
 import { type BuiltCourse, buildCourse, type Persona, personas } from "./fixtures.ts";
 import { coursesSlice } from "./slice.ts";
 

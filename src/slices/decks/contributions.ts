@@ -1,8 +1,12 @@
 /** How decks take part in notifications, the audit trail and copies of a course. */
+
+import { copyChoice } from "#contributions/course-setup.ts";
+import { notification } from "#contributions/notifications.ts";
+import type { Subject } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import type { ThingKind } from "#kernel/declare/things.ts";
-import { copyChoice, loadAccessByCourse, notification, type Subject, teaches } from "#slices/courses/api.ts";
+import { loadAccessByCourse, teaches } from "#slices/courses/api.ts";
 import { deckFailed, deckWritten, type WritingEnded } from "./events.ts";
 import type { DecksTables } from "./tables.ts";
 

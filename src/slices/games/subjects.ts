@@ -1,5 +1,6 @@
 /** Where games are shown, and who sees them. */
-import { loadAccessByCourse, type Subject, takesPart } from "#slices/courses/api.ts";
+import type { Subject } from "#contributions/subject.ts";
+import { loadAccessByCourse, takesPart } from "#slices/courses/api.ts";
 import { gamesByIds } from "./game/games.ts";
 
 export const gameSubject = {

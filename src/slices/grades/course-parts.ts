@@ -1,5 +1,5 @@
+import { courseParts } from "#contributions/parts.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { courseParts } from "#slices/courses/api.ts";
 import type { GradesTables } from "./tables.ts";
 
 /** Columns that instructors fill in by hand. Other slices answer for their own. */

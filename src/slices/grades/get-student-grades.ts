@@ -1,16 +1,10 @@
 import { z } from "zod";
+import { markKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import {
-  courseIdField,
-  courseName,
-  loadCourseAccess,
-  markKey,
-  PersonName,
-  teaches,
-} from "#slices/courses/api.ts";
+import { courseIdField, courseName, loadCourseAccess, PersonName, teaches } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { gradesIn, loadBook, loadLines } from "./gradebook.ts";
 import { seesGrades } from "./policy.ts";

@@ -1,15 +1,9 @@
 /** Who is excused, which columns are hidden, totals and single grades, for other slices. */
 import type { Kysely } from "kysely";
 import { batchesOf } from "#base/batches.ts";
+import type { ColumnQuestion, GradeStanding, TotalsQuestion, WorkRecord } from "#contributions/gradebook.ts";
+import { markKey, unmarked } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import {
-  type ColumnQuestion,
-  type GradeStanding,
-  markKey,
-  type TotalsQuestion,
-  unmarked,
-  type WorkRecord,
-} from "#slices/courses/api.ts";
 import { gradesIn, loadBook, loadLines } from "./gradebook.ts";
 import type { GradesTables } from "./tables.ts";
 

@@ -1,14 +1,9 @@
 /** Builds a gradebook from a few queries: its scheme, its columns, and a row for each student. */
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
+import { type GradeSource, markKey, type StudentMark } from "#contributions/grades.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
-import {
-  type GradeSource,
-  loadAssigned,
-  markKey,
-  type StudentMark,
-  workInGradebook,
-} from "#slices/courses/api.ts";
+import { loadAssigned, workInGradebook } from "#slices/courses/api.ts";
 import type { GradeCell, GradeColumn, GradeTotal, GradingScheme } from "./schema.ts";
 import type { GradeCellsTable, GradeColumnsTable, GradesTables, GradingSchemesTable } from "./tables.ts";
 import { type Cell, letterOf, type Rules, totalOf } from "./total.ts";

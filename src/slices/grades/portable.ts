@@ -1,9 +1,10 @@
 /** Categories from another system's gradebook, and the places of imported activities in them. */
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { type ImportStep, portableKindFor } from "#contributions/portable.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { changedBy, type ImportStep, nextVersion, portableKindFor } from "#slices/courses/api.ts";
+import { changedBy, nextVersion } from "#slices/courses/api.ts";
 import { schemeUpdated } from "./events.ts";
 import { type Book, loadBook, usualScheme } from "./gradebook.ts";
 import { categoriesMax, dropLowestMax, percentField, type TotalMethod, titleLengthMax } from "./schema.ts";

@@ -1,7 +1,8 @@
 /** The API's types for grades, and all limits. */
 import { z } from "zod";
+import { pathField, subjectKindField } from "#contributions/subject.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
-import { CourseName, idField, PersonName, pathField, subjectKindField } from "#slices/courses/api.ts";
+import { CourseName, idField, PersonName } from "#slices/courses/api.ts";
 
 export const categoriesMax = 20;
 export const manualColumnsMax = 100;

@@ -1,8 +1,8 @@
 /** Everything that belongs to the grades slice. */
 
+import { gradebookFacts } from "#contributions/gradebook.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { actsOn } from "#kernel/declare/things.ts";
-import { gradebookFacts } from "#slices/courses/api.ts";
 import { addGradeColumn } from "./add-grade-column.ts";
 import { gradesLife } from "./course-life.ts";
 import { gradeParts } from "./course-parts.ts";

@@ -1,6 +1,7 @@
 /** The gradebook's settings that decide what a column is worth and who sees it. Assistants can't change them once it's in use. */
+
+import { instructorSettings } from "#contributions/work-limits.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { instructorSettings } from "#slices/courses/api.ts";
 import type { GradesTables } from "./tables.ts";
 
 export const gradebookWeights = instructorSettings(async ({ database }, courseId, work) => {

@@ -1,7 +1,7 @@
 /** Everything that belongs to the items slice. */
 
+import { copyChoice } from "#contributions/course-setup.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import { copyChoice } from "#slices/courses/api.ts";
 import { addItemImage } from "./bank/add-item-image.ts";
 import { copyItems } from "./bank/copy-items.ts";
 import { createItem } from "./bank/create-item.ts";

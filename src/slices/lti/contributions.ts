@@ -1,20 +1,14 @@
 /** How links and line items take part in the rest of a course: modules, the gradebook and the audit trail. */
+
+import { courseContents } from "#contributions/contents.ts";
+import { copyChoice } from "#contributions/course-setup.ts";
+import { gradedWork, markKey, type StudentMark, unmarked } from "#contributions/grades.ts";
+import { courseParts } from "#contributions/parts.ts";
+import type { Subject } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import type { ThingKind } from "#kernel/declare/things.ts";
-import {
-  belongs,
-  copyChoice,
-  courseContents,
-  courseParts,
-  gradedWork,
-  loadAccessByCourse,
-  markKey,
-  type StudentMark,
-  type Subject,
-  teaches,
-  unmarked,
-} from "#slices/courses/api.ts";
+import { belongs, loadAccessByCourse, teaches } from "#slices/courses/api.ts";
 import { visibleToStudents } from "#slices/materials/api.ts";
 import { linkCompleted, linkRemoved, linkSaved } from "./events.ts";
 import { linkSubject, selectLinks, toolsPath } from "./links/links.ts";

@@ -3,10 +3,11 @@
  * and earlier revisions aren't copied.
  */
 
+import { groupSetUses } from "#contributions/course-setup.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { groupSetUses, outlineOf } from "#slices/courses/api.ts";
+import { outlineOf } from "#slices/courses/api.ts";
 import { releaseDueAt } from "./contents/release.ts";
 import { captionFiles, currentFiles, pageImages, releaseFiles } from "./material/material-files.ts";
 import { bytesByCourse } from "./material/storage.ts";

@@ -1,6 +1,7 @@
 /** The dates of materials in a period, as someone sees them. For calendars. */
+
+import type { CalendarQuestion, DatedThing } from "#contributions/calendar.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import type { CalendarQuestion, DatedThing } from "#slices/courses/api.ts";
 import { seenOf } from "./contents/open-materials.ts";
 import type { MaterialsTable, MaterialsTables } from "./tables.ts";
 

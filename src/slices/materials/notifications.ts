@@ -1,6 +1,7 @@
 /** Who is notified about materials. */
+
+import { notification } from "#contributions/notifications.ts";
 import { on } from "#kernel/declare/event.ts";
-import { notification } from "#slices/courses/api.ts";
 import { materialReleased, materialTranscribed } from "./events.ts";
 import { materialSubject } from "./subjects.ts";
 

@@ -3,6 +3,8 @@
  * the course sees the published ones. For them, nothing else exists.
  */
 
+import type { CourseAccess } from "#contributions/membership.ts";
+import type { MaterialLock } from "#contributions/reading.ts";
 import type { Database } from "#engines/store/port.ts";
 import { withFact } from "#kernel/access/explain-policy.ts";
 import {
@@ -17,12 +19,10 @@ import {
 } from "#kernel/declare/policy.ts";
 import {
   belongs,
-  type CourseAccess,
   courseIdByCode,
   courseRow,
   decideInCourse,
   type InCourse,
-  type MaterialLock,
   moduleOf,
   roleOf,
   teaches,

@@ -1,12 +1,13 @@
 /** The API's types for materials, and all limits. */
 
 import { z } from "zod";
+import { MaterialLock } from "#contributions/reading.ts";
 import { documentFormats } from "#engines/inspector/port.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
-import { CourseName, idField, MaterialLock, PersonName } from "#slices/courses/api.ts";
+import { CourseName, idField, PersonName } from "#slices/courses/api.ts";
 
 export const titleLengthMax = 200;
 export const descriptionLengthMax = 4_000;

@@ -1,14 +1,11 @@
 /** Everything that belongs to the materials slice. */
 
+import { calendarDates } from "#contributions/calendar.ts";
+import { activityPlaces } from "#contributions/contents.ts";
+import { copyChoice } from "#contributions/course-setup.ts";
+import { news } from "#contributions/news.ts";
+import { courseReading } from "#contributions/reading.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import {
-  activityPositions,
-  calendarDates,
-  copyChoice,
-  courseReading,
-  hiddenByModules,
-  news,
-} from "#slices/courses/api.ts";
 import { addCaptions, getCaptions, removeCaptions } from "./captions/material-captions.ts";
 import { materialParts } from "./contents/course-parts.ts";
 import { getCourseContents } from "./contents/get-course-contents.ts";
@@ -173,8 +170,10 @@ export const materialsSlice = {
       started: startedReading,
     }),
     materialsToStudy,
-    hiddenByModules(async (database, courseId) => (await hiddenActivities(database, [courseId])).keys()),
-    activityPositions(positionsOfActivities),
+    activityPlaces({
+      positions: positionsOfActivities,
+      hidden: async (database, courseId) => (await hiddenActivities(database, [courseId])).keys(),
+    }),
     copyChoice({
       name: "materials",
       isDefault: true,

@@ -1,5 +1,5 @@
 /** Where materials are shown, and who sees them. */
-import type { Subject } from "#slices/courses/api.ts";
+import type { Subject } from "#contributions/subject.ts";
 import { openMaterials } from "./contents/open-materials.ts";
 
 export const materialSubject: Subject = {

@@ -1,9 +1,10 @@
 /** How a slice lets people report its content, has it classified, and lets moderators hide it. */
+
+import type { Viewing } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
 import { type Contributors, contributionPoint } from "#kernel/contributions/point.ts";
 import type { EventRule } from "#kernel/declare/event.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import type { Viewing } from "#slices/courses/api.ts";
 import type { Concern } from "./schema.ts";
 
 /** One post or message, as it is now. */

@@ -1,17 +1,13 @@
 /** Who is notified of cases. Notifications and emails never contain the text or a name. */
 import { translatable } from "#base/languages.ts";
+import { notification } from "#contributions/notifications.ts";
+import type { Subject } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { evenInView } from "#kernel/access/private-tables.ts";
 import { isToldToOthers } from "#kernel/access/view.ts";
 import { on } from "#kernel/declare/event.ts";
 import type { ThingKind } from "#kernel/declare/things.ts";
-import {
-  courseStaff,
-  loadAccessByCourse,
-  membersOfCourse,
-  notification,
-  type Subject,
-} from "#slices/courses/api.ts";
+import { courseStaff, loadAccessByCourse, membersOfCourse } from "#slices/courses/api.ts";
 import { activeAdminIds } from "#slices/identity/api.ts";
 import { reviewRequested, supportRequested } from "./events.ts";
 import { loadCaseAccess } from "./policy.ts";

@@ -1,9 +1,10 @@
 /** Who may report, and who sees which cases. */
 import type { Expression, ExpressionBuilder, SqlBool } from "kysely";
+import type { CourseAccess } from "#contributions/membership.ts";
+import type { Viewing } from "#contributions/subject.ts";
 import { changedBy } from "#kernel/declare/actor.ts";
 import { allow, denyNotFound } from "#kernel/declare/policy.ts";
 import {
-  type CourseAccess,
   coursePolicy,
   courseRow,
   isAmong,
@@ -11,7 +12,6 @@ import {
   only,
   takesPart,
   teaches,
-  type Viewing,
 } from "#slices/courses/api.ts";
 import { type ModeratedContent, moderatedContent } from "./content.ts";
 import { standInsFor, supportContactOf } from "./support-contact.ts";

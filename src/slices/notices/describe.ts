@@ -1,14 +1,11 @@
 /** Writes a notification from the current state of its subject, which the reader may no longer be allowed to see. */
+
+import type { NotificationKind } from "#contributions/notifications.ts";
+import type { Viewing } from "#contributions/subject.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import {
-  closedAmong,
-  courseNames,
-  coursesOf,
-  type NotificationKind,
-  type Viewing,
-} from "#slices/courses/api.ts";
+import { closedAmong, courseNames, coursesOf } from "#slices/courses/api.ts";
 import type { Person } from "#slices/identity/api.ts";
 import { kindNamed } from "./kinds.ts";
 import { subjectFields } from "./older-clients.ts";

@@ -1,7 +1,7 @@
 /** The kinds of notifications, from the slices that send them. */
 import { present } from "#base/assert.ts";
+import { type NotificationKind, notification, type Occasion } from "#contributions/notifications.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
-import { type NotificationKind, notification, type Occasion } from "#slices/courses/api.ts";
 
 /** Something to notify people about. */
 export interface News {

@@ -3,7 +3,7 @@
  * Don't add any: `subjectKind` and `subjectId` work for every kind.
  */
 import { z } from "zod";
-import type { Subject } from "#slices/courses/api.ts";
+import type { Subject } from "#contributions/subject.ts";
 
 export const NoticeSubject = z
   .object({

@@ -1,7 +1,8 @@
 /** People's notification settings, with defaults for the rest. */
+
+import { type NotificationKind, notification } from "#contributions/notifications.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
-import { type NotificationKind, notification } from "#slices/courses/api.ts";
 import { timeZonesOf } from "#slices/identity/api.ts";
 import { defaultPreferences, type MailPreferences } from "./mail-time.ts";
 import type { MailMode, NoticePreferences } from "./schema.ts";

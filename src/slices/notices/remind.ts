@@ -1,9 +1,10 @@
 /** Reminds students who haven't submitted yet, a day before their due date. Once for each date. */
 import { z } from "zod";
 import { dayMs, minuteMs } from "#base/time-units.ts";
+import { notification } from "#contributions/notifications.ts";
 import type { Database } from "#engines/store/port.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
-import { draftCourseIds, membersOfCourse, notification } from "#slices/courses/api.ts";
+import { draftCourseIds, membersOfCourse } from "#slices/courses/api.ts";
 import { newsOf } from "./kinds.ts";
 import { job, schedule } from "./tables.ts";
 import { tellFromJob } from "./tell.ts";

@@ -1,8 +1,9 @@
 /** The API's types for notifications, and all limits. */
 import { z } from "zod";
 import { dayMs } from "#base/time-units.ts";
+import { pathField, subjectKindField } from "#contributions/subject.ts";
 import { declaredKinds } from "#kernel/contributions/declared-kinds.ts";
-import { CourseName, idField, pathField, subjectKindField } from "#slices/courses/api.ts";
+import { CourseName, idField } from "#slices/courses/api.ts";
 import { kindNames } from "./kinds.ts";
 import { NoticeSubject } from "./older-clients.ts";
 

@@ -1,10 +1,11 @@
 /** Which of a person's notifications the one who asks may know about. */
 import type { Kysely } from "kysely";
+import { notification } from "#contributions/notifications.ts";
 import { isLocked, isToldToOthers } from "#kernel/access/view.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { isPerson } from "#kernel/declare/policy.ts";
-import { coursesTaughtBy, notification } from "#slices/courses/api.ts";
+import { coursesTaughtBy } from "#slices/courses/api.ts";
 import type { NoticesTables } from "./tables.ts";
 
 /** A query for the person's notifications. If they're for someone else to read, private kinds are left out. */

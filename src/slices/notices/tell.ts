@@ -1,11 +1,13 @@
 /** Turns events from the event log into notifications, once per person, even if it is repeated. */
 import { z } from "zod";
 import { batchesOf } from "#base/batches.ts";
+import { CourseRole } from "#contributions/membership.ts";
+import { notification } from "#contributions/notifications.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import type { JobRun } from "#kernel/declare/job.ts";
 import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
-import { CourseRole, membersOfCourse, notification } from "#slices/courses/api.ts";
+import { membersOfCourse } from "#slices/courses/api.ts";
 import { kindNamed, type News, newsOf } from "./kinds.ts";
 import { afterQuiet, mailTime } from "./mail-time.ts";
 import { preferencesOfPeople } from "./preferences.ts";

@@ -1,9 +1,12 @@
 /** How practice takes part in mastery, progress and the tutor. */
+
+import { learningEvidence } from "#contributions/evidence.ts";
+import { practiceOffers } from "#contributions/practice.ts";
+import { lastActive } from "#contributions/work.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { isToldToOthers } from "#kernel/access/view.ts";
 import { on } from "#kernel/declare/event.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { lastActive, learningEvidence, practiceOffers } from "#slices/courses/api.ts";
 import { skillOfPassage } from "#slices/skills/api.ts";
 import { practiceAnswered } from "./events.ts";
 import { roundPath } from "./paths.ts";

@@ -1,7 +1,8 @@
 /** The API's types for practice, and its limits. */
 import { z } from "zod";
+import { pathField } from "#contributions/subject.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
-import { idField, pathField } from "#slices/courses/api.ts";
+import { idField } from "#slices/courses/api.ts";
 import { ItemImage, ItemResponse, ItemScore, ItemSolution, ShownItem } from "#slices/items/api.ts";
 import { questionReasons } from "./rounds/plan-round.ts";
 

@@ -1,7 +1,7 @@
 /** Practice rounds, flashcards and the personal path. */
 
+import { copyChoice } from "#contributions/course-setup.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import { copyChoice } from "#slices/courses/api.ts";
 import { lastPracticed, practiceEvidence, roundsForTutor } from "./contributions.ts";
 import { practiceLife } from "./course-life.ts";
 import { onSkillsDerived, readMaterials } from "./extracts/read-materials.ts";

@@ -1,5 +1,5 @@
 /** Calculates progress and the next step. */
-import { readingStates } from "#slices/courses/api.ts";
+import { readingStates } from "#contributions/reading.ts";
 import type { NextStep, ProgressCount, ProgressItem } from "./schema.ts";
 
 type Parts = Pick<ProgressCount, "read" | "materials" | "handedIn" | "assignments">;

@@ -1,6 +1,7 @@
 /** What is due for one person, most urgent first. */
 
-import type { AttendedCourse, NewThing } from "#slices/courses/api.ts";
+import type { AttendedCourse } from "#contributions/membership.ts";
+import type { NewThing } from "#contributions/news.ts";
 import { bucketOf } from "./due.ts";
 import { DueBucket, type DueItem, dueMax, type NewsItem } from "./schema.ts";
 import { type Sources, type Work, workOfPerson } from "./sources.ts";

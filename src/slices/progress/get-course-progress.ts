@@ -1,15 +1,15 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import type { ContentsPosition } from "#contributions/contents.ts";
+import { markKey } from "#contributions/grades.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import {
-  type ContentsPosition,
   courseIdField,
   courseName,
   courseTimeZone,
   loadCourseAccess,
-  markKey,
   outlineOf,
   roleOf,
   teaches,

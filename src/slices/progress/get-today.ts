@@ -1,8 +1,9 @@
 import { z } from "zod";
+import type { AttendedCourse } from "#contributions/membership.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import type { Actor, Person } from "#kernel/declare/actor.ts";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";
-import { type AttendedCourse, attendedCourses, courseIdField } from "#slices/courses/api.ts";
+import { attendedCourses, courseIdField } from "#slices/courses/api.ts";
 import { timeZonesOf } from "#slices/identity/api.ts";
 import { type Courses, dueItems, markOf, newsItemOf } from "./due-items.ts";
 import { type NewsItem, newsMax, recentMax, Today, waitingMax } from "./schema.ts";

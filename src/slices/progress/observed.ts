@@ -1,8 +1,10 @@
 /** How a student is doing, for their observers, read on the request's snapshot. */
+
+import type { AttendedCourse } from "#contributions/membership.ts";
 import type { Database } from "#engines/store/port.ts";
 import type { Person } from "#kernel/declare/actor.ts";
 import { isAdministration } from "#kernel/declare/policy.ts";
-import { type AttendedCourse, coursesOf, coursesStudiedBy } from "#slices/courses/api.ts";
+import { coursesOf, coursesStudiedBy } from "#slices/courses/api.ts";
 import { type Courses, dueItems, newsItemOf } from "./due-items.ts";
 import { type DueItem, type NewsItem, newGradesMs, newsMax } from "./schema.ts";
 import { newGrades, type Sources } from "./sources.ts";

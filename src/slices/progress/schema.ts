@@ -1,19 +1,11 @@
 /** The API's types for progress, and all limits. */
 import { z } from "zod";
+import { news } from "#contributions/news.ts";
+import { courseReading, MaterialLock, readingStates } from "#contributions/reading.ts";
+import { pathField, subjectKindField } from "#contributions/subject.ts";
+import { dueWork, WorkState } from "#contributions/work.ts";
 import { declaredKinds } from "#kernel/contributions/declared-kinds.ts";
-import {
-  CourseName,
-  courseReading,
-  dueWork,
-  idField,
-  MaterialLock,
-  news,
-  PersonName,
-  pathField,
-  readingStates,
-  subjectKindField,
-  WorkState,
-} from "#slices/courses/api.ts";
+import { CourseName, idField, PersonName } from "#slices/courses/api.ts";
 
 export const studentIdField = idField("the student");
 

@@ -1,32 +1,22 @@
 /** Collects work, reading, grades, questions and news from the slices that contribute them. */
-import type { Database } from "#engines/store/port.ts";
-import { type Contributors, gather } from "#kernel/contributions/point.ts";
-import type { Actor } from "#kernel/declare/actor.ts";
+
+import { activityPlaces } from "#contributions/contents.ts";
+import { gradebookFacts, type TotalsQuestion } from "#contributions/gradebook.ts";
+import { type GraderQuestion, gradedWork, type NewGradesQuestion } from "#contributions/grades.ts";
+import { liveNow } from "#contributions/live-now.ts";
+import type { AttendedCourse } from "#contributions/membership.ts";
+import { type NewsQuestion, news, unansweredQuestions } from "#contributions/news.ts";
 import {
-  type AttendedCourse,
-  activityPositions,
-  type ClassQuestion,
   courseReading,
-  dueWork,
-  dueWorkOf,
-  type GraderQuestion,
-  gradebookFacts,
-  gradedWork,
-  isLimited,
-  liveNow,
-  type NewGradesQuestion,
-  type NewsQuestion,
-  news,
-  onlyAssigned,
-  type PersonQuestion,
   type ReaderQuestion,
   type StartedQuestion,
   type StudentReading,
-  type StudentWork,
-  type TotalsQuestion,
-  unansweredQuestions,
-  visibleStudents,
-} from "#slices/courses/api.ts";
+} from "#contributions/reading.ts";
+import { type ClassQuestion, dueWork, type PersonQuestion, type StudentWork } from "#contributions/work.ts";
+import type { Database } from "#engines/store/port.ts";
+import { type Contributors, gather } from "#kernel/contributions/point.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
+import { dueWorkOf, isLimited, onlyAssigned, visibleStudents } from "#slices/courses/api.ts";
 
 export interface Sources {
   readonly db: Database;
@@ -53,7 +43,9 @@ export async function workOfClass({ db, slices }: Sources, question: ClassQuesti
 
 /** Where activities are in the contents of a course, by id. */
 export async function positionsIn({ db, slices }: Sources, courseId: string) {
-  return new Map(await gather(await activityPositions.ready(db, slices), (read) => read(db, courseId)));
+  return new Map(
+    await gather(await activityPlaces.ready(db, slices), ({ positions }) => positions(db, courseId)),
+  );
 }
 
 /** What a student has to read in a course, of all kinds. */

@@ -1,6 +1,8 @@
 /** Tells the person who started a step how it ended. */
+
+import { notification } from "#contributions/notifications.ts";
+import type { SeenSubject, Subject } from "#contributions/subject.ts";
 import { on } from "#kernel/declare/event.ts";
-import { notification, type SeenSubject, type Subject } from "#slices/courses/api.ts";
 import { longStepFinished, stepStopped } from "./events.ts";
 import { teachesTask } from "./policy.ts";
 

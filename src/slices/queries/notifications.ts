@@ -1,9 +1,10 @@
 /** Who is notified about questions and answers. */
 import { uuidv7Time } from "#base/ids.ts";
 import { hourMs } from "#base/time-units.ts";
+import { notification, type Occasion } from "#contributions/notifications.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
-import { notification, type Occasion, staffRoles } from "#slices/courses/api.ts";
+import { staffRoles } from "#slices/courses/api.ts";
 import {
   peopleMentioned,
   queryAnswered,

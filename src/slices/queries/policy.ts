@@ -3,11 +3,12 @@
  * student shares it with the class, other students can see and answer it. Observers see none.
  */
 
+import type { CourseAccess } from "#contributions/membership.ts";
+import type { Viewing } from "#contributions/subject.ts";
 import { withFact } from "#kernel/access/explain-policy.ts";
 import { allow, type Decision, denyForbidden, denyNotFound, isPerson } from "#kernel/declare/policy.ts";
 import { hiddenTaskIds } from "#slices/assignments/api.ts";
 import {
-  type CourseAccess,
   coursePolicy,
   courseRow,
   only,
@@ -15,7 +16,6 @@ import {
   studies,
   takesPart,
   teaches,
-  type Viewing,
 } from "#slices/courses/api.ts";
 import type { Visibility } from "./schema.ts";
 import type { QueriesTable, QueriesTables } from "./tables.ts";

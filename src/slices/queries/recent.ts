@@ -1,6 +1,7 @@
 /** Recent answers and questions, for the home page and progress reports. */
+
+import type { NewsQuestion, NewThing, UnansweredQuestion } from "#contributions/news.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import type { NewsQuestion, NewThing, UnansweredQuestion } from "#slices/courses/api.ts";
 import { hasForum } from "./migrations/0003-forum.ts";
 import type { QueriesTables } from "./tables.ts";
 

@@ -1,9 +1,9 @@
 /** Which questions someone may read in any course, given their ids. */
 
+import type { Viewing } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { editionOf } from "#kernel/declare/indexed-source.ts";
 import { hiddenTaskIds } from "#slices/assignments/api.ts";
-import type { Viewing } from "#slices/courses/api.ts";
 import { gradedAs } from "./policy.ts";
 import { viewerIn } from "./queries.ts";
 import type { QueriesTables } from "./tables.ts";

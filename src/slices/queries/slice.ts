@@ -1,8 +1,10 @@
 /** Everything that belongs to the queries slice. */
 
+import { approvedAnswers } from "#contributions/approved-answers.ts";
+import { news, unansweredQuestions } from "#contributions/news.ts";
+import { lastActive } from "#contributions/work.ts";
 import { isPerson, type Question } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import { approvedAnswers, lastActive, news, unansweredQuestions } from "#slices/courses/api.ts";
 import { announceAnswering } from "./answers/announce-answering.ts";
 import { answerQuery } from "./answers/answer-query.ts";
 import { approvedQueryAnswers } from "./answers/approved.ts";

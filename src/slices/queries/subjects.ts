@@ -1,5 +1,5 @@
 /** Where questions are shown, and who sees them. */
-import type { Subject } from "#slices/courses/api.ts";
+import type { Subject } from "#contributions/subject.ts";
 import { queriesSeenBy } from "./seen-queries.ts";
 
 export const querySubject: Subject = {

@@ -1,9 +1,10 @@
 /** Who may see, take and change quizzes. For students, drafts and quizzes in a hidden module don't exist. Observers of a course see no quizzes. */
 
+import type { CourseAccess } from "#contributions/membership.ts";
+import type { Viewing } from "#contributions/subject.ts";
 import { withFact } from "#kernel/access/explain-policy.ts";
 import { allowIf, type Decision, denyNotFound } from "#kernel/declare/policy.ts";
 import {
-  type CourseAccess,
   coursePolicy,
   courseRow,
   type FoundRow,
@@ -13,7 +14,6 @@ import {
   studies,
   takesPart,
   teaches,
-  type Viewing,
 } from "#slices/courses/api.ts";
 import { loadVisibility } from "#slices/materials/api.ts";
 import type { QuizzesTable, QuizzesTables } from "./tables.ts";

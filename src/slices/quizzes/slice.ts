@@ -1,7 +1,8 @@
 /** Quizzes, attempts and results. */
 
+import { copyChoice } from "#contributions/course-setup.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import { copyChoice, type FoundRow } from "#slices/courses/api.ts";
+import type { FoundRow } from "#slices/courses/api.ts";
 import { addStudentTime } from "./accommodations/add-student-time.ts";
 import { addTime, reopenJob } from "./accommodations/add-time.ts";
 import { listAccommodations } from "./accommodations/list-accommodations.ts";
@@ -15,7 +16,6 @@ import { previewQuiz } from "./attempts/preview-quiz.ts";
 import { reviewAttempt } from "./attempts/review-attempt.ts";
 import { quizParts } from "./contributions/course-parts.ts";
 import { quizEvidence } from "./contributions/evidence.ts";
-import { gradableQuestions } from "./contributions/gradable.ts";
 import { quizColumns } from "./contributions/grades.ts";
 import { quizNotifications } from "./contributions/notifications.ts";
 import {
@@ -154,7 +154,6 @@ export const quizzesSlice = {
     dueQuizzes,
     lastAttempts,
     quizColumns,
-    gradableQuestions,
     quizEvidence,
     copyChoice({
       name: "quizzes",

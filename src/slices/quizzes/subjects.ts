@@ -1,5 +1,6 @@
 /** Where quizzes are shown, and who sees them. */
-import { loadAccessByCourse, type Subject } from "#slices/courses/api.ts";
+import type { Subject } from "#contributions/subject.ts";
+import { loadAccessByCourse } from "#slices/courses/api.ts";
 import { knownQuizzes } from "./policy.ts";
 import { quizzesByIds } from "./quiz/quizzes.ts";
 

@@ -6,17 +6,12 @@ import { setImmediate } from "node:timers/promises";
 import { z } from "zod";
 import { batchesOf } from "#base/batches.ts";
 import { dayMs } from "#base/time-units.ts";
+import { studyItems } from "#contributions/study-items.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { type JobRun, lanes } from "#kernel/declare/job.ts";
 import { enqueueJob } from "#kernel/jobs/job-queue.ts";
 import type { Kernel } from "#kernel/kernel.ts";
-import {
-  coursesTakenBy,
-  enrolledPeopleAfter,
-  liveCourseIds,
-  studentIdsOf,
-  studyItems,
-} from "#slices/courses/api.ts";
+import { coursesTakenBy, enrolledPeopleAfter, liveCourseIds, studentIdsOf } from "#slices/courses/api.ts";
 import { loadPersonalized } from "#slices/skills/api.ts";
 import { ofCatalog, storeItemUse } from "./item-use.ts";
 import { CoUseCounter, peopleMin } from "./ranking/co-use.ts";

@@ -1,8 +1,11 @@
 /** What one student can study in a course, and what they have already opened. */
+
+import { activityPlaces } from "#contributions/contents.ts";
+import { studyItems } from "#contributions/study-items.ts";
 import type { Database } from "#engines/store/port.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import type { Person } from "#kernel/declare/actor.ts";
-import { activityPositions, outlineOf, studyItems } from "#slices/courses/api.ts";
+import { outlineOf } from "#slices/courses/api.ts";
 import type { Recommendation } from "./schema.ts";
 
 export interface CourseItem extends Omit<Recommendation, "reason"> {
@@ -29,7 +32,9 @@ export async function itemsOfStudent(
     ...headings.flatMap((heading) => heading.modules),
   ];
   const placed = new Map(
-    await gather(await activityPositions.ready(database, slices), (read) => read(database, courseId)),
+    await gather(await activityPlaces.ready(database, slices), ({ positions }) =>
+      positions(database, courseId),
+    ),
   );
   const items = await gather(await studyItems.ready(database, slices), async ({ about, inCourse, uses }) => {
     const all = await inCourse(database, courseId, now);

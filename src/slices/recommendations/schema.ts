@@ -1,6 +1,8 @@
 /** The API's types for recommendations and the catalog, and all limits. */
 import { z } from "zod";
-import { CourseName, pathField, StudyMedium, subjectKindField } from "#slices/courses/api.ts";
+import { StudyMedium } from "#contributions/study-items.ts";
+import { pathField, subjectKindField } from "#contributions/subject.ts";
+import { CourseName } from "#slices/courses/api.ts";
 
 const recommendationsMax = 20;
 /** In a larger catalog, the newest courses count. */

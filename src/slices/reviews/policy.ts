@@ -1,4 +1,6 @@
 /** Who may write and read reviews. A review is the only way in which a student reads a classmate's work. */
+
+import type { CourseAccess } from "#contributions/membership.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import {
   allow,
@@ -10,7 +12,7 @@ import {
   type Question,
 } from "#kernel/declare/policy.ts";
 import { loadSubmitters, type Submitter } from "#slices/assignments/api.ts";
-import { type CourseAccess, changedBy, courseRow, studies, teaches } from "#slices/courses/api.ts";
+import { changedBy, courseRow, studies, teaches } from "#slices/courses/api.ts";
 import { isReceivedBy } from "./review/reviews.ts";
 import { isRunning, type LoadedRound, roundSubject, roundsWith } from "./rounds/rounds.ts";
 import type { ReviewsTable, ReviewsTables, RoundsTable } from "./tables.ts";

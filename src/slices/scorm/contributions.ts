@@ -1,7 +1,9 @@
 /** Where people come across packages: in modules, in the gradebook, in the audit trail and in explanations of access. */
+
+import { courseContents } from "#contributions/contents.ts";
+import { gradedWork, markKey, type StudentMark, unmarked } from "#contributions/grades.ts";
 import { on } from "#kernel/declare/event.ts";
 import { actsOn, type ThingKind } from "#kernel/declare/things.ts";
-import { courseContents, gradedWork, markKey, type StudentMark, unmarked } from "#slices/courses/api.ts";
 import { loadResults } from "./attempts/results.ts";
 import { packageDeleted, packageFinished, packageSaved } from "./events.ts";
 import { getScormPackage } from "./package/get-scorm-package.ts";

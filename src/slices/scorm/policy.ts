@@ -1,7 +1,9 @@
 /** Who may open and change packages. For students, drafts and packages in a hidden module don't exist. */
+
+import type { CourseAccess } from "#contributions/membership.ts";
 import type { Database } from "#engines/store/port.ts";
 import { allowIf, denyNotFound } from "#kernel/declare/policy.ts";
-import { type CourseAccess, courseRow, studies, takesPart, teaches } from "#slices/courses/api.ts";
+import { courseRow, studies, takesPart, teaches } from "#slices/courses/api.ts";
 import { isVisibleToStudents } from "#slices/materials/api.ts";
 import type { ScormPackagesTable, ScormTables } from "./tables.ts";
 

@@ -1,5 +1,6 @@
 /** Where packages are shown, and who sees them. */
-import { loadAccessByCourse, type Subject } from "#slices/courses/api.ts";
+import type { Subject } from "#contributions/subject.ts";
+import { loadAccessByCourse } from "#slices/courses/api.ts";
 import { selectPackages } from "./package/packages.ts";
 import { knowsOf } from "./policy.ts";
 

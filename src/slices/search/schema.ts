@@ -1,7 +1,8 @@
 /** The API's types for search, and all limits. */
 import { z } from "zod";
+import { pathField } from "#contributions/subject.ts";
 import { declaredKinds, kindsMax } from "#kernel/contributions/declared-kinds.ts";
-import { CourseName, courseIdField, pathField } from "#slices/courses/api.ts";
+import { CourseName, courseIdField } from "#slices/courses/api.ts";
 import { kindNames } from "./kinds.ts";
 
 const textLengthMax = 300;

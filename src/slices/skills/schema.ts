@@ -1,7 +1,8 @@
 /** The API's types for skills and mastery, and their limits. */
 import { z } from "zod";
+import { pathField } from "#contributions/subject.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
-import { idField, pathField } from "#slices/courses/api.ts";
+import { idField } from "#slices/courses/api.ts";
 import { answersToTell, masteryLevels } from "./mastery/fold.ts";
 
 /** In one course. All of them must fit in one step. */

@@ -1,19 +1,15 @@
 /** Where people come across surveys: in what is due, the gradebook, the calendar and notifications. */
+
+import { calendarDates } from "#contributions/calendar.ts";
+import { gradedWork, markKey, unmarked } from "#contributions/grades.ts";
+import { notification } from "#contributions/notifications.ts";
+import { courseParts } from "#contributions/parts.ts";
+import type { Subject } from "#contributions/subject.ts";
+import { dueWork, type WorkState } from "#contributions/work.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import type { ThingKind } from "#kernel/declare/things.ts";
-import {
-  calendarDates,
-  courseParts,
-  dueWork,
-  gradedWork,
-  joinedAt,
-  markKey,
-  notification,
-  type Subject,
-  unmarked,
-  type WorkState,
-} from "#slices/courses/api.ts";
+import { joinedAt } from "#slices/courses/api.ts";
 import { surveyPublished } from "./events.ts";
 import { countResponses } from "./responses.ts";
 import { type ListedRow, loadOwn, stateOf, surveysIn, surveysSeenBy, surveysWith } from "./surveys.ts";

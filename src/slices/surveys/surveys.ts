@@ -1,17 +1,17 @@
 /** Loads surveys, and works out what they are for one person. */
 import { present } from "#base/assert.ts";
+import { markKey } from "#contributions/grades.ts";
+import type { CourseAccess } from "#contributions/membership.ts";
+import type { Viewing } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import {
-  type CourseAccess,
   changedBy,
   loadAccessByCourse,
   loadAssigned,
   loadStaffDates,
-  markKey,
   onlyAssigned,
   studies,
   teaches,
-  type Viewing,
 } from "#slices/courses/api.ts";
 import type { Survey, SurveyQuestion } from "./schema.ts";
 import type { SurveyRow, SurveysTables } from "./tables.ts";

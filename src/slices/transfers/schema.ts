@@ -1,10 +1,11 @@
 /** The API's types for imports of courses, and their limits. */
 
 import { z } from "zod";
+import { portableKinds } from "#contributions/portable.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { importStates } from "#kernel/imports/tables.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
-import { idField, portableKinds } from "#slices/courses/api.ts";
+import { idField } from "#slices/courses/api.ts";
 
 export const packageBytesMax = 2 * 1024 ** 3;
 /** Including questions. */

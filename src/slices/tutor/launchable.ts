@@ -1,5 +1,6 @@
 /** Another LMS can link to a course's tutor. It has the id of its course. */
-import { launchable, loadAccessByCourse, takesPart } from "#slices/courses/api.ts";
+import { launchable } from "#contributions/launchable.ts";
+import { loadAccessByCourse, takesPart } from "#slices/courses/api.ts";
 
 export const launchableTutor = launchable({
   about: {

@@ -1,7 +1,8 @@
 /** Everything that belongs to the tutor slice. */
 
+import { copyChoice } from "#contributions/course-setup.ts";
+import { closedBooks } from "#contributions/work-limits.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import { closedBooks, copyChoice } from "#slices/courses/api.ts";
 import { answerSample } from "./answer-sample.ts";
 import { askLlm } from "./conversations/ask-llm.ts";
 import { attachFile } from "./conversations/attach-file.ts";

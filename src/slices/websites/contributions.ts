@@ -1,4 +1,8 @@
 /** Where people come across web pages: in search, the tutor's answers, recommendations, webhooks and the audit trail. */
+
+import { courseParts } from "#contributions/parts.ts";
+import { studyItems } from "#contributions/study-items.ts";
+import type { Subject, Viewing } from "#contributions/subject.ts";
 import { blocksOfMarkdown } from "#engines/inspector/passages/markdown.ts";
 import { passagesOfBlocks } from "#engines/inspector/passages/passages.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
@@ -6,15 +10,7 @@ import { offerToWebhooks } from "#kernel/contributions/webhook-events.ts";
 import { on } from "#kernel/declare/event.ts";
 import { idsOf, type ReadableSource, type SourceChange, searchable } from "#kernel/declare/indexed-source.ts";
 import type { ThingKind } from "#kernel/declare/things.ts";
-import {
-  audienceOfCourse,
-  belongs,
-  courseParts,
-  loadAccessByCourse,
-  type Subject,
-  studyItems,
-  type Viewing,
-} from "#slices/courses/api.ts";
+import { audienceOfCourse, belongs, loadAccessByCourse } from "#slices/courses/api.ts";
 import { pageAdded, pageChanged, pageRemoved } from "./events.ts";
 import { pagePath } from "./pages/pages.ts";
 import { inLibrary, type WebsitesTables } from "./tables.ts";

@@ -2,6 +2,8 @@
  * Everyone in a course reads its websites, and people who teach it change them. Every instructor can read the school's
  * library and add to it. There, only admins and the person who added a website can change it.
  */
+
+import type { CourseAccess } from "#contributions/membership.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import {
@@ -14,7 +16,7 @@ import {
   type SignedInQuestion,
   signedInPolicy,
 } from "#kernel/declare/policy.ts";
-import { type CourseAccess, decideInCourse, onlyMembers, onlyStaff, teaches } from "#slices/courses/api.ts";
+import { decideInCourse, onlyMembers, onlyStaff, teaches } from "#slices/courses/api.ts";
 import { inLibrary, type WebsitesTable, type WebsitesTables } from "./tables.ts";
 import { keptWebsites } from "./website/websites.ts";
 

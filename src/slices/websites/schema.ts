@@ -1,7 +1,8 @@
 /** The nouns and limits of the websites slice. */
 import { z } from "zod";
+import { pathField } from "#contributions/subject.ts";
 import { fetchProblems } from "#engines/crawler/port.ts";
-import { idField, pathField } from "#slices/courses/api.ts";
+import { idField } from "#slices/courses/api.ts";
 
 export const websitesMax = { course: 50, library: 200 } as const;
 /** Search checks each page of a course before it ranks them. */

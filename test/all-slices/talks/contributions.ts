@@ -1,19 +1,14 @@
 /** How talks take part in notifications, search, the calendar and the gradebook. */
+
+import { calendarDates } from "#contributions/calendar.ts";
+import { gradedWork, markKey, unmarked } from "#contributions/grades.ts";
+import { notification } from "#contributions/notifications.ts";
+import type { Subject } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import { idsOf, searchable } from "#kernel/declare/indexed-source.ts";
 import type { ThingKind } from "#kernel/declare/things.ts";
-import {
-  audienceOfCourse,
-  belongs,
-  calendarDates,
-  gradedWork,
-  loadAccessByCourse,
-  markKey,
-  notification,
-  type Subject,
-  unmarked,
-} from "#slices/courses/api.ts";
+import { audienceOfCourse, belongs, loadAccessByCourse } from "#slices/courses/api.ts";
 import { talkAdded } from "./events.ts";
 import { pointsMax, type TalksTables } from "./tables.ts";
 

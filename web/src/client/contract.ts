@@ -1,4 +1,4 @@
-/** The types of all operations. This is the only file that imports from the server, and only types. */
+/** The types of all operations. Code from the server only reaches pages if `sharedWithWeb` lists it. */
 import type {
   CommandName as AnyCommandName,
   ReadName as AnyReadName,

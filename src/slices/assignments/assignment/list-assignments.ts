@@ -1,5 +1,6 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import type { WorkState } from "#contributions/work.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import {
   courseIdField,
@@ -8,7 +9,6 @@ import {
   onlyAssigned,
   studies,
   teaches,
-  type WorkState,
 } from "#slices/courses/api.ts";
 import { visibleToStudents } from "#slices/materials/api.ts";
 import { takesPartInCourse } from "../policy.ts";

@@ -1,15 +1,9 @@
 /** Assignments in imports and exports: their instructions and settings, never anyone's work. Rubrics are only imported. */
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { emptyPortableItem, type PortableItem, portableKindFor } from "#contributions/portable.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import {
-  changedBy,
-  courseImageExporter,
-  emptyPortableItem,
-  importCourseImages,
-  type PortableItem,
-  portableKindFor,
-} from "#slices/courses/api.ts";
+import { changedBy, courseImageExporter, importCourseImages } from "#slices/courses/api.ts";
 import { assignmentDeleted } from "../events.ts";
 import { CriterionInput, criteriaMax } from "../grading/grading-schema.ts";
 import { toHundredths } from "../grading/points.ts";

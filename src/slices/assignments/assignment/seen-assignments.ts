@@ -1,15 +1,10 @@
 /** How much someone may read of assignments from any courses, given their ids. */
+
+import type { CourseAccess } from "#contributions/membership.ts";
+import type { Viewing } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
-import {
-  type CourseAccess,
-  changedBy,
-  type InCourse,
-  loadAccessByCourse,
-  loadAssigned,
-  teaches,
-  type Viewing,
-} from "#slices/courses/api.ts";
+import { changedBy, type InCourse, loadAccessByCourse, loadAssigned, teaches } from "#slices/courses/api.ts";
 import { loadVisibility } from "#slices/materials/api.ts";
 import { datedColumns, datesOf } from "../deadlines/extensions.ts";
 import { type Sight, sightOf } from "../policy.ts";

@@ -4,6 +4,7 @@
  */
 
 import type { Kysely } from "kysely";
+import { taskFiles } from "#contributions/grades.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { FileRule } from "#kernel/attachments/attachments.ts";
 import { attachments } from "#kernel/attachments/attachments.ts";
@@ -12,7 +13,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
 import { fileRefusals } from "#kernel/files/file-kinds.ts";
 import { uploadOf } from "#kernel/files/held-blobs.ts";
-import { changedBy, requireStorage, taskFiles } from "#slices/courses/api.ts";
+import { changedBy, requireStorage } from "#slices/courses/api.ts";
 import { type Attachment, attachmentBytesMax } from "../schema.ts";
 import type {
   AssignmentAttachmentsTable,

@@ -2,8 +2,10 @@
  * When an assignment is open, due and closed, for everyone and for one student. Every policy, list and page asks here,
  * so that no one is told one date and graded by another.
  */
+
+import type { Dates } from "#contributions/assigned.ts";
 import { type Problem, Refusal } from "#kernel/declare/errors.ts";
-import { type Dates, decideDates } from "#slices/courses/api.ts";
+import { decideDates } from "#slices/courses/api.ts";
 
 /** The dates for everyone. Milliseconds UTC, or null if not set. */
 export interface AssignmentDates {

@@ -1,7 +1,9 @@
 /** Upcoming due dates, for reminders. */
 
+import { markKey, unmarked } from "#contributions/grades.ts";
+import type { DueDate } from "#contributions/notifications.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { assignedDeadlines, type DueDate, markKey, unmarked } from "#slices/courses/api.ts";
+import { assignedDeadlines } from "#slices/courses/api.ts";
 import { isVisibleToStudents } from "#slices/materials/api.ts";
 import { marksOfStudents } from "../grading/marks.ts";
 import type { AssignmentsTables } from "../tables.ts";

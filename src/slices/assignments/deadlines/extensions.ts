@@ -1,6 +1,8 @@
 /** Loads the dates that apply to students and groups: those that they were assigned, with their extensions. */
 import { type Kysely, sql } from "kysely";
-import { type Dates, loadAssigned, markKey } from "#slices/courses/api.ts";
+import type { Dates } from "#contributions/assigned.ts";
+import { markKey } from "#contributions/grades.ts";
+import { loadAssigned } from "#slices/courses/api.ts";
 import type {
   AssignmentExtensionsTable,
   AssignmentsTable,

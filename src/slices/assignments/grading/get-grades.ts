@@ -1,8 +1,9 @@
 import { z } from "zod";
+import { markKey } from "#contributions/grades.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { courseIdField, idField, isAmong, markKey, teaches, visibleStudents } from "#slices/courses/api.ts";
+import { courseIdField, idField, isAmong, teaches, visibleStudents } from "#slices/courses/api.ts";
 import { gradeOf, gradeParts } from "../assignment/assignments.ts";
 import { takesPartInCourse } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";

@@ -1,16 +1,17 @@
 /** Offers submissions for grading with AI. Decisions take the same way as grades from the grading page. */
 
 import type { Kysely } from "kysely";
-import { tablesOf } from "#engines/store/port.ts";
+import type {
+  Deciding,
+  GivenGrade,
+  GradableAnswer,
+  GradableTask,
+  TaskAddress,
+} from "#contributions/gradable.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { refusalOfDecision } from "#kernel/declare/policy.ts";
-import {
-  changedBy,
-  type Deciding,
-  type GivenGrade,
-  type GradableAnswer,
-  gradableWork,
-} from "#slices/courses/api.ts";
+import { changedBy } from "#slices/courses/api.ts";
 import { isVisibleToStudents } from "#slices/materials/api.ts";
 import { handsInAssignment, mayGradeSubmission } from "../policy.ts";
 import { choicesOf, currentRubric, rubricOf } from "../rubrics/rubrics.ts";
@@ -25,7 +26,11 @@ import { nameView } from "./pseudonyms.ts";
 
 type Db = Kysely<AssignmentsTables>;
 
-export const gradableAssignments = gradableWork(async (database, { courseId, workId, partId }) => {
+/** An assignment as a task, or null if the course doesn't have it. */
+export async function gradableAssignment(
+  database: Database,
+  { courseId, workId, partId }: TaskAddress,
+): Promise<GradableTask | null> {
   const db = tablesOf<AssignmentsTables>(database);
   const assignment = await db
     .selectFrom("assignments")
@@ -95,7 +100,7 @@ export const gradableAssignments = gradableWork(async (database, { courseId, wor
         : { ...givenIn(grade), edition: String(grade.attempt), by: grade.graded_by };
     },
   };
-});
+}
 
 async function allowedWork(tx: Db, { actor, access, now, newId, emit }: Deciding, id: string) {
   const work = await tx.selectFrom("submissions").selectAll().where("id", "=", id).executeTakeFirstOrThrow();

@@ -1,6 +1,8 @@
 /** The grades of a course for the gradebook, by student and assignment. Includes group work. */
+
+import { markKey, type StudentMark, unmarked } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { joinedAt, markKey, type StudentMark, unmarked } from "#slices/courses/api.ts";
+import { joinedAt } from "#slices/courses/api.ts";
 import { missingAfter } from "../deadlines/dates.ts";
 import { datedColumns, datesOf, isExpectedOf, loadDeadlines } from "../deadlines/extensions.ts";
 import { workThatCounts } from "../submissions/belonging.ts";

@@ -2,15 +2,15 @@
 
 import type { Kysely } from "kysely";
 import { dayMs } from "#base/time-units.ts";
-import { type Database, tablesOf } from "#engines/store/port.ts";
 import {
   type GraderQuestion,
-  isAmong,
   markKey,
   type NewGrade,
   type NewGradesQuestion,
   type WaitingWork,
-} from "#slices/courses/api.ts";
+} from "#contributions/grades.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { isAmong } from "#slices/courses/api.ts";
 import { hiddenActivities } from "#slices/materials/api.ts";
 import { workThatCounts } from "../submissions/belonging.ts";
 import type { AssignmentsTables } from "../tables.ts";

@@ -1,7 +1,8 @@
 /** Each criterion of a rubric counts toward a skill, once its grade is released. */
+
+import { type CourseEvidence, learningEvidence } from "#contributions/evidence.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
-import { type CourseEvidence, learningEvidence } from "#slices/courses/api.ts";
 import {
   assignmentPublished,
   gradeChanged,

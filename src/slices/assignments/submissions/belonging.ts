@@ -5,7 +5,7 @@
  * observers and reminders.
  */
 import type { Kysely } from "kysely";
-import { markKey } from "#slices/courses/api.ts";
+import { markKey } from "#contributions/grades.ts";
 import type { AssignmentsTables } from "../tables.ts";
 
 type Db = Kysely<AssignmentsTables>;

@@ -1,9 +1,9 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { markKey } from "#contributions/grades.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { msUntilNext } from "#kernel/declare/recheck.ts";
-import { markKey } from "#slices/courses/api.ts";
 import { type Person, peopleByIds } from "#slices/identity/api.ts";
 import { appealsForStudent, mayAppeal } from "../appeals/appeal.ts";
 import { gradeOf, gradeParts } from "../assignment/assignments.ts";

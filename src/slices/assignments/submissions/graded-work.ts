@@ -1,10 +1,12 @@
 /** Assignments as graded work, and which of them a student can work on right now. */
 
+import { gradedWork, markKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { gradedWork, groupsOfPerson, markKey } from "#slices/courses/api.ts";
+import { groupsOfPerson } from "#slices/courses/api.ts";
 import { missingAfter, windowAt } from "../deadlines/dates.ts";
 import { datesOf, loadDeadlines } from "../deadlines/extensions.ts";
+import { gradableAssignment } from "../grading/gradable.ts";
 import { marksOfStudents } from "../grading/marks.ts";
 import { hiddenAssignments } from "../grading/pseudonyms.ts";
 import { gradesReleasedSince, waitingWork } from "../grading/waiting.ts";
@@ -16,6 +18,7 @@ import { draftsOf, factColumns, ownStatesOf } from "./work-states.ts";
 
 export const gradedAssignments = gradedWork({
   about: assignmentSubject,
+  gradableTask: gradableAssignment,
   gradingPath: (address) => `${assignmentSubject.path(address)}/submissions`,
   marks: marksOfStudents,
   waiting: waitingWork,

@@ -1,6 +1,8 @@
 /** What peer review needs to know about assignments and their submissions. It decides itself who may read them. */
+
+import { markKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { joinedAt, markKey } from "#slices/courses/api.ts";
+import { joinedAt } from "#slices/courses/api.ts";
 import { loadVisibility } from "#slices/materials/api.ts";
 import { missingAfter } from "../deadlines/dates.ts";
 import { datesOf, isExpectedOf, loadDeadlines } from "../deadlines/extensions.ts";

@@ -1,9 +1,10 @@
 /** The API's types and limits for drafts, submissions, their receipts and their grades. */
 
 import { z } from "zod";
+import { WorkState } from "#contributions/work.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
-import { idField, PersonName, WorkState } from "#slices/courses/api.ts";
+import { idField, PersonName } from "#slices/courses/api.ts";
 import { pointsMaxMax } from "../assignment/settings-schema.ts";
 import { Appeal, ChosenLevel, FeedbackFile } from "../grading/grading-schema.ts";
 import { hasTwoDecimals } from "../grading/points.ts";

@@ -1,9 +1,9 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { markKey } from "#contributions/grades.ts";
 import { columnsOfFile } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { markKey } from "#slices/courses/api.ts";
 import { draftFiles, draftOf, draftRow, filesInDraft, touchDraft } from "../drafts/drafts.ts";
 import { submissionWithdrawn } from "../events.ts";
 import { handsInAssignment } from "../policy.ts";

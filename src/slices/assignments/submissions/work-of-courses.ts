@@ -3,16 +3,10 @@
  * by one.
  */
 import type { Kysely } from "kysely";
+import { markKey } from "#contributions/grades.ts";
+import type { ClassQuestion, CourseWork, OwnWork, PersonQuestion } from "#contributions/work.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import {
-  type ClassQuestion,
-  type CourseWork,
-  groupsOfPersonAnywhere,
-  joinedAt,
-  markKey,
-  type OwnWork,
-  type PersonQuestion,
-} from "#slices/courses/api.ts";
+import { groupsOfPersonAnywhere, joinedAt } from "#slices/courses/api.ts";
 import { visibleToStudents } from "#slices/materials/api.ts";
 import { isLate, missingAfter } from "../deadlines/dates.ts";
 import { isExpectedOf, loadDeadlines } from "../deadlines/extensions.ts";

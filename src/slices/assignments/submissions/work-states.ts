@@ -1,9 +1,11 @@
 /** The states of students in a course's assignments, in a fixed number of queries. */
 import type { Kysely } from "kysely";
+import { markKey } from "#contributions/grades.ts";
+import type { WorkState } from "#contributions/work.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { groupsOfPerson, joinedAt, markKey, membersOfCourse, type WorkState } from "#slices/courses/api.ts";
+import { groupsOfPerson, joinedAt, membersOfCourse } from "#slices/courses/api.ts";
 import { type AssignmentDates, isLate, windowAt } from "../deadlines/dates.ts";
 import { isExpectedOf, isExtended, loadDeadlines } from "../deadlines/extensions.ts";
 import { hiddenAssignments } from "../grading/pseudonyms.ts";

@@ -1,9 +1,10 @@
 /** Where rooms are shown, who sees them, and who is notified of them. */
 
+import { notification } from "#contributions/notifications.ts";
+import type { Subject } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import { actsOn, type ThingKind } from "#kernel/declare/things.ts";
-import { notification, type Subject } from "#slices/courses/api.ts";
 import { personAddressed } from "../events.ts";
 import { roomsSeenBy } from "../policy.ts";
 import { getRoom } from "../rooms/get-room.ts";

@@ -1,10 +1,10 @@
 import { z } from "zod";
 import { foldText } from "#base/folding.ts";
+import type { CourseRole } from "#contributions/membership.ts";
 import type { Database } from "#engines/store/port.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { directory, withoutConsent } from "#slices/consent/api.ts";
 import {
-  type CourseRole,
   courseIdField,
   courseStaff,
   everEnrolledQuery,

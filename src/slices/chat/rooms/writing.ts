@@ -1,9 +1,10 @@
 /** Whether people can write in a room now. Being in it is up to the policy. */
 
+import type { CourseRole } from "#contributions/membership.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Audience, mutedMessage } from "#kernel/access/posting.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { type CourseRole, roleOf, rolesIn, staffRoles } from "#slices/courses/api.ts";
+import { roleOf, rolesIn, staffRoles } from "#slices/courses/api.ts";
 import { hasMutesAndBlocks } from "../migrations/0002-mutes-and-blocks.ts";
 import type { DirectMessages } from "../schema.ts";
 import type { ChatRoomsTable, ChatTables } from "../tables.ts";

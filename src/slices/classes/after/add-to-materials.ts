@@ -1,8 +1,9 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import type { Viewing } from "#contributions/subject.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { transcriptOf } from "#slices/chat/api.ts";
-import { courseStaff, studentIdsOf, type Viewing } from "#slices/courses/api.ts";
+import { courseStaff, studentIdsOf } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import {
   addingRefusals,

@@ -1,6 +1,7 @@
 /** The whiteboard: who may change which shapes, and how large it can get. The last change to a shape wins. */
+
+import { takeToken } from "#base/token-bucket.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { takeToken } from "#kernel/rooms/guesses.ts";
 import { boardCharactersMax, shapesMax, studentBoardShare } from "../schema.ts";
 import type { MessageData } from "./messages.ts";
 import type { Attendee, ClassContext, ClassState, DrawnShape } from "./state.ts";

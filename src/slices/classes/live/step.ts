@@ -1,8 +1,8 @@
 /** Checks that the sender of a message may send it, and passes it on to the part that it's about. */
 import { present } from "#base/assert.ts";
+import { takeToken } from "#base/token-bucket.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Member, MessageInput, RoomInput } from "#kernel/declare/room.ts";
-import { takeToken } from "#kernel/rooms/guesses.ts";
 import { connect, disconnect, invite, remove, setHand, studentIn, tick } from "./attendance.ts";
 import { draw } from "./board.ts";
 import { type classMessages, hostMessages, type MessageData } from "./messages.ts";

@@ -1,15 +1,11 @@
 /** One column in the gradebook for all classes of a course: the share that each student attended. */
+
+import { gradedWork, markKey, unmarked } from "#contributions/grades.ts";
+import { courseParts } from "#contributions/parts.ts";
+import type { Subject } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { ThingKind } from "#kernel/declare/things.ts";
-import {
-  belongs,
-  courseParts,
-  gradedWork,
-  loadAccessByCourse,
-  markKey,
-  type Subject,
-  unmarked,
-} from "#slices/courses/api.ts";
+import { belongs, loadAccessByCourse } from "#slices/courses/api.ts";
 import { selectClasses } from "../class/classes.ts";
 import type { ClassesTables } from "../tables.ts";
 import { hasAttended, hasRollCall, loadRecords } from "./records.ts";

@@ -1,14 +1,10 @@
 /** A student's attendance at a class, online or in a room. Lists, exports and the gradebook all read it here. */
 import type { Kysely } from "kysely";
+import { markKey } from "#contributions/grades.ts";
+import type { CourseAccess } from "#contributions/membership.ts";
 import type { Database } from "#engines/store/port.ts";
 import { hasMigration } from "#kernel/declare/has-migration.ts";
-import {
-  type CourseAccess,
-  loadAssigned,
-  markKey,
-  studentIdsOf,
-  visibleStudents,
-} from "#slices/courses/api.ts";
+import { loadAssigned, studentIdsOf, visibleStudents } from "#slices/courses/api.ts";
 import { rollCall } from "../migrations/0003-roll-call.ts";
 import type { AttendanceStatus } from "../schema.ts";
 import type { ClassesTables, ClassRow, MarkRow } from "../tables.ts";

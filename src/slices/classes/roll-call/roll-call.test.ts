@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
+import { gradedWork } from "#contributions/grades.ts";
 import { connectMember } from "#kernel/rooms/testing/members.ts";
 import { chatSlice } from "#slices/chat/slice.ts";
-import { gradedWork } from "#slices/courses/api.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { materialsSlice } from "#slices/materials/slice.ts";

@@ -1,5 +1,6 @@
 /** What someone is in a course, and what that lets them do. Nothing here reads the store. */
 
+import type { CourseAccess, CourseRole } from "#contributions/membership.ts";
 import { withReasons } from "#kernel/access/explain-policy.ts";
 import type { Actor, SessionScope } from "#kernel/declare/actor.ts";
 import {
@@ -11,15 +12,6 @@ import {
   denyNotFound,
   isAdministration,
 } from "#kernel/declare/policy.ts";
-import type { CourseRole } from "../schema.ts";
-
-/** What someone is in a course: an outsider, a member with a role, or an admin of the school. */
-export type CourseAccess =
-  /** `hasLeft`: used to be in the course, so we can say so. */
-  | { readonly kind: "outsider"; readonly hasLeft?: true }
-  /** `limitedId`: their own id, if they're a teaching assistant who is limited to their sections. */
-  | { readonly kind: "member"; readonly role: CourseRole; readonly limitedId?: string }
-  | { readonly kind: "administration"; readonly role: CourseRole | null };
 
 /**
  * The role that a session may use. A session from `StudentLogin` only has the rights of a student. In courses that the

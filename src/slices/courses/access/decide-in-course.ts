@@ -3,6 +3,7 @@
  * rules is added here, so that none can forget it: outsiders learn nothing, and an archived course doesn't change.
  */
 
+import type { CourseAccess } from "#contributions/membership.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { type Fact, withPersonFact, withReasons } from "#kernel/access/explain-policy.ts";
 import { gather } from "#kernel/contributions/point.ts";
@@ -19,7 +20,7 @@ import {
   signedInPolicy,
 } from "#kernel/declare/policy.ts";
 import type { CoursesTables } from "../tables.ts";
-import { belongs, type CourseAccess, hideFromOutsiders, manages, teaches } from "./course-access.ts";
+import { belongs, hideFromOutsiders, manages, teaches } from "./course-access.ts";
 import { type CourseWithRole, lookUpCourse } from "./load-course-access.ts";
 
 /** What a policy in a course finds for its rule and the handler. */

@@ -1,16 +1,11 @@
 /** Finds out what someone is in a course, with one query on the snapshot or in the transaction of the work. */
 
+import type { CourseAccess, CourseRole } from "#contributions/membership.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Actor, isWithinCourses, previewsCourse } from "#kernel/declare/actor.ts";
 import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
-import type { CourseRole } from "../schema.ts";
 import type { CoursesTables } from "../tables.ts";
-import {
-  type CourseAccess,
-  type CourseLifeFacts,
-  courseAccessOf,
-  limitByCourseState,
-} from "./course-access.ts";
+import { type CourseLifeFacts, courseAccessOf, limitByCourseState } from "./course-access.ts";
 
 // Of the enrollment we select all columns, because `limited` is missing during the upgrade that adds it.
 const accessColumns = [

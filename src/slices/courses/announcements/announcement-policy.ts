@@ -1,7 +1,8 @@
 /** Who may see and change announcements. Scheduled and removed ones are for instructors only. */
 
+import type { CourseAccess } from "#contributions/membership.ts";
 import { allow, type Decision, denyNotFound, isPerson } from "#kernel/declare/policy.ts";
-import { belongs, type CourseAccess, teaches } from "../access/course-access.ts";
+import { belongs, teaches } from "../access/course-access.ts";
 import { courseRow } from "../access/course-row.ts";
 import {
   coursePolicy,

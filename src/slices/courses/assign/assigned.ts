@@ -1,37 +1,15 @@
 /** Who activities are for. A course where everything is for everyone costs one query, which the whole class shares. */
+import type { Assigned, Dates } from "#contributions/assigned.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { membersBySet } from "../groups/groups-of-people.ts";
 import { sectionIdsByPerson } from "../sections/sections-of-people.ts";
 import type { CoursesTables } from "../tables.ts";
-import { type Dates, decideDates, noDates } from "./dates.ts";
+import { decideDates, noDates } from "./dates.ts";
 import { type AssigneesTable, hasAssignTo, type KeptActivity } from "./tables.ts";
 
 /** Represents all students that no assignee covers. */
 export const everyoneElse = "";
 const forEveryone = [noDates];
-
-/** Each `id` is an activity's. An owner is a student or, for group work, a group. */
-export interface Assigned {
-  /** The activities that have assignees. */
-  readonly ids: ReadonlySet<string>;
-  /** The owners who may not count as everyone else. */
-  ownerIds(): string[];
-  isFor(id: string, ownerId: string): boolean;
-  /** The activities that aren't for this student. */
-  hiddenFrom(studentId: string): string[];
-  /** What the owner was assigned, for `decideDates`. Empty if it isn't for them. */
-  of(id: string, ownerId: string): readonly Dates[];
-  /** The same for all assignees or the wanted ones, and everyone else. */
-  all(id: string, isWanted?: (assignee: { readonly id: string }) => boolean): readonly Dates[];
-  /** The owner's dates without extensions, given the activity's. */
-  datesOf(id: string, ownerId: string, activity: Partial<Dates>): Dates;
-  /** The dates of each assignee, and of everyone else. */
-  allDates(id: string, activity: Partial<Dates>): Dates[];
-  /** The assignees that cover a student. */
-  assigneeIds(id: string, studentId: string): string[];
-  /** When a change of sections gave it to the student, or 0. What was due before then isn't missing. */
-  since(id: string, studentId: string): number;
-}
 
 export const datesOfAssignee = (row: AssigneesTable): Dates => ({
   opensAt: row.opens_at,

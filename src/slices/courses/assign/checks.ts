@@ -1,4 +1,6 @@
 /** What "Assign to" refuses. */
+
+import type { Dates } from "#contributions/assigned.ts";
 import type { Database } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
@@ -8,7 +10,7 @@ import type { InCourse } from "../access/decide-in-course.ts";
 import { loadCourseAccess } from "../access/load-course-access.ts";
 import { studentIdsOf } from "../members/students.ts";
 import { sectionIdsByPerson, sectionsOf, visibleStudents } from "../sections/sections-of-people.ts";
-import { type Dates, decideDates } from "./dates.ts";
+import { decideDates } from "./dates.ts";
 import { type AssignTo, assigneesMax } from "./schema.ts";
 
 /** The names of a course's sections and of the students among the assignees, by id. */

@@ -1,11 +1,5 @@
 /** Decides which dates a student has. Everything asks here, so that no one is told one date and held to another. */
-
-/** Milliseconds UTC. */
-export interface Dates {
-  readonly opensAt: number | null;
-  readonly dueAt: number | null;
-  readonly closesAt: number | null;
-}
+import type { Dates } from "#contributions/assigned.ts";
 
 export const noDates: Dates = { opensAt: null, dueAt: null, closesAt: null };
 

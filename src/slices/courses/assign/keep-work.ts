@@ -1,7 +1,8 @@
 /** A student who changes sections keeps what they have started, and nothing becomes late or missing because of it. */
+
+import { markKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
-import { markKey } from "../contributions/grades.ts";
 import { workInCourse } from "../work/course-work.ts";
 import { loadAssigned } from "./assigned.ts";
 import type { AssignTables, KeptActivity } from "./tables.ts";

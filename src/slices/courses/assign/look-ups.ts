@@ -1,10 +1,11 @@
 /** Common questions about who activities are for. */
+
+import type { DueDate } from "#contributions/notifications.ts";
+import type { Viewing } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { changedBy } from "#kernel/declare/actor.ts";
 import { teaches } from "../access/course-access.ts";
 import { loadAccessByCourse } from "../access/load-course-access.ts";
-import type { DueDate } from "../contributions/notifications.ts";
-import type { Viewing } from "../contributions/subject.ts";
 import { studentIdsOf } from "../members/students.ts";
 import { loadAssigned } from "./assigned.ts";
 import { type AssignTables, hasAssignTo } from "./tables.ts";

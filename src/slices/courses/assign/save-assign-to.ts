@@ -1,13 +1,14 @@
 /** Stores who an activity is for, in the command that saves the activity, so that other students are never notified. */
+
+import type { Dates } from "#contributions/assigned.ts";
+import { markKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { beingUpdated } from "#kernel/declare/has-migration.ts";
-import { markKey } from "../contributions/grades.ts";
 import { studentIdsOf } from "../members/students.ts";
 import { datesOfAssignee, loadAssigned } from "./assigned.ts";
 import { requireAssignees, requireDates } from "./checks.ts";
-import type { Dates } from "./dates.ts";
 import { type AssignStep, loadProgress } from "./keep-work.ts";
 import type { AssignTo } from "./schema.ts";
 import { type AssignTables, hasAssignTo } from "./tables.ts";

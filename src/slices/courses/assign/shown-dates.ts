@@ -1,12 +1,14 @@
 /** The dates that lists and calendars show. People who teach have none of their own, so they see their students'. */
+
+import type { Dates } from "#contributions/assigned.ts";
+import type { CalendarQuestion } from "#contributions/calendar.ts";
 import type { Database } from "#engines/store/port.ts";
 import { changedBy } from "#kernel/declare/actor.ts";
 import { teaches } from "../access/course-access.ts";
 import type { InCourse } from "../access/decide-in-course.ts";
-import type { CalendarQuestion } from "../contributions/calendar.ts";
 import { loadAssigned } from "./assigned.ts";
 import { loadIsOwn } from "./checks.ts";
-import { type Dates, decideDates } from "./dates.ts";
+import { decideDates } from "./dates.ts";
 
 interface ActivityRow {
   readonly id: string;

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
+import { chosenOf } from "#contributions/course-setup.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { chosenOf } from "../contributions/course-setup.ts";
 import { freshLife, withTimeZone } from "../course/courses.ts";
 import { codeTaken } from "../course/create-course.ts";
 import { foldKey } from "../course/keys.ts";

@@ -1,10 +1,10 @@
 /** Plans the copy of a course: reads everything that was chosen on one snapshot. */
 
+import { copyChoice, partsCopiedBy } from "#contributions/course-setup.ts";
 import type { Database } from "#engines/store/port.ts";
 import type { CopyNote, CourseDate, CoursePart } from "#kernel/declare/course-life.ts";
 import { migratedSlices } from "#kernel/declare/has-migration.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import { copyChoice, partsCopiedBy } from "../contributions/course-setup.ts";
 
 /** One part of one slice, with the rows to copy. */
 export interface PlannedPart {

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { chosenOf } from "../contributions/course-setup.ts";
+import { chosenOf } from "#contributions/course-setup.ts";
 import { withTimeZone } from "../course/courses.ts";
 import { copiesCourse } from "../policy.ts";
 import { CourseCopyPreview, copyFields, copyNotesMax, datesShownMax } from "../schema.ts";

@@ -1,13 +1,14 @@
 /** Reads the rows of courses for the operations of this slice. */
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
+import type { CourseRole } from "#contributions/membership.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Actor, previewsCourse } from "#kernel/declare/actor.ts";
 import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
 import { schoolSettings } from "#slices/identity/api.ts";
 import { belongs, courseAccessOf, manages, teaches } from "../access/course-access.ts";
 import { showJoinCode } from "../members/join-code.ts";
-import type { Course, CourseName, CourseRole, CourseState } from "../schema.ts";
+import type { Course, CourseName, CourseState } from "../schema.ts";
 import type { CoursesTable, CoursesTables } from "../tables.ts";
 
 type Db = Kysely<CoursesTables>;

@@ -1,7 +1,7 @@
 import { z } from "zod";
+import { courseParts } from "#contributions/parts.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
-import { courseParts } from "../contributions/parts.ts";
 import { belongsToCourse } from "../policy.ts";
 import { courseIdField } from "../schema.ts";
 import { type CoursesTables, operation } from "../tables.ts";

@@ -1,9 +1,11 @@
 /** Small queries about courses that other slices need. */
+
+import type { CourseRole } from "#contributions/membership.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Actor, isWithinCourses } from "#kernel/declare/actor.ts";
 import type { TaughtCourse } from "#slices/identity/api.ts";
 import { belongs, courseAccessOf, limitByCourseState, roleInScope } from "../access/course-access.ts";
-import type { CourseName, CourseRole } from "../schema.ts";
+import type { CourseName } from "../schema.ts";
 import type { CoursesTables } from "../tables.ts";
 import { courseNameOf, withTimeZone } from "./courses.ts";
 import { foldKey } from "./keys.ts";

@@ -1,7 +1,7 @@
 import { z } from "zod";
+import { groupSetUses } from "#contributions/course-setup.ts";
 import { declaredKinds } from "#kernel/contributions/declared-kinds.ts";
 import { gather } from "#kernel/contributions/point.ts";
-import { groupSetUses } from "../contributions/course-setup.ts";
 import { operation } from "../tables.ts";
 import { teachesCourseOfAnySet } from "./group-policy.ts";
 import { groupSetIdField } from "./group-schema.ts";

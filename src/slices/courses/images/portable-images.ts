@@ -1,9 +1,10 @@
 /** Converts between the images of imports and exports, which are named by their content, and those of a course. */
+
+import type { ImportStep, PortableItem } from "#contributions/portable.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { columnsOfFile, fileOf } from "#kernel/attachments/file-columns.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
-import type { ImportStep, PortableItem } from "../contributions/portable.ts";
 import type { CoursesTables } from "../tables.ts";
 import { courseImages } from "./course-images.ts";
 

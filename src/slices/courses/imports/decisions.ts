@@ -3,6 +3,7 @@
  * Changes made by hand since then are kept, unless the file has changed too.
  */
 import { cleanLine } from "#base/folding.ts";
+import type { CourseRole } from "#contributions/membership.ts";
 import { foldTitle } from "#kernel/csv/csv-file.ts";
 import type { TableRow } from "#kernel/csv/csv-table.ts";
 import {
@@ -18,7 +19,6 @@ import {
 } from "#slices/identity/api.ts";
 import { foldKey } from "../course/keys.ts";
 import { groupNameLengthMax } from "../groups/group-schema.ts";
-import type { CourseRole } from "../schema.ts";
 import { sectionNamesIn, sectionsText } from "../sections/named-sections.ts";
 import { sectionNameField } from "../sections/section-schema.ts";
 import type { MemberImportOutcome } from "./schema.ts";

@@ -1,10 +1,11 @@
 /** The API's types for imports of members, and their limits. */
 
 import { z } from "zod";
+import { CourseRole } from "#contributions/membership.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { importStates } from "#kernel/imports/tables.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
-import { CourseRole, idField } from "../schema.ts";
+import { idField } from "../schema.ts";
 
 const memberImportOutcomes = ["add", "change", "same", "kept", "remove", "unknown", "invalid"] as const;
 export type MemberImportOutcome = (typeof memberImportOutcomes)[number];

@@ -1,5 +1,6 @@
 /** Terms, courses and enrollments as a roster sees them. They change by the same rules as by hand. */
 import { present } from "#base/assert.ts";
+import type { CourseRole } from "#contributions/membership.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { SyncedRecord, SyncStep } from "#kernel/imports/synced-record.ts";
@@ -8,7 +9,6 @@ import { addCourse } from "../course/create-course.ts";
 import { foldKey } from "../course/keys.ts";
 import { changeCourse } from "../course/update-course.ts";
 import { endNow, enrol, findEnrolment, requireOtherInstructor } from "../members/enrolments.ts";
-import type { CourseRole } from "../schema.ts";
 import { ensureSections, sectionNamesIn, sectionTexts } from "../sections/named-sections.ts";
 import { setSections } from "../sections/section-members.ts";
 import type { CoursesTables } from "../tables.ts";

@@ -1,8 +1,8 @@
 /** The tables of imports of members. */
 
+import type { CourseRole } from "#contributions/membership.ts";
 import type { TableFacts } from "#kernel/declare/slice.ts";
 import type { ImportColumns, ImportLineColumns } from "#kernel/imports/tables.ts";
-import type { CourseRole } from "../schema.ts";
 import type { MemberImportOutcome } from "./schema.ts";
 
 /** An import of members, with its progress. */

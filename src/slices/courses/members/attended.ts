@@ -1,9 +1,9 @@
 /** Someone's courses, for calendars and the home page. */
+import type { AttendedCourse, CourseAccess, CourseRole } from "#contributions/membership.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import {
   belongs,
-  type CourseAccess,
   courseAccessOf,
   limitByCourseState,
   manages,
@@ -12,22 +12,7 @@ import {
 } from "../access/course-access.ts";
 import { loadAccessByCourse, loadCourseAccess } from "../access/load-course-access.ts";
 import { withTimeZone } from "../course/courses.ts";
-import type { CourseRole } from "../schema.ts";
 import type { CoursesTables } from "../tables.ts";
-
-export interface AttendedCourse {
-  readonly courseId: string;
-  readonly code: string;
-  readonly title: string;
-  readonly timeZone: string;
-  readonly isArchived: boolean;
-  readonly teaches: boolean;
-  /** Whether they can also release grades and change the course. Assistants can't. */
-  readonly manages: boolean;
-  readonly studies: boolean;
-  /** Their role, which decides what they can read. */
-  readonly access: CourseAccess;
-}
 
 /** The courses of `actor`, or only the given one, with their role in each. */
 export async function attendedCourses(

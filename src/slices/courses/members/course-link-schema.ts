@@ -1,8 +1,9 @@
 /** The API's types for invitation links, and their limits. */
 import { z } from "zod";
 import { dayMs } from "#base/time-units.ts";
+import { CourseRole } from "#contributions/membership.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
-import { CourseRole, idField } from "../schema.ts";
+import { idField } from "../schema.ts";
 
 /** Active links per course. */
 export const courseLinksMax = 50;

@@ -1,10 +1,11 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
+import { CourseRole } from "#contributions/membership.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { emailField, personByEmail } from "#slices/identity/api.ts";
 import { activeRole } from "../course/courses.ts";
 import { managesCourse } from "../policy.ts";
-import { CourseRole, courseIdField, Enrolment } from "../schema.ts";
+import { courseIdField, Enrolment } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { changedBy } from "../versions.ts";
 import { enrol, enrolmentsOf } from "./enrolments.ts";

@@ -1,12 +1,13 @@
 /** Writes enrollments: one row per person and course that can be started, changed, ended and restarted. */
 import type { Kysely } from "kysely";
+import type { CourseRole } from "#contributions/membership.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { type Parameter, prepared, preparedForRow } from "#kernel/declare/prepared.ts";
 import { type Person, peopleByIds, personById } from "#slices/identity/api.ts";
 import { enrolmentEnded, enrolmentRoleChanged, enrolmentStarted } from "../events.ts";
 import { leaveGroupsOfCourse, type Writing } from "../groups/group-members.ts";
-import { type CourseRole, type Enrolment, type EnrolmentOrigin, enrolmentsMax } from "../schema.ts";
+import { type Enrolment, type EnrolmentOrigin, enrolmentsMax } from "../schema.ts";
 import { sectionIdsByPerson } from "../sections/sections-of-people.ts";
 import type { CoursesTables, EnrolmentsTable } from "../tables.ts";
 

@@ -1,10 +1,11 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
+import { CourseRole } from "#contributions/membership.ts";
 import { cutPage, decodeCursor, encodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { peoplePageOf } from "#slices/identity/api.ts";
 import { teachesCourse } from "../policy.ts";
-import { CourseRole, courseIdField, Enrolment, EnrolmentOrigin, searchLengthMax } from "../schema.ts";
+import { courseIdField, Enrolment, EnrolmentOrigin, searchLengthMax } from "../schema.ts";
 import { sectionFilterField } from "../sections/section-schema.ts";
 import { isAmong, visibleStudents } from "../sections/sections-of-people.ts";
 import { type CoursesTables, operation } from "../tables.ts";

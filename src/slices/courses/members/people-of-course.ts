@@ -1,6 +1,7 @@
 /** Who is or was in a course, for other slices. */
+
+import type { CourseRole } from "#contributions/membership.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import type { CourseRole } from "../schema.ts";
 import type { CoursesTables } from "../tables.ts";
 
 /**

@@ -1,9 +1,11 @@
 /** What other slices may ask about the students of a course. */
+
+import type { CourseRole } from "#contributions/membership.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { cutPage, decodeCursor } from "#kernel/declare/paging.ts";
 import { nameForStaff, peoplePageOf } from "#slices/identity/api.ts";
 import { limitByCourseState, studies } from "../access/course-access.ts";
-import type { CourseRole, PersonName } from "../schema.ts";
+import type { PersonName } from "../schema.ts";
 import type { CoursesTables } from "../tables.ts";
 
 /** The role of a person's active enrollment in a course, whatever their session allows, or null. */

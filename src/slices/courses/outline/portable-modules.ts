@@ -1,5 +1,5 @@
 /** Modules in imports and exports. Headings are left out, because most systems have only one level. */
-import { emptyPortableItem, portableKindFor } from "../contributions/portable.ts";
+import { emptyPortableItem, portableKindFor } from "#contributions/portable.ts";
 import { outlineChanged } from "../events.ts";
 import { summaryLengthMax } from "../schema.ts";
 import type { CoursesTables } from "../tables.ts";

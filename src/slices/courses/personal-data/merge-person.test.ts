@@ -1,7 +1,7 @@
 /** Which of two enrollments in a course is better. */
 import assert from "node:assert/strict";
 import test from "node:test";
-import type { CourseRole } from "../schema.ts";
+import type { CourseRole } from "#contributions/membership.ts";
 import { betterEnrolment } from "./merge-person.ts";
 
 const enrolment = (role: CourseRole, ended_at: number | null = null) => ({ role, ended_at });

@@ -1,11 +1,11 @@
 /** Merges two accounts of one person in courses: the better enrollment in each course, and one group per set. */
 import type { Kysely } from "kysely";
+import { courseRoles } from "#contributions/membership.ts";
 import { type AccountMerge, conflictsShownMax, type MergeConflict } from "#kernel/declare/person-life.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { courseNameOf } from "../course/courses.ts";
 import { enrolmentRoleChanged } from "../events.ts";
 import { leaveGroupsOfCourse } from "../groups/group-members.ts";
-import { courseRoles } from "../schema.ts";
 import type { CoursesTables, EnrolmentsTable, GroupMembersTable } from "../tables.ts";
 
 type Db = Kysely<CoursesTables>;

@@ -1,28 +1,20 @@
 /** What teaching assistants can't do to work that is started, or for other sections. We compare it before and after their commands. */
 
 import { isDeepStrictEqual } from "node:util";
+import type { DeclaredWork } from "#contributions/grades.ts";
+import type { Asking } from "#contributions/subject.ts";
+import { type ComparedWork, instructorSettings, type Settings } from "#contributions/work-limits.ts";
 import { changeGuards } from "#kernel/access/guards.ts";
-import { contributionPoint, gather } from "#kernel/contributions/point.ts";
+import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { refusalOfDecision } from "#kernel/declare/policy.ts";
 import { isLimited, manages, teaches } from "../access/course-access.ts";
 import { permittedCourses } from "../access/decide-in-course.ts";
 import { loadCourseAccess } from "../access/load-course-access.ts";
-import { type Assigned, everyoneElse, loadAssigned } from "../assign/assigned.ts";
+import { everyoneElse, loadAssigned } from "../assign/assigned.ts";
 import { ownActivityIds } from "../assign/own-activities.ts";
 import { denyWholeCourse } from "../sections/section-guard.ts";
-import { type Asking, type DeclaredWork, loadVisibility, workInCourse } from "./course-work.ts";
-
-type ComparedWork = DeclaredWork & { readonly isVisible: boolean; readonly assigned: Assigned };
-
-/** What is fixed about some work or a column once it's started, as values to compare. */
-type Settings = Pick<DeclaredWork, "id" | "title" | "isStarted"> & { readonly values: readonly unknown[] };
-
-/** More that only instructors can change, such as how the gradebook counts a column. */
-export const instructorSettings =
-  contributionPoint<
-    (asking: Asking, courseId: string, work: readonly ComparedWork[]) => Promise<Settings[]>
-  >();
+import { loadVisibility, workInCourse } from "./course-work.ts";
 
 async function loadCompared(asking: Asking, courseId: string) {
   const { database, slices } = asking;

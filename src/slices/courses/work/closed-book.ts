@@ -1,27 +1,13 @@
 /** While a student has closed-book work open, its course is refused to them, except for that work and what `staysOpen`. */
 
+import type { Asking } from "#contributions/subject.ts";
+import { type ClosedBook, closedBooks } from "#contributions/work-limits.ts";
 import { accessGuards } from "#kernel/access/guards.ts";
-import { contributionPoint, gather } from "#kernel/contributions/point.ts";
+import { gather } from "#kernel/contributions/point.ts";
 import { both, denyForbidden, isAdministration } from "#kernel/declare/policy.ts";
 import { studies } from "../access/course-access.ts";
 import { permittedCourses } from "../access/decide-in-course.ts";
 import { coursesStudiedBy } from "../members/attended.ts";
-import type { Asking } from "./course-work.ts";
-
-/** A course in which someone may look nothing up right now. */
-export interface ClosedBook {
-  readonly courseId: string;
-  /** The work that closes it. */
-  readonly activityIds: readonly string[];
-  /** Then only the tutor and search are paused, because the student may never use the attempt that is left. */
-  readonly isBetweenAttempts: boolean;
-  /** Tells them why, and until when. */
-  readonly message: string;
-}
-
-/** Says which of these courses are closed to the actor. `courseIds` is never empty. */
-export const closedBooks =
-  contributionPoint<(asking: Asking, courseIds: readonly string[]) => Promise<readonly ClosedBook[]>>();
 
 /** Those of the courses that are closed to the person now. For what stays open, and has to leave something out. */
 export async function closedAmong(

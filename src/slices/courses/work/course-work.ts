@@ -1,35 +1,28 @@
 /** What follows from `gradedWork` for every kind: what modules hide, what is in the gradebook, and what a student has open. */
+import { activityPlaces } from "#contributions/contents.ts";
+import {
+  type DeclaredWork,
+  type GradeSource,
+  gradedWork,
+  markKey,
+  type OpenWork,
+} from "#contributions/grades.ts";
+import type { Asking, Viewing } from "#contributions/subject.ts";
+import { dueWork, type PersonQuestion } from "#contributions/work.ts";
 import type { Database } from "#engines/store/port.ts";
 import { withReasons } from "#kernel/access/explain-policy.ts";
 import { accessGuards } from "#kernel/access/guards.ts";
-import { type Contributors, contributionPoint, gather } from "#kernel/contributions/point.ts";
+import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import { denyNotFound, personOf } from "#kernel/declare/policy.ts";
 import { studies, teaches } from "../access/course-access.ts";
 import { loadCourseAccess } from "../access/load-course-access.ts";
 import { loadAssigned } from "../assign/assigned.ts";
 import { notAssignedTo } from "../assign/look-ups.ts";
-import {
-  type GradedWork,
-  type GradeSource,
-  gradedWork,
-  markKey,
-  type OpenWork,
-} from "../contributions/grades.ts";
-import type { Viewing } from "../contributions/subject.ts";
-import { dueWork, type PersonQuestion } from "../contributions/work.ts";
 
 type School = { readonly database: Database; readonly slices: Contributors };
-export type Asking = Viewing & School;
-
-/** Work with the defaults for what its slice has left out. */
-export type DeclaredWork = Required<GradedWork> & { readonly source: GradeSource };
-
-/** The activities of a course that are in a module that students can't see. */
-export const hiddenByModules =
-  contributionPoint<(database: Database, courseId: string) => Promise<Iterable<string>>>();
 
 async function hiddenIn({ database, slices }: School, courseId: string): Promise<string[]> {
-  return gather(await hiddenByModules.ready(database, slices), (list) => list(database, courseId));
+  return gather(await activityPlaces.ready(database, slices), ({ hidden }) => hidden(database, courseId));
 }
 
 /** Tells whether work is published, in no hidden module, and not among `hiddenIds`. */

@@ -1,5 +1,5 @@
+import { courseParts } from "#contributions/parts.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { courseParts } from "#slices/courses/api.ts";
 import type { GamesTables } from "../tables.ts";
 
 /** Games have no drafts, so every one counts. */

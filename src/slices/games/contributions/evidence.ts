@@ -1,7 +1,8 @@
 /** Answers in games count toward skills: those of homework immediately, and those of a live game when it's over. */
+
+import { type CourseEvidence, learningEvidence } from "#contributions/evidence.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
-import { type CourseEvidence, learningEvidence } from "#slices/courses/api.ts";
 import { gameDeleted, gameFinished, homeworkAnswered } from "../events.ts";
 import { frozenQuestions } from "../game/games.ts";
 import { showsResults } from "../results/results.ts";

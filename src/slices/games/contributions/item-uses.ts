@@ -1,7 +1,7 @@
 /** Which questions the games keep secret, and which they have revealed. */
 import type { SqlBool } from "kysely";
+import type { GradeSource, UseState } from "#contributions/grades.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import type { GradeSource, UseState } from "#slices/courses/api.ts";
 import { frozenQuestions, isOver, itemIdsIn } from "../game/games.ts";
 import type { GamesTable, GamesTables } from "../tables.ts";
 

@@ -1,15 +1,12 @@
 /** Where people come across games: in search, on the calendar, in notifications and in explanations of access. */
+
+import { calendarDates } from "#contributions/calendar.ts";
+import { notification } from "#contributions/notifications.ts";
 import type { Database } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import { editionOf, idsOf, type SourceChange, searchable } from "#kernel/declare/indexed-source.ts";
 import { actsOn, type ThingKind } from "#kernel/declare/things.ts";
-import {
-  audienceOfCourse,
-  calendarDates,
-  courseTimeZone,
-  notification,
-  takesPart,
-} from "#slices/courses/api.ts";
+import { audienceOfCourse, courseTimeZone, takesPart } from "#slices/courses/api.ts";
 import { gameAssigned, gameCreated, gameDeleted, gameUpdated } from "../events.ts";
 import { gamesByIds, selectGames } from "../game/games.ts";
 import { getGame } from "../game/get-game.ts";

@@ -1,17 +1,10 @@
 /** Games in the gradebook, and homework with a due date among a student's work. */
 import { present } from "#base/assert.ts";
+import { gradedWork, markKey, type StudentMark, unmarked } from "#contributions/grades.ts";
+import { launchable } from "#contributions/launchable.ts";
+import { dueWork, lastActive, type WorkState } from "#contributions/work.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import {
-  dueWork,
-  gradedWork,
-  joinedAt,
-  lastActive,
-  launchable,
-  markKey,
-  type StudentMark,
-  unmarked,
-  type WorkState,
-} from "#slices/courses/api.ts";
+import { joinedAt } from "#slices/courses/api.ts";
 import { gameFinished, gameUpdated, homeworkAnswered } from "../events.ts";
 import { frozenQuestions, type GameHead, gameById, isOver, selectGames } from "../game/games.ts";
 import { loadResults, showsResults } from "../results/results.ts";

@@ -1,8 +1,9 @@
 /** Where the questions of a new game come from, and whether playing them would give away an exam. */
 import { z } from "zod";
+import type { Asking } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import { type Asking, courseIdField, idField } from "#slices/courses/api.ts";
+import { courseIdField, idField } from "#slices/courses/api.ts";
 import {
   type Confirmation,
   currentItems,

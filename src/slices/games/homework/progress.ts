@@ -3,8 +3,9 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
+import type { Asking } from "#contributions/subject.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import type { Asking, FoundRow } from "#slices/courses/api.ts";
+import type { FoundRow } from "#slices/courses/api.ts";
 import { type Keys, keyRefusals, requireKeys } from "#slices/items/api.ts";
 import { confirmationOf, frozenQuestions, isOver, itemIdsIn, settingsOf } from "../game/games.ts";
 import { answerRows, playerRow } from "../game/players.ts";

@@ -1,6 +1,7 @@
 /** How people did in games. Lists, the gradebook, due work and reminders all ask here. */
+
+import { markKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { markKey } from "#slices/courses/api.ts";
 import type { GameHead } from "../game/games.ts";
 import type { GamesTables } from "../tables.ts";
 

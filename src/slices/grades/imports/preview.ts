@@ -1,9 +1,10 @@
 /** Reads a file of grades and prepares the preview: what would happen to each cell. Nothing else changes. */
 import type { Kysely } from "kysely";
+import { markKey } from "#contributions/grades.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { type CsvRow, openCsvFile } from "#kernel/csv/csv-file.ts";
 import { type NewLine, type PreviewContext, UnreadableImport } from "#kernel/imports/spec.ts";
-import { markKey, studentIdsOf } from "#slices/courses/api.ts";
+import { studentIdsOf } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { type Book, gradesIn, loadBook, loadLines } from "../gradebook.ts";
 import { type Base, isAboutColumns, outcomeOf, readBase, readCell } from "../grades-csv.ts";

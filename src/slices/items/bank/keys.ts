@@ -1,20 +1,12 @@
 /** Which work asks the questions of the bank, and whether a student may have their keys. */
 
 import { assert } from "#base/assert.ts";
+import { gradedWork, type ItemUse, markKey } from "#contributions/grades.ts";
+import type { Asking } from "#contributions/subject.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import {
-  type Asking,
-  gradedWork,
-  type InCourse,
-  type ItemUse,
-  loadAssigned,
-  markKey,
-  teaches,
-  workInCourse,
-  workOpenTo,
-} from "#slices/courses/api.ts";
+import { type InCourse, loadAssigned, teaches, workInCourse, workOpenTo } from "#slices/courses/api.ts";
 import { solutionOf } from "../item/solution.ts";
 import { listedItems } from "./look-ups.ts";
 import { poolHasAny } from "./pools.ts";

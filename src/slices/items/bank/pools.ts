@@ -3,8 +3,8 @@
  * items 200 times. Here, no row is read twice.
  */
 
+import type { ItemUse } from "#contributions/grades.ts";
 import type { Database } from "#engines/store/port.ts";
-import type { ItemUse } from "#slices/courses/api.ts";
 import type { ItemPool, ListedItem } from "../schema.ts";
 import { byItemId, itemsInPool, poolQuery, type VersionRef } from "./look-ups.ts";
 import { joinNames, splitNames, tidyTags } from "./rows.ts";

@@ -1,7 +1,8 @@
 /** Questions in imports and exports of whole courses. The settings of each are a `NewItem`. */
+
+import { emptyPortableItem, type PortableItem, portableKindFor } from "#contributions/portable.ts";
 import { changedBy } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { emptyPortableItem, type PortableItem, portableKindFor } from "#slices/courses/api.ts";
 import { itemsChanged } from "../events.ts";
 import { ItemPool, NewItem } from "../schema.ts";
 import type { ItemsTables } from "../tables.ts";

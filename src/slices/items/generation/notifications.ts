@@ -1,7 +1,10 @@
 /** Tells an instructor when their questions are written. With a chat model, that can take minutes. */
+
+import { notification } from "#contributions/notifications.ts";
+import type { Subject } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
-import { loadAccessByCourse, notification, type Subject, teaches } from "#slices/courses/api.ts";
+import { loadAccessByCourse, teaches } from "#slices/courses/api.ts";
 import { draftsWritten } from "../events.ts";
 import type { ItemsTables } from "../tables.ts";
 

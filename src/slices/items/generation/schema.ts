@@ -1,7 +1,8 @@
 /** The nouns and limits of generated questions. */
 import { z } from "zod";
+import { pathField } from "#contributions/subject.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
-import { idField, pathField } from "#slices/courses/api.ts";
+import { idField } from "#slices/courses/api.ts";
 import { noModelReasonField } from "#slices/models/api.ts";
 import { ItemImage, NewItem } from "../schema.ts";
 import { flaws } from "./writing/checks.ts";

@@ -2,18 +2,13 @@
 
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
+import { launchable } from "#contributions/launchable.ts";
+import { pathField, subjectKindField, type Viewing } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { withFact } from "#kernel/access/explain-policy.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import { allow, type Decision, denyNotFound, isPerson, signedInPolicy } from "#kernel/declare/policy.ts";
-import {
-  idField,
-  launchable,
-  pathField,
-  subjectKindField,
-  type Viewing,
-  workInGradebook,
-} from "#slices/courses/api.ts";
+import { idField, workInGradebook } from "#slices/courses/api.ts";
 import { claim } from "../protocol/claims.ts";
 import { choosingMs, titleLengthMax } from "../schema.ts";
 import { type LtiTables, operation } from "../tables.ts";

@@ -1,11 +1,12 @@
 /** Which grades platforms are waiting for. `send-scores.ts` sends them. */
 
+import { gradebookFacts } from "#contributions/gradebook.ts";
+import { launchable } from "#contributions/launchable.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { EventType } from "#kernel/declare/event.ts";
 import { hasMigration } from "#kernel/declare/has-migration.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
-import { gradebookFacts, launchable } from "#slices/courses/api.ts";
 import { lti } from "../migrations/0001-lti.ts";
 import { claim, scope } from "../protocol/claims.ts";
 import type { LtiTables } from "../tables.ts";

@@ -7,11 +7,13 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { dayMs, hourMs, minuteMs } from "#base/time-units.ts";
+import { gradebookFacts } from "#contributions/gradebook.ts";
+import { launchable } from "#contributions/launchable.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { ScheduleRun } from "#kernel/declare/slice-schedule.ts";
 import { logDisclosure } from "#slices/consent/api.ts";
-import { gradebookFacts, isLiveCourse, launchable, rolesIn, workInGradebook } from "#slices/courses/api.ts";
+import { isLiveCourse, rolesIn, workInGradebook } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { askPlatform } from "../platforms/requests.ts";
 import { jwtBearer, scope } from "../protocol/claims.ts";

@@ -1,16 +1,11 @@
 /** The rows of links, and who sees them. */
 import type { Kysely } from "kysely";
+import type { CourseAccess } from "#contributions/membership.ts";
+import type { Subject } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import {
-  belongs,
-  type CourseAccess,
-  courseRow,
-  loadAccessByCourse,
-  type Subject,
-  teaches,
-} from "#slices/courses/api.ts";
+import { belongs, courseRow, loadAccessByCourse, teaches } from "#slices/courses/api.ts";
 import { loadVisibility } from "#slices/materials/api.ts";
 import { linkSaved } from "../events.ts";
 import { linksMax } from "../schema.ts";

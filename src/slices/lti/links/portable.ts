@@ -2,8 +2,9 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
+import { emptyPortableItem, type PortableItem, portableKindFor } from "#contributions/portable.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { changedBy, emptyPortableItem, type PortableItem, portableKindFor } from "#slices/courses/api.ts";
+import { changedBy } from "#slices/courses/api.ts";
 import { linkRemoved } from "../events.ts";
 import { urlField } from "../schema.ts";
 import type { LtiTables } from "../tables.ts";

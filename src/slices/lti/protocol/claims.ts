@@ -1,5 +1,5 @@
 /** The names that 1EdTech has defined: LTI Core 1.3, Deep Linking 2.0, AGS 2.0, NRPS 2.0 and Dynamic Registration 1.0. */
-import type { CourseRole } from "#slices/courses/api.ts";
+import type { CourseRole } from "#contributions/membership.ts";
 
 const spec = "https://purl.imsglobal.org/spec";
 

@@ -1,8 +1,9 @@
 import { z } from "zod";
+import { CourseRole } from "#contributions/membership.ts";
 import { decodeCursor, encodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { systemOnly } from "#kernel/declare/policy.ts";
 import { directory, withoutConsent } from "#slices/consent/api.ts";
-import { CourseRole, courseName, membersOfCourse, rolesIn } from "#slices/courses/api.ts";
+import { courseName, membersOfCourse, rolesIn } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { identityClaims } from "../links/launch-claims.ts";
 import { fullRole, ltiRoles } from "../protocol/claims.ts";

@@ -1,5 +1,5 @@
+import { courseParts } from "#contributions/parts.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { courseParts } from "#slices/courses/api.ts";
 import type { MaterialsTables } from "../tables.ts";
 
 /** Locked materials count too, because students see them in the list. */

@@ -1,13 +1,8 @@
 import { z } from "zod";
+import { courseContents } from "#contributions/contents.ts";
+import { pathField, subjectKindField } from "#contributions/subject.ts";
 import { gather } from "#kernel/contributions/point.ts";
-import {
-  belongsToCourse,
-  courseContents,
-  courseIdField,
-  pathField,
-  subjectKindField,
-  teaches,
-} from "#slices/courses/api.ts";
+import { belongsToCourse, courseIdField, teaches } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import { hiddenActivities } from "./hidden-activities.ts";
 

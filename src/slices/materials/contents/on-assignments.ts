@@ -1,10 +1,10 @@
 /** Follows the event log to know which activities there are and who has completed them. We only keep ids. */
 import type { Kysely } from "kysely";
+import { type ActivityChange, courseContents } from "#contributions/contents.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
-import { type ActivityChange, courseContents } from "#slices/courses/api.ts";
 import { hideWhatRequired } from "../revisions/shown-revisions.ts";
 import type { MaterialsTables } from "../tables.ts";
 

@@ -1,14 +1,9 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { courseContents } from "#contributions/contents.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import {
-  courseContents,
-  courseIdField,
-  hiddenModuleIds,
-  idField,
-  teachesCourse,
-} from "#slices/courses/api.ts";
+import { courseIdField, hiddenModuleIds, idField, teachesCourse } from "#slices/courses/api.ts";
 import { moduleIdField, PlacedAssignment } from "../schema.ts";
 import { type MaterialsTables, operation } from "../tables.ts";
 import { makeRoom, requireModule } from "./contents.ts";

@@ -1,18 +1,12 @@
 /** Pages, files and links in imports and exports, and the places of imported activities. */
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
+import { type ImportStep, type PortableItem, portableKindFor } from "#contributions/portable.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { columnsOfFile, fileOf } from "#kernel/attachments/file-columns.ts";
 import { changedBy } from "#kernel/declare/actor.ts";
 import { pagesOf } from "#kernel/files/file-kinds.ts";
-import {
-  courseImageExporter,
-  type ImportStep,
-  importCourseImages,
-  type PortableItem,
-  portableImageAddress,
-  portableKindFor,
-} from "#slices/courses/api.ts";
+import { courseImageExporter, importCourseImages, portableImageAddress } from "#slices/courses/api.ts";
 import { wantDocument } from "../documents/documents.ts";
 import { requireAddress } from "../material/link-address.ts";
 import { pageImages } from "../material/material-files.ts";

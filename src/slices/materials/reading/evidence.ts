@@ -1,7 +1,8 @@
 /** Reading a material to its end starts the skills that it teaches. */
+
+import { learningEvidence } from "#contributions/evidence.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
-import { learningEvidence } from "#slices/courses/api.ts";
 import { materialRead } from "../events.ts";
 import { materialSubject } from "../subjects.ts";
 import type { MaterialsTables } from "../tables.ts";

@@ -1,5 +1,5 @@
 /** Tells a reader why a material is locked. */
-import type { MaterialLock } from "#slices/courses/api.ts";
+import type { MaterialLock } from "#contributions/reading.ts";
 import type { Lock } from "../contents/release.ts";
 
 /** What a reason may name, by id. */

@@ -1,18 +1,17 @@
 /** Reading activity for progress reports: of one student, of a whole course by student, and what is new. */
 import type { Kysely } from "kysely";
+import type { ContentsPosition } from "#contributions/contents.ts";
+import type { NewsQuestion, NewThing } from "#contributions/news.ts";
+import type {
+  OwnReading,
+  ReaderQuestion,
+  StartedQuestion,
+  StartedReading,
+  StudentReading,
+} from "#contributions/reading.ts";
 import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import {
-  type ContentsPosition,
-  membersOfGroups,
-  type NewsQuestion,
-  type NewThing,
-  type OwnReading,
-  type ReaderQuestion,
-  type StartedQuestion,
-  type StartedReading,
-  type StudentReading,
-} from "#slices/courses/api.ts";
+import { membersOfGroups } from "#slices/courses/api.ts";
 import { openMaterials } from "../contents/open-materials.ts";
 import type { Material } from "../schema.ts";
 import type { MaterialsTable, MaterialsTables } from "../tables.ts";

@@ -1,6 +1,7 @@
 /** Materials as things to study, and who has opened them. */
+
+import { studyItems } from "#contributions/study-items.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { studyItems } from "#slices/courses/api.ts";
 import { isRecording } from "../captions/captions.ts";
 import { openToAllStudents } from "../contents/open-materials.ts";
 import { materialSubject } from "../subjects.ts";

@@ -5,15 +5,15 @@
 import type { Kysely } from "kysely";
 import type { z } from "zod";
 import { present } from "#base/assert.ts";
+import type { CourseAccess } from "#contributions/membership.ts";
+import type { MaterialLock } from "#contributions/reading.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { isToldToOthers } from "#kernel/access/view.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import {
-  type CourseAccess,
   groupNamesOf,
   groupsOfPersonByCourse,
   loadAssigned,
-  type MaterialLock,
   shownModuleIds,
   studies,
   teaches,

@@ -39,16 +39,17 @@ export interface TrialResult {
   readonly mistakes: readonly string[];
 }
 
-const trials = contributionPoint<Trial>();
+/** The tests that a chat model takes. Add one with `modelTrial`. */
+export const modelTrials = contributionPoint<Trial>();
 
 /** Declares a trial, for a slice's `contributes`. Trials run in the order of the slices and of that list. */
 export function modelTrial<Case>(trial: Trial<Case>): Contribution & { readonly trial: Trial<Case> } {
-  return { ...trials(trial), trial };
+  return { ...modelTrials(trial), trial };
 }
 
 /** All trials, in order. */
 export function allTrials(slices: Contributors): Trial[] {
-  return trials.of(slices);
+  return modelTrials.of(slices);
 }
 
 /** Tries the cases until the model has made too many mistakes. It needs no school. */

@@ -2,7 +2,8 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { placeAddress } from "#base/place-address.ts";
-import { courseIdField, pathField } from "#slices/courses/api.ts";
+import { pathField } from "#contributions/subject.ts";
+import { courseIdField } from "#slices/courses/api.ts";
 import { materialSubject, type OutlinedMaterial } from "#slices/materials/api.ts";
 import { moduleTitles, objectivesBySkill, type Skill } from "#slices/skills/api.ts";
 import { type Extract, type OpenExtract, openExtracts } from "../extracts/extracts.ts";

@@ -1,5 +1,6 @@
 import { z } from "zod";
-import { courseIdField, idField, pathField } from "#slices/courses/api.ts";
+import { pathField } from "#contributions/subject.ts";
+import { courseIdField, idField } from "#slices/courses/api.ts";
 import { roundPath } from "../paths.ts";
 import { practicesInCourse } from "../policy.ts";
 import { loadStudent } from "../questions/student.ts";

@@ -1,7 +1,8 @@
 /** What a student could do next in their courses, each with its reason. */
 import { present } from "#base/assert.ts";
 import { dayMs, minuteMs } from "#base/time-units.ts";
-import { dueWorkOf, type OwnReading, outlineOf } from "#slices/courses/api.ts";
+import type { OwnReading } from "#contributions/reading.ts";
+import { dueWorkOf, outlineOf } from "#slices/courses/api.ts";
 import { materialSubject, readingByCourse } from "#slices/materials/api.ts";
 import { type MasteryFacts, shownEvidenceByCourse } from "#slices/skills/api.ts";
 import { sourcesIn } from "../extracts/extracts.ts";

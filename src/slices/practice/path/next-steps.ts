@@ -1,6 +1,6 @@
 /** Which of the things that a student could do comes first. Pure. */
 import { z } from "zod";
-import { pathField } from "#slices/courses/api.ts";
+import { pathField } from "#contributions/subject.ts";
 import type { Goal, Week } from "../schema.ts";
 
 export const StepReason = z

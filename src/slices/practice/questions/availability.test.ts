@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ItemUse } from "#slices/courses/api.ts";
+import type { ItemUse } from "#contributions/grades.ts";
 import type { ListedItem } from "#slices/items/api.ts";
 import { availabilityOf, isInPractice } from "./availability.ts";
 

@@ -1,7 +1,7 @@
 /** Decides whether a question of the bank may be practiced. Practice shows the key, so everything asks here. */
 
 import { z } from "zod";
-import type { ItemUse } from "#slices/courses/api.ts";
+import type { ItemUse } from "#contributions/grades.ts";
 import { isGradedByHand, type ListedItem, poolHasAny } from "#slices/items/api.ts";
 import type { PracticeRules } from "../rules/rules.ts";
 

@@ -1,8 +1,8 @@
 /** What one student can practice in a course right now: skills, questions and flashcards. */
 
 import type { Kysely } from "kysely";
+import type { OwnReading } from "#contributions/reading.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
-import type { OwnReading } from "#slices/courses/api.ts";
 import { excerptsInBank, ItemPool, itemsInPools, listedItems, loadItemUses } from "#slices/items/api.ts";
 import { listMaterialOutline, readingOfStudent } from "#slices/materials/api.ts";
 import { type Skill, skillByQuestion } from "#slices/skills/api.ts";

@@ -4,7 +4,7 @@
  */
 import { mean, sum } from "simple-statistics";
 import { dayMs } from "#base/time-units.ts";
-import type { GradeStanding } from "#slices/courses/api.ts";
+import type { GradeStanding } from "#contributions/gradebook.ts";
 import { type HelpBand, type HelpReason, reasonsMax, type StudentProgress } from "../schema.ts";
 import { byDate, type FeatureName, featureNames, type StudentFeatures } from "./features.ts";
 import type { HelpParameters } from "./model.ts";

@@ -1,7 +1,8 @@
 /** All students of a course with what they have done, and who may need help. Every page for instructors starts here. */
 import { foldText } from "#base/folding.ts";
+import { lastActive } from "#contributions/work.ts";
 import { gather } from "#kernel/contributions/point.ts";
-import { type InCourse, lastActive } from "#slices/courses/api.ts";
+import type { InCourse } from "#slices/courses/api.ts";
 import { nameKey, peopleByIds } from "#slices/identity/api.ts";
 import { activeVersion } from "#slices/predictions/api.ts";
 import { loadPersonalized } from "#slices/skills/api.ts";

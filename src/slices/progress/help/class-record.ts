@@ -1,8 +1,8 @@
 /** Reads what the model knows about a class from the store. Live use and training both start here. */
 import { median } from "simple-statistics";
+import type { GradeStanding } from "#contributions/gradebook.ts";
 import {
   courseOffering,
-  type GradeStanding,
   type InCourse,
   type StudentEnrolment,
   studentEnrolments,

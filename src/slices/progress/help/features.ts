@@ -5,7 +5,7 @@
  */
 import { mean, median, standardDeviation, sum } from "simple-statistics";
 import { dayMs } from "#base/time-units.ts";
-import type { WorkRecord } from "#slices/courses/api.ts";
+import type { WorkRecord } from "#contributions/gradebook.ts";
 
 export interface StudentRecord {
   readonly personId: string;

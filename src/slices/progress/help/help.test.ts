@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { dayMs } from "#base/time-units.ts";
-import type { WorkRecord } from "#slices/courses/api.ts";
+import type { WorkRecord } from "#contributions/gradebook.ts";
 import {
   forecast,
   inactiveDays,

@@ -1,6 +1,7 @@
 /** Lets the school train the model on its own past courses. */
 import { translatable } from "#base/languages.ts";
-import { courseOffering, type GradeStanding, liveCourseIds, studentEnrolments } from "#slices/courses/api.ts";
+import type { GradeStanding } from "#contributions/gradebook.ts";
+import { courseOffering, liveCourseIds, studentEnrolments } from "#slices/courses/api.ts";
 import type { ExampleSource, TrainableModel } from "#slices/predictions/api.ts";
 import { totalsOf } from "../sources.ts";
 import { usualPassMark } from "./assessment.ts";

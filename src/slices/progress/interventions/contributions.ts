@@ -1,9 +1,12 @@
 /** How interventions take part in notifications, the audit trail and the life of a course. */
+
+import { notification } from "#contributions/notifications.ts";
+import type { Subject } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { courseLifeFor } from "#kernel/declare/course-life.ts";
 import { on } from "#kernel/declare/event.ts";
 import type { ThingKind } from "#kernel/declare/things.ts";
-import { loadCourseAccess, notification, type Subject } from "#slices/courses/api.ts";
+import { loadCourseAccess } from "#slices/courses/api.ts";
 import { messageSent } from "../events.ts";
 import type { ProgressTables } from "../tables.ts";
 import { contactedIn, deleteIntervention, hasInterventions, seesMessage } from "./interventions.ts";

@@ -1,16 +1,10 @@
 /** Reads and deletes interventions, and decides who sees a message. */
 import type { Kysely } from "kysely";
+import type { CourseAccess } from "#contributions/membership.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { hasMigration } from "#kernel/declare/has-migration.ts";
-import {
-  belongs,
-  type CourseAccess,
-  courseRow,
-  type InCourse,
-  teaches,
-  visibleStudents,
-} from "#slices/courses/api.ts";
+import { belongs, courseRow, type InCourse, teaches, visibleStudents } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import type { ClassSituation } from "../dashboard/decisions.ts";
 import { subjectTitles } from "../dashboard/subjects.ts";

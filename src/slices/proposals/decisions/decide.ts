@@ -1,6 +1,8 @@
 /** Hands a person's decision to the owner of the work, and remembers what had been proposed. */
+
+import type { Deciding, GivenGrade } from "#contributions/gradable.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
-import { changedBy, type Deciding, type FoundRow, type GivenGrade } from "#slices/courses/api.ts";
+import { changedBy, type FoundRow } from "#slices/courses/api.ts";
 import type { Grade } from "../grader/task.ts";
 import type { GradeSource } from "../schema.ts";
 import type { ProposalsTables, ProposalTasksTable } from "../tables.ts";

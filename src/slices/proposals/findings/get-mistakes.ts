@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { placeAddress } from "#base/place-address.ts";
-import { pathField } from "#slices/courses/api.ts";
+import { pathField } from "#contributions/subject.ts";
 import { materialSubject, openToAllStudents } from "#slices/materials/api.ts";
 import { teachesTask } from "../policy.ts";
 import { AnswerLine, modelField, taskIdField } from "../schema.ts";

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { pathField } from "#slices/courses/api.ts";
+import { pathField } from "#contributions/subject.ts";
 import { teachesTask } from "../policy.ts";
 import { taskIdField } from "../schema.ts";
 import { operation } from "../tables.ts";

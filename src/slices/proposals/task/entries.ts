@@ -1,6 +1,7 @@
 /** Joins answers with their copies and proposals. Only this file decides whether a proposal can still be used. */
+
+import type { GradableAnswer } from "#contributions/gradable.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
-import type { GradableAnswer } from "#slices/courses/api.ts";
 import { type Concern, type Grade, type GradingTask, levelIn, type Proposal } from "../grader/task.ts";
 import type { AnswerLine } from "../schema.ts";
 import { type Db, hasPassed, type Task } from "./task.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
+import { pathField } from "#contributions/subject.ts";
 import { RubricCriterion } from "#slices/assignments/api.ts";
-import { pathField } from "#slices/courses/api.ts";
 import { teachesTask } from "../policy.ts";
 import {
   AnswerLine,

@@ -1,6 +1,7 @@
 import { z } from "zod";
+import { pathField } from "#contributions/subject.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
-import { changedBy, pathField } from "#slices/courses/api.ts";
+import { changedBy } from "#slices/courses/api.ts";
 import { answersMax, gradesNeeded, levelIn } from "../grader/task.ts";
 import { teachesTask } from "../policy.ts";
 import { AnswerLine, StepName, StepProblem, Trial, taskIdField } from "../schema.ts";

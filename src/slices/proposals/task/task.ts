@@ -1,13 +1,15 @@
 /** A task as it is now: what its owner says about it, with the instructor's notes. */
+
 import { createHash } from "node:crypto";
 import type { Kysely } from "kysely";
 import { canonicalJson } from "#base/json.ts";
+import type { GradableTask, TaskAddress } from "#contributions/gradable.ts";
+import { gradedWork } from "#contributions/grades.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { findJob, withdrawJob } from "#kernel/jobs/job-admin.ts";
 import type { JobProgress } from "#kernel/jobs/progress.ts";
-import { type GradableTask, gradableWork, type TaskAddress } from "#slices/courses/api.ts";
 import { trialVerdict } from "../grader/agreement.ts";
 import type { GradingTask } from "../grader/task.ts";
 import type { Trial } from "../schema.ts";
@@ -39,9 +41,9 @@ export interface Task {
 
 /** The task from the slice that has it. Refuses if none does. */
 export async function ownerOf(db: Db, slices: Contributors, address: TaskAddress): Promise<GradableTask> {
-  for (const open of await gradableWork.ready(db, slices)) {
-    const task = await open(db, address);
-    if (task !== null) return task;
+  for (const { gradableTask } of await gradedWork.ready(db, slices)) {
+    const task = await gradableTask?.(db, address);
+    if (task) return task;
   }
   throw refusalOfDecision(denyNotFound("assignment or question"));
 }

@@ -1,6 +1,7 @@
 /** Answered questions for the training set. */
+
+import type { ApprovedAnswer } from "#contributions/approved-answers.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import type { ApprovedAnswer } from "#slices/courses/api.ts";
 import { isNotDeleted } from "../deleting/deleted-threads.ts";
 import { hasForum } from "../migrations/0003-forum.ts";
 import type { QueriesTables } from "../tables.ts";

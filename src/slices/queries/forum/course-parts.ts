@@ -1,7 +1,7 @@
 /** What is copied with a course: the forum's settings, and the discussions that instructors started, without replies. */
 
+import { copyChoice } from "#contributions/course-setup.ts";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
-import { copyChoice } from "#slices/courses/api.ts";
 import { queryFiles } from "../attachments/attachments.ts";
 import { isNotDeleted } from "../deleting/deleted-threads.ts";
 import { forum, hasForum } from "../migrations/0003-forum.ts";

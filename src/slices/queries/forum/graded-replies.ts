@@ -1,9 +1,10 @@
 /** In a graded discussion, a student's replies are their submission. Rubrics, due dates and the gradebook then just work. */
 
+import { taskFiles } from "#contributions/grades.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { submitText, type TextSubmitting } from "#slices/assignments/api.ts";
-import { changedBy, type InCourse, studies, taskFiles } from "#slices/courses/api.ts";
+import { changedBy, type InCourse, studies } from "#slices/courses/api.ts";
 import { hasForum } from "../migrations/0003-forum.ts";
 import { gradedAs } from "../policy.ts";
 import type { Db } from "../queries.ts";

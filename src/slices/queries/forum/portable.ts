@@ -1,13 +1,9 @@
 /** Discussions in imports and exports: only what instructors have written to start them, and no replies. */
 
+import { emptyPortableItem, portableKindFor } from "#contributions/portable.ts";
 import { changedBy } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import {
-  courseImageExporter,
-  emptyPortableItem,
-  importCourseImages,
-  portableKindFor,
-} from "#slices/courses/api.ts";
+import { courseImageExporter, importCourseImages } from "#slices/courses/api.ts";
 import { queryFiles } from "../attachments/attachments.ts";
 import { isNotDeleted } from "../deleting/deleted-threads.ts";
 import { discussionStarted, queryChanged } from "../events.ts";

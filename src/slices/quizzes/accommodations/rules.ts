@@ -6,9 +6,10 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { minuteMs } from "#base/time-units.ts";
+import type { Assigned, Dates } from "#contributions/assigned.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
-import { type Assigned, type Dates, decideDates, loadAssigned } from "#slices/courses/api.ts";
+import { decideDates, loadAssigned } from "#slices/courses/api.ts";
 import { attemptsMax, minutesMax } from "../quiz/settings-schema.ts";
 import type { QuizAccommodationsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 

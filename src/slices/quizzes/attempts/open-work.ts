@@ -1,8 +1,10 @@
 /** The quizzes that a student is taking, or can take again. The tutor and search follow their rules, on every device. */
 import type { Kysely } from "kysely";
+import type { OpenWork } from "#contributions/grades.ts";
+import type { Viewing } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { loadAssigned, type OpenWork, type Viewing } from "#slices/courses/api.ts";
+import { loadAssigned } from "#slices/courses/api.ts";
 import { leadingItems, variantOf } from "#slices/items/api.ts";
 import { accommodationsOf, deadlineOf, type QuizRules, rulesFor } from "../accommodations/rules.ts";
 import { itemsMax } from "../quiz/part-schema.ts";

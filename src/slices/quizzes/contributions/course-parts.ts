@@ -1,5 +1,5 @@
+import { courseParts } from "#contributions/parts.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { courseParts } from "#slices/courses/api.ts";
 import { visibleToStudents } from "#slices/materials/api.ts";
 import type { QuizzesTables } from "../tables.ts";
 

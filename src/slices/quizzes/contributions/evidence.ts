@@ -1,7 +1,9 @@
 /** Answers in submitted attempts count toward skills, from the moment a student can review them. */
+
+import { type CourseEvidence, learningEvidence } from "#contributions/evidence.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
-import { type CourseEvidence, learningEvidence, outlineChanged } from "#slices/courses/api.ts";
+import { outlineChanged } from "#slices/courses/api.ts";
 import { loadVisibility } from "#slices/materials/api.ts";
 import { loadClassRules } from "../accommodations/rules.ts";
 import {

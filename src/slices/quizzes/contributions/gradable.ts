@@ -1,9 +1,11 @@
 /** Offers the written answers to a question for grading with AI. */
-import { tablesOf } from "#engines/store/port.ts";
+
+import type { GivenGrade, GradableTask, TaskAddress } from "#contributions/gradable.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { isPerson } from "#kernel/declare/policy.ts";
 import { type ChosenLevel, fromHundredths } from "#slices/assignments/api.ts";
-import { changedBy, type GivenGrade, gradableWork } from "#slices/courses/api.ts";
+import { changedBy } from "#slices/courses/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";
 import {
   criteriaOf,
@@ -24,7 +26,11 @@ import type { ManualGradeColumns, QuizzesTables } from "../tables.ts";
 /** An answer can change if its attempt is reopened. */
 const editionOf = ({ sequence }: { readonly sequence: number }) => String(sequence);
 
-export const gradableQuestions = gradableWork(async (database, { courseId, workId, partId: itemId }) => {
+/** One question of a quiz as a task, or null if the course doesn't have it. */
+export async function gradableQuestion(
+  database: Database,
+  { courseId, workId, partId: itemId }: TaskAddress,
+): Promise<GradableTask | null> {
   const db = tablesOf<QuizzesTables>(database);
   const quiz = await db.selectFrom("quizzes").selectAll().where("id", "=", workId).executeTakeFirst();
   if (quiz?.course_id !== courseId) return null;
@@ -126,7 +132,7 @@ export const gradableQuestions = gradableWork(async (database, { courseId, workI
       return grade && { ...grade, edition: editionOf(answer), by: answer.graded_by ?? "" };
     },
   };
-});
+}
 
 function givenIn(
   row: Pick<ManualGradeColumns, "manual_hundredths" | "levels" | "comment">,

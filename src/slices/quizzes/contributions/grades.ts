@@ -1,7 +1,8 @@
 /** Quizzes as graded work. Practice quizzes have no column. */
 
+import { gradedWork, markKey, type StudentMark } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { gradedWork, isAmong, markKey, type StudentMark } from "#slices/courses/api.ts";
+import { isAmong } from "#slices/courses/api.ts";
 import { visibleToStudents } from "#slices/materials/api.ts";
 import { loadClassRules } from "../accommodations/rules.ts";
 import { coursesWithExams, isExam, openQuizzes } from "../attempts/open-work.ts";
@@ -11,6 +12,7 @@ import { gradeAwaitsRelease, gradeShownFrom } from "../quiz/review.ts";
 import { loadStudentResults } from "../results/student-results.ts";
 import { quizSubject } from "../subjects.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
+import { gradableQuestion } from "./gradable.ts";
 import { itemsInQuizzes } from "./item-uses.ts";
 
 /** The quizzes that students can see and that count toward the grade. */
@@ -28,6 +30,7 @@ const hasColumn = (quiz: QuizzesTable) => quiz.published === 1 && quiz.graded ==
 
 export const quizColumns = gradedWork({
   about: quizSubject,
+  gradableTask: gradableQuestion,
   gradingPath: (address) => `${quizSubject.path(address)}/results`,
   inCourse: async (database, courseId) =>
     (await quizzesIn(database, [courseId])).map((quiz) => ({

@@ -1,6 +1,8 @@
 /** Which questions the quizzes keep secret, and which they have revealed. */
+
+import type { GradeSource, UseState } from "#contributions/grades.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { type GradeSource, loadAssigned, type UseState } from "#slices/courses/api.ts";
+import { loadAssigned } from "#slices/courses/api.ts";
 import { loadVisibility } from "#slices/materials/api.ts";
 import { asAssigned, type ClassRules, classRulesOf, loadClassRules } from "../accommodations/rules.ts";
 import { isExam } from "../attempts/open-work.ts";

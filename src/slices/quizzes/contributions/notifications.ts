@@ -1,7 +1,9 @@
 /** Who is notified about quizzes and their results. */
+
+import { type DueDate, notification } from "#contributions/notifications.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
-import { assignedDeadlines, courseTimeZone, type DueDate, notification } from "#slices/courses/api.ts";
+import { assignedDeadlines, courseTimeZone } from "#slices/courses/api.ts";
 import { isVisibleToStudents } from "#slices/materials/api.ts";
 import { addedMsMax } from "../accommodations/accommodation-schema.ts";
 import { loadClassRules, loadRules } from "../accommodations/rules.ts";

@@ -1,14 +1,12 @@
 /** Where people come across quizzes: in search, on the calendar and in modules. */
+
+import { calendarDates } from "#contributions/calendar.ts";
+import { courseContents } from "#contributions/contents.ts";
+import { launchable } from "#contributions/launchable.ts";
 import { changedBy } from "#kernel/declare/actor.ts";
 import { on } from "#kernel/declare/event.ts";
 import { editionOf, idsOf, type SourceChange, searchable } from "#kernel/declare/indexed-source.ts";
-import {
-  audienceOfCourse,
-  calendarDates,
-  courseContents,
-  launchable,
-  loadCalendarDates,
-} from "#slices/courses/api.ts";
+import { audienceOfCourse, loadCalendarDates } from "#slices/courses/api.ts";
 import { accommodationsOf, datesOfQuiz, rulesFor } from "../accommodations/rules.ts";
 import {
   attemptRescored,

@@ -1,11 +1,6 @@
 /** Quizzes in imports and exports. Their questions are content of their own, and are imported first. */
-import {
-  courseImageExporter,
-  emptyPortableItem,
-  importCourseImages,
-  type PortableItem,
-  portableKindFor,
-} from "#slices/courses/api.ts";
+import { emptyPortableItem, type PortableItem, portableKindFor } from "#contributions/portable.ts";
+import { courseImageExporter, importCourseImages } from "#slices/courses/api.ts";
 import { changedSettings } from "../quiz/changes.ts";
 import { insertQuiz, newQuizRow } from "../quiz/create-quiz.ts";
 import { removeQuiz } from "../quiz/delete-quiz.ts";

@@ -1,6 +1,9 @@
 /** Practice quizzes as things to study. Graded ones are due instead, and no one should start an exam on a suggestion. */
+
+import type { Dates } from "#contributions/assigned.ts";
+import { studyItems } from "#contributions/study-items.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { type Dates, loadAssigned, studyItems } from "#slices/courses/api.ts";
+import { loadAssigned } from "#slices/courses/api.ts";
 import { datesOfQuiz } from "../accommodations/rules.ts";
 import { quizzesIn } from "../quiz/quizzes.ts";
 import { quizSubject } from "../subjects.ts";

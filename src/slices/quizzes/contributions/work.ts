@@ -1,6 +1,8 @@
 /** Graded quizzes are due, and count as progress. Practice only counts as being active. */
+
+import { markKey } from "#contributions/grades.ts";
+import { dueWork, lastActive, type StudentWork } from "#contributions/work.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { dueWork, lastActive, markKey, type StudentWork } from "#slices/courses/api.ts";
 import { loadStudentResults, type StudentResult } from "../results/student-results.ts";
 import { quizSubject } from "../subjects.ts";
 import type { QuizzesTables } from "../tables.ts";

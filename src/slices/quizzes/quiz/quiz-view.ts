@@ -1,6 +1,7 @@
 /** Quizzes as lists and pages show them: with a student's own rules and grade, or with counts for instructors. */
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { WorkState } from "#contributions/work.ts";
 import { type Actor, changedBy } from "#kernel/declare/actor.ts";
 import { fromHundredths } from "#slices/assignments/api.ts";
 import {
@@ -14,7 +15,6 @@ import {
   studies,
   teaches,
   visibleStudents,
-  WorkState,
 } from "#slices/courses/api.ts";
 import { datesOfQuiz, QuizRules, rulesFor } from "../accommodations/rules.ts";
 import { pointsOf } from "../results/grade.ts";

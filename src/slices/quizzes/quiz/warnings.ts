@@ -1,7 +1,7 @@
 /** What instructors should know about the questions of a quiz before students take it. */
 
+import type { Asking } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
-import type { Asking } from "#slices/courses/api.ts";
 import { currentItems, itemsInPools, leadingItems, listedItems, usesOfItems } from "#slices/items/api.ts";
 import type { QuizzesTable } from "../tables.ts";
 import { itemsMax } from "./part-schema.ts";

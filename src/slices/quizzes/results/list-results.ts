@@ -1,5 +1,6 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { WorkState } from "#contributions/work.ts";
 import { pageFields, pageOf } from "#kernel/declare/paging.ts";
 import {
   assignedStudents,
@@ -7,7 +8,6 @@ import {
   sectionFilterField,
   studentsByName,
   visibleStudents,
-  WorkState,
 } from "#slices/courses/api.ts";
 import { deadlineOf, QuizRules } from "../accommodations/rules.ts";
 import { teachesQuiz } from "../policy.ts";

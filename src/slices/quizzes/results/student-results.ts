@@ -1,6 +1,8 @@
 /** How far students are with quizzes. Lists, the gradebook, progress and reminders all ask here. */
 import type { Kysely } from "kysely";
-import { joinedAt, markKey, type WorkState } from "#slices/courses/api.ts";
+import { markKey } from "#contributions/grades.ts";
+import type { WorkState } from "#contributions/work.ts";
+import { joinedAt } from "#slices/courses/api.ts";
 import { asAssigned, loadClassRules, type QuizRules, windowAt } from "../accommodations/rules.ts";
 import { gradeShownFrom } from "../quiz/review.ts";
 import type { QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";

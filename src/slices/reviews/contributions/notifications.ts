@@ -1,8 +1,8 @@
 /** Who is notified about reviews. Each notification is about the round, so none names a classmate. */
 import { dayMs } from "#base/time-units.ts";
+import { notification } from "#contributions/notifications.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
-import { notification } from "#slices/courses/api.ts";
 import { extraReviewsRequested, reviewSubmitted, reviewsAssigned } from "../events.ts";
 import { loadProgress } from "../review/reviews.ts";
 import { dueAfter, roundSubject, roundsWith } from "../rounds/rounds.ts";

@@ -1,18 +1,13 @@
 /** Reviews on the home page, on the calendar and in the gradebook. */
+
+import { calendarDates } from "#contributions/calendar.ts";
+import { gradedWork, markKey, type StudentMark, unmarked } from "#contributions/grades.ts";
+import { courseParts } from "#contributions/parts.ts";
+import { dueWork, type PersonQuestion } from "#contributions/work.ts";
 import type { Database } from "#engines/store/port.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import { loadSubmitters } from "#slices/assignments/api.ts";
-import {
-  calendarDates,
-  changedBy,
-  courseParts,
-  dueWork,
-  gradedWork,
-  markKey,
-  type PersonQuestion,
-  type StudentMark,
-  unmarked,
-} from "#slices/courses/api.ts";
+import { changedBy } from "#slices/courses/api.ts";
 import { hasStartedReviews, loadProgress } from "../review/reviews.ts";
 import { dueAfter, isRunning, type LoadedRound, roundSubject, roundsWith } from "../rounds/rounds.ts";
 

@@ -1,9 +1,10 @@
 /** Reads reviews, and says how far a student is with theirs. */
+
+import { markKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { type Annotation, type ChosenLevel, loadAttempt, type Submitter } from "#slices/assignments/api.ts";
-import { markKey } from "#slices/courses/api.ts";
 import { dueAfter } from "../rounds/rounds.ts";
 import type { ReviewState } from "../schema.ts";
 import type { ReviewsTable, ReviewsTables, RoundsTable } from "../tables.ts";

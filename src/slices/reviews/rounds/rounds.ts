@@ -1,5 +1,6 @@
 /** Loads rounds together with their assignments. */
 import { dayMs } from "#base/time-units.ts";
+import type { Subject } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import type { ThingKind } from "#kernel/declare/things.ts";
@@ -9,7 +10,6 @@ import {
   type ReviewedAssignment,
   reviewedAssignments,
 } from "#slices/assignments/api.ts";
-import type { Subject } from "#slices/courses/api.ts";
 import type { Round } from "../schema.ts";
 import type { ReviewsTables, RoundsTable } from "../tables.ts";
 

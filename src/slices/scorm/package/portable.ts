@@ -1,11 +1,12 @@
 /** Packages come into a course through an import, on their own or inside a Moodle backup, and leave with an export. */
 import { z } from "zod";
 import { present } from "#base/assert.ts";
+import { portableKindFor } from "#contributions/portable.ts";
 import { columnsOfFile, fileOf } from "#kernel/attachments/file-columns.ts";
 import { changedBy } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { storeBytes } from "#kernel/files/store-bytes.ts";
-import { courseImageExporter, importCourseImages, portableKindFor } from "#slices/courses/api.ts";
+import { courseImageExporter, importCourseImages } from "#slices/courses/api.ts";
 import { packageDeleted, packageSaved } from "../events.ts";
 import { descriptionLengthMax, Part, packagesMax, partsMax, pointsMaxField, Standard } from "../schema.ts";
 import { packageSubject } from "../subjects.ts";

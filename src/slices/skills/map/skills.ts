@@ -1,10 +1,11 @@
 /** Reads the skills of a course, and decides which of them a student may see. */
 
+import type { OwnReading } from "#contributions/reading.ts";
 import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { beingUpdated, hasMigration } from "#kernel/declare/has-migration.ts";
 import { editionOf } from "#kernel/declare/indexed-source.ts";
-import { type OwnReading, outlineOf } from "#slices/courses/api.ts";
+import { outlineOf } from "#slices/courses/api.ts";
 import { listMaterialOutline, type OutlinedMaterial, readingOfStudent } from "#slices/materials/api.ts";
 import { skills as migration } from "../migrations/0001-skills.ts";
 import { topics } from "../migrations/0002-topics.ts";

@@ -1,8 +1,8 @@
 /** Gathers evidence from all slices. Every path to mastery starts here, so this alone decides what may count. */
 import { present } from "#base/assert.ts";
+import { type Evidence, learningEvidence } from "#contributions/evidence.ts";
 import type { Database } from "#engines/store/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
-import { type Evidence, learningEvidence } from "#slices/courses/api.ts";
 import { skillByTask } from "../map/matches.ts";
 import { courseSkills, currentSkillIds, skillRows, skillsByMaterial } from "../map/skills.ts";
 

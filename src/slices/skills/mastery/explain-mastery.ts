@@ -1,7 +1,9 @@
 import { z } from "zod";
+import { learningEvidence } from "#contributions/evidence.ts";
+import { pathField, type Viewing } from "#contributions/subject.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
-import { courseIdField, learningEvidence, PersonName, pathField, type Viewing } from "#slices/courses/api.ts";
+import { courseIdField, PersonName } from "#slices/courses/api.ts";
 import { listMaterialOutline } from "#slices/materials/api.ts";
 import { skillMaterials } from "../map/skill-materials.ts";
 import { isRight } from "../model/counters.ts";

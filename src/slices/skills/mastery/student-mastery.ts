@@ -1,7 +1,7 @@
 /** Mastery calculated from the evidence itself, so it includes an answer as soon as that is committed. */
 import { present } from "#base/assert.ts";
+import type { OwnReading } from "#contributions/reading.ts";
 import type { Database } from "#engines/store/port.ts";
-import type { OwnReading } from "#slices/courses/api.ts";
 import { type Skill, type StudentQuestion, skillsOfStudent } from "../map/skills.ts";
 import { loadCourseModel } from "./course-model.ts";
 import {

@@ -1,4 +1,6 @@
 /** Turns the events of other slices into requests for updates. */
+
+import { learningEvidence } from "#contributions/evidence.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { on } from "#kernel/declare/event.ts";
@@ -8,7 +10,6 @@ import {
   courseStateChanged,
   coursesStudiedBy,
   enrolmentStarted,
-  learningEvidence,
   outlineChanged,
 } from "#slices/courses/api.ts";
 import { personMerged } from "#slices/identity/api.ts";

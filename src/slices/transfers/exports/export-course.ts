@@ -1,14 +1,10 @@
 import { z } from "zod";
+import { activityPlaces } from "#contributions/contents.ts";
+import { portableContent } from "#contributions/portable.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { Archive, archiveEntriesMax } from "#kernel/files/archive.ts";
-import {
-  activityPositions,
-  courseIdField,
-  courseName,
-  portableContent,
-  teachesCourse,
-} from "#slices/courses/api.ts";
+import { courseIdField, courseName, teachesCourse } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import type { ExportedItem } from "./write-cartridge.ts";
 
@@ -28,7 +24,7 @@ export const exportCourse = operation({
   refusals: { export_too_large: "failed_precondition" },
   async handle({ input: { courseId }, db, slices, now }) {
     const positions = new Map(
-      await gather(await activityPositions.ready(db, slices), (list) => list(db, courseId)),
+      await gather(await activityPlaces.ready(db, slices), ({ positions }) => positions(db, courseId)),
     );
     const items = await gather(await portableContent.ready(db, slices), async ({ kind, list }) =>
       ((await list?.(db as never, courseId)) ?? []).map((item): ExportedItem => {

@@ -1,7 +1,8 @@
 /** Writes Common Cartridge 1.3: https://www.imsglobal.org/cc/ccv1p3/imscc_Implementation-v1p3.html */
+
+import type { PortableItem, PortableKindName } from "#contributions/portable.ts";
 import { type ArchiveEntry, textEntry } from "#kernel/files/archive.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
-import type { PortableItem, PortableKindName } from "#slices/courses/api.ts";
 import {
   type Content,
   escaped,

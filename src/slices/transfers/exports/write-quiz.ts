@@ -1,6 +1,6 @@
 /** Writes quizzes and the question bank as QTI 1.2. Types of questions that it lacks are only in Lyceum's own file. */
 import { z } from "zod";
-import type { PortableItem } from "#slices/courses/api.ts";
+import type { PortableItem } from "#contributions/portable.ts";
 import {
   type Content,
   escaped,

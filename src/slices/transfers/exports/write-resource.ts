@@ -1,5 +1,5 @@
 /** Writes the file that describes each kind of item in a cartridge. */
-import type { PortableItem, PortableKindName } from "#slices/courses/api.ts";
+import type { PortableItem, PortableKindName } from "#contributions/portable.ts";
 import { escaped, fieldTags, tag, xmlDeclaration } from "#slices/items/formats/api.ts";
 import { writeQuiz } from "./write-quiz.ts";
 import { fileBase, type Writing } from "./writing.ts";

@@ -1,5 +1,5 @@
 /** What the writers of a cartridge share. */
-import type { PortableItem } from "#slices/courses/api.ts";
+import type { PortableItem } from "#contributions/portable.ts";
 
 export interface Writing {
   /** The question bank, by id. */

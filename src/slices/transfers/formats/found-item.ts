@@ -1,6 +1,6 @@
 /** What the reading process sends to the server. The server imports this file, so it loads no parser. */
 import type { JsonObject } from "#base/json.ts";
-import type { PortableKindName } from "#slices/courses/api.ts";
+import type { PortableKindName } from "#contributions/portable.ts";
 import type { CourseFormat } from "../schema.ts";
 
 /** One piece of content in a package. */

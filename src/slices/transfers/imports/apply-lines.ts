@@ -1,13 +1,14 @@
 /** Adds the items of a preview to the course, a few in each step. Each is added by the slice that owns its kind. */
 import { z } from "zod";
 import { present } from "#base/assert.ts";
+import { courseContents } from "#contributions/contents.ts";
+import { type ImportStep, type PortableItem, portableContent } from "#contributions/portable.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { anonymous } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { Applier } from "#kernel/imports/spec.ts";
-import { courseContents, type ImportStep, type PortableItem, portableContent } from "#slices/courses/api.ts";
 import { addImportedColumn } from "#slices/grades/api.ts";
 import { actorOfPerson, unlessAllowed } from "#slices/identity/api.ts";
 import { placeInModule } from "#slices/materials/api.ts";

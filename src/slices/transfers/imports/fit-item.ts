@@ -1,8 +1,8 @@
 /** Repairs the links of an item, and fits it into the limits of its kind. Each adds what it changes to `notes`. */
 import { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
+import type { PortableItem, PortableKind } from "#contributions/portable.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import type { PortableItem, PortableKind } from "#slices/courses/api.ts";
 import { linkPattern } from "../formats/found-item.ts";
 
 /** What each key of the package refers to in the course. Refused items are left out. */

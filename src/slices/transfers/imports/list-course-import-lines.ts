@@ -1,6 +1,6 @@
 import { z } from "zod";
+import { portableContent } from "#contributions/portable.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { portableContent } from "#slices/courses/api.ts";
 import { teachesImport } from "../policy.ts";
 import { CourseImportLine, Fidelity, importIdField } from "../schema.ts";
 import { operation } from "../tables.ts";

@@ -1,15 +1,15 @@
 /** Decides what each item of a package becomes: its id, its links, and what the slice that owns it accepts. */
 import { z } from "zod";
-import { UnreadableFile } from "#engines/inspector/port.ts";
-import { Refusal } from "#kernel/declare/errors.ts";
-import type { FileReference } from "#kernel/files/held-blobs.ts";
-import type { NewLine } from "#kernel/imports/spec.ts";
 import {
   type Inspection,
   type PortableItem,
   type PortableKind,
   portableContent,
-} from "#slices/courses/api.ts";
+} from "#contributions/portable.ts";
+import { UnreadableFile } from "#engines/inspector/port.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import type { FileReference } from "#kernel/files/held-blobs.ts";
+import type { NewLine } from "#kernel/imports/spec.ts";
 import { ContentKind } from "../schema.ts";
 import type { CourseImportLinesTable } from "../tables.ts";
 import { fitted, type Targets, withLinks } from "./fit-item.ts";

@@ -1,12 +1,13 @@
 /** Takes what `read-process.ts` finds in a package, and stores its files. The server's own process never parses it. */
 import { hash } from "node:crypto";
 import type { Kysely } from "kysely";
+import type { PortableKind } from "#contributions/portable.ts";
 import type { FinishedUpload } from "#engines/blobs/port.ts";
 import { UnreadableFile } from "#engines/inspector/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { storeInPieces } from "#kernel/files/store-bytes.ts";
 import { type PreviewContext, UnreadableImport } from "#kernel/imports/spec.ts";
-import { type PortableKind, requireStorage } from "#slices/courses/api.ts";
+import { requireStorage } from "#slices/courses/api.ts";
 import { type FoundItem, keyOfId, type Piece } from "../formats/found-item.ts";
 import type { CourseImportLinesTable, CourseImportsTable, TransfersTables } from "../tables.ts";
 

@@ -1,9 +1,9 @@
 /** Removes what an import has added, last first, so that quizzes go before their questions and modules after their items. */
 import { z } from "zod";
+import { type ImportStep, portableContent } from "#contributions/portable.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { type ImportStep, portableContent } from "#slices/courses/api.ts";
 import { removeWithColumn } from "#slices/grades/api.ts";
 import { unlessAllowed } from "#slices/identity/api.ts";
 import { idsInModule } from "#slices/materials/api.ts";

@@ -1,9 +1,11 @@
 /** Answers that instructors wrote or approved. Everyone in the course can read them, and the tutor cites them. */
 import { z } from "zod";
+import { approvedAnswers } from "#contributions/approved-answers.ts";
+import { courseParts } from "#contributions/parts.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
-import { approvedAnswers, courseParts, courseRow, idField, onlyStaff } from "#slices/courses/api.ts";
+import { courseRow, idField, onlyStaff } from "#slices/courses/api.ts";
 import { hasTeachingTables } from "../rules/stored-rules.ts";
 import type { CourseAnswersTable, TutorTables } from "../tables.ts";
 

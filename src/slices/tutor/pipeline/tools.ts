@@ -2,12 +2,12 @@
 
 import type { Clock } from "#base/clock.ts";
 import type { Language } from "#base/languages.ts";
+import type { PracticeOffer, PracticeWish } from "#contributions/practice.ts";
 import type { ChatImage, ChatModel } from "#engines/chat/port.ts";
 import type { TextEmbedder } from "#engines/classifier/classifier.ts";
 import type { DistressCheck } from "#engines/distress/distress.ts";
 import type { Neighbors } from "#engines/text-index/port.ts";
 import type { WebSearch } from "#engines/web-search/port.ts";
-import type { PracticeOffer, PracticeWish } from "#slices/courses/api.ts";
 import type { Passage, Retrieved } from "#slices/search/api.ts";
 import type { Citation, Link, Verdict } from "./pieces.ts";
 import { type Ability, defaultSwitches, type StageSwitches } from "./stage-names.ts";

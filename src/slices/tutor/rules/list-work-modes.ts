@@ -1,11 +1,6 @@
 import { z } from "zod";
-import {
-  belongsToCourse,
-  courseIdField,
-  pathField,
-  subjectKindField,
-  workSeenBy,
-} from "#slices/courses/api.ts";
+import { pathField, subjectKindField } from "#contributions/subject.ts";
+import { belongsToCourse, courseIdField, workSeenBy } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import { WorkMode } from "./schema.ts";
 import { courseRulesRow, hasTeachingTables, modesIn, schoolRow } from "./stored-rules.ts";

@@ -1,7 +1,9 @@
 /** What admins and instructors have set, with defaults for the rest. */
+
+import type { DeclaredWork } from "#contributions/grades.ts";
+import { instructorSettings } from "#contributions/work-limits.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { hasMigration } from "#kernel/declare/has-migration.ts";
-import { type DeclaredWork, instructorSettings } from "#slices/courses/api.ts";
 import { teaching } from "../migrations/0002-teaching.ts";
 import { defaultSwitches, type StageSwitches, SwitchName } from "../pipeline/stage-names.ts";
 import type { TutorCourseRulesTable, TutorSchoolRulesTable, TutorTables } from "../tables.ts";

@@ -1,11 +1,12 @@
 /** A task can be in an attached file. Each process reads such a file once, when the tutor first needs it. */
 import { LRUCache } from "lru-cache";
+import { taskFiles } from "#contributions/grades.ts";
 import { BlobError } from "#engines/blobs/port.ts";
 import { textOfFile } from "#engines/inspector/passages/read-file.ts";
 import { readableKindOf, readingTypeOf, UnreadableFile } from "#engines/inspector/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
-import { courseLanguage, taskFiles } from "#slices/courses/api.ts";
+import { courseLanguage } from "#slices/courses/api.ts";
 import type { ToolContext } from "../conversations/bind-tools.ts";
 import { restrictedWork } from "../hints/recognize.ts";
 import type { AnswerOptions } from "../pipeline/tools.ts";

@@ -1,10 +1,14 @@
 /** Decides what the tutor and search may do for one person in one course, right now. */
+
+import { gradedWork } from "#contributions/grades.ts";
+import type { Asking } from "#contributions/subject.ts";
+import type { ClosedBook } from "#contributions/work-limits.ts";
 import type { DistressCheck } from "#engines/distress/distress.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { type Asking, type ClosedBook, gradedWork, workOpenTo } from "#slices/courses/api.ts";
+import { workOpenTo } from "#slices/courses/api.ts";
 import { languageOf, timeZonesOf } from "#slices/identity/api.ts";
 import { defaultSwitches, type StageSwitches } from "../pipeline/stage-names.ts";
 import type { TutorTables } from "../tables.ts";

@@ -1,9 +1,10 @@
 import { z } from "zod";
 import { hourMs } from "#base/time-units.ts";
+import { approvedAnswers } from "#contributions/approved-answers.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { hasRole } from "#kernel/declare/policy.ts";
 import { logDisclosureOutside, logDisclosures } from "#slices/consent/api.ts";
-import { approvedAnswers, courseIdField, liveCourseIds } from "#slices/courses/api.ts";
+import { courseIdField, liveCourseIds } from "#slices/courses/api.ts";
 import { materialSubject, openToAllStudents } from "#slices/materials/api.ts";
 import { namesAround, Redactor, refusingIn } from "#slices/models/api.ts";
 import { retrieve } from "#slices/search/api.ts";

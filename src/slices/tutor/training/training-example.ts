@@ -1,6 +1,7 @@
 /** An approved answer as a chat, in the form that fine-tuning tools read. */
+
+import type { ApprovedAnswer } from "#contributions/approved-answers.ts";
 import { shareIn, termsOf } from "#engines/prose/wording.ts";
-import type { ApprovedAnswer } from "#slices/courses/api.ts";
 import type { Redactor } from "#slices/models/api.ts";
 import { explanationCall } from "../explanation/explain.ts";
 import { completionFor } from "../explanation/request.ts";

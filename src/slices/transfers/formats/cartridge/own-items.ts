@@ -1,6 +1,6 @@
 /** Reads the file that Lyceum adds to its own cartridges. */
 import { z } from "zod";
-import { portableKinds } from "#slices/courses/api.ts";
+import { portableKinds } from "#contributions/portable.ts";
 import { NewItem, readItem, Unconvertible } from "#slices/items/formats/api.ts";
 import { documentText, newItem } from "../found-course.ts";
 import type { FoundItem } from "../found-item.ts";

@@ -1,11 +1,12 @@
 /**
  * Graded work, declared once. Its column, the tutor's mode, its reserved keys, the limits of teaching assistants and what
- * a module hides all follow from this. See `../work/`.
+ * a module hides all follow from this. See `src/slices/courses/work/`.
  */
 
 import type { Database } from "#engines/store/port.ts";
 import { contributionPoint } from "#kernel/contributions/point.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
+import type { GradableTask, TaskAddress } from "./gradable.ts";
 import type { NewThing } from "./news.ts";
 import type { Subject, SubjectAddress, Viewing } from "./subject.ts";
 
@@ -169,11 +170,16 @@ export interface GradeSource {
     database: Database,
     students: { readonly courseId: string; readonly studentIds: readonly string[] },
   ): Promise<readonly string[]>;
+  /** Offers it for grading with AI. Returns null if the slice has no such task in that course. */
+  gradableTask?(database: Database, address: TaskAddress): Promise<GradableTask | null>;
   /** For a grader's home page: what there is to grade or release, longest waiting first. */
   waiting?(database: Database, question: GraderQuestion): Promise<readonly WaitingWork[]>;
   /** For a student's home page: grades released after `since`, latest first. */
   released?(database: Database, question: NewGradesQuestion): Promise<readonly NewGrade[]>;
 }
+
+/** Work with the defaults for what its slice has left out. */
+export type DeclaredWork = Required<GradedWork> & { readonly source: GradeSource };
 
 /** Declares a kind of graded work. */
 export const gradedWork = contributionPoint<GradeSource>();

@@ -34,8 +34,10 @@ export interface ContentsPosition {
   readonly order: number;
 }
 
-/** Where instructors have placed the activities of a course, by id. Progress lists them in that order. */
-export const activityPositions =
-  contributionPoint<
-    (database: Database, courseId: string) => Promise<ReadonlyMap<string, ContentsPosition>>
-  >();
+/** Where instructors have placed the activities of a course. */
+export const activityPlaces = contributionPoint<{
+  /** By id. Progress lists them in that order. */
+  positions(database: Database, courseId: string): Promise<ReadonlyMap<string, ContentsPosition>>;
+  /** The ids of the activities in modules that students can't see. */
+  hidden(database: Database, courseId: string): Promise<Iterable<string>>;
+}>();

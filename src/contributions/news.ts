@@ -3,7 +3,7 @@
 import type { Database } from "#engines/store/port.ts";
 import { contributionPoint } from "#kernel/contributions/point.ts";
 import type { Person } from "#kernel/declare/actor.ts";
-import type { AttendedCourse } from "../members/attended.ts";
+import type { AttendedCourse } from "./membership.ts";
 import type { Subject, Viewing } from "./subject.ts";
 
 export interface NewsQuestion extends Viewing {

@@ -13,7 +13,7 @@ export type StudyMedium = z.output<typeof StudyMedium>;
 export interface StudyItem {
   readonly id: string;
   readonly medium: StudyMedium;
-  /** Null for an activity, whose place `activityPositions` knows. */
+  /** Null for an activity, whose place `activityPlaces` knows. */
   readonly position: ContentsPosition | null;
 }
 

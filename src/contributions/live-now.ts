@@ -1,7 +1,7 @@
 /** What is happening right now, for the top of the home page. */
 import type { Database } from "#engines/store/port.ts";
 import { contributionPoint } from "#kernel/contributions/point.ts";
-import type { AttendedCourse } from "../members/attended.ts";
+import type { AttendedCourse } from "./membership.ts";
 import type { Subject } from "./subject.ts";
 
 /** Everyone opens the home page and keeps watching it. So use one query, on rows that rarely change. */

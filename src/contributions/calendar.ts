@@ -1,6 +1,6 @@
 /** The dates that a slice puts on the calendar. They are read when someone looks, and never stored twice. */
 import { contributionPoint } from "#kernel/contributions/point.ts";
-import type { AttendedCourse } from "../members/attended.ts";
+import type { AttendedCourse } from "./membership.ts";
 import type { Subject, Viewing } from "./subject.ts";
 
 /** The kinds of dates, for any subject. The two for materials stay for older clients. */

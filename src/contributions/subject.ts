@@ -14,6 +14,9 @@ export interface Viewing {
   readonly slices?: Contributors;
 }
 
+/** The same, where the slices are always known. */
+export type Asking = Viewing & { readonly slices: Contributors };
+
 export interface SubjectAddress {
   readonly courseId: string;
   readonly id: string;

@@ -3,7 +3,7 @@
 import type { Database } from "#engines/store/port.ts";
 import { contributionPoint } from "#kernel/contributions/point.ts";
 import type { EventRule } from "#kernel/declare/event.ts";
-import type { CourseRole } from "../schema.ts";
+import type { CourseRole } from "./membership.ts";
 import type { Subject } from "./subject.ts";
 
 /** One person, a few people, or everyone in the course with one of these roles. They must be able to see the subject. */

@@ -1,10 +1,8 @@
 /** Work that people grade. The proposals slice proposes grades for it, and hands each decision back to its owner. */
-import type { Database } from "#engines/store/port.ts";
-import { contributionPoint } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
-import type { CourseAccess } from "../access/course-access.ts";
+import type { CourseAccess } from "./membership.ts";
 import type { Viewing } from "./subject.ts";
 
 /** An assignment, or one question of a quiz. */
@@ -84,7 +82,3 @@ export interface GradableTask {
     id: string,
   ): Promise<(GivenGrade & { readonly edition: string; readonly by: string }) | null>;
 }
-
-/** Offers work for grading with AI. Returns null if the slice has no such task in that course. */
-export const gradableWork =
-  contributionPoint<(database: Database, address: TaskAddress) => Promise<GradableTask | null>>();
