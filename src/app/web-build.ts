@@ -29,6 +29,7 @@ export const sharedWithWeb = [
   "src/base/place-address.ts",
   "src/base/catalog.ts",
   "src/base/certainty.ts",
+  "src/base/folding.ts",
   "src/base/languages.ts",
   "src/base/plain-text.ts",
   "src/base/push-message.ts",
