@@ -101,7 +101,10 @@ ingress:
   className: ""
   # The ClusterIssuer with which cert-manager gets the certificate. Without one, put yours in the Secret RELEASE-tls.
   clusterIssuer: ""
-  annotations: {}
+  annotations:
+    # ingress-nginx would refuse uploads over 1 MB. Lyceum has its own limits.
+    nginx.ingress.kubernetes.io/proxy-body-size: "0"
+    nginx.ingress.kubernetes.io/proxy-request-buffering: "off"
 
 networkPolicy:
   enabled: true

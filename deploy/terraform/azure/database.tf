@@ -31,6 +31,7 @@ resource "azurerm_postgresql_flexible_server" "school" {
   }
 
   lifecycle {
+    prevent_destroy = true
     # A failover swaps the zones, and the disk grows.
     ignore_changes = [zone, high_availability[0].standby_availability_zone, storage_mb]
   }
@@ -42,6 +43,10 @@ resource "azurerm_postgresql_flexible_server_database" "school" {
   name      = "lyceum"
   server_id = azurerm_postgresql_flexible_server.school.id
   charset   = "UTF8"
+
+  lifecycle {
+    prevent_destroy = true
+  }
 }
 
 # PgBouncer listens on port 6432, in transaction mode.

@@ -16,9 +16,17 @@ resource "azurerm_storage_account" "files" {
     bypass                     = ["AzureServices"]
     virtual_network_subnet_ids = [azurerm_subnet.kubernetes.id]
   }
+
+  lifecycle {
+    prevent_destroy = true
+  }
 }
 
 resource "azurerm_storage_container" "files" {
   name               = "files"
   storage_account_id = azurerm_storage_account.files.id
+
+  lifecycle {
+    prevent_destroy = true
+  }
 }

@@ -8,6 +8,8 @@ metadata:
   name: {{ include "lyceum.encryptedClass" . }}
   labels: {{- include "lyceum.labels" . | nindent 4 }}
 provisioner: {{ get $drivers $cloud }}
+# Deleting a claim or the namespace must not delete the school.
+reclaimPolicy: Retain
 volumeBindingMode: WaitForFirstConsumer
 allowVolumeExpansion: true
 # Azure and Google encrypt every disk. AWS has to be asked.

@@ -37,6 +37,7 @@ variables {
 }
 
 run "the_data_is_private" {
+  command = plan
   assert {
     condition     = !azurerm_postgresql_flexible_server.school.public_network_access_enabled
     error_message = "The database can be reached from the internet."
@@ -52,6 +53,7 @@ run "the_data_is_private" {
 }
 
 run "the_disks_are_encrypted" {
+  command = plan
   assert {
     condition     = azurerm_kubernetes_cluster.school.default_node_pool[0].host_encryption_enabled && azurerm_storage_account.files.infrastructure_encryption_enabled
     error_message = "helm_values says that the volumes are encrypted, but they aren't."
@@ -59,6 +61,7 @@ run "the_disks_are_encrypted" {
 }
 
 run "the_chart_knows_the_values" {
+  command = plan
   assert {
     condition     = length(setsubtract(keys(yamldecode(output.helm_values)), keys(yamldecode(file("../../helm/lyceum/values.yaml"))))) == 0
     error_message = "helm_values has a value that the chart would refuse."
