@@ -12,6 +12,9 @@ export class Unavailable extends Error {
   }
 }
 
+/** The database takes no connections. The store logs when that begins and ends, so background work doesn't. */
+export class DatabaseDown extends Unavailable {}
+
 /** This node has no space for a file. Another node may have. */
 export class NoDiskSpace extends Unavailable {
   constructor() {

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ManualClock } from "#base/clock.ts";
+import { DatabaseDown, Unavailable } from "#engines/errors.ts";
 import { createWorkLoop } from "./work-loop.ts";
 
 function loopOf(clock: ManualClock) {
@@ -34,4 +35,14 @@ test("a loop that was started looks again by itself, also after it was settled",
   clock.advance(5_000);
   await loop.close();
   assert(ran.includes(5_000));
+});
+
+test("an outage of the database isn't reported again by every loop", async () => {
+  const busy = new Unavailable("busy");
+  const reported: unknown[] = [];
+  for (const error of [new DatabaseDown("down"), busy]) {
+    const step = () => Promise.reject(error);
+    await createWorkLoop({ clock: new ManualClock(), step, failed: (each) => reported.push(each) }).settle();
+  }
+  assert.deepEqual(reported, [busy]);
 });

@@ -5,13 +5,14 @@
 
 import type { Clock } from "#base/clock.ts";
 import { asCaller, background } from "#engines/caller.ts";
+import { DatabaseDown } from "#engines/errors.ts";
 import { untraced } from "#engines/telemetry/spans.ts";
 
 export interface WorkLoopOptions {
   readonly clock: Clock;
   /** Does part of the work. Returns when to look again, in milliseconds, or 0 for now. */
   readonly step: () => Promise<number>;
-  /** Called after each failure, with the time until the next attempt. */
+  /** Called after each failure, with the time until the next attempt. Not while the database is down. */
   readonly failed: (error: unknown, retryInMs: number) => void;
 }
 
@@ -48,7 +49,7 @@ export function createWorkLoop({ clock, step, failed }: WorkLoopOptions): WorkLo
       } catch (error) {
         delayMs = Math.min(retryMsMax, retryMsMin * 2 ** failures);
         failures += 1;
-        failed(error, delayMs);
+        if (!(error instanceof DatabaseDown)) failed(error, delayMs);
         // Signals also wait for the retry, so that a failing step doesn't run all the time.
         woken = false;
       }

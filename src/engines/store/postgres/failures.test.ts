@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, type TestContext, test } from "node:test";
 import { ManualClock } from "#base/clock.ts";
-import { OutcomeUnknown, Unavailable } from "#engines/errors.ts";
+import { DatabaseDown, OutcomeUnknown, Unavailable } from "#engines/errors.ts";
 import type { Changes } from "../changes.ts";
 import {
   addMark,
@@ -64,9 +64,11 @@ describe("a database in trouble", { timeout: 60_000 }, () => {
     const { store, proxy, database, errors, tick } = await openBehindProxy(t);
     proxy.switchTo(null);
     const refused = assert.rejects(addMark(store, 1), unavailable(/can't be reached/));
+    const refusedRead = assert.rejects(positions(store), DatabaseDown);
     let ticks = 0;
     await until(() => ++ticks > 20 && store.status().readOnlyBecause !== null, tick);
     await refused;
+    await refusedRead;
     assert.deepEqual(errors, ["the database can't be reached"]);
     proxy.switchTo(database.url);
     await until(() => store.status().readOnlyBecause === null, tick);

@@ -4,11 +4,16 @@
  * balancer it comes from.
  */
 import pg from "pg";
-import { OutcomeUnknown, Unavailable } from "#engines/errors.ts";
+import { DatabaseDown, OutcomeUnknown, Unavailable } from "#engines/errors.ts";
 import { movingMessage } from "../move/departure.ts";
 
+/** One connection broke while it was in use. That needn't be an outage, so it's logged like any other failure. */
+class ConnectionLost extends Unavailable {}
+
 /** The primary is gone, or isn't the primary anymore. Nothing was done, and another connection may have more luck. */
-export class Unreachable extends Unavailable {}
+export function isUnreachable(error: unknown): boolean {
+  return error instanceof DatabaseDown || error instanceof ConnectionLost;
+}
 
 const unreachable = "The database can't be reached right now.";
 const allBusy = "All connections to the database are busy. Try again in a moment.";
@@ -27,7 +32,7 @@ export function hasCode(error: unknown, pattern: RegExp): boolean {
 
 /** Whether the connection can't be used anymore. Then the result of a running COMMIT is unknown. */
 export function isConnectionLoss(error: unknown): boolean {
-  if (error instanceof Unreachable) return true;
+  if (isUnreachable(error)) return true;
   if (error instanceof Unavailable) return isConnectionLoss(error.cause);
   if (error instanceof pg.DatabaseError) return hasCode(error, /^(08|57P|25P0[34])/);
   if (!(error instanceof Error)) return false;
@@ -52,15 +57,23 @@ export function failureToBegin(cause: unknown): Unavailable {
   )
     return new Unavailable(allBusy, { retryAfterMs: 2_000, cause });
   if (hasCode(cause, /^(0A000|25006|55000)$/)) return notPrimary(cause);
-  return new Unreachable(unreachable, { retryAfterMs: 2_000, cause });
+  return new DatabaseDown(unreachable, { retryAfterMs: 2_000, cause });
 }
 
 /** For a standby that answers in place of the primary, as it can during a failover. */
-export function notPrimary(cause?: unknown): Unreachable {
-  return new Unreachable("The database has no primary server right now. Try again in a moment.", {
+export function notPrimary(cause?: unknown): DatabaseDown {
+  return new DatabaseDown("The database has no primary server right now. Try again in a moment.", {
     retryAfterMs: 2_000,
     cause,
   });
+}
+
+/** What the log says about an outage. Only the host, because the URL has the password. */
+export function outageFacts(url: string): { readonly address: string | undefined; readonly remedy: string } {
+  return {
+    address: URL.parse(url)?.host,
+    remedy: "Check PostgreSQL, the network and database-url. Lyceum reconnects by itself.",
+  };
 }
 
 /** The error for a COMMIT that the database neither confirmed nor refused. */
@@ -75,7 +88,7 @@ export function unknownCommit(cause: unknown): OutcomeUnknown {
 /** Turns temporary errors into `Unavailable` and returns any other error unchanged. */
 export function toStoreError(error: unknown): unknown {
   if (error instanceof Unavailable) return error;
-  if (isConnectionLoss(error)) return new Unreachable(unreachable, { retryAfterMs: 2_000, cause: error });
+  if (isConnectionLoss(error)) return new ConnectionLost(unreachable, { retryAfterMs: 2_000, cause: error });
   const reason = temporary.find(([pattern]) => hasCode(error, pattern));
   return reason === undefined ? error : new Unavailable(reason[1], { retryAfterMs: reason[2], cause: error });
 }

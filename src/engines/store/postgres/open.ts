@@ -14,7 +14,7 @@ import { ChangeLog } from "./change-log.ts";
 import { ChangeSet, type IdColumns, readIdColumns } from "./changed-rows.ts";
 import { openPool, withClient } from "./connections.ts";
 import { createEventSequencer } from "./event-sequencer.ts";
-import { hasCode, notPrimary, toStoreError } from "./failures.ts";
+import { hasCode, notPrimary, outageFacts, toStoreError } from "./failures.ts";
 import { migrate } from "./migrate.ts";
 import { clockWarnings, type PrimaryState, PrimaryWatch, pollMs } from "./primary-watch.ts";
 import { Replicas } from "./replicas.ts";
@@ -224,7 +224,8 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
       const failure = toStoreError(err);
       changeLog.forget();
       // Once for each outage, not twice a second for an hour.
-      if (outage === null && closing === null) log.error({ err }, "the database can't be reached");
+      if (outage === null && closing === null)
+        log.error({ err, ...outageFacts(url) }, "the database can't be reached");
       outage =
         failure instanceof Unavailable ? failure.message : "The database can't be read. See Lyceum's log.";
     }

@@ -1,7 +1,7 @@
 /** Runs a transaction again if that can help: after a conflict or a migration, and while the database is gone for a moment. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { Unavailable } from "#engines/errors.ts";
-import { isConflict, toStoreError, Unreachable } from "./failures.ts";
+import { isConflict, isUnreachable, toStoreError } from "./failures.ts";
 import { isOutdatedStatement } from "./prepared-statements.ts";
 
 /** A command that has conflicted this often is refused as unavailable. */
@@ -32,7 +32,7 @@ export class Retries {
               cause: error,
             });
           this.conflicts += 1;
-        } else if (failure instanceof Unreachable) {
+        } else if (isUnreachable(failure)) {
           this.#unreachableSince ??= performance.now();
           // Others may succeed in between, if only this transaction keeps losing its connection.
           lostAt ??= this.#unreachableSince;
