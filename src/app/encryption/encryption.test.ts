@@ -9,7 +9,8 @@ import { buffer } from "node:stream/consumers";
 import { type TestContext, test } from "node:test";
 import { blobPathsIn } from "#engines/blobs/local/paths.ts";
 import { isWrappedBy } from "#engines/encryption/file-header.ts";
-import { activateKey } from "#kernel/encryption/tables.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import { activateKey, type EncryptionTables } from "#kernel/encryption/tables.ts";
 import { heldBlobs } from "#kernel/files/blob-holds.ts";
 import { storeBytes } from "#kernel/files/store-bytes.ts";
 import type { Kernel } from "#kernel/kernel.ts";
@@ -68,7 +69,18 @@ test("backups from before and after a rotation are restored, and every wrong key
     return id;
   });
   assert.match(await doctorSays(), /Not yet encrypted with the key \w+: some files/);
-  await running(school, (kernel) => kernel.settle());
+  await running(school, async (kernel) => {
+    // As if a text was converted too. Its old form stays on the disk until the next start.
+    const converted = { name: "texts", activated_at: 0, done_up_to: "", changed_at: Date.now() };
+    await kernel.store.write(({ database }) =>
+      tablesOf<EncryptionTables>(database).insertInto("encryption_progress").values(converted).execute(),
+    );
+    await kernel.settle();
+  });
+  const beforeRestart = await doctorSays();
+  assert.match(beforeRestart, /old copies of private texts.*restart it/);
+  assert.doesNotMatch(beforeRestart, /are encrypted/);
+  await running(school, async () => {});
   assert(isWrappedBy(await readFile(stored), sha256, keyId));
   assert.match(await doctorSays(), new RegExp(`are encrypted with the key ${keyId}`));
   await backup(school, at("after.backup"), quiet);

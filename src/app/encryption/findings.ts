@@ -3,8 +3,9 @@ import { existsSync } from "node:fs";
 import { encryptedBucket } from "#engines/blobs/bucket/encrypted.ts";
 import type { MasterKeys } from "#engines/encryption/keys.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { isCompactedSince } from "#engines/store/sqlite/checkpoints/compaction.ts";
 import type { StoreReader } from "#engines/store/sqlite/reader.ts";
-import { countUnconverted, encryptedTablesOf } from "#kernel/encryption/conversion.ts";
+import { countUnconverted, encryptedTablesOf, textsConvertedAt } from "#kernel/encryption/conversion.ts";
 import { blobEncryptionOf } from "#kernel/encryption/current-key.ts";
 import type { BlobTables } from "#kernel/files/blob-holds.ts";
 import type { Finding } from "../finding.ts";
@@ -45,7 +46,7 @@ async function conversionFindings(config: Config, store: StoreReader): Promise<F
   ];
   const findings: Finding[] = [
     left.length === 0
-      ? { level: "ok", message: `Files and private texts are encrypted with the key ${key.id}.` }
+      ? await convertedFinding(config, store, key.id)
       : {
           level: "warn",
           message: `Not yet encrypted with the key ${key.id}: ${left.join(" and ")}. A running school converts them in the background. If this stays, look for warnings in its log.`,
@@ -60,7 +61,27 @@ async function conversionFindings(config: Config, store: StoreReader): Promise<F
   return findings;
 }
 
-/** Files are converted in the order of their names, so the last ones tell whether it's done. */
+/** Converting a text leaves its old form in the database's free pages and its log. */
+async function convertedFinding(config: Config, store: StoreReader, keyId: string): Promise<Finding> {
+  const message = `Files and private texts are encrypted with the key ${keyId}.`;
+  const { value: convertedAt } = await store.read(textsConvertedAt);
+  if (convertedAt === null) return { level: "ok", message };
+  if (config.databaseUrl !== null)
+    return {
+      level: "ok",
+      message: `${message} Lyceum can't see whether PostgreSQL's own files still have older copies (docs/operate/encryption.md).`,
+    };
+  if (isCompactedSince(dataPathsOf(config).store, convertedAt)) return { level: "ok", message };
+  return {
+    level: "warn",
+    message: `The database's files may still have old copies of private texts, from before the key ${keyId}. To remove them, let this node run for a minute, then restart it.`,
+  };
+}
+
+/**
+ * Looks at every file on this node's disk. In shared storage that would take too long. Files are converted in the order
+ * of their names, so there the last ones tell whether it's done.
+ */
 async function hasUnconvertedFiles(
   config: Config,
   store: StoreReader,
@@ -70,16 +91,16 @@ async function hasUnconvertedFiles(
   const engine = config.databaseUrl === null ? "sqlite" : "postgres";
   const { bucket, keyOf } = await openFiles(config, { ...store, engine }, cleanUp);
   const files = encryptedBucket(bucket, blobEncryptionOf(store, masterKeys));
-  const { value: last } = await store.read((database) =>
+  const { value: rows } = await store.read((database) =>
     tablesOf<BlobTables>(database)
       .selectFrom("blobs")
       .select("sha256")
       .where("collected_at", "is", null)
       .orderBy("sha256", "desc")
-      .limit(sampleMax)
+      .$if(config.blobsUrl !== null, (all) => all.limit(sampleMax))
       .execute(),
   );
-  for (const { sha256 } of last) if (await files.needsEncrypting(keyOf(sha256))) return true;
+  for (const { sha256 } of rows) if (await files.needsEncrypting(keyOf(sha256))) return true;
   return false;
 }
 

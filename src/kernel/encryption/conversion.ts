@@ -95,20 +95,24 @@ export function oldTextRemoval(store: Store): Schedule {
     name: "remove-old-texts",
     everyMs,
     async run() {
-      const { value: rows } = await store.read(async (database) =>
-        (await activations(database)) === null
-          ? []
-          : tablesOf<EncryptionTables>(database)
-              .selectFrom("encryption_progress")
-              .select("changed_at")
-              .where("name", "!=", filesName)
-              .where("changed_at", ">", 0)
-              .execute(),
-      );
-      for (const row of rows) store.leaveNoTraceOf(row.changed_at);
+      const { value: convertedAt } = await store.read(textsConvertedAt);
+      if (convertedAt !== null) store.leaveNoTraceOf(convertedAt);
       return false;
     },
   };
+}
+
+/** When a text was last replaced by one under the current key, in milliseconds UTC. Null if none ever was. */
+export async function textsConvertedAt(database: Database): Promise<number | null> {
+  if ((await activations(database)) === null) return null;
+  const last = await tablesOf<EncryptionTables>(database)
+    .selectFrom("encryption_progress")
+    .select("changed_at")
+    .where("name", "!=", filesName)
+    .where("changed_at", ">", 0)
+    .orderBy("changed_at", "desc")
+    .executeTakeFirst();
+  return last?.changed_at ?? null;
 }
 
 /** The number of rows with a text that isn't under this key. It reads the whole table. */

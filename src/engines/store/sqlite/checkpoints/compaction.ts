@@ -18,9 +18,14 @@ import type { Report } from "../report.ts";
 const doneName = "compacted";
 const requestedName = "compact-at-start";
 
+/** Whether the store's files were rewritten after `deletedAt`, and so have no trace of what was deleted then. */
+export function isCompactedSince(folder: string, deletedAt: number): boolean {
+  return readTime(folder, doneName) >= deletedAt;
+}
+
 /** Requests a rewrite at the next start, unless there was one after `deletedAt`. */
 export function requestCompaction(folder: string, deletedAt: number): void {
-  if (readTime(folder, doneName) >= deletedAt || readTime(folder, requestedName) >= deletedAt) return;
+  if (isCompactedSince(folder, deletedAt) || readTime(folder, requestedName) >= deletedAt) return;
   fs.writeFileSync(join(folder, requestedName), String(deletedAt));
 }
 
