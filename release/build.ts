@@ -6,6 +6,7 @@ import { execFileSync } from "node:child_process";
 import { hash } from "node:crypto";
 import { cp, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { fingerprintOf } from "#app/version.ts";
 import { builtWeb } from "#app/web-build.ts";
 import { assert } from "#base/assert.ts";
 import {
@@ -21,7 +22,9 @@ import { compileSources, copyAssets } from "./sources.ts";
 const root = join(import.meta.dirname, "..");
 /** What a release has in addition to the server's code and its libraries. */
 const copied = [
+  "ARCHITECTURE.md",
   "CHANGELOG.md",
+  "CONTRIBUTING.md",
   "LICENSE",
   "README.md",
   "SECURITY.md",
@@ -29,6 +32,7 @@ const copied = [
   "bin/pinned-node.js",
   "bin/quick-imports.js",
   "deploy/systemd",
+  "docs",
   "models",
   "proto",
   "web/dist",
@@ -63,6 +67,11 @@ export async function buildRelease(folder: string, print: (line: string) => void
   for (const library of portable) await bundle(root, library, names, out);
   await writeFile(join(out, "licenses.md"), await noticesOf(root, libraries));
   await writeFile(join(out, "package.json"), `${JSON.stringify(manifestOf(project, libraries), null, 2)}\n`);
+  // For `npm install` in the unpacked package, which admins run as root.
+  await writeFile(
+    join(out, ".npmrc"),
+    "ignore-scripts=true\naudit=false\nfund=false\nupdate-notifier=false\n",
+  );
 
   const name = `lyceum-${project.version}.tgz`;
   // Without this variable, the tar of macOS adds a file of attributes for each file.
@@ -88,6 +97,7 @@ function manifestOf(project: Manifest, libraries: readonly Library[]): object {
   return {
     name,
     version,
+    fingerprint: fingerprintOf(root),
     description,
     license,
     type,

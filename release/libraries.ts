@@ -110,7 +110,14 @@ export async function bundle(
   const manifestPath = join(out, path, "package.json");
   // Installing a release runs no one's scripts. The release lists the native packages itself.
   const manifest = JSON.parse(await readFile(manifestPath, "utf8")) as Record<string, unknown>;
-  const { scripts: _scripts, optionalDependencies: optional = {}, ...rest } = manifest;
+  // npm would download a library again if the links to its commands are missing, and warn about the system's Node.
+  const {
+    scripts: _scripts,
+    bin: _bin,
+    engines: _engines,
+    optionalDependencies: optional = {},
+    ...rest
+  } = manifest;
   const optionalDependencies = Object.fromEntries(
     Object.entries(optional as Versions).filter(([name]) => bundled.has(name)),
   );

@@ -10,7 +10,7 @@ import { askCommand } from "./commands/ask.ts";
 import { modelCommands } from "./commands/models.ts";
 import { sessionOperations } from "./session-operations.ts";
 import { slices } from "./slices.ts";
-import { version } from "./version.ts";
+import { buildVersion, version } from "./version.ts";
 
 /** Runs the command and returns its exit status. The help also lists `nodeCommands`. */
 export function runClientCommand(
@@ -21,7 +21,8 @@ export function runClientCommand(
   const parts: CliParts = {
     registry,
     nodes: { operation: registry.byName("cluster.getLeader") ?? null, addressesIn: nodeAddresses },
-    version,
+    // Only when it's asked for, so that other commands start quickly.
+    version: words[0] === "--version" || words[0] === "-V" ? buildVersion() : version,
     nodeCommands,
     composedCommands: [
       askCommand,

@@ -53,7 +53,7 @@ import { servesPackages } from "./settings/content-host.ts";
 import { type DataPaths, dataPathsOf } from "./settings/data-paths.ts";
 import { drainMsOf, needsOfRoles } from "./settings/roles.ts";
 import { slices } from "./slices.ts";
-import { version } from "./version.ts";
+import { buildVersion } from "./version.ts";
 
 export interface NodeParts {
   readonly config: Config;
@@ -265,7 +265,8 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       );
     }
     if (config.databaseUrl === null && cluster !== null) {
-      const backUpNow = () => backUp({ store, blobs, scratchFolder: paths.data, version, now: clock.now() });
+      const backUpNow = () =>
+        backUp({ store, blobs, scratchFolder: paths.data, version: buildVersion(), now: clock.now() });
       const checkup = createCheckup({ kernel, cluster, peers, clock });
       const control = await openControlSocket({
         dataFolder: paths.data,

@@ -9,7 +9,7 @@ import { type MemberOptions, openSqliteStore } from "#engines/store/sqlite/open.
 import type { Log } from "#kernel/declare/log.ts";
 import type { Membership } from "./cluster/membership.ts";
 import type { Config } from "./settings/config.ts";
-import { version } from "./version.ts";
+import { buildVersion } from "./version.ts";
 
 export interface StoreParts {
   readonly config: Config;
@@ -46,7 +46,7 @@ export async function openStore({
   }
   return openSqliteStore({
     folder,
-    version,
+    version: buildVersion(),
     clock,
     random,
     logArchive: config.logArchive,

@@ -23,7 +23,7 @@ import { openOwnStore, placeOf } from "../move/places.ts";
 import { openBlobs } from "../open-blobs.ts";
 import { type Config, ConfigError } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
-import { version } from "../version.ts";
+import { buildVersion } from "../version.ts";
 import { databaseState } from "./database-state.ts";
 import { progressLine, sizeText } from "./progress.ts";
 
@@ -116,7 +116,13 @@ async function* ownBackup(
   const blobs = cleanUp.adopt(await openBlobs(parts), (each) => each.close());
   const store =
     school.engine === "sqlite" ? school : await snapshotInSqlite(config, school, cleanUp, progress);
-  yield* backUp({ store, blobs, scratchFolder: dataPathsOf(config).data, version, now: systemClock.now() });
+  yield* backUp({
+    store,
+    blobs,
+    scratchFolder: dataPathsOf(config).data,
+    version: buildVersion(),
+    now: systemClock.now(),
+  });
 }
 
 async function* counted(

@@ -16,7 +16,7 @@ import {
   silentAfterMs,
   trimHeartbeats,
 } from "#slices/cluster/api.ts";
-import { version } from "../version.ts";
+import { buildVersion } from "../version.ts";
 import { type CheckedEngines, checkEngines, checkReplicas, hostOf } from "./engine-checks.ts";
 import { pauseEncryptionForOlderNodes } from "./older-nodes.ts";
 
@@ -76,7 +76,7 @@ export function startHeartbeat(options: HeartbeatOptions): Heartbeat {
     return {
       ...options.state(),
       roles: [...config.roles],
-      version,
+      version: buildVersion(),
       canDecrypt: true,
       startedAt,
       busNode: bus.node,

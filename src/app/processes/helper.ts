@@ -24,7 +24,7 @@ import { dataPathsOf } from "../settings/data-paths.ts";
 import { needsOfRoles } from "../settings/roles.ts";
 import { slices } from "../slices.ts";
 import { openTracing } from "../telemetry/open-tracing.ts";
-import { version } from "../version.ts";
+import { buildVersion } from "../version.ts";
 import { openChannel } from "./channel.ts";
 import { helperBlobs } from "./helper-blobs.ts";
 import { helperBus } from "./helper-bus.ts";
@@ -35,7 +35,7 @@ import type { HelperParts, MainParts, PortMessage } from "./protocol.ts";
 /** PostgreSQL allows few connections, and one process can't keep many busy. */
 const readersMax = 4;
 
-if (process.argv[2] !== version)
+if (process.argv[2] !== buildVersion())
   throw new Error("Lyceum was updated while this node was running. Restart the node.");
 // A terminal signals all processes. The main process decides what happens.
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => {});

@@ -5,7 +5,7 @@ import type { Clock } from "#base/clock.ts";
 import { startProcess } from "#base/workers/process.ts";
 import { record } from "#engines/telemetry/measurements.ts";
 import type { Log } from "#kernel/declare/log.ts";
-import { version } from "../version.ts";
+import { buildVersion } from "../version.ts";
 import { type Channel, openChannel } from "./channel.ts";
 import { type MainOptions, mainParts, stateOf } from "./main-parts.ts";
 import { type HelperParts, type NodeState, type PortMessage, syncEveryMs, type Usage } from "./protocol.ts";
@@ -66,7 +66,7 @@ export function startHelpers(options: HelpersOptions): Helpers {
   /** Starts a helper, and resolves with how it ended. */
   async function run(): Promise<object> {
     const { child, ended } = startProcess(program, {
-      args: [version],
+      args: [buildVersion()],
       flags: process.execArgv.filter((flag) => flag.startsWith("--max-")),
       prints: true,
       serialization: "advanced",

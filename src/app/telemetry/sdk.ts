@@ -25,7 +25,7 @@ import { traceWith } from "#engines/telemetry/spans.ts";
 import { tracerOn } from "#engines/telemetry/tracer.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { Config } from "../settings/config.ts";
-import { version } from "../version.ts";
+import { buildVersion } from "../version.ts";
 import type { Tracing, TracingSettings } from "./open-tracing.ts";
 
 /** How long a node that stops waits for the collector. */
@@ -47,7 +47,7 @@ export async function startSdk(
   const byRatio = new TraceIdRatioBasedSampler(settings.ratio);
   const own = resourceFromAttributes({
     "service.name": "lyceum",
-    "service.version": version,
+    "service.version": buildVersion(),
     "service.instance.id": nodeName ?? hostname(),
     "process.pid": process.pid,
     "lyceum.roles": roles.join(","),
@@ -64,7 +64,7 @@ export async function startSdk(
     sampler: settings.isParentBased ? new ParentBasedSampler({ root: byRatio }) : byRatio,
     spanProcessors: [new BatchSpanProcessor(batching), logging(log)],
   });
-  traceWith(tracerOn(provider.getTracer("lyceum", version)));
+  traceWith(tracerOn(provider.getTracer("lyceum", buildVersion())));
   countSent({}, 0);
   log("info", "sending traces", { collector: settings.collector, ratio: settings.ratio });
   return {

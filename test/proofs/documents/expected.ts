@@ -75,6 +75,7 @@ function masked(said: string): string {
   const lasting = said
     .replaceAll(defaultSetting, "")
     .replaceAll(volumeFinding, "")
+    .replaceAll(/(?<=\d)\+[0-9a-f]{12}\b/g, "")
     .replaceAll(version, "VERSION");
   const lines = differs.reduce((so, each) => so.replaceAll(each, "…"), lasting).split("\n");
   // The width of a column depends on its contents.
