@@ -1,8 +1,9 @@
-/** Follows the pages, in separate namespaces: `read-all.ts FOLDER sample|cluster|all`. */
+/** Follows the pages, in separate namespaces: `read-all.ts FOLDER sample|server|cluster|all`. */
 import { proxyAddress, visitorAddress } from "./behind-nginx.ts";
 import { followed } from "./follow.ts";
 import { openNetwork, startMachine } from "./machine.ts";
 import { readBackup, readOnOneMachine } from "./one-machine.ts";
+import { readOnOneServer } from "./one-server.ts";
 import { commandsOf, operatingPages, repository } from "./page.ts";
 import { program, unpackProgram } from "./preparations.ts";
 import { readOnThreeMachines } from "./three-machines.ts";
@@ -17,10 +18,14 @@ const faults: string[] = [];
 if (extent === "all") {
   unpackProgram(laptop, program);
   faults.push(...(await readOnOneMachine(laptop)), ...(await readOnThreeMachines(folder, laptop)));
+  faults.push(...(await readOnOneServer(folder)));
   const forgotten = operatingPages().filter(
     (page) => commandsOf(page).length > 0 && !followed.has(page) && !provedElsewhere.includes(page),
   );
   faults.push(...forgotten.map((page) => `${page} has commands, and nobody follows it.`));
+} else if (extent === "server") {
+  await laptop.turnOff();
+  faults.push(...(await readOnOneServer(folder)));
 } else {
   // The program as installed on this machine.
   laptop.borrow(repository, program);
