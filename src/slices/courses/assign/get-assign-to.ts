@@ -5,7 +5,7 @@ import { operation } from "../tables.ts";
 import { workInCourse } from "../work/course-work.ts";
 import { assigneeNames, loadIsOwn } from "./checks.ts";
 import { assignToOf } from "./save-assign-to.ts";
-import { assigneeKindField } from "./schema.ts";
+import { AssignedDates, assigneeKindField } from "./schema.ts";
 
 const dateField = z.int().nullable().describe("Milliseconds UTC. Null where the activity's date applies.");
 
@@ -19,11 +19,6 @@ const NamedAssignee = z
     closesAt: dateField,
   })
   .meta({ id: "NamedAssignee" });
-
-const mainDateField = z.int().nullable().describe("Milliseconds UTC.");
-const MainDates = z
-  .object({ opensAt: mainDateField, dueAt: mainDateField, closesAt: mainDateField })
-  .meta({ id: "MainDates" });
 
 /** To change it, send `assignTo` to the operation that updates the activity. */
 export const getAssignTo = operation({
@@ -41,7 +36,7 @@ export const getAssignTo = operation({
   output: z.object({
     everyoneElse: z.boolean(),
     assignees: z.array(NamedAssignee),
-    mainDates: MainDates.optional(),
+    mainDates: AssignedDates.optional(),
   }),
   policy: teachesCourse,
   async handle({ input: { courseId, activityId, withMainDates }, found, db, slices }) {

@@ -28,10 +28,12 @@ export type AssignTo = z.output<typeof AssignTo>;
 
 const dateField = z.int().nullable().describe("Milliseconds UTC.");
 
+export const AssignedDates = z
+  .object({ opensAt: dateField, dueAt: dateField, closesAt: dateField })
+  .meta({ id: "AssignedDates" });
+
 export const assignedDatesField = z
-  .array(
-    z.object({ opensAt: dateField, dueAt: dateField, closesAt: dateField }).meta({ id: "AssignedDates" }),
-  )
+  .array(AssignedDates)
   .describe(
     "In reads by people who teach: the distinct dates of the sections and students that it's for. Empty without assignees.",
   );
