@@ -42,6 +42,9 @@ export function openPool({ url, max, connectMsMax, answerMsMax, onIdleError }: P
     Client: class extends pg.Client {
       constructor(config?: pg.ClientConfig) {
         super({ ...config, connectionString: withCurrentPassword(url) });
+        // The pool stops listening a moment before `withClient` starts to. An error in between must not end the process.
+        // The next query reports it.
+        this.on("error", () => {});
       }
     },
     application_name: applicationName,
