@@ -15,7 +15,7 @@ function run(...words: readonly string[]): string {
   }
 }
 
-test("the generated files are those that the operations give; npm run write mends it", async () => {
+test("the generated files are up to date (if not, run npm run write)", async () => {
   assert.deepEqual(await staleFiles(), []);
 });
 
