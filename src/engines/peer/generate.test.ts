@@ -4,6 +4,6 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { generatedFiles } from "./generate.ts";
 
-test("the generated code is up to date; npm run write mends it", () => {
+test("the generated code is up to date (if not, run npm run write)", () => {
   for (const { file, text } of generatedFiles()) assert.equal(readFileSync(file, "utf8"), text);
 });
