@@ -1,6 +1,6 @@
 /**
  * Compares three of our nodes with three members of etcd, in one run and in alternating pairs. It measures the store
- * below the doors, and complete authorized operations through each door, against etcd's Put of a value of the same size
+ * below the transports, and complete authorized operations through each transport, against etcd's Put of a value of the same size
  * from the same kind of client process. It also shows where the time of one operation goes, and what Raft costs a
  * single node. Needs Linux and Debian's etcd-server. Without etcd, it only shows ours.
  */
@@ -105,7 +105,7 @@ async function compareCluster(
   for (const clients of request.clients) {
     const ours: Contender[] = [
       {
-        what: "store below the doors",
+        what: "store below the transports",
         measure: layer(leader, pids, { layer: "store", clients, token, durationMs }),
       },
       { what: "HTTP", measure: through("http", clients) },
@@ -218,17 +218,17 @@ async function breakDown(
       const { p50Ms } = await layer(leader, pids, { layer: name, clients: 1, token, durationMs })();
       measured[name] = [...(measured[name] ?? []), p50Ms];
     }
-    for (const door of ["http", "grpc"] as const) {
-      const { p50Ms } = await through(door)();
-      measured[door] = [...(measured[door] ?? []), p50Ms];
+    for (const transport of ["http", "grpc"] as const) {
+      const { p50Ms } = await through(transport)();
+      measured[transport] = [...(measured[transport] ?? []), p50Ms];
     }
   }
   const of = (name: string) => median(present(measured[name], "a measurement"));
   const text = (value: number) => milliseconds(Math.max(0, value));
   print(
     `where the time of one write goes, one client, medians: HTTP ${text(of("http"))} = ` +
-      `door and client ${text(of("http") - of("call"))} + kernel, receipt and audit ${text(of("call") - of("store"))} + ` +
+      `transport and client ${text(of("http") - of("call"))} + kernel, idempotency record and audit ${text(of("call") - of("store"))} + ` +
       `store ${text(of("store"))} (of which a round trip to the quorum takes ${text(of("quorum"))} and a sync ${text(of("sync"))}); ` +
-      `gRPC ${text(of("grpc"))}, its door and client ${text(of("grpc") - of("call"))}`,
+      `gRPC ${text(of("grpc"))}, its transport and client ${text(of("grpc") - of("call"))}`,
   );
 }

@@ -1,5 +1,5 @@
 /**
- * Compares our HTTP door with bare Fastify. A command (session, policy, transaction, receipt, audit, durable log) is
+ * Compares our HTTP transport with bare Fastify. A command (session, policy, transaction, idempotency record, audit, durable log) is
  * compared with a POST that parses and validates the same JSON. A read (session, policy, snapshot) is compared with a
  * GET of a constant. Each server and the load have their own processes. Rounds alternate, and the medians of the ratios
  * count.

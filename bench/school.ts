@@ -94,12 +94,12 @@ async function indexBuilt(call: Call, school: MadeSchool, print: (line: string) 
   for (;;) {
     const state = await call<{
       position: number;
-      feedPosition: number;
+      eventLogPosition: number;
       entries: number;
       queuedFiles: number;
       bytes: number;
     }>(school.admin, "search.getIndexState", {});
-    if (state.position >= state.feedPosition && state.queuedFiles === 0) {
+    if (state.position >= state.eventLogPosition && state.queuedFiles === 0) {
       print(
         `search index: ${state.entries} entries, ${megabytes(state.bytes)}, ready ${((performance.now() - began) / 1_000).toFixed(1)} s later`,
       );

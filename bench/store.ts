@@ -1,5 +1,5 @@
 /**
- * Compares the store below the doors with bare `node:sqlite`. Both run the same three statements per command: through
+ * Compares the store below the transports with bare `node:sqlite`. Both run the same three statements per command: through
  * our queue, log and commit, or as a separate transaction that SQLite syncs fully. Rounds alternate, so that a busy
  * moment of the machine affects both. The medians of the ratios count.
  */

@@ -83,9 +83,9 @@ export class ApiClient {
       const outcome = await this.#attempt(url, asked);
       if (outcome.kind === "ok") return outcome;
       if (outcome.kind === "unknown") doubt = outcome;
-      // A refusal by the door says nothing about an earlier attempt. One by the command itself does.
+      // A refusal by the transport says nothing about an earlier attempt. One by the command itself does.
       if (outcome.kind === "refused" && outcome.status !== 429)
-        return isAtDoor(outcome.status) ? (doubt ?? outcome) : outcome;
+        return isRefusedByTransport(outcome.status) ? (doubt ?? outcome) : outcome;
       if (asked.onlyNode === undefined) this.#current++;
       if (performance.now() + pauseMs >= until) return doubt ?? outcome;
       await sleep(pauseMs);
@@ -169,7 +169,7 @@ export class ApiClient {
   }
 }
 
-function isAtDoor(status: number): boolean {
+function isRefusedByTransport(status: number): boolean {
   return status === 400 || status === 401 || status === 403;
 }
 

@@ -1,12 +1,12 @@
 /** The server that the benchmark measures: the routes for files over a real kernel, in its own process. */
 import { fileUrl } from "#api/http/files/files.ts";
-import { openTestFilesDoor } from "#api/http/files/test-files-door.ts";
+import { openTestFilesTransport } from "#api/http/files/test-files-transport.ts";
 import { notesSlice, openRead, partsOfLinks } from "#api/http/test-slice.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 
 const test = await openTestKernel({ slices: [notesSlice], encryptsFiles: process.argv[2] !== "plain" });
 const { services } = test.kernel;
-const door = await openTestFilesDoor(test, services.blobs);
+const transport = await openTestFilesTransport(test, services.blobs);
 
 type Question = { readonly address: string } | { readonly remove: string } | { readonly cpu: true };
 
@@ -35,7 +35,7 @@ process.on("message", async (message: Question) => {
   process.send?.({ path });
 });
 process.once("disconnect", async () => {
-  await door.close();
+  await transport.close();
   await test.close();
 });
-process.send?.({ url: door.url });
+process.send?.({ url: transport.url });

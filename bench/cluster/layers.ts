@@ -1,6 +1,6 @@
 /**
  * The layers of one write, measured inside the leading node: a sync of the disk, an answer from the quorum, the store
- * below the doors, and the complete operation without a door.
+ * below the transports, and the complete operation without a transport.
  */
 import { randomBytes, randomUUID } from "node:crypto";
 import fs from "node:fs";
@@ -98,7 +98,7 @@ function stepOf(kernel: Kernel, options: Layer): (sequence: number) => Promise<u
           idempotencyKey: randomUUID(),
           atLeast: null,
           requestId: "bench",
-          origin: { door: "internal", address: null, agent: null },
+          origin: { transport: "internal", address: null, agent: null },
         });
   }
 }

@@ -1,6 +1,6 @@
 /**
  * A node like `lyceum serve`, but without limits on how often a caller may ask, because a benchmark would exceed them.
- * If its parent asks, it also works below its own doors: directly in the store, or through `call()`.
+ * If its parent asks, it also works below its own transports: directly in the store, or through `call()`.
  */
 import { serveForParent } from "../../nemesis/own-node.ts";
 import { type Fill, fill, type Layer, runLayer } from "./layers.ts";

@@ -1,5 +1,5 @@
 /**
- * What a command does in the benchmarks below the doors: three typical statements of slices (replace a state, increase
+ * What a command does in the benchmarks below the transports: three typical statements of slices (replace a state, increase
  * a counter, add a row). And a loop of clients that each wait for an answer before they continue.
  */
 import { type Migration, type Store, tablesOf, type WriteTransaction } from "#engines/store/port.ts";

@@ -1,5 +1,5 @@
 /**
- * One write to one node, through each of our doors and each of etcd's. The benchmarks' clients use these. Keys and
+ * One write to one node, through each of our transports and each of etcd's. The benchmarks' clients use these. Keys and
  * values have the same size for every server. Ours include a session and an idempotency key, as real clients do.
  */
 import http from "node:http";
@@ -14,7 +14,7 @@ export type WriteKind = "http" | "grpc" | "etcd" | "etcd-http";
 export type Write = (key: string, value: string, id: string) => Promise<void>;
 
 export interface WriterOptions {
-  /** Our two doors, etcd's gRPC, and etcd's JSON over HTTP. */
+  /** Our two transports, etcd's gRPC, and etcd's JSON over HTTP. */
   readonly kind: WriteKind;
   /** `host:port`. */
   readonly address: string;

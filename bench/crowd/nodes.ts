@@ -90,7 +90,11 @@ async function untilIndexed({ url }: ChildNode, { email, password }: CrowdSchool
   };
   for (; ; await sleep(1_000)) {
     const state = (await schoolClient([url], token)("search.getIndexState", {})) as Record<string, number>;
-    if (state.position === state.feedPosition && state.queuedFiles === 0 && state.entriesWithoutVector === 0)
+    if (
+      state.position === state.eventLogPosition &&
+      state.queuedFiles === 0 &&
+      state.entriesWithoutVector === 0
+    )
       return;
   }
 }

@@ -28,7 +28,7 @@ const coursesPerStudent = 3;
 /** Large courses, because a new node takes seconds to index each course and to make its practice questions. */
 const studentsPerCourseMax = 1_000;
 const sessionsPerStep = 200;
-const origin = { door: "internal", address: null, agent: "crowd" } as const;
+const origin = { transport: "internal", address: null, agent: "crowd" } as const;
 
 /** Creates it with the code in `checkout`, because an older version can't open the school of a newer one. */
 export async function createCrowdSchool(

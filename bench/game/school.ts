@@ -148,7 +148,7 @@ async function createSchool(config: Config, options: SchoolOptions): Promise<[Ga
 
 async function createGames(kernel: Kernel, { games: count = 1, questions }: SchoolOptions): Promise<Game[]> {
   async function call(token: string | null, operation: string, input: JsonObject) {
-    const origin = { door: "internal", address: null, agent: null } as const;
+    const origin = { transport: "internal", address: null, agent: null } as const;
     const request = {
       operation,
       input,

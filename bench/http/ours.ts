@@ -32,7 +32,7 @@ const call = async (token: string | null, operation: string, input: Record<strin
     idempotencyKey: null,
     atLeast: null,
     requestId: "bench",
-    origin: { door: "internal", address: null, agent: null },
+    origin: { transport: "internal", address: null, agent: null },
   });
   return output as { token: string; courseId: string };
 };

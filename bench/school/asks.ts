@@ -10,10 +10,10 @@ export interface Ask {
   readonly inputs: readonly { readonly email: string; readonly input: JsonObject }[];
 }
 
-/** Calls through the door as someone. Returns the output. */
+/** Calls through the transport as someone. Returns the output. */
 export type Call = <Output>(email: string, operation: string, input: JsonObject) => Promise<Output>;
 
-/** Reads first, then commands, some 200 calls each in a large school. Looks up what it needs through the door. */
+/** Reads first, then commands, some 200 calls each in a large school. Looks up what it needs through the transport. */
 export async function asksOf(school: MadeSchool, call: Call): Promise<readonly Ask[]> {
   const { courses, admin } = school;
   const now = Date.now();

@@ -282,7 +282,7 @@ class Acting {
       idempotencyKey: null,
       atLeast: null,
       requestId: `template-${++this.#requests}`,
-      origin: { door: "internal", address: null, agent: "generated school" },
+      origin: { transport: "internal", address: null, agent: "generated school" },
     });
     return output as Output;
   }

@@ -55,7 +55,7 @@ export async function openClassroom(url: string, size: number) {
       const state = (await admin("search.getIndexState", {})) as OutputOf<"search.getIndexState">;
       assert.equal(state.failedFiles, 0, "every file can be read");
       assert.equal(state.modelProblem, null);
-      const byWords = state.position >= state.feedPosition && state.queuedFiles === 0;
+      const byWords = state.position >= state.eventLogPosition && state.queuedFiles === 0;
       return { byWords, byMeaning: byWords && state.entriesWithoutVector === 0 };
     },
   };

@@ -162,7 +162,7 @@ export class AppliedState {
 
   #machineOf(image: Image): Machine {
     const machine = new Machine(image);
-    machine.dropsReceipts = this.#world.plan.seamFault === "drop-receipts";
+    machine.dropsIdempotencyRecords = this.#world.plan.seamFault === "drop-records";
     return machine;
   }
 }

@@ -1,5 +1,5 @@
 /**
- * The state that the simulated group replicates: keys with texts, and the receipt of each client's last command. If a
+ * The state that the simulated group replicates: keys with texts, and the idempotency record of each client's last command. If a
  * command is sent again, it gets its first answer.
  */
 import { present } from "#base/assert.ts";
@@ -14,7 +14,7 @@ export interface Command {
   readonly input: RegisterInput;
 }
 
-interface Receipt {
+interface IdempotencyRecord {
   readonly sequence: number;
   readonly output: RegisterOutput;
 }
@@ -23,7 +23,7 @@ interface Receipt {
 export interface Image {
   readonly id: SnapshotId;
   readonly values: ReadonlyMap<string, string>;
-  readonly receipts: ReadonlyMap<string, Receipt>;
+  readonly records: ReadonlyMap<string, IdempotencyRecord>;
 }
 
 /** Entries refer to commands by number, because simulated bytes need not be real. */
@@ -45,13 +45,13 @@ export class CommandBook {
 
 export class Machine {
   readonly #values: Map<string, string>;
-  readonly #receipts: Map<string, Receipt>;
-  /** Forgets its receipts. A planted fault. */
-  dropsReceipts = false;
+  readonly #records: Map<string, IdempotencyRecord>;
+  /** Forgets its idempotency records. A planted fault. */
+  dropsIdempotencyRecords = false;
 
   constructor(image: Image) {
     this.#values = new Map(image.values);
-    this.#receipts = new Map(image.receipts);
+    this.#records = new Map(image.records);
   }
 
   get(key: string): string | null {
@@ -60,18 +60,18 @@ export class Machine {
 
   /** The command's result, now or from the first time. Null if the client has moved on without an answer. */
   apply({ client, sequence, input }: Command): RegisterOutput | null {
-    const receipt = this.#receipts.get(client);
-    if (receipt !== undefined && sequence <= receipt.sequence && !this.dropsReceipts) {
-      return receipt.sequence === sequence ? receipt.output : null;
+    const record = this.#records.get(client);
+    if (record !== undefined && sequence <= record.sequence && !this.dropsIdempotencyRecords) {
+      return record.sequence === sequence ? record.output : null;
     }
     const output = outputOf(input, this.get(input.key));
     const next = present(registerModel.step(this.get(input.key), input, output), "what it gives fits");
     if (next.state !== null) this.#values.set(input.key, next.state);
-    this.#receipts.set(client, { sequence, output });
+    this.#records.set(client, { sequence, output });
     return output;
   }
 
-  /** Runs it again, whatever the receipts say. For a planted fault. */
+  /** Runs it again, whatever the idempotency records say. For a planted fault. */
   applyAgain({ input }: Command): void {
     const output = outputOf(input, this.get(input.key));
     const next = registerModel.step(this.get(input.key), input, output);
@@ -91,14 +91,14 @@ export class Machine {
         configuration: { index: placed.index, members: placed.configuration.members },
       },
       values: new Map(this.#values),
-      receipts: new Map(this.#receipts),
+      records: new Map(this.#records),
     };
   }
 
   /** Equal for equal states. */
   get digest(): string {
-    const receipts = [...this.#receipts].map(([client, { sequence }]) => [client, sequence]);
-    return JSON.stringify([[...this.#values].sort(), receipts.sort()]);
+    const records = [...this.#records].map(([client, { sequence }]) => [client, sequence]);
+    return JSON.stringify([[...this.#values].sort(), records.sort()]);
   }
 }
 

@@ -8,7 +8,7 @@ import type { Chance } from "../chance.ts";
 import type { Weather } from "../network.ts";
 
 /** Bugs that the simulator plants around the core: in the disk, the driver and the state machine. */
-export const seamFaults = ["lying-fsync", "acknowledge-at-once", "apply-twice", "drop-receipts"] as const;
+export const seamFaults = ["lying-fsync", "acknowledge-at-once", "apply-twice", "drop-records"] as const;
 export type SeamFault = (typeof seamFaults)[number];
 
 /** Every fault of the core. The compiler checks that none is missing. */

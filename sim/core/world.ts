@@ -139,6 +139,6 @@ function imageOf(members: readonly Member[]): Image {
   return {
     id: { index: 0, term: 0, configuration: { index: 0, members } },
     values: new Map(),
-    receipts: new Map(),
+    records: new Map(),
   };
 }

@@ -31,13 +31,13 @@ export class Peek {
   rows(): Rows {
     this.#statements ??= this.#prepare();
     if (this.#statements === null) return { values: new Map(), digest: "", membership: null };
-    const [registers, receipts] = this.#statements;
+    const [registers, records] = this.#statements;
     const { configuration } = this.#membership.get() as { configuration: string | null };
     const isKnown = configuration !== null && !configuration.includes('"members":[]');
     const held = registers.all() as unknown as [string, string][];
     return {
       values: new Map(held),
-      digest: JSON.stringify([held, receipts.all()]),
+      digest: JSON.stringify([held, records.all()]),
       membership: isKnown ? configuration : null,
     };
   }
@@ -47,7 +47,7 @@ export class Peek {
   }
 
   #prepare(): readonly [StatementSync, StatementSync] | null {
-    const there = this.#database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'receipts'").get();
+    const there = this.#database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'records'").get();
     if (there === undefined) return null;
     const listing = (sql: string) => {
       const statement = this.#database.prepare(sql);
@@ -56,7 +56,7 @@ export class Peek {
     };
     return [
       listing("SELECT key, value FROM registers ORDER BY key"),
-      listing("SELECT client, sequence FROM receipts ORDER BY client"),
+      listing("SELECT client, sequence FROM idempotency_records ORDER BY client"),
     ];
   }
 }

@@ -1,10 +1,10 @@
-/** What clients of the simulated store use: registers, and a receipt of each client's last command. */
+/** What clients of the simulated store use: registers, and an idempotency record of each client's last command. */
 import { type Database, type Migration, tablesOf, type WriteTransaction } from "#engines/store/port.ts";
 import type { RegisterInput, RegisterOutput } from "../register-model.ts";
 
 interface Tables {
   registers: { key: string; value: string };
-  receipts: { client: string; sequence: number; output: string };
+  idempotency_records: { client: string; sequence: number; output: string };
 }
 
 export const migrations: readonly Migration[] = [
@@ -16,7 +16,7 @@ export const migrations: readonly Migration[] = [
         .addColumn("key", "text", (column) => column.notNull().primaryKey())
         .addColumn("value", "text", (column) => column.notNull()),
       schema
-        .createTable("receipts")
+        .createTable("idempotency_records")
         .addColumn("client", "text", (column) => column.notNull().primaryKey())
         .addColumn("sequence", "integer", (column) => column.notNull())
         .addColumn("output", "text", (column) => column.notNull()),
@@ -46,19 +46,19 @@ export async function readValue(database: Database, key: string): Promise<string
 export async function runCommand(
   { database }: WriteTransaction,
   command: Command,
-  keepsReceipts: boolean,
+  keepsIdempotencyRecords: boolean,
 ): Promise<RegisterOutput | null> {
   const { client, sequence, input } = command;
   const tables = tablesOf<Tables>(database);
   if (input.kind === "read") return { kind: "value", value: await readValue(database, input.key) };
-  const receipt = await tables
-    .selectFrom("receipts")
+  const record = await tables
+    .selectFrom("idempotency_records")
     .selectAll()
     .where("client", "=", client)
     .executeTakeFirst();
-  if (receipt !== undefined && receipt.sequence >= sequence && keepsReceipts) {
+  if (record !== undefined && record.sequence >= sequence && keepsIdempotencyRecords) {
     // The last line of this function wrote it.
-    return receipt.sequence === sequence ? (JSON.parse(receipt.output) as RegisterOutput) : null;
+    return record.sequence === sequence ? (JSON.parse(record.output) as RegisterOutput) : null;
   }
   const before = await readValue(database, input.key);
   const { after, output } = changed(input, before);
@@ -71,7 +71,7 @@ export async function runCommand(
   }
   const text = JSON.stringify(output);
   await tables
-    .insertInto("receipts")
+    .insertInto("idempotency_records")
     .values({ client, sequence, output: text })
     .onConflict((conflict) => conflict.column("client").doUpdateSet({ sequence, output: text }))
     .execute();

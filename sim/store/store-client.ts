@@ -114,7 +114,7 @@ export class StoreClient {
       const command = { client: this.#id, sequence, input };
       return store.write(async (tx) => {
         await this.#takeTime(node);
-        return runCommand(tx, command, fault !== "drop-receipts");
+        return runCommand(tx, command, fault !== "drop-records");
       });
     }
     const isStrong = read === "strong" && fault !== "weak-reads";

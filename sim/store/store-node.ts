@@ -254,7 +254,11 @@ export class StoreNode {
             "UPDATE registers SET value = value || 'spoiled' WHERE key = (SELECT min(key) FROM registers)",
           )
           .run()
-      : database.prepare("DELETE FROM receipts WHERE client = (SELECT max(client) FROM receipts)").run();
+      : database
+          .prepare(
+            "DELETE FROM idempotency_records WHERE client = (SELECT max(client) FROM idempotency_records)",
+          )
+          .run();
     database.close();
     if (changes === 0) return;
     this.isSpoiled = true;

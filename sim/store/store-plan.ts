@@ -12,7 +12,7 @@ export const storeFaults = [
   "acknowledge-before-saved",
   "lying-checkpoint",
   "apply-twice",
-  "drop-receipts",
+  "drop-records",
   "weak-reads",
 ] as const;
 

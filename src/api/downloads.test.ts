@@ -1,4 +1,4 @@
-/** Downloads that no one reads, through both doors. */
+/** Downloads that no one reads, through both transports. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { get, type IncomingMessage } from "node:http";
@@ -8,21 +8,28 @@ import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { present } from "#base/assert.ts";
 import { downloadsMax } from "#kernel/files/open-downloads.ts";
-import { createGrpcDoor } from "./grpc/door.ts";
+import { createGrpcTransport } from "./grpc/transport.ts";
 import { idleMsMax } from "./http/server.ts";
-import { openTestDoor } from "./http/test-door.ts";
+import { openTestTransport } from "./http/test-transport.ts";
 
-test("a person's open downloads are limited across both doors, and each frees its place when it ends", {
+test("a person's open downloads are limited across both transports, and each frees its place when it ends", {
   timeout: 20_000,
 }, async (t) => {
-  const web = await openTestDoor();
+  const web = await openTestTransport();
   const { kernel, clock } = web.kernel;
-  const door = createGrpcDoor({ kernel, clock, host: "127.0.0.1", port: 0, log: () => {}, fieldNumbers: {} });
-  const { port } = await door.start();
+  const transport = createGrpcTransport({
+    kernel,
+    clock,
+    host: "127.0.0.1",
+    port: 0,
+    log: () => {},
+    fieldNumbers: {},
+  });
+  const { port } = await transport.start();
   const clients: { destroy(): void }[] = [];
   t.after(async () => {
     for (const client of clients) client.destroy();
-    await door.close();
+    await transport.close();
     await web.close();
   });
   const [ada, bob] = [await web.as("ada"), await web.as("bob")];
@@ -62,7 +69,7 @@ test("a person's open downloads are limited across both doors, and each frees it
     assert.equal(await fileStatus(), 206);
   };
 
-  const accepted = once(web.door.server, "connection");
+  const accepted = once(web.transport.server, "connection");
   await overHttp(file);
   const [unread] = (await accepted) as [Socket];
   const calls = await Promise.all(Array.from({ length: downloadsMax.file - 1 }, getFile));

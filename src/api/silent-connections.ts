@@ -12,7 +12,7 @@ export interface SilentConnections {
   closeAll(): void;
 }
 
-/** How long a new connection can take for its first request while the door is closing. */
+/** How long a new connection can take for its first request while the transport is closing. */
 export const silenceMsMax = 250;
 
 /** How long a new connection can take for its first request. */

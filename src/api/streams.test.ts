@@ -1,4 +1,4 @@
-/** Streamed answers from the handler to the client, through each door. */
+/** Streamed answers from the handler to the client, through each transport. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { PassThrough, Readable } from "node:stream";
@@ -6,7 +6,7 @@ import { text as textOf } from "node:stream/consumers";
 import { type TestContext, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Code, createClient } from "@connectrpc/connect";
-import { createGrpcTransport, Http2SessionManager } from "@connectrpc/connect-node";
+import { createGrpcTransport as createChannel, Http2SessionManager } from "@connectrpc/connect-node";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { systemClock } from "#base/clock.ts";
@@ -22,8 +22,8 @@ import { decisionMsMax } from "#kernel/streams/run-stream.ts";
 import { actorAuthenticator, openTestKernel, personToken } from "#kernel/testing.ts";
 import { showStream, viewFor } from "./cli/live-view.ts";
 import { buildContract } from "./grpc/contract.ts";
-import { createGrpcDoor } from "./grpc/door.ts";
-import { createHttpDoor } from "./http/server.ts";
+import { createGrpcTransport } from "./grpc/transport.ts";
+import { createHttpTransport } from "./http/server.ts";
 
 const ada = personToken("ada", "student");
 const bearer = (token: string) => `Bearer ${Buffer.from(token).toString("base64url")}`;
@@ -101,7 +101,7 @@ async function open(t: TestContext) {
     log: (_level: string, line: string) => void logged.push(line),
   };
   const address = { host: "127.0.0.1", port: 0 };
-  const http = await createHttpDoor({
+  const http = await createHttpTransport({
     ...shared,
     random: seededRandom(1),
     version: "test",
@@ -109,7 +109,7 @@ async function open(t: TestContext) {
     sessions: { opens: [], anonymous: [], ends: [] },
     settings: { ...address, publicUrl: null, tls: null, trustedProxies: [] },
   });
-  const grpc = createGrpcDoor({ ...shared, ...address, fieldNumbers: {} });
+  const grpc = createGrpcTransport({ ...shared, ...address, fieldNumbers: {} });
   const [{ url }, { port }] = [await http.listen(), await grpc.start()];
   const baseUrl = `http://127.0.0.1:${port}`;
   const sessionManager = new Http2SessionManager(baseUrl);
@@ -124,7 +124,7 @@ async function open(t: TestContext) {
   const service = buildContract(kernel.registry, {}).linked.getService("lyceum.v1.TutorService");
   const client = createClient(
     present(service, "the service"),
-    createGrpcTransport({ baseUrl, sessionManager, acceptCompression: [] }),
+    createChannel({ baseUrl, sessionManager, acceptCompression: [] }),
   );
   const rpc = client.ask as unknown as (
     input: object,
@@ -143,8 +143,8 @@ async function open(t: TestContext) {
     gRPC: async (model: Model) => rpc({ model }, { headers: { authorization }, signal }),
   };
   /** Starts a stream. After its first piece, returns a function that waits for the code of its error. */
-  async function begin(door: keyof typeof ask, model: Model) {
-    const pieces = (await ask[door](model))[Symbol.asyncIterator]();
+  async function begin(transport: keyof typeof ask, model: Model) {
+    const pieces = (await ask[transport](model))[Symbol.asyncIterator]();
     await pieces.next();
     return () =>
       pieces.next().then(
@@ -224,21 +224,21 @@ test("someone who loses their rights gets no more pieces, and nothing is stored"
   assert.equal(seen.stored, 0);
 });
 
-for (const door of ["HTTP", "gRPC"] as const) {
-  test(`${door}: a client that leaves ends the handler, which can still store half an answer`, async (t) => {
+for (const transport of ["HTTP", "gRPC"] as const) {
+  test(`${transport}: a client that leaves ends the handler, which can still store half an answer`, async (t) => {
     const { begin, leave, handlerEnded, seen, logged } = await open(t);
-    await begin(door, "slow");
+    await begin(transport, "slow");
     leave();
     await handlerEnded;
     assert.deepEqual([seen.stored, logged], [1, []]);
   });
 
-  test(`${door}: a stuck handler can't outlast the deadline or the node`, async (t) => {
+  test(`${transport}: a stuck handler can't outlast the deadline or the node`, async (t) => {
     const { begin, clock, kernel, post } = await open(t);
-    const first = await begin(door, "stuck");
+    const first = await begin(transport, "stuck");
     clock.advance(deadlineMs);
     assert.equal(await first(), "deadline_exceeded");
-    const second = await begin(door, "stuck");
+    const second = await begin(transport, "stuck");
     const drained = kernel.drainStreams();
     assert.equal((await post("quick")).status, 503);
     clock.advance(drainMsMax + cleanUpMsMax);
@@ -246,9 +246,9 @@ for (const door of ["HTTP", "gRPC"] as const) {
     await drained;
   });
 
-  test(`${door}: the handler waits for a client that doesn't read, until the deadline`, async (t) => {
+  test(`${transport}: the handler waits for a client that doesn't read, until the deadline`, async (t) => {
     const { begin, seen, clock, handlerEnded } = await open(t);
-    await begin(door, "endless");
+    await begin(transport, "endless");
     for (let before = -1; before !== seen.produced; await sleep(50)) {
       before = seen.produced;
       assert.ok(before < 500, "only the buffers of the connection fill up");

@@ -1,13 +1,13 @@
 /**
- * The composition root is the only place that knows a node's engines, slices and doors. From top to bottom: the store
- * and files, the kernel, then the doors.
+ * The composition root is the only place that knows a node's engines, slices and transports. From top to bottom: the store
+ * and files, the kernel, then the transports.
  */
 
 import { existsSync } from "node:fs";
 import { statfs } from "node:fs/promises";
 import { join } from "node:path";
 import type { RateLimits } from "#api/http/rate-limits.ts";
-import type { HttpAddress, HttpDoor } from "#api/http/server.ts";
+import type { HttpAddress, HttpTransport } from "#api/http/server.ts";
 import { type Clock, systemClock } from "#base/clock.ts";
 import { type Random, systemRandom } from "#base/random.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
@@ -41,7 +41,7 @@ import { answerMove, untilSchoolIsHere, watchForDeparture } from "./move/node-si
 import { openBlobs, requireSchoolFiles } from "./open-blobs.ts";
 import { openLimiter, openOwnBus, openSharedBus } from "./open-bus.ts";
 import { openDestinations, openMediaServer } from "./open-destinations.ts";
-import { openDoors } from "./open-doors.ts";
+import { openTransports } from "./open-transports.ts";
 import { openSchoolEmbedder } from "./open-embedder.ts";
 import { openMailer } from "./open-mailer.ts";
 import { modelFilesIn, modelsOn, openModelHost } from "./open-models.ts";
@@ -84,7 +84,7 @@ export interface Node {
   readonly closing: AbortSignal;
   /** How long `close` waits for the load balancer before it closes the ports. */
   readonly drainMs: number;
-  /** Opens the doors that its roles need. Null without the role web: then it has no address for people or programs. */
+  /** Opens the transports that its roles need. Null without the role web: then it has no address for people or programs. */
   listen(): Promise<Addresses | null>;
   /** Starts background work if its roles include it. */
   start(): void;
@@ -309,7 +309,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
         }
         const tls = () => certificate?.pair ?? null;
         const { webRoot, limits, hostName } = parts;
-        const doors = await openDoors({
+        const transports = await openTransports({
           kernel,
           bus,
           config,
@@ -341,15 +341,15 @@ export async function openNode(parts: NodeParts): Promise<Node> {
             };
           },
         });
-        opened.push(async () => void (await Promise.all([helpers?.close(), doors.close()])));
+        opened.push(async () => void (await Promise.all([helpers?.close(), transports.close()])));
         if (needs.serves === "monitoring") {
-          httpPort = await listenForMonitoring(doors.http, log);
+          httpPort = await listenForMonitoring(transports.http, log);
           return null;
         }
-        address = await doors.http.listen();
+        address = await transports.http.listen();
         httpPort = address.port;
-        const grpc = needs.serves === "everything" ? await doors.grpc.start() : null;
-        certificate?.onChange(doors.setCertificate);
+        const grpc = needs.serves === "everything" ? await transports.grpc.start() : null;
+        certificate?.onChange(transports.setCertificate);
         const count = (config.processes ?? 1) - 1;
         const setup = {
           config: { ...config, publicUrl: publicUrl() },
@@ -364,7 +364,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
             setup,
             kernel,
             bus,
-            doors,
+            transports,
             heavyRead: heavyReaders.read,
             tls,
             isDraining: () => isDraining,
@@ -405,9 +405,9 @@ export async function openNode(parts: NodeParts): Promise<Node> {
 }
 
 /** Returns the port. A worker that shares its settings with a web node on the same machine works without one. */
-async function listenForMonitoring(door: HttpDoor, log: Log): Promise<number | null> {
+async function listenForMonitoring(transport: HttpTransport, log: Log): Promise<number | null> {
   try {
-    const http = await door.listen();
+    const http = await transport.listen();
     log("info", "listening for health checks and metrics", { http });
     return http.port;
   } catch (error) {

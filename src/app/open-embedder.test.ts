@@ -36,7 +36,7 @@ after(async () => {
 const { kernel } = school.node;
 const { embedder } = kernel.services;
 async function call(operation: string, input: JsonObject, token: string | null = admin) {
-  const origin = { door: "internal", address: null, agent: "test" } as const;
+  const origin = { transport: "internal", address: null, agent: "test" } as const;
   const request = { operation, input, token, origin, idempotencyKey: null, atLeast: null, requestId: "test" };
   return (await kernel.call(request)).output as JsonObject;
 }

@@ -1,5 +1,5 @@
 /**
- * The TLS certificate of the doors. Tools such as certbot replace its files regularly, so they are read again when they
+ * The TLS certificate of the transports. Tools such as certbot replace its files regularly, so they are read again when they
  * change, and immediately on `reload`. If the new files can't be used, this is logged and the old certificate stays.
  */
 

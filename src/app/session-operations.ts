@@ -1,4 +1,4 @@
-/** The operations for sessions, for doors that keep one: HTTP in a cookie, the command line in a file. */
+/** The operations for sessions, for transports that keep one: HTTP in a cookie, the command line in a file. */
 
 /** Operations that open, end or come before a session. */
 export const sessionOperations = {

@@ -1,4 +1,4 @@
-/** JSON values are the only values that cross a door or `call()`. */
+/** JSON values are the only values that cross a transport or `call()`. */
 
 export type JsonValue = string | number | boolean | null | JsonValue[] | { [name: string]: JsonValue };
 export type JsonObject = { [name: string]: JsonValue };

@@ -139,11 +139,11 @@ export interface Kernel {
   call(request: CallRequest): Promise<CallAnswer>;
   /** Starts a streamed answer. Throws like `call`. */
   stream(request: CallRequest): Promise<StreamAnswer>;
-  /** Ends all streams within a few seconds and refuses new ones. Otherwise closing doors would wait for them. */
+  /** Ends all streams within a few seconds and refuses new ones. Otherwise closing transports would wait for them. */
   drainStreams(): Promise<void>;
-  /** Checks who asks and whether they may, without doing it. For doors that accept files first. */
+  /** Checks who asks and whether they may, without doing it. For transports that accept files first. */
   admit(request: CallRequest): Promise<Actor>;
-  /** Doors call this before they parse a body of `bytes`. Refuses a large one from someone who needs to sign in. */
+  /** Transports call this before they parse a body of `bytes`. Refuses a large one from someone who needs to sign in. */
   screenBody(
     operation: RegisteredOperation,
     sender: Pick<CallRequest, "token" | "origin" | "signal">,
@@ -151,7 +151,7 @@ export interface Kernel {
   ): Promise<void>;
   /** Who a token belongs to. */
   authenticate(token: string | null): Promise<Actor>;
-  /** The same, but refuses people who can only read. For doors that accept files before a call. */
+  /** The same, but refuses people who can only read. For transports that accept files before a call. */
   identify(token: string | null): Promise<Actor>;
   /** A read, as answered at `position`, that links to its files can carry. */
   ticketedRead(
@@ -162,9 +162,9 @@ export interface Kernel {
   demandStillGiven(file: GivenFile): Promise<StillGiven>;
   /** Answers the read of a ticket, with the session's current rights. */
   redeem(ticket: string, asked: Pick<CallRequest, "requestId" | "origin" | "signal">): Promise<Redeemed>;
-  /** Doors call this before they send a file or an archive. */
+  /** Transports call this before they send a file or an archive. */
   readonly countDownload: CountDownload;
-  /** Converts times in the input from text to numbers. For doors that accept text. */
+  /** Converts times in the input from text to numbers. For transports that accept text. */
   readInstants(operation: RegisteredOperation, input: JsonValue): Promise<JsonValue>;
   /** Runs an operation as Lyceum itself, for startup, schedules and the node's command line. */
   callAs(actor: Extract<Actor, { kind: "system" }>, operation: string, input: JsonValue): Promise<CallAnswer>;
@@ -305,7 +305,7 @@ export async function openKernel(given: KernelParts): Promise<Kernel> {
           idempotencyKey: null,
           atLeast: null,
           requestId: `internal:${actor.name}`,
-          origin: { door: "internal", address: null, agent: null },
+          origin: { transport: "internal", address: null, agent: null },
         }),
       ),
     callForEndpoint: (asked) => callForEndpoint(kernel, callParts, asked),

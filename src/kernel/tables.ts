@@ -29,11 +29,11 @@ export const kernelMigrations: readonly Migration[] = [
 
 /** The tables that the kernel creates. Idempotency records can contain names. They are kept for days and erased by actor. */
 export const kernelTables: Readonly<Record<string, TableFacts>> = {
-  receipts: { personal: ["outcome"] },
+  idempotency_records: { personal: ["outcome"] },
   audit_entries: { personal: ["address", "agent"], distributedBy: "id" },
   audit_subjects: { personal: [], distributedBy: "entry_id" },
-  feed_events: { personal: [], distributedBy: "position" },
-  followers: { personal: [] },
+  event_log: { personal: [], distributedBy: "position" },
+  subscriber_cursors: { personal: [] },
   jobs: { personal: [] },
   blobs: { personal: [] },
   blob_holders: { personal: [] },
@@ -47,7 +47,7 @@ export const kernelTables: Readonly<Record<string, TableFacts>> = {
   encryption_progress: { personal: [] },
   kernel_openings: { personal: [] },
   room_leases: { personal: [] },
-  room_receipts: { personal: [] },
+  room_idempotency_records: { personal: [] },
 };
 
 /** The schema of a kernel with these slices, in the order of its migrations. */

@@ -164,7 +164,7 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
       idempotencyKey: how.key ?? null,
       atLeast: how.atLeast ?? null,
       requestId: `test-${++requests}`,
-      origin: { door: "internal", address: how.address ?? "192.0.2.1", agent: "test" },
+      origin: { transport: "internal", address: how.address ?? "192.0.2.1", agent: "test" },
     });
 
   return {

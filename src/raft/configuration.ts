@@ -19,7 +19,7 @@ export interface MemberAbout {
   readonly name: string;
   /** `host:port` of the peer port. */
   readonly peerAddress: string;
-  /** Where to reach its HTTP and gRPC doors, or null if it has none. */
+  /** Where to reach its HTTP and gRPC transports, or null if it has none. */
   readonly httpUrl: string | null;
   readonly grpcAddress: string | null;
 }

@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { createHttpDoor, type HttpDoor } from "#api/http/server.ts";
+import { createHttpTransport, type HttpTransport } from "#api/http/server.ts";
 import { sessionOperations } from "#app/session-operations.ts";
 import { slices } from "#app/slices.ts";
 import { systemClock } from "#base/clock.ts";
@@ -18,16 +18,16 @@ import { buildMatrixSchool, type MatrixSchool } from "./matrix-school.ts";
 
 let kernel: TestKernel;
 let school: MatrixSchool;
-let door: HttpDoor;
+let transport: HttpTransport;
 let address = "";
 
 before(async () => {
   kernel = await openTestKernel({ slices, authenticator: createAuthenticator });
   school = await buildMatrixSchool(kernel);
-  door = await createHttpDoor({
+  transport = await createHttpTransport({
     kernel: kernel.kernel,
     log: () => {},
-    // Needs real timers, or the door would never close.
+    // Needs real timers, or the transport would never close.
     clock: { ...systemClock, now: () => kernel.clock.now() },
     random: seededRandom(3),
     webRoot: null,
@@ -35,10 +35,10 @@ before(async () => {
     sessions: sessionOperations,
     settings: { host: "127.0.0.1", port: 0, publicUrl: null, tls: null, trustedProxies: [] },
   });
-  address = (await door.listen()).url;
+  address = (await transport.listen()).url;
 });
 after(async () => {
-  await door.close();
+  await transport.close();
   await kernel.close();
 });
 

@@ -38,7 +38,7 @@ test("a guest's token is refused by every operation, and everywhere else that a 
     const answer = await kernel.call(token, name, school.inputs[name]?.() ?? {});
     assert.equal("failure" in answer && answer.failure.kind, "unauthenticated", name);
   }
-  const origin = { door: "http", address: null, agent: null } as const;
+  const origin = { transport: "http", address: null, agent: null } as const;
   const { authenticate, identify, live, redeem } = kernel.kernel;
   for (const use of [authenticate, identify, () => live.admit(token, origin, null)])
     await assert.rejects(use(token), { kind: "unauthenticated" });

@@ -5,7 +5,7 @@ import { after, before, type TestContext, test } from "node:test";
 import { Client, type ClientOptions, StreamableHTTPClientTransport } from "@modelcontextprotocol/client";
 import { StdioServerTransport } from "@modelcontextprotocol/server/stdio";
 import { runCli } from "#api/cli/program.ts";
-import { createHttpDoor, type HttpDoor } from "#api/http/server.ts";
+import { createHttpTransport, type HttpTransport } from "#api/http/server.ts";
 import { mcpCommand } from "#api/mcp/over-stdio.ts";
 import { sessionOperations } from "#app/session-operations.ts";
 import { slices } from "#app/slices.ts";
@@ -18,7 +18,7 @@ import { buildSchool } from "#slices/identity/fixtures.ts";
 
 const question = "Why is the sea salty?";
 let kernel: TestKernel;
-let door: HttpDoor;
+let transport: HttpTransport;
 let school: Awaited<ReturnType<typeof buildSchool>>;
 let url: string;
 let courseId: string;
@@ -50,7 +50,7 @@ before(async () => {
     answer: "Rivers wash minerals out of rocks.",
   });
   await kernel.kernel.settle();
-  door = await createHttpDoor({
+  transport = await createHttpTransport({
     kernel: kernel.kernel,
     log: () => {},
     clock: systemClock,
@@ -60,10 +60,10 @@ before(async () => {
     sessions: sessionOperations,
     settings: { host: "127.0.0.1", port: 0, publicUrl: null, tls: null, trustedProxies: [] },
   });
-  ({ url } = await door.listen());
+  ({ url } = await transport.listen());
 });
 after(async () => {
-  await door.close();
+  await transport.close();
   await kernel.close();
 });
 

@@ -35,7 +35,7 @@ eachCourse(
       const heard = new EventEmitter();
       const caller = await live.admit(
         people.student.token,
-        { door: "http", address: null, agent: null },
+        { transport: "http", address: null, agent: null },
         null,
       );
       function send(json: string): void {

@@ -106,7 +106,7 @@ async function load(t: TestContext, cache: ReadCache, as: Persona, { first, late
   clock.advance(1);
   const now = clock.now();
   const claims = await authenticator.verify(school.people[as].token, now);
-  const origin = { door: "http", address: null, agent: null } as const;
+  const origin = { transport: "http", address: null, agent: null } as const;
   const costs = [];
   for (const { read, input } of [...first, ...later]) {
     // These people have no sessions.

@@ -191,7 +191,7 @@ eachEngine("erasing people", (engine) => {
       assert.equal(places.get("backups"), null, "an admin deletes these");
       assert(Number(places.get("audit_trail")) > kernel.clock.now() + 700 * 86_400_000);
       assert(!places.has("log_archive"), "a node alone without an archive knows that there is none");
-      // The admin's own later commands are in receipts that name no one else.
+      // The admin's own later commands are in idempotency records that name no one else.
       assert.deepEqual(
         await tablesNaming(kernel, words),
         ["audit_entries", "audit_subjects"],

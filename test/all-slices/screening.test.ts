@@ -1,4 +1,4 @@
-/** No door does costly work for someone who isn't allowed to ask for it. */
+/** No transport does costly work for someone who isn't allowed to ask for it. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { connect, type IncomingHttpHeaders } from "node:http2";
@@ -6,9 +6,9 @@ import { after, before, test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
 import { buildContract } from "#api/grpc/contract.ts";
-import { createGrpcDoor, type GrpcDoor } from "#api/grpc/door.ts";
+import { createGrpcTransport, type GrpcTransport } from "#api/grpc/transport.ts";
 import { readFieldNumbers } from "#api/grpc/field-numbers.ts";
-import { createHttpDoor, type HttpDoor } from "#api/http/server.ts";
+import { createHttpTransport, type HttpTransport } from "#api/http/server.ts";
 import { sessionOperations } from "#app/session-operations.ts";
 import { slices } from "#app/slices.ts";
 import { present } from "#base/assert.ts";
@@ -22,8 +22,8 @@ import { buildMatrixSchool, type MatrixSchool } from "./matrix-school.ts";
 
 let school: TestKernel;
 let matrix: MatrixSchool;
-let http: HttpDoor;
-let grpc: GrpcDoor;
+let http: HttpTransport;
+let grpc: GrpcTransport;
 let url: string;
 
 before(async () => {
@@ -31,7 +31,7 @@ before(async () => {
   matrix = await buildMatrixSchool(school);
   const common = { kernel: school.kernel, log: () => {}, clock: systemClock };
   const place = { host: "127.0.0.1", port: 0 };
-  http = await createHttpDoor({
+  http = await createHttpTransport({
     ...common,
     random: seededRandom(1),
     webRoot: null,
@@ -40,7 +40,7 @@ before(async () => {
     settings: { ...place, publicUrl: null, tls: null, trustedProxies: [] },
   });
   url = (await http.listen()).url;
-  grpc = createGrpcDoor({ ...common, ...place });
+  grpc = createGrpcTransport({ ...common, ...place });
   await grpc.start();
 });
 after(async () => {

@@ -264,7 +264,7 @@ test("the web app takes only types from the one file that app offers, and the ru
   );
 });
 
-test("only engines name a driver, and only doors and app a protocol's library", () => {
+test("only engines name a driver, and only transports and app a protocol's library", () => {
   const homes: Readonly<Record<string, readonly string[]>> = {
     "node:sqlite": ["src/engines/"],
     pg: ["src/engines/"],

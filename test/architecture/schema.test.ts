@@ -24,7 +24,7 @@ const notPersonal: Readonly<Record<string, string>> = {
   "sign_in_challenges.device_id": "an id, gone after ten minutes",
   "assignment_markers.place": "first or second marker",
   "marks.place": "first or second marker",
-  "followers.name": "the name of a subscriber",
+  "subscriber_cursors.name": "the name of a subscriber",
   "identity_providers.name": "the name on a sign-in button",
   "lti_tools.name": "what a tool is called",
   "lti_platforms.name": "what an LMS is called",

@@ -59,7 +59,7 @@ async function replay({ test: { kernel } }: School, token: string, topic: string
   const messages: unknown[] = [];
   const arrivals = new EventEmitter();
   const done = once(arrivals, "done");
-  const caller = await kernel.live.admit(token, { door: "http", address: null, agent: null }, null);
+  const caller = await kernel.live.admit(token, { transport: "http", address: null, agent: null }, null);
   const connection = kernel.live.connect(caller, {
     send(json) {
       const message: LiveMessage = JSON.parse(json);

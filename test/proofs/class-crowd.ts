@@ -151,7 +151,7 @@ async function holdClass(
 /** A course with `count` students who are signed in, and its class, which is live. */
 async function createClass(kernel: Kernel, hostToken: string, count: number): Promise<LargeClass> {
   async function call<Output>(operation: string, input: JsonObject): Promise<Output> {
-    const origin = { door: "internal", address: null, agent: null } as const;
+    const origin = { transport: "internal", address: null, agent: null } as const;
     const request = { operation, input, origin, token: hostToken, idempotencyKey: null, atLeast: null };
     return (await kernel.call({ ...request, requestId: "proof" })).output as Output;
   }

@@ -141,13 +141,18 @@ async function untilIndexed(cluster: TestCluster, mark: string): Promise<void> {
 /** Waits until nothing is older than allowed, and no file waits to be deleted. */
 async function untilTrimmed(cluster: TestCluster): Promise<void> {
   const { store } = leaderOf(cluster).node.kernel;
-  type Tables = Record<"receipts" | "blobs", Record<string, number>>;
+  type Tables = Record<"idempotency_records" | "blobs", Record<string, number>>;
   const before = systemClock.now() + dayMs;
   await until("what is old has been trimmed", async () => {
     const { value } = await store.read(async (database) => {
       const db = tablesOf<Tables>(database);
       const rows = [
-        ...(await db.selectFrom("receipts").select("at").where("at", "<", before).limit(1).execute()),
+        ...(await db
+          .selectFrom("idempotency_records")
+          .select("at")
+          .where("at", "<", before)
+          .limit(1)
+          .execute()),
         ...(await db
           .selectFrom("blobs")
           .select("released_at")

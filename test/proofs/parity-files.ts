@@ -1,5 +1,5 @@
 /**
- * Files through every door: three identical schools, one behind HTTP, one behind gRPC, one behind the command line.
+ * Files through every transport: three identical schools, one behind HTTP, one behind gRPC, one behind the command line.
  * Everyone sends a valid file to every operation that accepts one, and then every kind of wrong file. Everyone also
  * asks for files from every operation that has some, both existing and missing. The bytes must be the same, and so must
  * the refusals.
@@ -9,9 +9,9 @@ import { present } from "#base/assert.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import { cleaned, createNamer, isSame } from "./parity/alike.ts";
-import type { Outcome, Sending, Taken } from "./parity/door.ts";
+import type { Outcome, Sending, Taken } from "./parity/transport.ts";
 import { handsOf, makeThings, preferencesOfPeople, type Things, wrongFiles } from "./parity/files-to-send.ts";
-import { type Asker, askers, openSchools, type SchoolBehindDoor } from "./parity/schools.ts";
+import { type Asker, askers, openSchools, type SchoolBehindTransport } from "./parity/schools.ts";
 import type { ProofOptions } from "./run.ts";
 
 const noSuchId = "01890a5d-ac96-7000-8000-000000000000";
@@ -22,9 +22,9 @@ interface Extent {
   readonly isSample: boolean;
 }
 
-/** A school with its things, what was created through its door, and how its ids are named. */
+/** A school with its things, what was created through its transport, and how its ids are named. */
 interface Side {
-  readonly school: SchoolBehindDoor;
+  readonly school: SchoolBehindTransport;
   readonly things: Things;
   readonly made: Map<string, JsonObject>;
   /** For each operation: the version of what it changes, if someone has changed it. */
@@ -32,7 +32,7 @@ interface Side {
   readonly say: (value: JsonValue) => JsonValue;
 }
 
-/** The results of the doors, and where they differ. */
+/** The results of the transports, and where they differ. */
 class Findings {
   readonly differences: string[] = [];
   readonly refusals = new Set<string>();
@@ -46,7 +46,7 @@ class Findings {
     for (const [index, other] of others.entries())
       if (!isSame(first, other))
         this.differences.push(
-          `${what}: HTTP ${shown(first)}, ${sides[index + 1]?.school.door} ${shown(other)}`,
+          `${what}: HTTP ${shown(first)}, ${sides[index + 1]?.school.transport} ${shown(other)}`,
         );
     const code = (first as JsonObject | undefined)?.code;
     if (typeof code === "string") this.refusals.add(code);
@@ -200,7 +200,7 @@ function comparable({ say }: Side, outcome: Outcome): JsonValue {
   return "code" in outcome ? { code: outcome.code } : say(cleaned(outcome.output));
 }
 
-/** These describe the calls themselves, with their doors and programs. So we only compare that there is an answer. */
+/** These describe the calls themselves, with their transports and programs. So we only compare that there is an answer. */
 const aboutCalls = ["identity.getPersonExport", "system.exportAuditEntries"];
 /** Archives with ids inside, which differ between the schools. We compare their sizes. */
 const withIds = ["transfers.exportCourse"];

@@ -1,5 +1,5 @@
 /**
- * Every operation through every door: three schools that are identical down to the ids, one behind HTTP, one behind
+ * Every operation through every transport: three schools that are identical down to the ids, one behind HTTP, one behind
  * gRPC, one behind the command line. The same people ask each of them the same, in the same order. All answers and
  * refusals must be the same. Operations with files have their own proof.
  */
@@ -8,7 +8,7 @@ import type { JsonValue } from "#base/json.ts";
 import { systemOnly } from "#kernel/declare/policy.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import { cleaned, isSame } from "./parity/alike.ts";
-import type { Outcome } from "./parity/door.ts";
+import type { Outcome } from "./parity/transport.ts";
 import { type Asker, askers, openSchools } from "./parity/schools.ts";
 import type { ProofOptions } from "./run.ts";
 
@@ -29,7 +29,7 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
         const [first, ...others] = outcomes.map(comparable);
         for (const [index, other] of others.entries())
           if (!isSame(first, other))
-            differences.push(describe(operation, asker, schools[index + 1]?.door, [first, other]));
+            differences.push(describe(operation, asker, schools[index + 1]?.transport, [first, other]));
         const outcome = outcomes[0];
         if (outcome !== undefined && "output" in outcome) done.add(operation.name);
         else if (outcome !== undefined) refusedWith.add(outcome.code);
@@ -72,9 +72,9 @@ function comparable(outcome: Outcome): JsonValue {
 function describe(
   operation: RegisteredOperation,
   asker: Asker,
-  door: string | undefined,
+  transport: string | undefined,
   [first, other]: readonly [JsonValue | undefined, JsonValue | undefined],
 ): string {
   const shown = (value: JsonValue | undefined) => JSON.stringify(value)?.slice(0, 600);
-  return `${operation.name} by ${asker}: HTTP ${shown(first)}, ${door} ${shown(other)}`;
+  return `${operation.name} by ${asker}: HTTP ${shown(first)}, ${transport} ${shown(other)}`;
 }

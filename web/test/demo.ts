@@ -93,7 +93,7 @@ export async function openDemo(
       idempotencyKey: null,
       atLeast: null,
       requestId: "browser-test",
-      origin: { door: "internal", address: "127.0.0.1", agent: "browser test" },
+      origin: { transport: "internal", address: "127.0.0.1", agent: "browser test" },
     });
     return output as Output;
   };

@@ -7,20 +7,20 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable, Writable } from "node:stream";
 import { after, before, describe, test } from "node:test";
-import { openTestDoor, type TestDoor } from "#api/http/test-door.ts";
+import { openTestTransport, type TestTransport } from "#api/http/test-transport.ts";
 import type { ComposedCommand } from "./composed-command.ts";
 import { type CliParts, runCli } from "./program.ts";
 
-let door: TestDoor;
+let transport: TestTransport;
 let home: string;
 
 before(async () => {
-  door = await openTestDoor();
+  transport = await openTestTransport();
   home = await mkdtemp(join(tmpdir(), "lyceum-cli-"));
 });
 
 after(async () => {
-  await door.close();
+  await transport.close();
   await rm(home, { recursive: true, force: true });
 });
 
@@ -68,7 +68,7 @@ const makeTwo: ComposedCommand = {
 async function lyceum(words: readonly string[], around: Around = {}): Promise<Outcome> {
   const [stdout, stderr] = [new Sink(), new Sink()];
   const parts: CliParts = {
-    registry: door.kernel.kernel.registry,
+    registry: transport.kernel.kernel.registry,
     version: "0.0.0-test",
     nodeCommands: [
       { name: "serve", summary: "Starts a server." },
@@ -80,14 +80,14 @@ async function lyceum(words: readonly string[], around: Around = {}): Promise<Ou
     sessions: { opens: ["notes.signIn"], anonymous: ["notes.signIn"], ends: ["notes.signOut"] },
     nodes: {
       // Any read without a session works, because the test makes up its result.
-      operation: door.kernel.kernel.registry.byName("notes.echo") ?? null,
+      operation: transport.kernel.kernel.registry.byName("notes.echo") ?? null,
       addressesIn: () => around.otherNodes ?? [],
     },
     terminal: {
       stdin: Readable.from(around.stdin === undefined ? [] : [Buffer.from(around.stdin)]),
       stdout,
       stderr,
-      environment: { HOME: home, LYCEUM_URL: door.url, ...around.environment },
+      environment: { HOME: home, LYCEUM_URL: transport.url, ...around.environment },
       wait: async () => {},
       timeLimit: () => around.timeLimit ?? new AbortController().signal,
       now: () => 0,
@@ -119,7 +119,7 @@ describe("sessions", () => {
     const kept = JSON.parse(await readFile(file, "utf8")) as {
       profiles: { default: { token: string; server: string } };
     };
-    assert.equal(kept.profiles.default.server, door.url);
+    assert.equal(kept.profiles.default.server, transport.url);
     assert.ok(kept.profiles.default.token.length > 20);
     await chmod(file, 0o644);
     await ok(["notes", "make-note", "--title", "first"]);
@@ -148,7 +148,7 @@ describe("sessions", () => {
     const grown: typeof fetch = async (target, init) => {
       const response = await fetch(target, init);
       const headers = new Headers(response.headers);
-      headers.set("lyceum-nodes", `${door.url}, ${later}`);
+      headers.set("lyceum-nodes", `${transport.url}, ${later}`);
       return new Response(response.body, { status: response.status, headers });
     };
     const own = { environment: { XDG_CONFIG_HOME: join(home, "grown") } };
@@ -178,9 +178,9 @@ test("a profile that nobody has made is a slip, except where one signs in or nam
   const { status, err } = await lyceum(["notes", "list-notes"], nowhere);
   assert.equal(status, 64);
   assert.match(err, /no profile named "yuki"[\s\S]*lyceum sign-in --profile yuki --server/);
-  const named = await lyceum(["notes", "list-notes", "--server", door.url], nowhere);
+  const named = await lyceum(["notes", "list-notes", "--server", transport.url], nowhere);
   assert.equal(named.status, 77, "it is not signed in there");
-  await ok(["notes", "sign-in", "--name", "yuki", "--server", door.url], nowhere);
+  await ok(["notes", "sign-in", "--name", "yuki", "--server", transport.url], nowhere);
   await ok(["notes", "list-notes"], nowhere);
   await ok(["use", "default"]);
 });
@@ -329,20 +329,20 @@ describe("commands", () => {
   });
 
   test("a node that is gone is a pause: another one is asked, with the same key", async () => {
-    // The same door at two addresses. The first one is cut off.
+    // The same transport at two addresses. The first one is cut off.
     const away = { environment: { XDG_CONFIG_HOME: join(home, "away") } };
-    const sister = door.url.replace("127.0.0.1", "localhost");
+    const sister = transport.url.replace("127.0.0.1", "localhost");
     const strangers = ["https://school.example", "http://school.example", "nonsense"];
     await ok(["notes", "sign-in", "--name", "ada"], { ...away, otherNodes: [...strangers, sister] });
     const asked: string[] = [];
     const cut: typeof fetch = async (url, init) => {
       asked.push(`${new URL(String(url)).origin} ${new Headers(init?.headers).get("idempotency-key")}`);
-      if (String(url).startsWith(door.url)) throw new TypeError("fetch failed");
+      if (String(url).startsWith(transport.url)) throw new TypeError("fetch failed");
       return fetch(url, init);
     };
     const words = ["notes", "make-note", "--title", "from elsewhere", "--idempotency-key", "k"];
     await ok(words, { ...away, fetch: cut, otherNodes: [sister] });
-    assert.deepEqual(asked.slice(0, 2), [`${door.url} k`, `${sister} k`]);
+    assert.deepEqual(asked.slice(0, 2), [`${transport.url} k`, `${sister} k`]);
     await ok(words, { ...away });
   });
 
@@ -350,7 +350,7 @@ describe("commands", () => {
     const away = { environment: { XDG_CONFIG_HOME: join(home, "away") } };
     const limit = new AbortController();
     const halted: typeof fetch = (url, init) => {
-      if (!String(url).startsWith(door.url)) return fetch(url, init);
+      if (!String(url).startsWith(transport.url)) return fetch(url, init);
       const { promise, reject } = Promise.withResolvers<Response>();
       init?.signal?.addEventListener("abort", () => reject(init.signal?.reason));
       limit.abort(new DOMException("the time is up", "TimeoutError"));
@@ -389,7 +389,7 @@ describe("commands", () => {
 
   test("a damaged list of servers is refused with what to do", async () => {
     const other = await mkdtemp(join(tmpdir(), "lyceum-cli-"));
-    await ok(["use", "x", "--server", door.url], { environment: { XDG_CONFIG_HOME: other } });
+    await ok(["use", "x", "--server", transport.url], { environment: { XDG_CONFIG_HOME: other } });
     await writeFile(join(other, "lyceum", "servers.json"), "{");
     const { status, err } = await lyceum(["use"], { environment: { XDG_CONFIG_HOME: other } });
     await rm(other, { recursive: true });

@@ -29,7 +29,7 @@ export function callFrame(
     strong: isStrong(headers.get(consistencyMetadata)),
     requestId: caller.requestId,
     origin: {
-      door: "grpc",
+      transport: "grpc",
       address: caller.address,
       agent: headers.get("user-agent")?.slice(0, agentLengthMax) ?? null,
     },

@@ -1,4 +1,4 @@
-/** Answers the calls that reach the gRPC door: operations, health checks and reflection. */
+/** Answers the calls that reach the gRPC transport: operations, health checks and reflection. */
 
 import { randomUUID } from "node:crypto";
 import { constants, Http2ServerRequest, type IncomingHttpHeaders, type ServerHttp2Stream } from "node:http2";

@@ -423,7 +423,7 @@ function addFields(message: WireMessage, fields: readonly WireField[]): void {
   for (const field of fields.flatMap((each) => (each.clearedBy === null ? [each] : [each, each.clearedBy]))) {
     assert(
       message.fields.every(({ name }) => name !== field.name),
-      `${message.name} would have two fields called ${field.name}; the door needs that name itself`,
+      `${message.name} would have two fields called ${field.name}; the transport needs that name itself`,
     );
     message.fields.push(field);
   }

@@ -1,5 +1,5 @@
 /**
- * The standard gRPC protocols of the door: health, reflection and error details. Names and numbers are from the
+ * The standard gRPC protocols of the transport: health, reflection and error details. Names and numbers are from the
  * published definitions, which clients already know.
  */
 import { create } from "@bufbuild/protobuf";

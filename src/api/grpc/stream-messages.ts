@@ -1,4 +1,4 @@
-/** Fields that the door adds for files. Operations don't have them in their schemas. */
+/** Fields that the transport adds for files. Operations don't have them in their schemas. */
 import type { Absence, FieldType, WireField, WireMessage } from "./wire-model.ts";
 import { snakeCase } from "./wire-model.ts";
 

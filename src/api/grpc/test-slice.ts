@@ -233,7 +233,7 @@ const whoAmI = operation({
 export const notesSlice: Slice = {
   name: "notes",
   grpcService: "NotesService",
-  summary: "Notes for testing the doors.",
+  summary: "Notes for testing the transports.",
   operations: [makeNote, changeNote, echo, attachFile, getFile, listNotes, downloadNotes, whoAmI],
   person: holdsNobody,
   tables: { notes: { personal: [] } },

@@ -10,14 +10,14 @@ import { create, fromBinary, toBinary } from "@bufbuild/protobuf";
 import { present } from "#base/assert.ts";
 import { openTestKernel, personToken, type TestKernel } from "#kernel/testing.ts";
 import { buildContract, type GrpcContract } from "./contract.ts";
-import { createGrpcDoor, type GrpcDoor } from "./door.ts";
+import { createGrpcTransport, type GrpcTransport } from "./transport.ts";
 import { lookEveryMs, slowCallsMax, waitMsMax } from "./slow-calls.ts";
 import { notesSlice } from "./test-slice.ts";
 
 const makeNote = "/lyceum.v1.NotesService/MakeNote";
 const ada = personToken("ada", "student");
 let opened: TestKernel;
-let door: GrpcDoor;
+let transport: GrpcTransport;
 let contract: GrpcContract;
 let session: ClientHttp2Session;
 let port: number;
@@ -25,7 +25,7 @@ let port: number;
 before(async () => {
   opened = await openTestKernel({ slices: [notesSlice] });
   contract = buildContract(opened.kernel.registry, {});
-  door = createGrpcDoor({
+  transport = createGrpcTransport({
     kernel: opened.kernel,
     host: "127.0.0.1",
     port: 0,
@@ -33,13 +33,13 @@ before(async () => {
     clock: opened.clock,
     fieldNumbers: {},
   });
-  ({ port } = await door.start());
+  ({ port } = await transport.start());
   session = http2.connect(`http://127.0.0.1:${port}`);
 });
 
 after(async () => {
   session.destroy();
-  await door.close();
+  await transport.close();
   await opened.close();
 });
 
@@ -219,7 +219,7 @@ describe("a call that nobody waits for", () => {
     const half = () => framed(noteBytes("only half")).subarray(0, 8);
 
     test(`doesn't stop the server if its connection breaks halfway (${kind})`, async () => {
-      const accepted = once(door.server, "session");
+      const accepted = once(transport.server, "session");
       const socket = connect(port, "127.0.0.1");
       const other = http2.connect("http://127.0.0.1", { createConnection: () => socket });
       other.on("error", () => {});

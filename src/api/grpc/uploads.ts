@@ -21,7 +21,7 @@ export type UploadPart =
   | { readonly case: "start"; readonly input: JsonObject }
   | { readonly case: "chunk"; readonly bytes: Uint8Array };
 
-/** The fields at the start that belong to the door, and the operation's input. */
+/** The fields at the start that belong to the transport, and the operation's input. */
 interface Start {
   readonly input: JsonObject;
   readonly uploadId: string | null;

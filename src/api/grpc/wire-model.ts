@@ -51,7 +51,7 @@ export interface WireMessage {
   readonly fields: WireField[];
   readonly messages: WireMessage[];
   readonly enums: WireEnum[];
-  /** Whether a schema defines the fields. False for messages that the door creates. */
+  /** Whether a schema defines the fields. False for messages that the transport creates. */
   readonly explicit: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** MCP over Streamable HTTP, on the port of the HTTP door. */
+/** MCP over Streamable HTTP, on the port of the HTTP transport. */
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Refusal, toFailure } from "#kernel/declare/errors.ts";
 import type { Kernel } from "#kernel/kernel.ts";

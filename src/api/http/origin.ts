@@ -14,7 +14,7 @@ declare module "fastify" {
 /** The command line identifies itself, so that the audit trail can tell it from the app and other programs. */
 export function originOf({ headers, ip, url, server }: FastifyRequest): Origin {
   const agent = headers["user-agent"]?.slice(0, 200) ?? null;
-  const origin: Origin = { door: agent?.startsWith("lyceum-cli/") ? "cli" : "http", address: ip, agent };
+  const origin: Origin = { transport: agent?.startsWith("lyceum-cli/") ? "cli" : "http", address: ip, agent };
   const header = headers[configKeyHeader]?.toString() ?? null;
   const cookie = cookieValue(headers.cookie ?? "", examCookieName);
   if (header === null && cookie === null) return origin;

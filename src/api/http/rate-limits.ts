@@ -67,7 +67,7 @@ export async function addRateLimits(
   });
 }
 
-/** Counts a call at another door toward the same limits. Throws if one is reached. */
+/** Counts a call on another transport toward the same limits. Throws if one is reached. */
 export function countCall(
   limits: RateLimits,
   requests: RequestCounts,

@@ -1,4 +1,4 @@
-/** The security headers of every response. They come from Helmet and are created only once, when the door opens. */
+/** The security headers of every response. They come from Helmet and are created only once, when the transport opens. */
 import { hash } from "node:crypto";
 import helmet, { type FastifyHelmetOptions } from "@fastify/helmet";
 import Fastify from "fastify";

@@ -1,5 +1,5 @@
 /**
- * The HTTP door: the API, the web app, the documentation and metrics on one port. It uses the registry of operations
+ * The HTTP transport: the API, the web app, the documentation and metrics on one port. It uses the registry of operations
  * and doesn't know the slices.
  */
 
@@ -45,7 +45,7 @@ import { addSisterNodes, connectingTo, sisterNodes } from "./sister-nodes.ts";
 import { addWebApp, inlineScriptsOf } from "./web-app.ts";
 import { addWellKnown } from "./well-known.ts";
 
-/** How often a closing door looks for idle connections. */
+/** How often a closing transport looks for idle connections. */
 const idleSweepMs = 50;
 /** How long a client can take for its headers, and for a whole JSON request. Uploads have their own limit. */
 const headersTimeoutMs = 20_000;
@@ -74,9 +74,9 @@ export interface HttpSettings {
   readonly host: string;
   /** 0 picks a free one. */
   readonly port: number;
-  /** The address that people use, without a slash at the end. Null for the address that the door listens on. */
+  /** The address that people use, without a slash at the end. Null for the address that the transport listens on. */
   readonly publicUrl: string | null;
-  /** The name in the door's own address. Default: `host`. */
+  /** The name in the transport's own address. Default: `host`. */
   readonly hostName?: string | undefined;
   /** The host that only serves packages. Default: none, except on localhost. */
   readonly contentUrl?: string | null;
@@ -86,7 +86,7 @@ export interface HttpSettings {
   readonly limits?: RateLimits;
 }
 
-export interface HttpDoorOptions {
+export interface HttpTransportOptions {
   readonly kernel: Kernel;
   readonly settings: HttpSettings;
   readonly log: Log;
@@ -105,14 +105,14 @@ export interface HttpDoorOptions {
   readonly metricsText?: () => Promise<string>;
 }
 
-export interface HttpDoor {
+export interface HttpTransport {
   /** For sharing its port, its rate limits and its metrics with other processes. */
   readonly server: Server;
   readonly requests: RequestCounts;
   readonly metricsText: () => Promise<string>;
   /** Starts listening. Returns the address with the actual port. */
   listen(): Promise<HttpAddress>;
-  /** Uses another certificate for new connections. Only if the door was opened with one. */
+  /** Uses another certificate for new connections. Only if the transport was opened with one. */
   setCertificate(tls: TlsPair): void;
   /** Accepts no more requests, waits for the current ones, then closes the port. */
   close(): Promise<void>;
@@ -124,7 +124,7 @@ export interface HttpAddress {
   readonly url: string;
 }
 
-export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor> {
+export async function createHttpTransport(options: HttpTransportOptions): Promise<HttpTransport> {
   const { settings, kernel, log, clock } = options;
   let listening: HttpAddress | null = null;
   let draining = false;
@@ -216,7 +216,7 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
       live?.drain();
       let stop = () => {};
       const stopSilent = clock.after(silenceMsMax, () => silent.closeAll());
-      // A connection can become idle after the door has started to close.
+      // A connection can become idle after the transport has started to close.
       const sweep = () => {
         app.server.closeIdleConnections();
         stop = clock.after(idleSweepMs, sweep);
@@ -234,7 +234,7 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
 }
 
 /** Only the process that makes the page loads the metrics library. */
-async function metricsPageOf({ kernel, figures, metricsText }: HttpDoorOptions): Promise<MetricsPage> {
+async function metricsPageOf({ kernel, figures, metricsText }: HttpTransportOptions): Promise<MetricsPage> {
   if (metricsText !== undefined) return { text: metricsText, close() {} };
   return (await import("./metrics.ts")).openMetricsPage(kernel.store, async () => ({
     ...kernel.live.figures(),
@@ -255,7 +255,7 @@ interface ApiParts extends Pick<RouteParts, "cookies" | "positions"> {
 /** The routes that only a web node has. */
 async function addApiAndPages(
   app: FastifyInstance,
-  options: HttpDoorOptions,
+  options: HttpTransportOptions,
   parts: ApiParts,
 ): Promise<void> {
   const { kernel, log, clock } = options;
@@ -320,7 +320,7 @@ async function addApiAndPages(
   });
 }
 
-function openFastify({ settings, clock, random, log }: HttpDoorOptions, data: Headers): FastifyInstance {
+function openFastify({ settings, clock, random, log }: HttpTransportOptions, data: Headers): FastifyInstance {
   const app = Fastify({
     bodyLimit: largestInput.bytesMax,
     genReqId: requestIds(clock, random),

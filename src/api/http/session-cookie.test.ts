@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import test, { after, before, describe } from "node:test";
-import { openTestDoor, sendRaw, type TestDoor } from "./test-door.ts";
+import { openTestTransport, sendRaw, type TestTransport } from "./test-transport.ts";
 
 describe("a browser's session", () => {
-  let door: TestDoor;
+  let transport: TestTransport;
   before(async () => {
-    door = await openTestDoor();
+    transport = await openTestTransport();
   });
-  after(() => door.close());
+  after(() => transport.close());
 
   const json = { "content-type": "application/json" };
   const page = { ...json, "lyceum-session": "cookie", "sec-fetch-site": "same-origin" };
@@ -16,14 +16,14 @@ describe("a browser's session", () => {
   async function signIn(
     name: string,
   ): Promise<{ cookie: string; setCookie: readonly string[]; text: string }> {
-    const url = `${door.url}/api/v1/notes/sign-in`;
+    const url = `${transport.url}/api/v1/notes/sign-in`;
     const answer = await sendRaw(url, { method: "POST", headers: page, body: JSON.stringify({ name }) });
     assert.equal(answer.status, 200, answer.text);
     return { ...answer, cookie: answer.setCookie.map((each) => each.split(";")[0]).join("; ") };
   }
 
   const makeNote = (headers: Record<string, string>, title: string) =>
-    sendRaw(`${door.url}/api/v1/notes/make-note`, {
+    sendRaw(`${transport.url}/api/v1/notes/make-note`, {
       method: "POST",
       headers,
       body: JSON.stringify({ title }),
@@ -37,7 +37,7 @@ describe("a browser's session", () => {
   });
 
   test("is not made for programs, which get the token in the answer", async () => {
-    const answer = await sendRaw(`${door.url}/api/v1/notes/sign-in`, {
+    const answer = await sendRaw(`${transport.url}/api/v1/notes/sign-in`, {
       method: "POST",
       headers: json,
       body: '{"name":"ada"}',
@@ -49,7 +49,10 @@ describe("a browser's session", () => {
   test("works for reads and for commands that a page of ours sends", async () => {
     const { cookie } = await signIn("ada");
     assert.equal((await makeNote({ ...page, cookie }, "mine")).status, 200);
-    const list = await sendRaw(`${door.url}/api/v1/notes/list-notes`, { method: "GET", headers: { cookie } });
+    const list = await sendRaw(`${transport.url}/api/v1/notes/list-notes`, {
+      method: "GET",
+      headers: { cookie },
+    });
     assert.equal(JSON.parse(list.text).items.length, 1);
   });
 
@@ -67,10 +70,10 @@ describe("a browser's session", () => {
       const answer = await makeNote(headers, "forged");
       assert.equal(answer.status, 403, JSON.stringify(headers));
     }
-    const own = { ...json, cookie, "lyceum-session": "cookie", origin: door.url };
+    const own = { ...json, cookie, "lyceum-session": "cookie", origin: transport.url };
     assert.equal((await makeNote(own, "an old browser without Sec-Fetch-Site")).status, 200);
     const elsewhere = { ...page, "sec-fetch-site": "cross-site" };
-    const planted = await sendRaw(`${door.url}/api/v1/notes/sign-in`, {
+    const planted = await sendRaw(`${transport.url}/api/v1/notes/sign-in`, {
       method: "POST",
       headers: elsewhere,
       body: '{"name":"eve"}',
@@ -80,16 +83,19 @@ describe("a browser's session", () => {
 
   test("ends with the sign-out, and a cookie that opens nothing is taken away", async () => {
     const { cookie } = await signIn("ada");
-    const out = await sendRaw(`${door.url}/api/v1/notes/sign-out`, {
+    const out = await sendRaw(`${transport.url}/api/v1/notes/sign-out`, {
       method: "POST",
       headers: { ...page, cookie },
     });
     assert.ok(out.setCookie.some((each) => /^lyceum-session=; .*Max-Age=0$/.test(each)));
     const stale = { cookie: "lyceum-session=stale; lyceum-position=999999999.stale" };
-    const refused = await sendRaw(`${door.url}/api/v1/notes/list-notes`, { method: "GET", headers: stale });
+    const refused = await sendRaw(`${transport.url}/api/v1/notes/list-notes`, {
+      method: "GET",
+      headers: stale,
+    });
     assert.equal(refused.status, 401);
     assert.ok(refused.setCookie.some((each) => /^lyceum-session=; .*Max-Age=0$/.test(each)));
-    const again = await sendRaw(`${door.url}/api/v1/notes/sign-in`, {
+    const again = await sendRaw(`${transport.url}/api/v1/notes/sign-in`, {
       method: "POST",
       headers: { ...page, ...stale },
       body: '{"name":"ada"}',
@@ -100,7 +106,7 @@ describe("a browser's session", () => {
   test("can only be ended once a page has signed out, and the next sign-in starts afresh", async () => {
     const cookie = `${(await signIn("ada")).cookie}; lyceum-signed-out=1`;
     const send = (name: string, method: string, more = {}) =>
-      sendRaw(`${door.url}/api/v1/notes/${name}`, { method, headers: { ...page, cookie }, ...more });
+      sendRaw(`${transport.url}/api/v1/notes/${name}`, { method, headers: { ...page, cookie }, ...more });
     assert.equal((await send("list-notes", "GET")).status, 401);
     assert.equal((await makeNote({ ...page, cookie }, "by the next person")).status, 401);
     assert.equal((await send("sign-out", "POST")).status, 200);
@@ -113,7 +119,7 @@ describe("a browser's session", () => {
 
   test("outlives a sign-in as somebody else that failed", async () => {
     const { cookie } = await signIn("ada");
-    const failed = await sendRaw(`${door.url}/api/v1/notes/sign-in`, {
+    const failed = await sendRaw(`${transport.url}/api/v1/notes/sign-in`, {
       method: "POST",
       headers: { ...page, cookie },
       body: '{"name":"stranger"}',
@@ -126,7 +132,7 @@ describe("a browser's session", () => {
     const { cookie, setCookie } = await signIn("pos");
     assert.ok(setCookie.some((each) => /^lyceum-position=\d+\.[0-9a-f]{8}\.[\w-]{8}; /.test(each)));
     const foreign = cookie.replace(/(lyceum-position=)\d+(\.[0-9a-f]+)\.[\w-]+/, "$199999999$2.AAAAAAAA");
-    const read = await sendRaw(`${door.url}/api/v1/notes/list-notes`, {
+    const read = await sendRaw(`${transport.url}/api/v1/notes/list-notes`, {
       method: "GET",
       headers: { cookie: foreign },
     });
@@ -135,17 +141,17 @@ describe("a browser's session", () => {
 });
 
 test("under TLS the cookie is bound to the host and to TLS, and browsers are told to stay on it", async (t) => {
-  const door = await openTestDoor({
+  const transport = await openTestTransport({
     settings: { publicUrl: "https://school.example", trustedProxies: ["127.0.0.1"] },
   });
-  t.after(() => door.close());
+  t.after(() => transport.close());
   const headers = {
     "content-type": "application/json",
     "lyceum-session": "cookie",
     origin: "https://school.example",
     "x-forwarded-proto": "https",
   };
-  const answer = await sendRaw(`${door.url}/api/v1/notes/sign-in`, {
+  const answer = await sendRaw(`${transport.url}/api/v1/notes/sign-in`, {
     method: "POST",
     headers,
     body: '{"name":"ada"}',
@@ -156,7 +162,7 @@ test("under TLS the cookie is bound to the host and to TLS, and browsers are tol
       /^__Host-lyceum-session=[^;]+; Path=\/; HttpOnly; SameSite=Lax; Secure;/.test(each),
     ),
   );
-  const { headers: shown } = await door.get("/docs");
+  const { headers: shown } = await transport.get("/docs");
   assert.match(shown.get("strict-transport-security") ?? "", /max-age=31536000/);
   assert.match(shown.get("content-security-policy") ?? "", /upgrade-insecure-requests/);
 });

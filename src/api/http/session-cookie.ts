@@ -10,7 +10,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { HttpRefusal } from "./problem.ts";
 
 /**
- * The names of operations for sessions. The composition root provides them, because the door doesn't know the slices.
+ * The names of operations for sessions. The composition root provides them, because the transport doesn't know the slices.
  */
 export interface SessionOperations {
   /** Operations that open or renew a session and return the secret `token`. */

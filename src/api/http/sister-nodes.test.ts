@@ -3,26 +3,26 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test, { after, before, describe } from "node:test";
-import { openTestDoor, sendRaw, type TestDoor } from "./test-door.ts";
+import { openTestTransport, sendRaw, type TestTransport } from "./test-transport.ts";
 
 const sister = "http://127.0.0.1:8081";
 const stranger = "http://evil.example";
 
 describe("a page of another node of the school", () => {
-  let door: TestDoor;
+  let transport: TestTransport;
   let webRoot: string;
   before(async () => {
     webRoot = mkdtempSync(join(tmpdir(), "lyceum-sisters-"));
     writeFileSync(join(webRoot, "index.html"), "<!doctype html><title>school</title>");
-    door = await openTestDoor({ webRoot, sisters: [sister, "http://127.0.0.1:8082"] });
+    transport = await openTestTransport({ webRoot, sisters: [sister, "http://127.0.0.1:8082"] });
   });
   after(async () => {
-    await door.close();
+    await transport.close();
     rmSync(webRoot, { recursive: true });
   });
 
   const preflight = (origin: string) =>
-    door.send("/api/v1/notes/make-note", {
+    transport.send("/api/v1/notes/make-note", {
       method: "OPTIONS",
       headers: {
         origin,
@@ -34,13 +34,13 @@ describe("a page of another node of the school", () => {
   /** What a browser sends for a page of `origin`. It signed in at another port, but cookies don't know ports. */
   async function makeNote(origin: string): Promise<{ status: number }> {
     const headers = { "content-type": "application/json", "lyceum-session": "cookie" };
-    const signIn = await sendRaw(`${door.url}/api/v1/notes/sign-in`, {
+    const signIn = await sendRaw(`${transport.url}/api/v1/notes/sign-in`, {
       method: "POST",
       headers: { ...headers, "sec-fetch-site": "same-origin" },
       body: JSON.stringify({ name: "ada" }),
     });
     const cookie = signIn.setCookie.map((each) => each.split(";")[0]).join("; ");
-    return sendRaw(`${door.url}/api/v1/notes/make-note`, {
+    return sendRaw(`${transport.url}/api/v1/notes/make-note`, {
       method: "POST",
       headers: { ...headers, cookie, origin, "sec-fetch-site": "same-site" },
       body: JSON.stringify({ title: "mine" }),
@@ -56,7 +56,7 @@ describe("a page of another node of the school", () => {
   });
 
   test("is named to programs in every answer, so that they can go on there", async () => {
-    const signedIn = await door.get("/api/v1/notes/list-notes", await door.as("ada"));
+    const signedIn = await transport.get("/api/v1/notes/list-notes", await transport.as("ada"));
     assert.equal(signedIn.headers.get("lyceum-nodes"), `${sister}, http://127.0.0.1:8082`);
   });
 
@@ -68,7 +68,7 @@ describe("a page of another node of the school", () => {
   });
 
   test("a page of any site may use an access token, and no cookie", async () => {
-    const asked = await door.send("/api/v1/notes/make-note", {
+    const asked = await transport.send("/api/v1/notes/make-note", {
       method: "OPTIONS",
       headers: {
         origin: stranger,
@@ -80,22 +80,22 @@ describe("a page of another node of the school", () => {
     assert.equal(asked.headers.get("access-control-allow-origin"), "*");
     assert.equal(asked.headers.get("access-control-allow-credentials"), null);
     assert.match(asked.headers.get("access-control-allow-headers") ?? "", /authorization/);
-    const answer = await door.get("/api/v1/notes/list-notes", {
-      ...(await door.as("ada")),
+    const answer = await transport.get("/api/v1/notes/list-notes", {
+      ...(await transport.as("ada")),
       origin: stranger,
     });
     assert.deepEqual([answer.status, answer.headers.get("access-control-allow-origin")], [200, "*"]);
-    const refused = await door.get("/api/v1/notes/list-notes", {
+    const refused = await transport.get("/api/v1/notes/list-notes", {
       authorization: "Bearer no",
       origin: stranger,
     });
     assert.deepEqual([refused.status, refused.headers.get("access-control-allow-origin")], [401, "*"]);
-    const without = await door.get("/api/v1/notes/echo", { origin: stranger });
+    const without = await transport.get("/api/v1/notes/echo", { origin: stranger });
     assert.equal(without.headers.get("access-control-allow-origin"), null);
   });
 
   test("is allowed by its own policy to connect to the others, and to nobody else", async () => {
-    const page = await door.send("/courses", { headers: { accept: "text/html" } });
+    const page = await transport.send("/courses", { headers: { accept: "text/html" } });
     const policy = page.headers.get("content-security-policy") ?? "";
     assert.match(
       policy,

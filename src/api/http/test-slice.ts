@@ -1,4 +1,4 @@
-/** A small slice for tests of this door: notes with sign-in, to test cookies, keys and errors. */
+/** A small slice for tests of this transport: notes with sign-in, to test cookies, keys and errors. */
 
 import { z } from "zod";
 import { hourMs } from "#base/time-units.ts";

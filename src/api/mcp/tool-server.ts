@@ -1,5 +1,5 @@
 /**
- * The MCP door (https://modelcontextprotocol.io): operations that declare `tool` become tools for other assistants.
+ * The MCP transport (https://modelcontextprotocol.io): operations that declare `tool` become tools for other assistants.
  * The SDK is large, so load this file with `await import`.
  */
 import { McpServer } from "@modelcontextprotocol/server";

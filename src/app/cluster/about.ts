@@ -4,7 +4,7 @@ import { isLoopback } from "#base/loopback.ts";
 import type { MemberAbout } from "#raft/configuration.ts";
 import { type Config, ConfigError } from "../settings/config.ts";
 
-/** The addresses of this process's doors, or null while they aren't open. */
+/** The addresses of this process's transports, or null while they aren't open. */
 export interface Listening {
   readonly httpUrl: string;
   readonly grpc: { readonly host: string; readonly port: number };
@@ -19,7 +19,7 @@ export function expectedListening({ host, httpPort, grpcPort, tlsCert }: Config)
   };
 }
 
-/** What a node tells the others, from `config` and the addresses of its doors. */
+/** What a node tells the others, from `config` and the addresses of its transports. */
 export function aboutOf(config: Config, listening: Listening | null): MemberAbout {
   const { nodeName, nodeUrl, publicUrl, nodeGrpcAddress } = config;
   const ownUrl =
@@ -54,7 +54,7 @@ export function isOwnMachine(address: string): boolean {
 }
 
 /**
- * gRPC uses the same machine as the HTTP door. Clients get its name from `nodeUrl`, because the certificate contains
+ * gRPC uses the same machine as the HTTP transport. Clients get its name from `nodeUrl`, because the certificate contains
  * the name and not an IP address.
  */
 function grpcAddressOf(

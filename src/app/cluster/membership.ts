@@ -19,7 +19,7 @@ export interface Membership {
   readonly stored: StoredIdentity;
   /** What this node tells the others. The store reads this when the node is the leader. */
   readonly about: MemberAbout;
-  /** Tells the others the addresses of the doors. */
+  /** Tells the others the addresses of the transports. */
   listensAt(listening: Listening): MemberAbout;
   readonly transport: PeerTransport;
   readonly admission: ClusterAdmission;

@@ -98,7 +98,7 @@ class School {
   #call(token: string | null, operation: string, input: JsonObject) {
     return this.#node.kernel.call({
       ...{ operation, input, token, idempotencyKey: null, atLeast: null, requestId: "test" },
-      origin: { door: "internal", address: null, agent: null },
+      origin: { transport: "internal", address: null, agent: null },
     });
   }
 }

@@ -42,11 +42,11 @@ async function setAside(caller: DemoCaller, courseId: string): Promise<void> {
 
 /** Whether a command from outside has changed something in the course. If in doubt, it has. */
 async function hasBeenUsed(caller: DemoCaller, courseId: string): Promise<boolean> {
-  for (const door of ["http", "grpc", "cli"]) {
+  for (const transport of ["http", "grpc", "cli"]) {
     const { items, nextCursor } = await caller.call<OutputOf<"system.listAuditEntries">>(
       admin,
       "system.listAuditEntries",
-      { door, outcome: "done" },
+      { transport, outcome: "done" },
     );
     const things = items.flatMap(({ about }) => about);
     if (nextCursor !== null || things.some((thing) => [thing.id, thing.courseId].includes(courseId)))

@@ -73,7 +73,7 @@ export class DemoCaller {
       idempotencyKey: randomUUID(),
       atLeast: null,
       requestId: `demo-${++this.#requests}`,
-      origin: { door: "internal", address: null, agent: "demo school" },
+      origin: { transport: "internal", address: null, agent: "demo school" },
     } as const;
     for (let attempt = 1; ; attempt++) {
       this.signal?.throwIfAborted();

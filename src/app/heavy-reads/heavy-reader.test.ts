@@ -39,7 +39,7 @@ interface SchoolOptions {
 interface CallOptions {
   readonly atLeast?: number;
   readonly signal?: AbortSignal;
-  /** Calls through a door from this address. */
+  /** Calls through a transport from this address. */
   readonly from?: string;
 }
 
@@ -56,7 +56,7 @@ function callOf(kernel: Kernel) {
       atLeast: how.atLeast ?? null,
       requestId: "test",
       origin: {
-        door: how.from === undefined ? "internal" : "grpc",
+        transport: how.from === undefined ? "internal" : "grpc",
         address: how.from ?? null,
         agent: "test",
       },
@@ -138,7 +138,7 @@ async function openSchool(
   return { admin: token, call, callNear: callOf(near), far, near, readers, logged, storeFolder };
 }
 
-/** The error of a call, as doors show it. */
+/** The error of a call, as transports show it. */
 async function failureOf(call: Promise<unknown>) {
   const failed = await call.then(
     () => null,

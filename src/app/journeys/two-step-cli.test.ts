@@ -17,7 +17,7 @@ let recoveryCodes: readonly string[] = [];
 async function call<T>(token: string | null, operation: string, input: JsonObject): Promise<T> {
   const { output } = await opened.node.kernel.call({
     ...{ operation, input, token, idempotencyKey: null, atLeast: null, requestId: "test" },
-    origin: { door: "internal", address: null, agent: null },
+    origin: { transport: "internal", address: null, agent: null },
   });
   return output as T;
 }

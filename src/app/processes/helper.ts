@@ -1,4 +1,4 @@
-/** The program of a helper process: the same doors and kernel as in the main process, on ports that lead there. */
+/** The program of a helper process: the same transports and kernel as in the main process, on ports that lead there. */
 
 import { flushCompileCache } from "node:module";
 import type { Server } from "node:net";
@@ -17,7 +17,7 @@ import { createLog } from "../log.ts";
 import { masterKeysAt } from "../master-key.ts";
 import { openLimiter } from "../open-bus.ts";
 import { openMediaServer } from "../open-destinations.ts";
-import { openDoors } from "../open-doors.ts";
+import { openTransports } from "../open-transports.ts";
 import { openMailer } from "../open-mailer.ts";
 import { modelFilesIn, modelsOn } from "../open-models.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
@@ -97,7 +97,7 @@ const kernel = await openKernel({
     nodeReports: () => state().reports,
   },
 });
-const doors = await openDoors({
+const transports = await openTransports({
   kernel,
   bus,
   config,
@@ -118,11 +118,11 @@ const parts: HelperParts = {
   uploads,
   helper: {
     async sync(latest, requests) {
-      if (latest.tls !== null && latest.tls.cert !== state().tls?.cert) doors.setCertificate(latest.tls);
+      if (latest.tls !== null && latest.tls.cert !== state().tls?.cert) transports.setCertificate(latest.tls);
       update(latest);
-      for (const counted of requests) doors.http.requests.add(counted);
+      for (const counted of requests) transports.http.requests.add(counted);
       return {
-        requests: doors.http.requests.take(),
+        requests: transports.http.requests.take(),
         measurements: measurements.splice(0),
         sessions: (await kernel.services.lastUse.collect()).used,
         figures: {
@@ -135,7 +135,7 @@ const parts: HelperParts = {
       };
     },
     async close() {
-      await doors.close();
+      await transports.close();
       await kernel.close();
       await store.close();
       await tracing.close();
@@ -145,7 +145,7 @@ const parts: HelperParts = {
 
 process.on("message", (message: PortMessage, port) => {
   // Right now, because the socket is already accepting connections. Each `listen` sets its backlog again.
-  if (message.type === "port") doors[message.door].server.listen(port as Server, backlog);
+  if (message.type === "port") transports[message.transport].server.listen(port as Server, backlog);
 });
 flushCompileCache();
 await node.ready();

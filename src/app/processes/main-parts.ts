@@ -6,7 +6,7 @@ import { relayed } from "#engines/chat/relay.ts";
 import { checkBlob } from "#kernel/files/scrub.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import type { HeavyReader } from "#kernel/run/read.ts";
-import type { Doors } from "../open-doors.ts";
+import type { Transports } from "../open-transports.ts";
 import type { TlsPair } from "../served-certificate.ts";
 import type { HelperParts, MainParts, NodeState, Setup } from "./protocol.ts";
 
@@ -14,7 +14,7 @@ export interface MainOptions {
   readonly setup: Setup;
   readonly kernel: Kernel;
   readonly bus: Bus;
-  readonly doors: Doors;
+  readonly transports: Transports;
   readonly heavyRead: HeavyReader;
   readonly tls: () => TlsPair | null;
   readonly isDraining: () => boolean;
@@ -47,7 +47,7 @@ export function mainParts(
   options: MainOptions,
   { uploads, answers, inbox, ready, ended }: HelperEnd,
 ): MainParts {
-  const { kernel, bus, doors, heavyRead } = options;
+  const { kernel, bus, transports, heavyRead } = options;
   const { store } = kernel;
   const { blobs, textIndex, embedder } = kernel.services;
 
@@ -90,7 +90,7 @@ export function mainParts(
       },
       findModelServers: kernel.services.languageModels.find,
       modelFingerprint: kernel.services.languageModels.host.fingerprint,
-      metricsText: doors.http.metricsText,
+      metricsText: transports.http.metricsText,
     },
   };
 }

@@ -93,7 +93,7 @@ export interface HelperParts {
   readonly helper: {
     /** `requests` is what the other processes have counted. */
     sync(state: NodeState, requests: readonly Counted[]): Promise<Usage>;
-    /** Finishes its requests and closes its doors. */
+    /** Finishes its requests and closes its transports. */
     close(): Promise<void>;
   };
   readonly answers: Pick<Inbox, "deliver">;
@@ -112,5 +112,5 @@ export interface HelperParts {
 /** Comes with a listening socket. */
 export interface PortMessage {
   readonly type: "port";
-  readonly door: "http" | "grpc";
+  readonly transport: "http" | "grpc";
 }

@@ -45,7 +45,7 @@ interface Helper {
 
 /** Starts `count` helpers. The node doesn't wait for them: each one takes connections once it's ready. */
 export function startHelpers(options: HelpersOptions): Helpers {
-  const { kernel, doors, clock, log } = options;
+  const { kernel, transports, clock, log } = options;
   const helpers = new Set<Helper>();
   const ready = () => [...helpers].filter(({ isReady }) => isReady);
   let isClosing = false;
@@ -100,9 +100,13 @@ export function startHelpers(options: HelpersOptions): Helpers {
     helper.isReady = true;
     // Messages arrive in order: it has the current state before the ports, and the ports before the second answer.
     void sync(helper, stateOf(options));
-    for (const door of ["http", "grpc"] as const)
-      if (doors[door].server.listening)
-        helper.child.send({ type: "port", door } satisfies PortMessage, doors[door].server, () => {});
+    for (const transport of ["http", "grpc"] as const)
+      if (transports[transport].server.listening)
+        helper.child.send(
+          { type: "port", transport } satisfies PortMessage,
+          transports[transport].server,
+          () => {},
+        );
     await sync(helper, stateOf(options));
     log("info", "a helper process is ready", { pid: helper.child.pid });
   }
@@ -117,7 +121,7 @@ export function startHelpers(options: HelpersOptions): Helpers {
     helper.silentRounds = 0;
     helper.figures = usage.figures;
     for (const measurement of usage.measurements) record(measurement);
-    doors.http.requests.add(usage.requests);
+    transports.http.requests.add(usage.requests);
     for (const other of ready()) if (other !== helper) other.requests.push(usage.requests);
     for (const [sessionId, at] of usage.sessions) kernel.services.lastUse.note(sessionId, at);
   }
@@ -127,7 +131,7 @@ export function startHelpers(options: HelpersOptions): Helpers {
     stopRounds = clock.after(syncEveryMs, round);
     for (const helper of helpers)
       if (++helper.silentRounds * syncEveryMs > silenceMsMax) helper.child.kill("SIGKILL");
-    const [state, counted] = [stateOf(options), doors.http.requests.take()];
+    const [state, counted] = [stateOf(options), transports.http.requests.take()];
     for (const helper of ready()) {
       helper.requests.push(counted);
       void sync(helper, state);

@@ -61,7 +61,7 @@ export async function openSchool(folder: string) {
       idempotencyKey: null,
       atLeast: null,
       requestId: "kept-school",
-      origin: { door: "internal", address: null, agent: null },
+      origin: { transport: "internal", address: null, agent: null },
     });
     return output as Output;
   }

@@ -13,5 +13,5 @@ await readers.read({
   internalActor: null,
   now: Date.now(),
   atLeast: null,
-  origin: { door: "internal", address: null, agent: null },
+  origin: { transport: "internal", address: null, agent: null },
 });

@@ -25,7 +25,7 @@ const notSources = [
   "engines/{store,peer,bus,telemetry}/**",
 ];
 
-/** Each slice has a catalog. So do the kernel, the engines and the HTTP door. */
+/** Each slice has a catalog. So do the kernel, the engines and the HTTP transport. */
 function catalogName(file: string): string {
   const [layer = "", folder = ""] = file.split(/[\\/]/);
   return `${layer === "slices" ? folder : layer}.json`;

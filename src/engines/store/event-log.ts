@@ -1,6 +1,6 @@
-/** What the store knows of the event log. The kernel creates its table, `feed_events`, and reads it. */
+/** What the store knows of the event log. The kernel creates its table, `event_log`, and reads it. */
 
-export const eventTable = "feed_events";
+export const eventTable = "event_log";
 
 /** A row of the event log that has no position yet. */
 export interface UnorderedEvent {

@@ -300,7 +300,7 @@ test("a file that is deleted under a running node is missed at once, and can be 
     await build();
     await rm(deleted, { recursive: true });
     await assert.rejects(found(index, "alpha"), Unavailable);
-    assert.equal(await index.position(1), -1, "whoever follows the feed sees that it is to be built");
+    assert.equal(await index.position(1), -1, "the subscriber sees that it is to be built");
   }
   await build();
 });

@@ -1,4 +1,4 @@
-/** Searches the audit trail by actor, subject, command, time, door and outcome. */
+/** Searches the audit trail by actor, subject, command, time, transport and outcome. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Origin } from "../declare/operation.ts";
 import { cutPage, decodeCursor } from "../declare/paging.ts";
@@ -16,7 +16,7 @@ export interface AuditFilter {
   /** Milliseconds UTC. `from` is included, `until` isn't. */
   readonly from?: number | undefined;
   readonly until?: number | undefined;
-  readonly door?: Origin["door"] | undefined;
+  readonly transport?: Origin["transport"] | undefined;
   /** `done`, `refused` for all refusals, or the code of one. */
   readonly outcome?: string | undefined;
 }
@@ -36,7 +36,7 @@ export async function auditPage(
 }
 
 function matching(database: Database, page: AuditPage): Promise<AuditEntriesTable[]> {
-  const { actor, personId, subjectId, operation, door, outcome } = page;
+  const { actor, personId, subjectId, operation, transport, outcome } = page;
   const from = page.from === undefined ? "" : firstIdAt(page.from);
   const ends = [
     ...(page.until === undefined ? [] : [firstIdAt(page.until)]),
@@ -54,7 +54,7 @@ function matching(database: Database, page: AuditPage): Promise<AuditEntriesTabl
   else if (operation !== undefined)
     // "/" comes right after ".", so this covers all names of the slice.
     select = select.where("operation", ">", `${operation}.`).where("operation", "<", `${operation}/`);
-  if (door !== undefined) select = select.where("door", "=", door);
+  if (transport !== undefined) select = select.where("transport", "=", transport);
   if (outcome === "refused") select = select.where("outcome", "<>", "done");
   else if (outcome !== undefined) select = select.where("outcome", "=", outcome);
   if (personId !== undefined)
@@ -98,6 +98,6 @@ function entryOf(row: AuditEntriesTable): AuditEntry {
     subject: JSON.parse(row.subject) as Record<string, string>,
     outcome: row.outcome,
     requestId: row.request_id,
-    origin: { door: row.door as Origin["door"], address: row.address, agent: row.agent },
+    origin: { transport: row.transport as Origin["transport"], address: row.address, agent: row.agent },
   };
 }

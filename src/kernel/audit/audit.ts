@@ -25,7 +25,7 @@ export interface AuditEntriesTable {
   /** `done`, or the code of the refusal. */
   outcome: string;
   request_id: string;
-  door: string;
+  transport: string;
   address: string | null;
   agent: string | null;
 }
@@ -65,7 +65,7 @@ export const auditMigrations: readonly Migration[] = [
         .addColumn("subject", "text", (column) => column.notNull())
         .addColumn("outcome", "text", (column) => column.notNull())
         .addColumn("request_id", "text", (column) => column.notNull())
-        .addColumn("door", "text", (column) => column.notNull())
+        .addColumn("transport", "text", (column) => column.notNull())
         .addColumn("address", "text")
         .addColumn("agent", "text"),
       schema.createIndex("audit_entries_by_actor").on("audit_entries").columns(["actor", "id"]),
@@ -82,7 +82,7 @@ export const auditMigrations: readonly Migration[] = [
       schema.createIndex("audit_subjects_by_entry").on("audit_subjects").column("entry_id"),
       schema.createIndex("audit_entries_by_operation").on("audit_entries").columns(["operation", "id"]),
       schema.createIndex("audit_entries_by_outcome").on("audit_entries").columns(["outcome", "id"]),
-      schema.createIndex("audit_entries_by_door").on("audit_entries").columns(["door", "id"]),
+      schema.createIndex("audit_entries_by_transport").on("audit_entries").columns(["transport", "id"]),
     ],
   },
 ];
@@ -101,7 +101,7 @@ const insert = prepared<AuditTables>()(
       subject: p("subject"),
       outcome: p("outcome"),
       request_id: p("request_id"),
-      door: p("door"),
+      transport: p("transport"),
       address: p("address"),
       agent: p("agent"),
     }),
@@ -117,7 +117,7 @@ export async function audit(database: Database, entry: AuditEntry): Promise<void
     subject: JSON.stringify(entry.subject),
     outcome: entry.outcome,
     request_id: entry.requestId,
-    door: entry.origin.door,
+    transport: entry.origin.transport,
     address: entry.origin.address,
     agent: entry.origin.agent?.slice(0, agentLengthMax) ?? null,
   });

@@ -38,18 +38,18 @@ export type Outcome = { readonly output: JsonValue } | { readonly refusal: Failu
 
 export const idempotencyMigrations: readonly Migration[] = [
   {
-    name: "kernel/0001-receipts",
+    name: "kernel/0001-idempotency-records",
     up: (schema) => [
       schema
-        .createTable("receipts")
+        .createTable("idempotency_records")
         .addColumn("actor", "text", (column) => column.notNull())
         .addColumn("operation", "text", (column) => column.notNull())
         .addColumn("key", "text", (column) => column.notNull())
         .addColumn("input_hash", "text", (column) => column.notNull())
         .addColumn("outcome", "text", (column) => column.notNull())
         .addColumn("at", "integer", (column) => column.notNull())
-        .addPrimaryKeyConstraint("receipts_pk", ["actor", "operation", "key"]),
-      schema.createIndex("receipts_by_time").on("receipts").column("at"),
+        .addPrimaryKeyConstraint("idempotency_records_pk", ["actor", "operation", "key"]),
+      schema.createIndex("idempotency_records_by_time").on("idempotency_records").column("at"),
     ],
   },
 ];
@@ -60,11 +60,11 @@ export interface IdempotencyRecordName {
   readonly key: string;
 }
 
-type Tables = { receipts: IdempotencyRecordsTable };
+type Tables = { idempotency_records: IdempotencyRecordsTable };
 
 const find = prepared<Tables>()((db, p: Parameter<{ actor: string; operation: string; key: string }>) =>
   db
-    .selectFrom("receipts")
+    .selectFrom("idempotency_records")
     .select(["input_hash", "outcome"])
     .where("actor", "=", p("actor"))
     .where("operation", "=", p("operation"))
@@ -74,7 +74,7 @@ const find = prepared<Tables>()((db, p: Parameter<{ actor: string; operation: st
 const insert = prepared<Tables>()(
   (db, p: Parameter<{ [column in keyof IdempotencyRecordsTable]: IdempotencyRecordsTable[column] }>) =>
     db
-      .insertInto("receipts")
+      .insertInto("idempotency_records")
       .values({
         actor: p("actor"),
         operation: p("operation"),

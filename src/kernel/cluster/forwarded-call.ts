@@ -39,7 +39,7 @@ const Call = z.object({
   idempotencyKey: z.string().nullable(),
   requestId: z.string(),
   origin: z.object({
-    door: z.enum(["http", "grpc", "cli", "internal"]),
+    transport: z.enum(["http", "grpc", "cli", "internal"]),
     address: z.string().nullable(),
     agent: z.string().nullable(),
     examBrowser: z

@@ -14,7 +14,7 @@ const behindEntriesMax = 2_000;
 const leaderlessMsMax = 5_000;
 const lookEveryMs = 100;
 const arriveRetryMs = 100;
-/** How long a starting node can catch up before it opens its doors and says that it isn't ready. */
+/** How long a starting node can catch up before it opens its transports and says that it isn't ready. */
 export const arriveMsMax = 10_000;
 
 export interface Readiness {

@@ -33,17 +33,17 @@ import { type Kernel, openKernel } from "../kernel.ts";
 import type { CallAnswer, CallRequest } from "../run/call.ts";
 import { kernelMigrations } from "../tables.ts";
 
-interface DoorTables {
+interface TransportTables {
   guests: { id: string };
 }
-const operation = operationFor<DoorTables>();
+const operation = operationFor<TransportTables>();
 
 /** The node of each run of the job. */
 type Runs = string[];
 
-function doorSlice(ranAt: () => void, jobs: readonly Job[] = []): Slice {
-  const greet = jobFor<DoorTables>()({
-    name: "door.greet",
+function transportSlice(ranAt: () => void, jobs: readonly Job[] = []): Slice {
+  const greet = jobFor<TransportTables>()({
+    name: "transport.greet",
     title: "Greet",
     inputSchema: z.object({}),
     async run() {
@@ -52,14 +52,14 @@ function doorSlice(ranAt: () => void, jobs: readonly Job[] = []): Slice {
     },
   });
   return {
-    name: "door",
-    grpcService: "DoorService",
+    name: "transport",
+    grpcService: "TransportService",
     summary: "Guests: whoever came in has a session.",
     person: holdsNobody,
     tables: { guests: { personal: [] } },
     migrations: [
       {
-        name: "door/0001-guests",
+        name: "transport/0001-guests",
         up: (schema) => [
           schema.createTable("guests").addColumn("id", "text", (column) => column.notNull().primaryKey()),
         ],
@@ -67,7 +67,7 @@ function doorSlice(ranAt: () => void, jobs: readonly Job[] = []): Slice {
     ],
     operations: [
       operation({
-        name: "door.comeIn",
+        name: "transport.comeIn",
         summary: "Opens a session.",
         kind: "command",
         input: z.strictObject({ id: z.string() }),
@@ -80,7 +80,7 @@ function doorSlice(ranAt: () => void, jobs: readonly Job[] = []): Slice {
         },
       }),
       operation({
-        name: "door.wave",
+        name: "transport.wave",
         summary: "Waves at whoever was there before.",
         kind: "command",
         input: z.strictObject({}),
@@ -91,7 +91,7 @@ function doorSlice(ranAt: () => void, jobs: readonly Job[] = []): Slice {
         handle: async ({ facts }) => ({ guests: facts }),
       }),
       operation({
-        name: "door.countGuests",
+        name: "transport.countGuests",
         summary: "Counts.",
         kind: "read",
         input: z.strictObject({ strong: z.boolean().optional() }),
@@ -114,7 +114,7 @@ const guests: Authenticator = {
     return { sessionId: token, expiresAt: Number.MAX_SAFE_INTEGER };
   },
   async actorOf(database, { sessionId }): Promise<Actor> {
-    const row = await tablesOf<DoorTables>(database)
+    const row = await tablesOf<TransportTables>(database)
       .selectFrom("guests")
       .select("id")
       .where("id", "=", sessionId)
@@ -131,7 +131,7 @@ async function setUp(t: TestContext, jobs: readonly Job[] = []) {
   const runs: Runs = [];
   const ids = ["n1", "n2", "n3"];
   const founders = ids.map(memberOf);
-  const migrations = [...kernelMigrations, ...doorSlice(() => {}).migrations];
+  const migrations = [...kernelMigrations, ...transportSlice(() => {}).migrations];
   for (const id of ids) await cluster.start(id, { founders, migrations });
   const { clock } = cluster;
   let opened = 0;
@@ -155,7 +155,7 @@ async function setUp(t: TestContext, jobs: readonly Job[] = []) {
       mailer: createRecordingMailer(),
       languageModels: openTestModels(clock, join(folder, "models")),
       textIndex,
-      slices: [doorSlice(() => void runs.push(id), jobs)],
+      slices: [transportSlice(() => void runs.push(id), jobs)],
       authenticator: guests,
       tokens: createTokenSealer({ keyring, random }),
       textKeys: masterKeysFrom(() => [masterKey]).texts,
@@ -186,13 +186,13 @@ async function setUp(t: TestContext, jobs: readonly Job[] = []) {
 
   const ask = (id: string, name: string, input: JsonObject, how: Partial<CallRequest> = {}) => {
     const asking = (kernels.get(id) as Kernel).call({
-      operation: `door.${name}`,
+      operation: `transport.${name}`,
       input,
       token: null,
       idempotencyKey: null,
       atLeast: null,
       requestId: "r",
-      origin: { door: "http", address: null, agent: null },
+      origin: { transport: "http", address: null, agent: null },
       ...how,
     });
     asking.catch(() => undefined);
@@ -311,8 +311,8 @@ test("jobs run at the node that leads, and at its successor when it is gone", as
 test("slow jobs run on every node, and only the lost leader's job starts again", async (t) => {
   const gate = Promise.withResolvers<void>();
   const starts: [nodeId: string | undefined, piecesSaved: number][] = [];
-  const slow = jobFor<DoorTables>()<{ id: string }, { id: string }, { id: string }>({
-    name: "door.invite",
+  const slow = jobFor<TransportTables>()<{ id: string }, { id: string }, { id: string }>({
+    name: "transport.invite",
     title: "Invite two guests",
     where: "anyNode",
     lane: { name: "slow", runningMax: 1 },

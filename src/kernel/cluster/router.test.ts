@@ -128,7 +128,7 @@ async function setUp(t: TestContext) {
       idempotencyKey: null,
       atLeast: null,
       requestId: `r${++requests}`,
-      origin: { door: "http", address: "192.0.2.9", agent: "test" },
+      origin: { transport: "http", address: "192.0.2.9", agent: "test" },
       ...how,
     });
   const entries = async () =>

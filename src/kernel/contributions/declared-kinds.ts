@@ -1,6 +1,6 @@
 /**
  * Enums whose values come from the slices. A schema is written before the slices are known, so it has a placeholder.
- * The registry puts a real enum in its place, which doors and the API reference treat like any other.
+ * The registry puts a real enum in its place, which transports and the API reference treat like any other.
  */
 import { z } from "zod";
 import { assert } from "#base/assert.ts";

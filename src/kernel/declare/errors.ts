@@ -1,6 +1,6 @@
 /**
  * There are only three kinds of failure: a refusal (expected, declared, safe to show), unavailable (try again) and a
- * bug. One table maps them to each door.
+ * bug. One table maps them to each transport.
  */
 import { BlobError } from "#engines/blobs/port.ts";
 import { Unavailable } from "#engines/errors.ts";
@@ -8,7 +8,7 @@ import { UnreadableFile } from "#engines/inspector/port.ts";
 
 export { Unavailable } from "#engines/errors.ts";
 
-/** The kind of a refusal decides the status at every door. The code says exactly what happened. */
+/** The kind of a refusal decides the status on every transport. The code says exactly what happened. */
 export type RefusalKind =
   | "invalid_input"
   | "unauthenticated"
@@ -58,7 +58,7 @@ export function invalidField(field: string, message: string): Refusal {
 }
 
 /**
- * The status of each kind of failure at each door. gRPC numbers are from google.rpc.Code, exit statuses from
+ * The status of each kind of failure on each transport. gRPC numbers are from google.rpc.Code, exit statuses from
  * sysexits.h.
  */
 export const failureTable: Readonly<
@@ -80,7 +80,7 @@ export const failureTable: Readonly<
   bug: { http: 500, grpc: 13, exit: 70, title: "Internal error" },
 };
 
-/** A failure as every door shows it. */
+/** A failure as every transport shows it. */
 export interface Failure {
   readonly kind: RefusalKind | "unavailable" | "bug";
   readonly code: string;

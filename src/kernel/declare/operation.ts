@@ -1,6 +1,6 @@
 /**
  * Operations are the building blocks of Lyceum. Everything that people and programs can do is declared once, as a plain
- * object. The doors derive their routes, methods, commands and documentation from it.
+ * object. The transports derive their routes, methods, commands and documentation from it.
  */
 
 import type { Kysely } from "kysely";
@@ -23,12 +23,12 @@ import { type PieceSchema, type PieceSchemas, pieceSchema, type StreamSpec } fro
 
 /** Where a call came from, for the audit trail, the limits on guessing, and exams in a room. */
 export interface Origin {
-  readonly door: "http" | "grpc" | "cli" | "internal";
+  readonly transport: "http" | "grpc" | "cli" | "internal";
   /** The caller's address, as reported by trusted proxies. Null for internal calls. */
   readonly address: string | null;
   /** The client's own name, up to 200 characters. */
   readonly agent: string | null;
-  /** What a client sent to show that it's Safe Exam Browser. Doors don't check it. */
+  /** What a client sent to show that it's Safe Exam Browser. Transports don't check it. */
   readonly examBrowser?: ExamBrowserClaim | undefined;
 }
 
@@ -139,7 +139,7 @@ export type DeclaredRefusals = Readonly<Record<string, RefusalKind>>;
 export type Priority = "high" | "normal" | "low";
 
 export interface CommonSpec<Input extends z.ZodObject, Output extends z.ZodType, Found> {
-  /** `<slice>.<verbNoun>`. The names at all doors are derived from it. */
+  /** `<slice>.<verbNoun>`. The names on all transports are derived from it. */
   readonly name: string;
   /** One sentence for the API reference: what it does, in the user's words. */
   readonly summary: string;
@@ -187,9 +187,9 @@ export interface ReadSpec<
   /** Output fields that follow the clock, such as `now`. For open pages, they don't count as a change. */
   readonly clockFields?: readonly string[];
   /**
-   * `blob`: the output is a `FileReference`, and the doors send the file.
-   * `blobs`: the output contains `FileReference`s, and doors that can send the files after it.
-   * `archive`: the output is an `Archive`, and the doors create the ZIP archive while they send it.
+   * `blob`: the output is a `FileReference`, and the transports send the file.
+   * `blobs`: the output contains `FileReference`s, and transports that can send the files after it.
+   * `archive`: the output is an `Archive`, and the transports create the ZIP archive while they send it.
    * `text`: the output is a `TextFile`. Over HTTP, its text is the response.
    */
   readonly returns?: Returns;
@@ -219,7 +219,7 @@ export interface CommandSpec<
   readonly leavesWorkAlone?: true;
   /** Who reads what a student sends with it in a course. Default: that of its slice, or else `class`. */
   readonly audience?: Audience | AudienceOf<z.output<Input>, NoInfer<Found>>;
-  /** `blob`: the input has an `uploadId`, and the doors accept the file before the call. */
+  /** `blob`: the input has an `uploadId`, and the transports accept the file before the call. */
   readonly accepts?: "blob";
   /** For things that even admins may not see: the audit trail records the command, but not who did it, or to what. */
   readonly isPrivate?: true;
@@ -253,7 +253,7 @@ export interface CommandSpec<
   >;
 }
 
-/** An operation without its types, for the kernel and the doors. Its schemas have already checked all values. */
+/** An operation without its types, for the kernel and the transports. Its schemas have already checked all values. */
 export interface Operation {
   readonly name: string;
   readonly summary: string;

@@ -147,7 +147,7 @@ export const signedIn = signedInPolicy<unknown>("is signed in", ({ actor }) =>
   withPersonFact(allow, actor, { signedIn: true }),
 );
 
-/** Only Lyceum itself: jobs, schedules and the node's command line. Doors can't use it. */
+/** Only Lyceum itself: jobs, schedules and the node's command line. Transports can't use it. */
 export const systemOnly = signedInPolicy("is Lyceum itself", ({ actor }) =>
   allowIf(actor.kind === "system", "Only Lyceum itself can do this."),
 );

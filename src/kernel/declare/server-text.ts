@@ -1,4 +1,4 @@
-/** Fields of an output that hold Lyceum's own words. Doors translate them, and never touch what people wrote. */
+/** Fields of an output that hold Lyceum's own words. Transports translate them, and never touch what people wrote. */
 import { z } from "zod";
 import type { JsonValue } from "#base/json.ts";
 import type { Translate } from "#engines/translations/translations.ts";

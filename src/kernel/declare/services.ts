@@ -28,7 +28,7 @@ export interface TokenSealer {
   open(purpose: string, token: string, now: number): Promise<JsonObject | null>;
   /**
    * A keyed hash: equal texts have equal fingerprints, which are useless without the master key. For values that must
-   * be compared but can contain secrets, such as the input in a receipt.
+   * be compared but can contain secrets, such as the input in an idempotency record.
    */
   fingerprint(text: string): string;
   /**

@@ -8,7 +8,7 @@ export const trimmedMark = "(trimmed)";
 
 const lastEvent = prepared<EventLogTables>()((db, p: Parameter<{ last: number }>) =>
   db
-    .selectFrom("feed_events")
+    .selectFrom("event_log")
     .select("position")
     .where("position", "<=", p("last"))
     .orderBy("position", "desc")
@@ -34,7 +34,7 @@ export async function eventLogStart(database: Database): Promise<number> {
 /** The position of a subscriber that runs once in the cluster, or null if it has never run. */
 export async function subscriberPosition(database: Database, name: string): Promise<number | null> {
   const row = await tablesOf<EventLogTables>(database)
-    .selectFrom("followers")
+    .selectFrom("subscriber_cursors")
     .select("position")
     .where("name", "=", name)
     .executeTakeFirst();
@@ -48,7 +48,7 @@ export async function setSubscriberPosition(
   position: number,
 ): Promise<void> {
   await tablesOf<EventLogTables>(database)
-    .insertInto("followers")
+    .insertInto("subscriber_cursors")
     .values({ name, position })
     .onConflict((conflict) => conflict.column("name").doUpdateSet({ position }))
     .execute();

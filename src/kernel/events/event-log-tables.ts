@@ -11,7 +11,7 @@ export interface EventsTable {
 }
 
 /** The positions of the subscribers that run once in the cluster. */
-export interface SubscribersTable {
+export interface SubscriberCursorsTable {
   name: string;
   position: number;
 }
@@ -47,23 +47,23 @@ export interface JobsTable {
 }
 
 export interface EventLogTables {
-  feed_events: EventsTable;
-  followers: SubscribersTable;
+  event_log: EventsTable;
+  subscriber_cursors: SubscriberCursorsTable;
   jobs: JobsTable;
 }
 
 export const eventLogMigrations: readonly Migration[] = [
   {
-    name: "kernel/0004-feed",
+    name: "kernel/0004-event-log",
     up: (schema) => [
       schema
-        .createTable("feed_events")
+        .createTable("event_log")
         .addColumn("position", "integer", (column) => column.notNull().primaryKey())
         .addColumn("type", "text", (column) => column.notNull())
         .addColumn("data", "text", (column) => column.notNull())
         .addColumn("at", "integer", (column) => column.notNull()),
       schema
-        .createTable("followers")
+        .createTable("subscriber_cursors")
         .addColumn("name", "text", (column) => column.notNull().primaryKey())
         .addColumn("position", "integer", (column) => column.notNull()),
       schema

@@ -32,7 +32,7 @@ export async function readEvents(
   }: { readonly after: number; readonly limit: number; readonly types?: readonly string[] },
 ): Promise<LoggedEvent[]> {
   const rows = await tablesOf<EventLogTables>(database)
-    .selectFrom("feed_events")
+    .selectFrom("event_log")
     .selectAll()
     .where("position", ">", after)
     .where("position", "<=", lastReadable(database))

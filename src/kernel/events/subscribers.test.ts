@@ -120,7 +120,7 @@ function localSubscriber(start: number) {
   return { state, subscriber };
 }
 
-eachEngine("followers", (engine) => {
+eachEngine("subscribers", (engine) => {
   test("a subscriber that runs once takes each wanted event once, in order, and survives a restart", async (t) => {
     const { store, follow } = await setUp(t, engine);
     const first = await follow(noteTaker());

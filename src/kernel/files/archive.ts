@@ -1,5 +1,5 @@
 /**
- * Many files as one archive. An operation lists them with their paths, and the door writes the archive while it sends
+ * Many files as one archive. An operation lists them with their paths, and the transport writes the archive while it sends
  * it. The whole archive is never in memory.
  */
 import { z } from "zod";

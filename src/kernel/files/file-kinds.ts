@@ -1,5 +1,5 @@
 /**
- * Recognizes the kinds of files by their bytes. Most places accept any file, because the doors serve anything that a
+ * Recognizes the kinds of files by their bytes. Most places accept any file, because the transports serve anything that a
  * browser might run as a download (`src/api/http/files/files.ts`). A file whose name doesn't match its contents
  * is refused: it's damaged, or the wrong one.
  */

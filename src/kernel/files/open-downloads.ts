@@ -1,4 +1,4 @@
-/** The downloads that this process is sending, through any door. Each holds memory until its client has read it. */
+/** The downloads that this process is sending, through any transport. Each holds memory until its client has read it. */
 import { type Actor, callerKey } from "../declare/actor.ts";
 import { Refusal } from "../declare/errors.ts";
 

@@ -1,6 +1,6 @@
 /**
  * A ZIP archive whose files are served as a small website, such as a SCORM package. The archive is stored as it is, with
- * an index, so that the door can send a file without parsing anything.
+ * an index, so that the transport can send a file without parsing anything.
  */
 
 import { hourMs } from "#base/time-units.ts";

@@ -12,7 +12,7 @@ export const subscriptionsMax = 200;
 /** The input of a watch stays in memory. Proxies allow about as much in the address of the same read. */
 export const watchInputLengthMax = 8 * 1_024;
 
-/** Doors check these before they parse a request. */
+/** Transports check these before they parse a request. */
 export const requestLimits: InputLimits = { bytesMax: 64 * 1_024, depthMax: 12, valuesMax: 3_000 };
 
 const Id = z.string().min(1).max(200);

@@ -213,7 +213,7 @@ function actions(database: Database, personIds: readonly string[]): Section {
       if (offset >= actionsMax) return { rows: [] };
       const rows = await tablesOf<{ audit_entries: AuditEntriesTable }>(database)
         .selectFrom("audit_entries")
-        .select(["at", "operation", "outcome", "door", "address", "agent"])
+        .select(["at", "operation", "outcome", "transport", "address", "agent"])
         .where(
           "actor",
           "in",

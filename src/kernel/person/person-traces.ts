@@ -11,7 +11,10 @@ import { erasedPersonId } from "../declare/person-life.ts";
 import type { EventLogTables } from "../events/event-log-tables.ts";
 import { isBehind, isRow, type Key, keyOf, type Read } from "./person-rows.ts";
 
-type Tables = EventLogTables & { receipts: IdempotencyRecordsTable; audit_entries: AuditEntriesTable };
+type Tables = EventLogTables & {
+  idempotency_records: IdempotencyRecordsTable;
+  audit_entries: AuditEntriesTable;
+};
 
 export interface Traces {
   /** The account, and accounts that were merged into it. */
@@ -51,15 +54,20 @@ export async function eraseTraces(parts: TraceParts): Promise<number> {
   const replaced = (text: string) =>
     personIds.reduce((rest, id) => rest.replaceAll(id, erasedPersonId), text);
 
-  const receipts = await forEach(parts, {
-    table: "receipts",
+  const records = await forEach(parts, {
+    table: "idempotency_records",
     key: ["actor", "operation", "key"],
     wanted: (row) => isTheirs(row) || names(String(row.outcome)),
     change: async (database, row, key) => {
       const db = tablesOf<Tables>(database);
-      if (isTheirs(row)) await db.deleteFrom("receipts").where(isRow(keys.receipts, key)).execute();
+      if (isTheirs(row))
+        await db.deleteFrom("idempotency_records").where(isRow(keys.idempotency_records, key)).execute();
       else
-        await db.updateTable("receipts").set({ outcome: erased }).where(isRow(keys.receipts, key)).execute();
+        await db
+          .updateTable("idempotency_records")
+          .set({ outcome: erased })
+          .where(isRow(keys.idempotency_records, key))
+          .execute();
     },
   });
   const audited = await forEach(parts, {
@@ -91,21 +99,21 @@ export async function eraseTraces(parts: TraceParts): Promise<number> {
     },
   });
   const events = await forEach(parts, {
-    table: "feed_events",
+    table: "event_log",
     key: ["position"],
     wanted: (row) => personIds.some((id) => String(row.data).includes(id)),
     change: async (database, row, [position]) => {
       await tablesOf<Tables>(database)
-        .updateTable("feed_events")
+        .updateTable("event_log")
         .set({ data: replaced(String(row.data)) })
         .where("position", "=", Number(position))
         .execute();
     },
   });
-  return receipts + audited + jobs + events;
+  return records + audited + jobs + events;
 }
 
-const keys = { receipts: ["actor", "operation", "key"] } as const;
+const keys = { idempotency_records: ["actor", "operation", "key"] } as const;
 
 /** The text as it looks inside a JSON string. */
 function inJson(text: string): string {

@@ -67,7 +67,7 @@ eachEngine("the read cache", (engine) => {
       slices: [],
       authenticator: { actorOf: async () => ({ kind: "system", name: "test" }) as const },
     };
-    const origin = { door: "http", address: null, agent: null } as const;
+    const origin = { transport: "http", address: null, agent: null } as const;
     const planned = (now: number, sessionId = "one") => ({
       operation: operation.name,
       input: {},

@@ -19,7 +19,7 @@ import { Rights, type RightsListener, type RightsParts } from "./rights.ts";
 const guestPurpose = "room-guest";
 export const guestTokenLifetimeMs = dayMs;
 
-/** What the door knows about a client. */
+/** What the transport knows about a client. */
 export interface Visitor {
   /** The token of a session or a program, if it has one. */
   readonly session: string | null;

@@ -88,12 +88,12 @@ export class RoomConnection implements Attendee, RightsListener {
     }
   }
 
-  /** Records a round trip that the door has measured. */
+  /** Records a round trip that the transport has measured. */
   measured(roundTripMs: number): void {
     this.#roundTripsMs = [roundTripMs, ...this.#roundTripsMs].slice(0, roundTripSamples);
   }
 
-  /** The door calls this regularly. Only every other call is answered, because rooms can have very many clients. */
+  /** The transport calls this regularly. Only every other call is answered, because rooms can have very many clients. */
   heartbeat(isDue: boolean): void {
     const { clock } = this.#parts;
     if (this.#client !== null && clock.monotonic() - this.#openedAt > helloMsMax)

@@ -18,7 +18,7 @@ export interface RoomTables {
     /** Grows with each claim, and is at least the time of the claim, so it also grows after the row was deleted. */
     fence: number;
   };
-  room_receipts: {
+  room_idempotency_records: {
     room_id: string;
     fence: number;
     seq: number;
@@ -37,19 +37,19 @@ export const roomsMigration: Migration = {
       .addColumn("owner", "text")
       .addColumn("fence", "integer", (column) => column.notNull()),
     schema
-      .createTable("room_receipts")
+      .createTable("room_idempotency_records")
       .addColumn("room_id", "text", (column) => column.notNull())
       .addColumn("fence", "integer", (column) => column.notNull())
       .addColumn("seq", "integer", (column) => column.notNull())
       .addColumn("hashes", "text", (column) => column.notNull())
       .addColumn("saved_at", "integer", (column) => column.notNull())
-      .addPrimaryKeyConstraint("room_receipts_key", ["room_id", "fence", "seq"]),
-    schema.createIndex("room_receipts_by_time").on("room_receipts").column("saved_at"),
+      .addPrimaryKeyConstraint("room_idempotency_records_key", ["room_id", "fence", "seq"]),
+    schema.createIndex("room_idempotency_records_by_time").on("room_idempotency_records").column("saved_at"),
   ],
 };
 
 /** Clients send a message again for at most half of this time. */
-export const receiptRetentionMs = 10 * minuteMs;
+export const idempotencyRetentionMs = 10 * minuteMs;
 /** Leases of owners that died stay this long. An owner that is still alive just claims its room again. */
 const leaseRetentionMs = 7 * dayMs;
 
@@ -76,19 +76,20 @@ const putLease = preparedForRow<RoomTables, RoomTables["room_leases"]>()((db, ro
 );
 
 /** Records the messages of a batch, in the transaction that saves them. */
-export const addReceipt = preparedForRow<RoomTables, RoomTables["room_receipts"]>()((db, row) =>
-  db.insertInto("room_receipts").values(row),
+export const addIdempotencyRecord = preparedForRow<RoomTables, RoomTables["room_idempotency_records"]>()(
+  (db, row) => db.insertInto("room_idempotency_records").values(row),
 );
 
-/** The receipts of a room since a time, oldest first. */
-export const receiptsSince = prepared<RoomTables>()((db, p: Parameter<{ roomId: string; since: number }>) =>
-  db
-    .selectFrom("room_receipts")
-    .select(["hashes", "saved_at"])
-    .where("room_id", "=", p("roomId"))
-    .where("saved_at", ">=", p("since"))
-    .orderBy("fence")
-    .orderBy("seq"),
+/** The idempotency records of a room since a time, oldest first. */
+export const idempotencyRecordsSince = prepared<RoomTables>()(
+  (db, p: Parameter<{ roomId: string; since: number }>) =>
+    db
+      .selectFrom("room_idempotency_records")
+      .select(["hashes", "saved_at"])
+      .where("room_id", "=", p("roomId"))
+      .where("saved_at", ">=", p("since"))
+      .orderBy("fence")
+      .orderBy("seq"),
 );
 
 /** Takes the lease, unless its owner must keep it. Then that owner is returned. */
@@ -124,24 +125,24 @@ export async function revokeLease(database: Database, roomId: string): Promise<v
   await putLease(database, { room_id: roomId, owner: last?.owner ?? null, fence: (last?.fence ?? 0) + 1 });
 }
 
-/** Deletes up to `limit` old receipts and leases. Returns how many. */
+/** Deletes up to `limit` old idempotency records and leases. Returns how many. */
 export async function trimRooms(database: Database, now: number, limit: number): Promise<number> {
   if (!(await hasMigration(database, roomsMigration.name))) return 0;
-  const receipts = await tables(database)
-    .deleteFrom("room_receipts")
+  const records = await tables(database)
+    .deleteFrom("room_idempotency_records")
     .where(({ eb, refTuple, selectFrom }) =>
       eb(
         refTuple("room_id", "fence", "seq"),
         "in",
-        selectFrom("room_receipts as old")
+        selectFrom("room_idempotency_records as old")
           .select(["old.room_id", "old.fence", "old.seq"])
-          .where("old.saved_at", "<", now - receiptRetentionMs)
+          .where("old.saved_at", "<", now - idempotencyRetentionMs)
           .limit(limit)
           .$asTuple("room_id", "fence", "seq"),
       ),
     )
     .executeTakeFirst();
-  const deleted = Number(receipts.numDeletedRows);
+  const deleted = Number(records.numDeletedRows);
   const leases = await tables(database)
     .deleteFrom("room_leases")
     .where("room_id", "in", (eb) =>

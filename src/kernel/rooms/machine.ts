@@ -8,7 +8,7 @@ import { Refusal } from "../declare/errors.ts";
 import { parseInput } from "../declare/problems.ts";
 import type { Member, MessageSpec, Room, RoomContext } from "../declare/room.ts";
 import { Audience, type Gateway, type Seat } from "./audience.ts";
-import { receiptRetentionMs } from "./leases.ts";
+import { idempotencyRetentionMs } from "./leases.ts";
 import type { Ending, Sent, ToOwner } from "./link.ts";
 import type { Ack } from "./protocol.ts";
 import { Shares } from "./shares.ts";
@@ -36,7 +36,7 @@ export interface MachineOptions {
   readonly roomId: string;
   readonly state: unknown;
   /** When each message was saved, by its hash, oldest first. */
-  readonly receipts: Map<string, number>;
+  readonly savedKeys: Map<string, number>;
   readonly newId: (now: number) => string;
 }
 
@@ -79,12 +79,12 @@ export class Machine {
   /** Starts a new batch, and returns the last one. */
   takeBatch(now: number): Batch {
     const { batch } = this;
-    const { receipts } = this.#options;
+    const { savedKeys } = this.#options;
     this.batch = new Batch();
     this.#shares.prune(now);
-    for (const [key, savedAt] of receipts) {
-      if (savedAt >= now - receiptRetentionMs) break;
-      receipts.delete(key);
+    for (const [key, savedAt] of savedKeys) {
+      if (savedAt >= now - idempotencyRetentionMs) break;
+      savedKeys.delete(key);
     }
     return batch;
   }
@@ -122,11 +122,11 @@ export class Machine {
   }
 
   #receive(seat: Seat, { id, name, data, receivedAt, roundTripMs }: Sent, now: number): Ack {
-    const { room, receipts } = this.#options;
+    const { room, savedKeys } = this.#options;
     const spec = Object.hasOwn(room.messages, name) ? room.messages[name] : undefined;
     if (spec === undefined) return { id, code: "invalid_input", message: "This room has no such message." };
     const key = hash("sha1", `${seat.memberId} ${id}`, "base64url").slice(0, 16);
-    if (receipts.has(key)) return { id };
+    if (savedKeys.has(key)) return { id };
     const { changes, hashes, senders } = this.batch;
     const changeCount = changes.length;
     const member = present(this.audience.memberAt(seat), "a seat has a member");
@@ -143,7 +143,7 @@ export class Machine {
         spec.durable && refusal === null,
         `${name} saves, so it must be durable, and refuse before that`,
       );
-      receipts.set(key, now);
+      savedKeys.set(key, now);
       hashes.push(key);
       senders.push(seat);
       this.#shares.seat(member);

@@ -18,12 +18,12 @@ import { takeStep } from "../declare/step.ts";
 import { inSpan } from "../run/traced.ts";
 import type { Gateway, Seat } from "./audience.ts";
 import {
-  addReceipt,
+  addIdempotencyRecord,
   claimLease,
   isLeaseValid,
   type Lease,
-  receiptRetentionMs,
-  receiptsSince,
+  idempotencyRetentionMs,
+  idempotencyRecordsSince,
   releaseLease,
 } from "./leases.ts";
 import type { ToGateway, ToOwner } from "./link.ts";
@@ -147,7 +147,7 @@ export class OwnedRoom {
     const { value } = await store.read(async (database) => ({
       isValid: await isLeaseValid(database, claim.lease),
       state: await this.#room.load(tablesOf<never>(database), this.#id, clock.now()),
-      rows: await receiptsSince(database, { roomId, since: clock.now() - receiptRetentionMs }),
+      rows: await idempotencyRecordsSince(database, { roomId, since: clock.now() - idempotencyRetentionMs }),
     }));
     if (!value.isValid) throw new LeaseLost();
     if (value.state === null) {
@@ -155,10 +155,10 @@ export class OwnedRoom {
       const ending = { code: "closed", message: "This has ended." };
       return this.drop({ type: "end", room: roomId, connection: null, ending });
     }
-    const receipts = new Map<string, number>();
+    const savedKeys = new Map<string, number>();
     for (const { hashes, saved_at } of value.rows)
-      for (const key of hashes.split(" ")) receipts.set(key, saved_at);
-    const machine = new Machine({ room: this.#room, roomId, state: value.state, receipts, newId: nextId });
+      for (const key of hashes.split(" ")) savedKeys.set(key, saved_at);
+    const machine = new Machine({ room: this.#room, roomId, state: value.state, savedKeys, newId: nextId });
     this.#loaded = { machine, lease: claim.lease };
     this.#usedAt = clock.monotonic();
     this.#timersFrom = lastOwner === null ? 0 : this.#usedAt + recoveryMs;
@@ -241,8 +241,8 @@ export class OwnedRoom {
     if (!(await isLeaseValid(database, lease))) throw new LeaseLost();
     await takeStep<never, void>(transaction, this.#parts, async (step) => {
       for (const batch of batchesOf(changes, saveChangesMax)) await this.#room.save(step, this.#id, batch);
-      const receipt = { room_id: this.roomId, fence: lease.fence, seq: this.#seq, saved_at: step.now };
-      if (hashes.length > 0) await addReceipt(database, { ...receipt, hashes: hashes.join(" ") });
+      const record = { room_id: this.roomId, fence: lease.fence, seq: this.#seq, saved_at: step.now };
+      if (hashes.length > 0) await addIdempotencyRecord(database, { ...record, hashes: hashes.join(" ") });
     });
   }
 

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import type { InputLimits } from "../run/input-limits.ts";
 
-/** Doors check these before they parse a request. */
+/** Transports check these before they parse a request. */
 export const roomRequestLimits: InputLimits = { bytesMax: 16 * 1_024, depthMax: 8, valuesMax: 1_000 };
 
 const Name = z.string().min(1).max(100);

@@ -114,7 +114,7 @@ eachEngine("rooms", (engine) => {
     assert.equal(player.ended?.code, "closed");
   });
 
-  test("an empty room is unloaded, and its lease and receipts are deleted later", async (t) => {
+  test("an empty room is unloaded, and its lease and idempotency records are deleted later", async (t) => {
     const { as, pass, count, kernel, clock } = await openPoll(t, await engine.open(t, { migrations }));
     const player = await as(ada);
     await player.send("vote");
@@ -125,9 +125,9 @@ eachEngine("rooms", (engine) => {
     const trim = (afterMs: number) =>
       kernel.store.write(({ database }) => trimRooms(database, clock.now() + afterMs, 10));
     await trim(0);
-    assert.deepEqual([await count("room_receipts"), await count("room_leases")], [1, 1]);
+    assert.deepEqual([await count("room_idempotency_records"), await count("room_leases")], [1, 1]);
     await trim(8 * 24 * 3_600_000);
-    assert.deepEqual([await count("room_receipts"), await count("room_leases")], [0, 0]);
+    assert.deepEqual([await count("room_idempotency_records"), await count("room_leases")], [0, 0]);
   });
 
   onSqlite().test("a person is put out when their session ends", async (t) => {
@@ -184,7 +184,7 @@ test("a client that comes back gets the events that it missed, or is told of the
   const second = await as(ada, first.seq);
   await teacher.send("typing", { text: "c" });
   assert.deepEqual([first.events, second.events, second.hasGap], [["a"], ["b", "c"], false]);
-  assert.equal(await count("room_receipts"), 0);
+  assert.equal(await count("room_idempotency_records"), 0);
   await restartRooms(kernel);
   assert.equal((await as(ada, second.seq)).hasGap, false);
   assert.equal((await as(ada, first.seq)).hasGap, true);

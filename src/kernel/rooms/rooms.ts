@@ -15,7 +15,7 @@ import { Owner } from "./owner.ts";
 const quietTurns = 6;
 
 export interface Rooms {
-  /** Starts a connection. The door passes on what the client sends. */
+  /** Starts a connection. The transport passes on what the client sends. */
   connect(client: Client, wire: RoomWire): RoomConnection;
   /** For the metrics page. */
   figures(): Readonly<Record<string, number>>;

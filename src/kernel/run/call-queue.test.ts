@@ -57,7 +57,7 @@ async function open(t: TestContext) {
         idempotencyKey: null,
         atLeast: null,
         requestId: "test",
-        origin: { door: "http", address: "192.0.2.1", agent: null },
+        origin: { transport: "http", address: "192.0.2.1", agent: null },
       })
       .then(
         () => null,

@@ -253,8 +253,8 @@ eachEngine("call()", (engine) => {
       for (const { link } of [first, again])
         assert.deepEqual(await school.tokens.open("note", link, school.clock.now()), { noteId: "n1" });
       const stored = await school.kernel.store.read((database) =>
-        tablesOf<{ receipts: { outcome: string } }>(database)
-          .selectFrom("receipts")
+        tablesOf<{ idempotency_records: { outcome: string } }>(database)
+          .selectFrom("idempotency_records")
           .select("outcome")
           .execute(),
       );
@@ -299,7 +299,7 @@ eachEngine("call()", (engine) => {
         idempotencyKey: null,
         atLeast: null,
         requestId: "r",
-        origin: { door: "internal", address: null, agent: null },
+        origin: { transport: "internal", address: null, agent: null },
       });
       const { noteId } = written.output as { noteId: string };
       assert.deepEqual(await school.must(ada, "notes.getNote", { noteId }, { atLeast: written.position }), {

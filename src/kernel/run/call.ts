@@ -1,5 +1,5 @@
 /**
- * `call()` is the only way into the system. Every door, job and test uses it, with JSON values only.
+ * `call()` is the only way into the system. Every transport, job and test uses it, with JSON values only.
  *
  * This node answers reads from one snapshot: it checks who asks and whether they may, then reads. Commands go to the
  * leader (`router.ts`) and run there (`run-command.ts`).
@@ -123,7 +123,7 @@ export async function call(kernel: Kernel, parts: CallParts, request: CallReques
   );
 }
 
-/** The same for Lyceum itself: no token, but an actor that the caller vouches for. Doors never call it. */
+/** The same for Lyceum itself: no token, but an actor that the caller vouches for. Transports never call it. */
 export async function callAs(
   kernel: Kernel,
   parts: CallParts,
@@ -233,7 +233,7 @@ export async function callHere(
 }
 
 /**
- * Checks who asks and whether they may, without doing it. A door uses this before it accepts a large file, with a
+ * Checks who asks and whether they may, without doing it. A transport uses this before it accepts a large file, with a
  * placeholder for the upload. The call itself checks again.
  */
 export async function admission(kernel: Kernel, parts: CallParts, request: CallRequest): Promise<Admitted> {
@@ -253,7 +253,7 @@ export async function admitted(parts: CallParts, one: Call): Promise<Admitted> {
   });
 }
 
-/** Who a token belongs to. For doors that do something outside any operation. */
+/** Who a token belongs to. For transports that do something outside any operation. */
 export async function whoIs(parts: CallParts, token: string | null): Promise<Actor> {
   if (token === null) return anonymous;
   const now = parts.clock.now();

@@ -60,7 +60,7 @@ async function open(t: TestContext) {
     idempotencyKey: null,
     atLeast: null,
     requestId: "test",
-    origin: { door: "http", address: "192.0.2.1", agent: null } as const,
+    origin: { transport: "http", address: "192.0.2.1", agent: null } as const,
   });
   return { clock, served, kernel: school.kernel, request };
 }

@@ -12,7 +12,7 @@ import { withAccess } from "#engines/store/with-access.ts";
 import { Refusal } from "../declare/errors.ts";
 import type { CallQueue } from "./call-queue.ts";
 
-/** Work up to this long is free, so that ordinary requests never wait. Their number is limited at the doors. */
+/** Work up to this long is free, so that ordinary requests never wait. Their number is limited by the transports. */
 const freeMs = 4;
 /** Each millisecond of slow work takes this many to pay off. */
 const payOffFactor = 2;

@@ -1,5 +1,5 @@
 /**
- * The largest sensible size of an operation's input, from its schema. Doors check this before they parse, so that a
+ * The largest sensible size of an operation's input, from its schema. Transports check this before they parse, so that a
  * megabyte of nested lists sent to sign-in doesn't keep a node busy.
  */
 import type { z } from "zod";

@@ -14,7 +14,7 @@ export async function whilePending(
   read: () => Promise<CallAnswer>,
 ): Promise<CallAnswer> {
   let answer = await read();
-  for (const pauseMs of origin.door === "internal" ? [] : pausesMs) {
+  for (const pauseMs of origin.transport === "internal" ? [] : pausesMs) {
     if (!operation.isPending(answer.output as never) || signal?.aborted) break;
     await new Promise<void>((resolve) => clock.after(pauseMs, resolve));
     answer = await read();

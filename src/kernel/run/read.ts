@@ -138,7 +138,7 @@ async function factsOf(
     embedder: parts.embedder ?? noEmbedder,
     files: present(blobs ?? null, `${operation.name} runs where there are files`),
     uploads: present(blobs ?? null, `${operation.name} runs where there are files`),
-    publicUrl: present(parts.publicUrl, `${operation.name} runs where there is a door`),
+    publicUrl: present(parts.publicUrl, `${operation.name} runs where there is a transport`),
     lastBackupAt: parts.lastBackupAt ?? (async () => null),
     defaultModel: parts.languageModels?.defaultName ?? null,
     modelFiles() {

@@ -1,5 +1,5 @@
 /**
- * The registry has every operation of every slice, with its name at each door. Doors only know the registry, not the
+ * The registry has every operation of every slice, with its name on each transport. Transports only know the registry, not the
  * slices. The names are derived here and written nowhere else.
  */
 
@@ -24,7 +24,7 @@ export interface RegisteredOperation extends Operation {
   readonly cliCommand: readonly [string, string];
   /** `courses_create_course` */
   readonly toolName: string;
-  /** The limits that doors check before they parse. */
+  /** The limits that transports check before they parse. */
   readonly inputLimits: InputLimits;
   /** The output without secret fields, as idempotency records keep it. */
   readonly storedOutput: z.ZodType;

@@ -182,7 +182,7 @@ async function prepare(
 }
 
 /**
- * Which refusals are recorded. Requests without a session and floods of guesses aren't: they are counted at the door.
+ * Which refusals are recorded. Requests without a session and floods of guesses aren't: they are counted by the transport.
  */
 export function isWritten(refusal: Refusal): boolean {
   return refusal.kind !== "unauthenticated" && refusal.kind !== "rate_limited";

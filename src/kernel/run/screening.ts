@@ -71,7 +71,7 @@ export async function screen(
     };
   }
   const sender = await authenticate(parts, operation, request);
-  if (request.origin.door !== "internal")
+  if (request.origin.transport !== "internal")
     await parts.callQueue.enter({
       caller: sender.caller,
       priority: operation.priority,
@@ -91,7 +91,7 @@ export async function screen(
   });
 }
 
-/** What a door does before it parses a body. Refuses a large one unless its sender is known and within their share. */
+/** What a transport does before it parses a body. Refuses a large one unless its sender is known and within their share. */
 export async function screenBody(
   parts: CallParts,
   operation: RegisteredOperation,
@@ -130,7 +130,7 @@ export async function callerOf(
   { origin, signal }: Pick<Sender, "origin" | "signal">,
 ): Promise<string> {
   // Calls from within Lyceum are part of whatever started them.
-  if (origin.door === "internal") return currentCaller();
+  if (origin.transport === "internal") return currentCaller();
   if (claims === null) return callerKey(anonymous, origin.address);
   const known = parts.knownCallers.get(claims.sessionId);
   if (known !== undefined) return known;

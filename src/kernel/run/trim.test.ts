@@ -54,7 +54,7 @@ async function setUp(t: TestContext, engine: TestEngine) {
 
 async function count(
   store: Store,
-  table: "receipts" | "audit_entries" | "audit_subjects" | "feed_events" | "jobs",
+  table: "idempotency_records" | "audit_entries" | "audit_subjects" | "event_log" | "jobs",
 ): Promise<number> {
   const { value } = await store.read((db) =>
     tablesOf<Record<typeof table, object>>(db)
@@ -82,10 +82,10 @@ eachEngine("trimming", (engine) => {
     clock.advance(idempotencyRetentionMs);
     await keep("young");
     await trim();
-    assert.equal(await count(store, "receipts"), trimChunkMax + 4, "not a millisecond early");
+    assert.equal(await count(store, "idempotency_records"), trimChunkMax + 4, "not a millisecond early");
     clock.advance(1);
     await trim();
-    assert.equal(await count(store, "receipts"), 1);
+    assert.equal(await count(store, "idempotency_records"), 1);
   });
 
   test("an idempotency record under a key that a node made up goes early, and no client's does", async (t) => {
@@ -102,10 +102,10 @@ eachEngine("trimming", (engine) => {
       );
     clock.advance(madeUpRetentionMs);
     await trim();
-    assert.equal(await count(store, "receipts"), 2);
+    assert.equal(await count(store, "idempotency_records"), 2);
     clock.advance(1);
     await trim();
-    assert.equal(await count(store, "receipts"), 1);
+    assert.equal(await count(store, "idempotency_records"), 1);
   });
 
   test("audit rows go after their time", async (t) => {
@@ -121,7 +121,7 @@ eachEngine("trimming", (engine) => {
           subject: { noteId: "n", bookId: "b" },
           outcome: "done",
           requestId: "r",
-          origin: { door: "http", address: null, agent: null },
+          origin: { transport: "http", address: null, agent: null },
         }),
       );
     await enter();
@@ -146,14 +146,14 @@ eachEngine("trimming", (engine) => {
     clock.advance(eventRetentionMs + 1);
     await emit();
     await trim();
-    assert.equal(await count(store, "feed_events"), 3, "the subscriber has taken none");
+    assert.equal(await count(store, "event_log"), 3, "the subscriber has taken none");
     await store.write((tx) => setSubscriberPosition(tx.database, subscriber.name, first));
     await trim();
-    assert.equal(await count(store, "feed_events"), 2);
+    assert.equal(await count(store, "event_log"), 2);
     assert.equal((await store.read(eventLogStart)).value, first);
     await store.write((tx) => setSubscriberPosition(tx.database, subscriber.name, second + 1));
     await trim();
-    assert.equal(await count(store, "feed_events"), 1, "the young one stays");
+    assert.equal(await count(store, "event_log"), 1, "the young one stays");
     assert.equal((await store.read(eventLogStart)).value, second);
   });
 

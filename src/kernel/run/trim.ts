@@ -27,7 +27,7 @@ export const trimChunkMax = 512;
 /** How long to wait when there is nothing left to delete. */
 const trimEveryMs = 10 * minuteMs;
 
-type Tables = EventLogTables & AuditTables & { receipts: IdempotencyRecordsTable };
+type Tables = EventLogTables & AuditTables & { idempotency_records: IdempotencyRecordsTable };
 
 /** Deletes up to a chunk of old rows. Returns how many. */
 type Trim = (database: Database, now: number) => Promise<number>;
@@ -69,12 +69,12 @@ const tables = (database: Database) => tablesOf<Tables>(database);
 
 async function trimIdempotencyRecords(database: Database, now: number): Promise<number> {
   const result = await tables(database)
-    .deleteFrom("receipts")
+    .deleteFrom("idempotency_records")
     .where(({ eb, refTuple, selectFrom }) =>
       eb(
         refTuple("actor", "operation", "key"),
         "in",
-        selectFrom("receipts as old")
+        selectFrom("idempotency_records as old")
           .select(["old.actor", "old.operation", "old.key"])
           .where("old.at", "<", now - idempotencyRetentionMs)
           .orderBy("old.at")
@@ -121,7 +121,7 @@ async function trimAudit(database: Database, now: number): Promise<number> {
 
 async function trimEventLog(database: Database, now: number, once: readonly string[]): Promise<number> {
   const oldest = await tables(database)
-    .selectFrom("feed_events")
+    .selectFrom("event_log")
     .select(["position", "at"])
     .orderBy("position")
     .limit(trimChunkMax)
@@ -134,7 +134,7 @@ async function trimEventLog(database: Database, now: number, once: readonly stri
   const goes = stays === -1 ? oldest : oldest.slice(0, stays);
   const last = goes.at(-1);
   if (last === undefined) return 0;
-  await tables(database).deleteFrom("feed_events").where("position", "<=", last.position).execute();
+  await tables(database).deleteFrom("event_log").where("position", "<=", last.position).execute();
   await setSubscriberPosition(database, trimmedMark, last.position);
   return goes.length;
 }

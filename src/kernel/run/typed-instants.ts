@@ -1,6 +1,6 @@
 /**
  * Times as people type them: `2026-12-01T18:00:00+01:00`, `2026-12-01T18:00` in the course's time zone, or only a day.
- * Doors for people and scripts convert them to milliseconds before the input is checked.
+ * Transports for people and scripts convert them to milliseconds before the input is checked.
  */
 import { Temporal } from "temporal-polyfill";
 import type { z } from "zod";

@@ -32,7 +32,7 @@ const recordStream = histogram<"operation" | "outcome">(
 export interface StreamAnswer {
   /** The handler only runs while someone asks for the next piece. Throws like `call`. */
   readonly pieces: AsyncIterable<JsonObject>;
-  /** Aborted when the stream has ended or its client has left. Then a door stops waiting for a client that doesn't read. */
+  /** Aborted when the stream has ended or its client has left. Then a transport stops waiting for a client that doesn't read. */
   readonly ended: AbortSignal;
   /** The position of everything that the stream has read and stored so far. */
   position(): number;
@@ -90,7 +90,7 @@ export async function runStream(
       atLeast: null,
       requestId,
       // Erasing a person doesn't look for their address in what Lyceum itself did.
-      origin: { door: "internal", address: null, agent: null },
+      origin: { transport: "internal", address: null, agent: null },
     });
     position = Math.max(position, answer.position);
     return answer.output as never;
@@ -134,7 +134,7 @@ export async function runStream(
   };
   const handler = operation.handle(context as never) as AsyncGenerator<unknown, void>;
 
-  /** For errors after the end, which no door sees. */
+  /** For errors after the end, which no transport sees. */
   function logIfBug(err: unknown): void {
     const isAbort = err instanceof Error && err.name === "AbortError";
     if (!isAbort && toFailure(err).kind === "bug")

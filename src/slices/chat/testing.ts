@@ -42,7 +42,11 @@ export function chatOf({ test, people, course: { courseId } }: BuiltCourse) {
       const received: LiveMessage[] = [];
       const arrivals = new EventEmitter();
       const { live } = test.kernel;
-      const caller = await live.admit(people[who].token, { door: "http", address: null, agent: null }, null);
+      const caller = await live.admit(
+        people[who].token,
+        { transport: "http", address: null, agent: null },
+        null,
+      );
       const connection = live.connect(caller, {
         send(json) {
           received.push(JSON.parse(json) as LiveMessage);

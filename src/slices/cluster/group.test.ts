@@ -47,7 +47,7 @@ async function setUp(t: TestContext) {
       idempotencyKey: key,
       atLeast: null,
       requestId: `r${++requests}`,
-      origin: { door: "http", address: null, agent: null },
+      origin: { transport: "http", address: null, agent: null },
     });
     return answer.output as Output;
   };
@@ -148,8 +148,8 @@ test("a token names the nodes and the authority, is minted again for a retry, an
   assert.equal(first.fingerprint, admission.fingerprint);
   assert.notEqual((await secretFrom(ask)).secret, first.secret);
   const { value: rows } = await store.read((database) =>
-    tablesOf<{ receipts: { outcome: string } } & ClusterTables>(database)
-      .selectFrom(["receipts", "cluster_join_tokens"])
+    tablesOf<{ idempotency_records: { outcome: string } } & ClusterTables>(database)
+      .selectFrom(["idempotency_records", "cluster_join_tokens"])
       .selectAll()
       .execute(),
   );

@@ -102,7 +102,7 @@ export async function buildPerson(
   const { value: session } = await kernel.store.write(async ({ database }) => {
     const tx = tablesOf<IdentityTables>(database);
     await insertPerson(tx, { id, ...person, passwordHash: fixturePasswordHash }, now);
-    const origin = { door: "internal", address: "192.0.2.77", agent: "fixture" } as const;
+    const origin = { transport: "internal", address: "192.0.2.77", agent: "fixture" } as const;
     const enqueue = () => Promise.reject(new Error("nobody has been here before"));
     return openSession({ tx, now, newId, enqueue, origin, identified: () => {} }, id, "full", {
       lock: undefined,

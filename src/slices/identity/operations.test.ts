@@ -1060,7 +1060,7 @@ async function assertNoSecrets({ kernel }: TestSchool, typed: readonly string[])
   const { value: kept } = await kernel.store.read(async (database) => {
     const db = tablesOf<Record<string, Record<string, unknown>>>(database);
     const rows: unknown[] = [];
-    for (const table of ["receipts", "audit_entries", "feed_events", "jobs"])
+    for (const table of ["idempotency_records", "audit_entries", "event_log", "jobs"])
       rows.push((await sql`select * from ${sql.table(table)}`.execute(db)).rows);
     return JSON.stringify(rows);
   });

@@ -1,9 +1,9 @@
-/** A school behind a real HTTP door, and another server that plays a tool or a platform, honestly or not. */
+/** A school behind a real HTTP transport, and another server that plays a tool or a platform, honestly or not. */
 import assert from "node:assert/strict";
 import { generateKeyPairSync } from "node:crypto";
 import { after, before } from "node:test";
 import { type JWTHeaderParameters, SignJWT, UnsecuredJWT } from "jose";
-import { createHttpDoor } from "#api/http/server.ts";
+import { createHttpTransport } from "#api/http/server.ts";
 import { sessionOperations } from "#app/session-operations.ts";
 import { slices as allSlices } from "#app/slices.ts";
 import { present } from "#base/assert.ts";
@@ -46,7 +46,7 @@ async function openStage(engine: TestEngine, closing: AsyncDisposableStack) {
   const test = await openTestKernel({ slices, store, authenticator: createAuthenticator });
   closing.defer(test.close);
   const { clock } = test;
-  const door = await createHttpDoor({
+  const transport = await createHttpTransport({
     kernel: test.kernel,
     log: () => {},
     clock,
@@ -56,8 +56,8 @@ async function openStage(engine: TestEngine, closing: AsyncDisposableStack) {
     sessions: sessionOperations,
     settings: { host: "127.0.0.1", port: 0, publicUrl: issuer, tls: null, trustedProxies: [] },
   });
-  const { url } = await door.listen();
-  closing.defer(() => door.close());
+  const { url } = await transport.listen();
+  closing.defer(() => transport.close());
 
   const routes = new Map<string, (request: Request) => Response | Promise<Response>>([
     ["/jwks", () => Response.json({ keys: [{ ...keys.own.publicKey.export({ format: "jwk" }), kid: "1" }] })],

@@ -14,8 +14,8 @@ export const getIndexState = operation({
     .object({
       position: z
         .int()
-        .meta({ description: "The position of the index in the feed. -1 while it's being built." }),
-      feedPosition: z.int().meta({ description: "The latest position in the feed." }),
+        .meta({ description: "The position of the index in the event log. -1 while it's being built." }),
+      eventLogPosition: z.int().meta({ description: "The latest position in the event log." }),
       entries: z
         .int()
         .meta({ description: "The number of pages, sections, answers and other texts in the index." }),
@@ -42,5 +42,5 @@ export const getIndexState = operation({
     const { model, problem: modelProblem } = await embedder.status();
     return { position: textIndex.knownPosition, ...(await textIndex.status()), model, modelProblem };
   },
-  handle: async ({ db, facts }) => ({ ...facts, feedPosition: await eventLogEnd(db) }),
+  handle: async ({ db, facts }) => ({ ...facts, eventLogPosition: await eventLogEnd(db) }),
 });

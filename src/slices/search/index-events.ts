@@ -19,7 +19,7 @@ const readAtOnce = 2;
 
 export const indexEvents: LocalSubscriber = {
   where: "every-node",
-  name: "search.followFeed",
+  name: "search.indexEvents",
   events: (slices) => [
     ...searchable.of(slices).flatMap(({ changed }) => changed.events),
     ...languageEvents,

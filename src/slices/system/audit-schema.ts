@@ -10,7 +10,7 @@ import { idField } from "./schema.ts";
 
 const nameLengthMax = 200;
 const instant = z.int().nonnegative();
-const doorField = z.enum(["http", "grpc", "cli", "internal"]).meta({ id: "AuditDoor" });
+const transportField = z.enum(["http", "grpc", "cli", "internal"]).meta({ id: "AuditTransport" });
 
 /** Add these to the input of reads of the trail. All given filters must match. */
 export const auditFilterFields = {
@@ -37,7 +37,7 @@ export const auditFilterFields = {
   }),
   from: instantField("start", "The start of the period.").optional(),
   until: instantField("end", "The end of the period. Not included.").optional(),
-  door: doorField.optional().meta({ description: "Return only actions made this way." }),
+  transport: transportField.optional().meta({ description: "Return only actions made this way." }),
   outcome: z
     .string()
     .max(nameLengthMax)
@@ -81,7 +81,7 @@ export const AuditEntry = z
     about: z.array(AuditSubject).meta({ description: "The same ids, with their names." }),
     outcome: z.string().meta({ description: "`done`, or the error code." }),
     requestId: z.string(),
-    door: doorField.meta({ description: "How the command was sent." }),
+    transport: transportField.meta({ description: "How the command was sent." }),
     address: z.string().nullable().meta({ description: "The network address it came from." }),
     agent: z.string().nullable().meta({ description: "The name that the client sends." }),
   })

@@ -11,7 +11,7 @@ const exportLinesMax = 5_000;
 
 const titles = [
   ...["time (UTC)", "actor", "actor's name", "command", "outcome"],
-  ...["about", "ids", "door", "address", "client", "request"],
+  ...["about", "ids", "transport", "address", "client", "request"],
 ];
 
 /** Returns the audit trail as CSV, in several pieces of one file if it is long. */
@@ -48,7 +48,17 @@ export const exportAuditEntries = operation({
 });
 
 function lineOf(entry: AuditEntry): (string | null)[] {
-  const { actor, actorName, operation: command, outcome, about, door, address, agent, requestId } = entry;
+  const {
+    actor,
+    actorName,
+    operation: command,
+    outcome,
+    about,
+    transport,
+    address,
+    agent,
+    requestId,
+  } = entry;
   return [
     ...[new Date(entry.at).toISOString(), actor, actorName, command, outcome],
     // Things without a name are in the column with the ids.
@@ -56,6 +66,6 @@ function lineOf(entry: AuditEntry): (string | null)[] {
       .flatMap(({ field, name }) => (name === null ? [] : [`${field.replace(/Id$/, "")}: ${name}`]))
       .join("; "),
     about.map(({ field, id }) => `${field}=${id}`).join(" "),
-    ...[door, address, agent, requestId],
+    ...[transport, address, agent, requestId],
   ];
 }

@@ -18,7 +18,7 @@ export const listAuditEntries = operation({
   examples: [
     { summary: "The latest commands", input: {} },
     { summary: "Who canceled jobs", input: { operation: "system.cancelJob" } },
-    { summary: "What was refused on the command line", input: { door: "cli", outcome: "refused" } },
+    { summary: "What was refused on the command line", input: { transport: "cli", outcome: "refused" } },
   ],
   async handle({ input, db, slices }) {
     requireRange(input);

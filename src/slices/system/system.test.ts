@@ -261,8 +261,8 @@ eachEngine("system", (engine) => {
     assert.deepEqual(await found({ subjectId: jobId, actor: "person:sam" }), [denied]);
     assert.deepEqual(await found({ subjectId: jobId, limit: 1 }), [cancelled]);
     assert.deepEqual(await found({ outcome: "refused" }), [denied]);
-    assert.deepEqual(await found({ outcome: "forbidden", door: "internal" }), [denied]);
-    assert.deepEqual(await found({ door: "cli" }), []);
+    assert.deepEqual(await found({ outcome: "forbidden", transport: "internal" }), [denied]);
+    assert.deepEqual(await found({ transport: "cli" }), []);
     const now = clock.now();
     assert.equal((await found({ from: now, until: now + 1 })).length, 3);
     assert.deepEqual(await found({ from: now + 1 }), []);

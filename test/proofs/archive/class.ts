@@ -56,7 +56,7 @@ export async function handInAll(
   const call = async <Output>(token: string, operation: string, input: JsonObject): Promise<Output> => {
     const { output } = await kernel.call({
       ...{ operation, input, token, idempotencyKey: null, atLeast: null, requestId: `archive-${++calls}` },
-      origin: { door: "internal", address: null, agent: "archive proof" },
+      origin: { transport: "internal", address: null, agent: "archive proof" },
     });
     return output as Output;
   };

@@ -51,7 +51,7 @@ export function growingFields(operation: RegisteredOperation): string[] {
     .map(([name]) => name);
 }
 
-/** Versions of `input` with a larger `field` that a door would let in, the largest first. */
+/** Versions of `input` with a larger `field` that a transport would let in, the largest first. */
 export function* grownInputs(
   operation: RegisteredOperation,
   input: JsonObject,
@@ -64,13 +64,13 @@ export function* grownInputs(
       const value = grownValue(operation, { field, known: input[field], root }, { lists, texts, filler });
       const grown = { ...input, [field]: value ?? null };
       const json = JSON.stringify(grown);
-      if (value === undefined || seen.has(json.length) || !fitsDoor(operation, json)) continue;
+      if (value === undefined || seen.has(json.length) || !fitsTransport(operation, json)) continue;
       seen.add(json.length);
       yield grown;
     }
 }
 
-/** An invalid input with as many mistakes as a door lets in: every list is full of empty objects. */
+/** An invalid input with as many mistakes as a transport lets in: every list is full of empty objects. */
 export function mostMistakes(operation: RegisteredOperation, input: JsonObject): JsonObject {
   const root = shapeOf(operation);
   const { valuesMax, bytesMax } = operation.inputLimits;
@@ -87,7 +87,7 @@ export function mostMistakes(operation: RegisteredOperation, input: JsonObject):
   return objectOrEmpty(withList(root, input) ?? input);
 }
 
-/** Undefined if the value would be larger than the door's limit. */
+/** Undefined if the value would be larger than the transport's limit. */
 function grownValue(
   { inputLimits }: RegisteredOperation,
   { field, known, root }: { field: string; known: JsonValue | undefined; root: Shape },
@@ -145,7 +145,7 @@ function isFreeText(name: string, shape: Shape): boolean {
   );
 }
 
-function fitsDoor({ inputLimits }: RegisteredOperation, json: string): boolean {
+function fitsTransport({ inputLimits }: RegisteredOperation, json: string): boolean {
   try {
     requireModest(json, inputLimits);
     return Buffer.byteLength(json) <= inputLimits.bytesMax;

@@ -72,7 +72,7 @@ export async function openMeasuredSchool(folder: string) {
     let outcome = "";
     rollsBack = call.isKept !== true;
     const blockedMs = await longestBlock(async () => {
-      // Like a door, which parses the request and serializes the answer on the same thread.
+      // Like a transport, which parses the request and serializes the answer on the same thread.
       const result = await test.call(person?.token ?? null, operation.name, JSON.parse(body));
       JSON.stringify(result);
       outcome = "failure" in result ? result.failure.kind : "done";

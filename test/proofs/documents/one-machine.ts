@@ -40,7 +40,7 @@ const mentioned = {
     "lyceum completion bash": /complete /,
   },
   search: {
-    "lyceum search get-index-state": /feed position/,
+    "lyceum search get-index-state": /event log position/,
     "lyceum cluster get-cluster": /laptop .* http:\S+:8080 +\S+:50051 +\d+\.\d+\.\d+/,
     "lyceum search rebuild-index": /\S/,
   },

@@ -197,7 +197,7 @@ export async function askTutor({ node }: ClusterMember, token: string, input: Js
     idempotencyKey: null,
     atLeast: null,
     requestId: "proof",
-    origin: { door: "internal", address: null, agent: null },
+    origin: { transport: "internal", address: null, agent: null },
   });
   await Array.fromAsync(pieces);
 }

@@ -1,4 +1,4 @@
-/** The demo school behind a real HTTP door, with hidden things that only some people may see. */
+/** The demo school behind a real HTTP transport, with hidden things that only some people may see. */
 
 import { createHash, hash } from "node:crypto";
 import { join } from "node:path";
@@ -212,11 +212,11 @@ export async function openFuzzedSchool(folder: string): Promise<FuzzedSchool> {
   };
 }
 
-/** Creates the course in which every text has a unique word, through the same door. */
+/** Creates the course in which every text has a unique word, through the same transport. */
 async function markCourse(
   kernel: Kernel,
   everybody: readonly Somebody[],
-  door: {
+  transport: {
     readonly must: (path: string, body: JsonValue, token: string | null) => Promise<JsonObject>;
     readonly url: string;
   },
@@ -241,18 +241,19 @@ async function markCourse(
     async must<Output>(author: Author, name: string, input: JsonObject) {
       const { method, path, returns } = present(kernel.registry.byName(name), name);
       const { token } = authors[author];
-      if (method === "POST") return (await door.must(path.replace("/api/v1/", ""), input, token)) as Output;
+      if (method === "POST")
+        return (await transport.must(path.replace("/api/v1/", ""), input, token)) as Output;
       const query = new URLSearchParams(
         Object.entries(input).map(([field, value]): [string, string] => [field, String(value)]),
       );
-      const response = await fetch(`${door.url}${path}?${query}`, { headers: bearer(token) });
+      const response = await fetch(`${transport.url}${path}?${query}`, { headers: bearer(token) });
       assert(response.ok, `${name} was answered ${response.status}`);
       // HTTP sends a file's bytes instead of its description.
       if (returns === "blob") return { sha256: hash("sha256", await response.bytes()) } as Output;
       return (await response.json()) as Output;
     },
     settle: () => kernel.settle(),
-    upload: (author, fileName, text) => sendText(door.url, authors[author].token, text, fileName),
+    upload: (author, fileName, text) => sendText(transport.url, authors[author].token, text, fileName),
   });
   return markers;
 }

@@ -1,9 +1,9 @@
-/** Decides whether two answers from different doors are the same. */
+/** Decides whether two answers from different transports are the same. */
 import type { JsonValue } from "#base/json.ts";
 
-/** Fields that differ in every call, whatever the door. */
+/** Fields that differ in every call, whatever the transport. */
 const ofTheCall =
-  /^(requestId|door|agent|address|device|place|token|.*Token|.*Link|secret|uri|recoveryCodes|url|challenge|options|readyIn)$/;
+  /^(requestId|transport|agent|address|device|place|token|.*Token|.*Link|secret|uri|recoveryCodes|url|challenge|options|readyIn)$/;
 
 /** It signs the ids in a receipt, which are different in each school. */
 const ofReceipt = /^Signature: [\w-]{43}$/m;
@@ -25,7 +25,7 @@ export function isSame(one: unknown, other: unknown): boolean {
 }
 
 /**
- * Replaces ids by the order in which they first appeared. Some doors handle uploads in different steps, so their
+ * Replaces ids by the order in which they first appeared. Some transports handle uploads in different steps, so their
  * schools create different ids.
  */
 export function createNamer(): (value: JsonValue) => JsonValue {

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import type { JsonObject } from "#base/json.ts";
 import { samplePdf } from "#engines/inspector/sample-pdfs.ts";
 import { rosterOf, schoolRows } from "#slices/rosters/fixtures.ts";
-import type { SentFile } from "./door.ts";
-import type { Asker, SchoolBehindDoor } from "./schools.ts";
+import type { SentFile } from "./transport.ts";
+import type { Asker, SchoolBehindTransport } from "./schools.ts";
 
 const content = join(import.meta.dirname, "../../../src/app/demo/content/sky");
 const fromDemo = (name: string): SentFile => ({ fileName: name, content: readFileSync(join(content, name)) });
@@ -43,7 +43,7 @@ export interface Things {
   readonly quiz: Readonly<Record<"imageId" | "itemId" | "quizId" | "attemptId", string>>;
 }
 
-export async function makeThings(school: SchoolBehindDoor): Promise<Things> {
+export async function makeThings(school: SchoolBehindTransport): Promise<Things> {
   const { courseId = "" } = school.inputOf("courses.getCourse") as Record<string, string>;
   const add = async ({ fileName, content: bytes }: SentFile) =>
     school.must<{ materialId: string }>("teacher", "materials.courseMaterialUpload", {
@@ -81,7 +81,7 @@ export async function makeThings(school: SchoolBehindDoor): Promise<Things> {
 }
 
 /** An open attempt at a question that shows an image and takes a file. */
-async function startQuiz(school: SchoolBehindDoor, courseId: string): Promise<Things["quiz"]> {
+async function startQuiz(school: SchoolBehindTransport, courseId: string): Promise<Things["quiz"]> {
   const make = (by: Asker, name: string, input: JsonObject) => school.must<Things["quiz"]>(by, name, input);
   const uploadId = await school.upload("teacher", "orion.png", fromDemo("04-orion.png").content);
   const { imageId } = await make("teacher", "items.addItemImage", { courseId, uploadId });
@@ -185,7 +185,7 @@ export function wrongFiles({ fileName, content: bytes }: SentFile): readonly {
 
 /** What to ask each download for. `made` has what was created on the way, by operation. */
 export function preferencesOfPeople(
-  school: SchoolBehindDoor,
+  school: SchoolBehindTransport,
   things: Things,
   made: ReadonlyMap<string, JsonObject>,
 ): Readonly<Record<string, JsonObject>> {

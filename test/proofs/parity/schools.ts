@@ -1,4 +1,4 @@
-/** Three schools that are identical down to the ids, behind different doors: HTTP, gRPC, the command line. */
+/** Three schools that are identical down to the ids, behind different transports: HTTP, gRPC, the command line. */
 import { slices } from "#app/slices.ts";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
@@ -7,10 +7,10 @@ import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { fixturePassword } from "#slices/identity/fixtures.ts";
 import { buildMatrixSchool } from "../../all-slices/matrix-school.ts";
-import { openCommandLine } from "./cli-door.ts";
-import type { OpenDoor, Outcome, Sending, Taken, TakenFile } from "./door.ts";
-import { openGrpc } from "./grpc-door.ts";
-import { openHttp } from "./http-door.ts";
+import { openCommandLine } from "./cli-transport.ts";
+import type { OpenTransport, Outcome, Sending, Taken, TakenFile } from "./transport.ts";
+import { openGrpc } from "./grpc-transport.ts";
+import { openHttp } from "./http-transport.ts";
 
 /** The first four get the most different answers. The others have a role around the course. */
 export const askers = [
@@ -26,8 +26,8 @@ export const askers = [
 ] as const;
 export type Asker = (typeof askers)[number];
 
-export interface SchoolBehindDoor {
-  readonly door: string;
+export interface SchoolBehindTransport {
+  readonly transport: string;
   readonly operations: readonly RegisteredOperation[];
   /** The matrix's input for an operation. */
   inputOf(operation: string): JsonObject;
@@ -35,9 +35,9 @@ export interface SchoolBehindDoor {
   send(operation: RegisteredOperation, asker: Asker, what: Sent): Promise<Outcome>;
   take(operation: RegisteredOperation, asker: Asker, input: JsonObject): Promise<Taken>;
   goOn(operation: RegisteredOperation, asker: Asker, from: From): Promise<TakenFile>;
-  /** Calls the kernel itself, not through the door, and lets everything that follows happen. Used to prepare things. */
+  /** Calls the kernel itself, not through the transport, and lets everything that follows happen. Used to prepare things. */
   must<Output>(asker: Asker, operation: string, input: JsonObject): Promise<Output>;
-  /** Someone's finished upload, created without the door. */
+  /** Someone's finished upload, created without the transport. */
   upload(asker: Asker, fileName: string, content: Uint8Array): Promise<string>;
   close(): Promise<void>;
 }
@@ -52,21 +52,21 @@ interface From {
   readonly offset: number;
 }
 
-export async function openSchools(): Promise<readonly SchoolBehindDoor[]> {
-  const doors = [
+export async function openSchools(): Promise<readonly SchoolBehindTransport[]> {
+  const transports = [
     ["HTTP", openHttp],
     ["gRPC", openGrpc],
     ["command line", openCommandLine],
   ] as const;
-  const schools: SchoolBehindDoor[] = [];
-  for (const [door, open] of doors) schools.push(await openSchool(door, open));
+  const schools: SchoolBehindTransport[] = [];
+  for (const [transport, open] of transports) schools.push(await openSchool(transport, open));
   return schools;
 }
 
 async function openSchool(
-  door: string,
-  open: (kernel: TestKernel) => Promise<OpenDoor>,
-): Promise<SchoolBehindDoor> {
+  transport: string,
+  open: (kernel: TestKernel) => Promise<OpenTransport>,
+): Promise<SchoolBehindTransport> {
   const kernel = await openTestKernel({ slices, authenticator: createAuthenticator });
   const school = await buildMatrixSchool(kernel);
   await kernel.kernel.settle();
@@ -85,7 +85,7 @@ async function openSchool(
   };
   const inputOf = (operation: string) => present(school.inputs[operation], `an input of ${operation}`)();
   return {
-    door,
+    transport,
     operations: kernel.kernel.registry.operations,
     inputOf,
     async ask(operation, asker) {

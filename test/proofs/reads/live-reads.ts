@@ -59,7 +59,7 @@ async function runCommands(test: TestKernel, { count, seed, print }: ProofOption
       internalActor: present(school.actors[role], role),
       now: test.clock.now(),
       atLeast: null,
-      origin: { door: "internal", address: null, agent: null },
+      origin: { transport: "internal", address: null, agent: null },
     }).then(
       ({ output }) => digestOf(operation, output),
       (error: unknown) => asRefusal(error)?.code ?? Promise.reject(error),

@@ -109,7 +109,7 @@ async function comparing(
 ) {
   const authenticator = createAuthenticator(tokens);
   const { value: keys } = await kernel.store.read(async (database) => textKeysOf(database));
-  const origin = { door: "http", address: null, agent: null } as const;
+  const origin = { transport: "http", address: null, agent: null } as const;
   const reads = kernel.registry.operations
     .filter((each) => each.kind === "read" && canBeWatched(each) && each.prepareRead === null)
     .flatMap((operation) => {

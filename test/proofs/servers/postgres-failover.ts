@@ -71,7 +71,7 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
     input: JsonObject,
     atLeast: number | null,
   ) {
-    const origin = { door: "internal", address: null, agent: null } as const;
+    const origin = { transport: "internal", address: null, agent: null } as const;
     const token = personToken(`caller-${caller}`, "admin");
     const request = {
       operation,
@@ -138,7 +138,7 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
   const payments = await rowsOf<{ number: number; id: string }>(url, "select number::int, id from payments");
   assert.equal(payments.length, acknowledged.size, "no payment is lost or doubled");
   for (const { number, id } of payments) assert.equal(id, acknowledged.get(number));
-  const events = await rowsOf<{ data: string }>(url, "select data from feed_events order by position");
+  const events = await rowsOf<{ data: string }>(url, "select data from event_log order by position");
   const logged = events.map(({ data }) => JSON.parse(data).number as number);
   assert.deepEqual(
     logged.toSorted((a, b) => a - b),

@@ -40,7 +40,7 @@ export async function openSchoolWith(data: string, settings: Readonly<Record<str
   const tokens = new Map<PersonKey, string>();
 
   async function post<Output>(token: string | null, operation: string, input: JsonObject): Promise<Output> {
-    const origin = { door: "internal", address: null, agent: "proof" } as const;
+    const origin = { transport: "internal", address: null, agent: "proof" } as const;
     const request = {
       operation,
       input,

@@ -10,14 +10,14 @@ import { notesSlice, openRead, partsOfLinks } from "../test-slice.ts";
 import { rangeOf } from "./byte-range.ts";
 import { contentDisposition } from "./content-disposition.ts";
 import { fileUrl } from "./files.ts";
-import { openTestFilesDoor } from "./test-files-door.ts";
+import { openTestFilesTransport } from "./test-files-transport.ts";
 
 async function setUp(t: TestContext) {
   const kernel = await openTestKernel({ slices: [notesSlice] });
   const { services } = kernel.kernel;
-  const door = await openTestFilesDoor(kernel, services.blobs);
+  const transport = await openTestFilesTransport(kernel, services.blobs);
   t.after(async () => {
-    await door.close();
+    await transport.close();
     await kernel.close();
   });
   const serve = async (bytes: Uint8Array, fileName: string) => {
@@ -29,9 +29,9 @@ async function setUp(t: TestContext) {
       openRead(upload.finished),
       kernel.clock.now(),
     );
-    return { ...upload.finished, url: door.url + path };
+    return { ...upload.finished, url: transport.url + path };
   };
-  return { kernel, door, services, serve };
+  return { kernel, transport, services, serve };
 }
 
 test("a PDF is shown whole or in parts, and asked for again only when it changed", async (t) => {
@@ -95,11 +95,11 @@ test("what could be run in a browser is saved, never shown, whatever it is calle
 });
 
 test("an address works for 15 minutes and cannot be made up or turned to another file", async (t) => {
-  const { serve, kernel, door } = await setUp(t);
+  const { serve, kernel, transport } = await setUp(t);
   const { url, sha256 } = await serve(Buffer.from("text"), "a.txt");
-  assert.equal((await fetch(`${door.url}/files/${sha256}`)).status, 404);
+  assert.equal((await fetch(`${transport.url}/files/${sha256}`)).status, 404);
   const session = await kernel.tokens.seal("session", { sha256 }, kernel.clock.now() + 1_000);
-  assert.equal((await fetch(`${door.url}/files/${session}`)).status, 404);
+  assert.equal((await fetch(`${transport.url}/files/${session}`)).status, 404);
   const last = url.at(-1) === "A" ? "B" : "A";
   assert.equal((await fetch(url.slice(0, -2) + last + last)).status, 404);
   kernel.clock.advance(15 * 60_000 - 1);
@@ -121,11 +121,11 @@ test("a file that rotted on the disk does not come out whole", async (t) => {
 });
 
 test("pdf.js opens a page by reading only parts of a large file", async (t) => {
-  const { serve, door } = await setUp(t);
+  const { serve, transport } = await setUp(t);
   const bytes = samplePdf(24, 1024 ** 2);
   const { url } = await serve(bytes, "large.pdf");
   let sent = 0;
-  door.app.server.on("request", (_request, response) =>
+  transport.app.server.on("request", (_request, response) =>
     response.on("finish", () => {
       sent += Number(response.getHeader("content-length"));
     }),

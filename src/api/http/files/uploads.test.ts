@@ -9,7 +9,7 @@ import { Upload } from "tus-js-client";
 import { seededRandom } from "#base/random.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import { openTestKernel } from "#kernel/testing.ts";
-import { openTestFilesDoor, type TestFilesDoor } from "./test-files-door.ts";
+import { openTestFilesTransport, type TestFilesTransport } from "./test-files-transport.ts";
 import { uploadsPath } from "./uploads.ts";
 
 const bytes = Buffer.from(seededRandom(1).bytes(3_000_000));
@@ -21,22 +21,22 @@ const patch = { ...ada, "content-type": "application/offset+octet-stream" };
 async function setUp(t: TestContext) {
   const kernel = await openTestKernel({ slices: [] });
   const { blobs } = kernel.kernel.services;
-  const door = await openTestFilesDoor(kernel, blobs);
+  const transport = await openTestFilesTransport(kernel, blobs);
   t.after(async () => {
-    assert.deepEqual(door.bugs, []);
-    await door.close();
+    assert.deepEqual(transport.bugs, []);
+    await transport.close();
     await kernel.close();
   });
   const begin = async (size: number, headers: Record<string, string> = {}) => {
-    const begun = await fetch(door.url + uploadsPath, {
+    const begun = await fetch(transport.url + uploadsPath, {
       method: "POST",
       headers: { ...ada, "upload-length": String(size), ...headers },
     });
     assert.equal(begun.status, 201, await begun.text());
     const location = begun.headers.get("location") ?? "";
-    return { url: door.url + location, id: location.slice(uploadsPath.length + 1), begun };
+    return { url: transport.url + location, id: location.slice(uploadsPath.length + 1), begun };
   };
-  return { kernel, door, blobs, begin };
+  return { kernel, transport, blobs, begin };
 }
 
 /** Uploads `bytes` with tus-js-client. Returns the upload's id. */
@@ -61,27 +61,27 @@ function send(options: {
 }
 
 test("tus-js-client sends a file, and its name and type arrive", async (t) => {
-  const { door, blobs } = await setUp(t);
-  const upload = await blobs.upload(await send({ endpoint: door.url + uploadsPath }));
+  const { transport, blobs } = await setUp(t);
+  const upload = await blobs.upload(await send({ endpoint: transport.url + uploadsPath }));
   assert.equal(upload?.finished?.sha256, sha256);
   assert.equal(upload?.owner, "person:ada");
   assert.equal(upload?.fileName, "Übung ١ 😀.pdf");
 });
 
 test("a line that breaks in the middle is taken up again where it broke", async (t) => {
-  const { door, blobs } = await setUp(t);
+  const { transport, blobs } = await setUp(t);
   const lines: Promise<number>[] = [];
   let cuts = 0;
-  door.app.server.on("connection", (socket) =>
+  transport.app.server.on("connection", (socket) =>
     lines.push(new Promise((resolve) => socket.on("close", () => resolve(socket.bytesRead)))),
   );
   const cut = (sent: number) => {
     if (cuts > 0 || sent < 1_000_000) return;
     cuts++;
-    door.app.server.closeAllConnections();
+    transport.app.server.closeAllConnections();
   };
-  const id = await send({ endpoint: door.url + uploadsPath, onProgress: cut });
-  door.app.server.closeAllConnections();
+  const id = await send({ endpoint: transport.url + uploadsPath, onProgress: cut });
+  transport.app.server.closeAllConnections();
   assert.equal(cuts, 1);
   const received = (await Promise.all(lines)).reduce((sum, each) => sum + each, 0);
   assert.equal((await blobs.upload(id))?.finished?.sha256, sha256);
@@ -92,7 +92,7 @@ test("a line that breaks in the middle is taken up again where it broke", async 
 });
 
 test("a server that was restarted in the middle goes on", async (t) => {
-  const { kernel, door, blobs, begin } = await setUp(t);
+  const { kernel, transport, blobs, begin } = await setUp(t);
   const { url, id } = await begin(bytes.byteLength);
   const first = await fetch(url, {
     method: "PATCH",
@@ -108,7 +108,7 @@ test("a server that was restarted in the middle goes on", async (t) => {
     clock,
     random: seededRandom(2),
   });
-  const restarted = await openTestFilesDoor(kernel, reopened);
+  const restarted = await openTestFilesTransport(kernel, reopened);
   assert.equal(
     await send({ endpoint: restarted.url + uploadsPath, uploadUrl: `${restarted.url}${uploadsPath}/${id}` }),
     id,
@@ -116,17 +116,17 @@ test("a server that was restarted in the middle goes on", async (t) => {
   assert.equal((await reopened.upload(id))?.finished?.sha256, sha256);
   await restarted.close();
   await reopened.close();
-  assert.equal(door.bugs.length, 0);
+  assert.equal(transport.bugs.length, 0);
 });
 
 /** Ada's connection, which sent the first 1,000 bytes and then stopped. */
-async function hangingLine(door: TestFilesDoor, url: string): Promise<Socket> {
+async function hangingLine(transport: TestFilesTransport, url: string): Promise<Socket> {
   const { port, pathname } = new URL(url);
   const hanging = connect(Number(port), "127.0.0.1");
   hanging.on("error", () => {});
-  // Resolves when the door has read data. Listening for the data would take it away from the door.
+  // Resolves when the transport has read data. Listening for the data would take it away from the transport.
   const taken = new Promise<void>((resolve) =>
-    door.app.server.once("request", (request) => {
+    transport.app.server.once("request", (request) => {
       const read = request.read.bind(request);
       request.read = (size?: number) => {
         const chunk: unknown = read(size);
@@ -145,9 +145,9 @@ async function hangingLine(door: TestFilesDoor, url: string): Promise<Socket> {
 }
 
 test("nobody can interrupt another person's upload", async (t) => {
-  const { door, begin } = await setUp(t);
+  const { transport, begin } = await setUp(t);
   const { url } = await begin(bytes.byteLength);
-  const line = await hangingLine(door, url);
+  const line = await hangingLine(transport, url);
   const strangers = { ...patch, authorization: "Bearer bob", "upload-offset": "0" };
   const attempts: RequestInit[] = [
     { method: "HEAD", headers: strangers },
@@ -162,9 +162,9 @@ test("nobody can interrupt another person's upload", async (t) => {
 });
 
 test("a client that reconnects takes over from its old connection", async (t) => {
-  const { door, begin } = await setUp(t);
+  const { transport, begin } = await setUp(t);
   const { url } = await begin(bytes.byteLength);
-  await hangingLine(door, url);
+  await hangingLine(transport, url);
   const head = await fetch(url, { method: "HEAD", headers: ada });
   const offset = Number(head.headers.get("upload-offset"));
   assert.equal(offset, 1_000);
@@ -178,7 +178,7 @@ test("a client that reconnects takes over from its old connection", async (t) =>
 });
 
 test("another's upload is not there, and nobody sends without a session", async (t) => {
-  const { begin, door } = await setUp(t);
+  const { begin, transport } = await setUp(t);
   const { url } = await begin(10);
   const eve = { ...patch, authorization: "Bearer eve" };
   for (const method of ["HEAD", "PATCH", "DELETE"]) {
@@ -186,7 +186,7 @@ test("another's upload is not there, and nobody sends without a session", async 
       method === "PATCH" ? { body: "x", headers: { ...eve, "upload-offset": "0" } } : { headers: eve };
     assert.equal((await fetch(url, { method, ...body })).status, 404, method);
   }
-  const nobody = await fetch(door.url + uploadsPath, {
+  const nobody = await fetch(transport.url + uploadsPath, {
     method: "POST",
     headers: { ...tus, "upload-length": "1" },
   });
@@ -195,7 +195,7 @@ test("another's upload is not there, and nobody sends without a session", async 
 });
 
 test("what does not fit is said as a problem document", async (t) => {
-  const { begin, door } = await setUp(t);
+  const { begin, transport } = await setUp(t);
   const problemOf = async (response: Response) => {
     assert.equal(response.headers.get("content-type"), "application/problem+json; charset=utf-8");
     const { status, code } = (await response.json()) as { status: number; code: string };
@@ -203,7 +203,7 @@ test("what does not fit is said as a problem document", async (t) => {
     return [status, code];
   };
   const post = (headers: Record<string, string>) =>
-    fetch(door.url + uploadsPath, { method: "POST", headers });
+    fetch(transport.url + uploadsPath, { method: "POST", headers });
   assert.deepEqual(await problemOf(await post({ ...ada, "upload-length": "9999999999999" })), [
     413,
     "too_large",
@@ -223,8 +223,8 @@ test("what does not fit is said as a problem document", async (t) => {
 });
 
 test("a small file goes with its beginning, in one request; an empty one needs no more", async (t) => {
-  const { begin, blobs, door } = await setUp(t);
-  const response = await fetch(door.url + uploadsPath, {
+  const { begin, blobs, transport } = await setUp(t);
+  const response = await fetch(transport.url + uploadsPath, {
     method: "POST",
     headers: { ...patch, "upload-length": "5" },
     body: "hello",
@@ -233,6 +233,6 @@ test("a small file goes with its beginning, in one request; an empty one needs n
   const id = response.headers.get("location")?.split("/").at(-1) ?? "";
   assert.equal((await blobs.upload(id))?.finished?.mediaType, "text/plain");
   assert.equal((await blobs.upload((await begin(0)).id))?.finished?.bytes, 0);
-  const options = await fetch(door.url + uploadsPath, { method: "OPTIONS" });
+  const options = await fetch(transport.url + uploadsPath, { method: "OPTIONS" });
   assert.match(options.headers.get("tus-extension") ?? "", /creation-with-upload/);
 });

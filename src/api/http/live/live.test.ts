@@ -1,4 +1,4 @@
-/** Live updates through a real door, on both engines. */
+/** Live updates through a real transport, on both engines. */
 
 import assert from "node:assert/strict";
 import { on, once } from "node:events";
@@ -24,8 +24,8 @@ import { sessionConnectionsMax } from "#kernel/live/live.ts";
 import type { LiveMessage, LiveRequest } from "#kernel/live/protocol.ts";
 import { watchInputLengthMax } from "#kernel/live/protocol.ts";
 import { actorAuthenticator, openTestKernel, personToken } from "#kernel/testing.ts";
-import { createHttpDoor } from "../server.ts";
-import { sendRaw } from "../test-door.ts";
+import { createHttpTransport } from "../server.ts";
+import { sendRaw } from "../test-transport.ts";
 import { heartbeatMs, heartbeatsPerPing } from "./clients.ts";
 import { livePath } from "./routes.ts";
 
@@ -117,7 +117,7 @@ async function openChat(t: TestContext, store?: Store) {
     }),
   });
   const clock = new ManualClock();
-  const door = await createHttpDoor({
+  const transport = await createHttpTransport({
     kernel: kernel.kernel,
     clock,
     log: () => {},
@@ -127,19 +127,19 @@ async function openChat(t: TestContext, store?: Store) {
     sessions: { opens: [], ends: [], anonymous: [] },
     settings: { host: "127.0.0.1", port: 0, publicUrl: null, tls: null, trustedProxies: [] },
   });
-  const { url } = await door.listen();
+  const { url } = await transport.listen();
   // Checks rest after each run. This ends their rest without the wait.
   const hurry = setInterval(() => kernel.clock.advance(restMsMin), 10);
   t.after(async () => {
     clearInterval(hurry);
     const ticking = setInterval(() => clock.advance(1_000), 10);
-    await door.close();
+    await transport.close();
     clearInterval(ticking);
     await kernel.close();
   });
   return {
     url,
-    door,
+    transport,
     clock,
     kernel: kernel.kernel,
     figures: kernel.kernel.live.figures,
@@ -302,7 +302,7 @@ test("clients that stop reading are dropped: when too much waits, or when they m
 });
 
 test("server-sent events carry the same messages, and a stopping node sends everyone away", async (t) => {
-  const { url, connect, watch, say, door } = await openChat(t);
+  const { url, connect, watch, say, transport } = await openChat(t);
   const page = await connect({});
   const body = JSON.stringify({ watch: [await watch("a")], sync: 1 });
   const response = await fetch(url + livePath, {
@@ -315,7 +315,7 @@ test("server-sent events carry the same messages, and a stopping node sends ever
     assert(event === "piece");
     types.push(data.type);
     if (data.type === "synced") await say("1", "a");
-    if (data.type === "changed") void door.close();
+    if (data.type === "changed") void transport.close();
   }
   assert.deepEqual(types, ["beat", "synced", "changed", "end"]);
   await page.gets({ type: "end", code: "unavailable" });

@@ -1,4 +1,4 @@
-/** Rooms through a real door. */
+/** Rooms through a real transport. */
 import assert from "node:assert/strict";
 import { on, once } from "node:events";
 import { type TestContext, test } from "node:test";
@@ -12,13 +12,13 @@ import { type RoomMessage, roomRequestLimits } from "#kernel/rooms/protocol.ts";
 import { connectMember } from "#kernel/rooms/testing/members.ts";
 import { pollRoom, pollSlice } from "#kernel/rooms/testing/poll-slice.ts";
 import { actorAuthenticator, openTestKernel, personToken } from "#kernel/testing.ts";
-import { createHttpDoor, type HttpSettings } from "../server.ts";
+import { createHttpTransport, type HttpSettings } from "../server.ts";
 import { heartbeatMs, heartbeatsPerPing } from "./clients.ts";
 import { roomsPath } from "./room-sockets.ts";
 
 const hello = { type: "hello", room: pollRoom.name, code: "1234" };
 
-async function openDoor(t: TestContext, settings: Partial<HttpSettings> = {}) {
+async function openTransport(t: TestContext, settings: Partial<HttpSettings> = {}) {
   const roundTripsMs: number[] = [];
   const room: Room = {
     ...pollRoom,
@@ -41,7 +41,7 @@ async function openDoor(t: TestContext, settings: Partial<HttpSettings> = {}) {
   });
   await must("host", "polls.createPoll", { code: "1234", seconds: 3_600 });
   const clock = new ManualClock();
-  const door = await createHttpDoor({
+  const transport = await createHttpTransport({
     kernel,
     clock,
     log: () => {},
@@ -51,10 +51,10 @@ async function openDoor(t: TestContext, settings: Partial<HttpSettings> = {}) {
     sessions: { opens: [], ends: [], anonymous: [] },
     settings: { host: "127.0.0.1", port: 0, publicUrl: null, tls: null, trustedProxies: [], ...settings },
   });
-  const { url } = await door.listen();
+  const { url } = await transport.listen();
   t.after(async () => {
     const ticking = setInterval(() => clock.advance(1_000), 10);
-    await door.close();
+    await transport.close();
     clearInterval(ticking);
     await close();
   });
@@ -78,23 +78,23 @@ async function openDoor(t: TestContext, settings: Partial<HttpSettings> = {}) {
     return client;
   }
   const connections = () => kernel.rooms.figures().room_connections;
-  return { url, door, kernel, clock, kernelClock, connect, join, connections, roundTripsMs };
+  return { url, transport, kernel, clock, kernelClock, connect, join, connections, roundTripsMs };
 }
 
-test("frames of every length carry the shared and the personal part, and a stopping door says when to return", async (t) => {
-  const { join, door } = await openDoor(t);
+test("frames of every length carry the shared and the personal part, and a stopping transport says when to return", async (t) => {
+  const { join, transport } = await openTransport(t);
   const [ada, bob] = [await join(), await join()];
   for (const text of ["é", "😀".repeat(100)]) {
     ada.send({ type: "send", id: text.slice(0, 2), name: "typing", data: { text } });
     await ada.gets({ events: [text], acks: [{ id: text.slice(0, 2) }] });
     await bob.gets({ events: [text] });
   }
-  void door.close();
+  void transport.close();
   await bob.gets({ type: "end", code: "unavailable" });
 });
 
 test("a session's cookie only counts from the school's own pages", async (t) => {
-  const { connect, url } = await openDoor(t);
+  const { connect, url } = await openTransport(t);
   const headers = { cookie: "lyceum-session=ada" };
   await assert.rejects(connect({ headers, origin: "https://elsewhere.example" }), /403/);
   await assert.rejects(connect({ headers: { authorization: "Basic x" } }), /401/);
@@ -105,7 +105,7 @@ test("a session's cookie only counts from the school's own pages", async (t) => 
 });
 
 test("giant frames, invalid JSON and requests out of order end the connection", async (t) => {
-  const { connect, join } = await openDoor(t);
+  const { connect, join } = await openTransport(t);
   const { socket } = await join();
   socket.on("error", () => {});
   socket.send("x".repeat(roomRequestLimits.bytesMax + 1));
@@ -118,7 +118,7 @@ test("giant frames, invalid JSON and requests out of order end the connection", 
 });
 
 test("clients that never say hello, or stop reading, are dropped", async (t) => {
-  const { connect, join, clock, kernelClock, connections } = await openDoor(t);
+  const { connect, join, clock, kernelClock, connections } = await openTransport(t);
   const [silent, stalled] = [await connect(), await join()];
   stalled.socket.pause();
   kernelClock.advance(heartbeatMs);
@@ -130,7 +130,7 @@ test("clients that never say hello, or stop reading, are dropped", async (t) => 
 });
 
 test("the round trip is measured by the server, the shortest counts, and a slow hello can't claim more than a second", async (t) => {
-  const { connect, clock, kernelClock, roundTripsMs } = await openDoor(t);
+  const { connect, clock, kernelClock, roundTripsMs } = await openTransport(t);
   const client = await connect({ autoPong: false });
   kernelClock.advance(4_000);
   client.send(hello);
@@ -151,7 +151,7 @@ test("wrong codes count for the address that a trusted proxy names, and for no o
     [["127.0.0.1"], "rate_limited"],
     [[], "wrong_code"],
   ] as const) {
-    const { connect, kernel } = await openDoor(t, { trustedProxies });
+    const { connect, kernel } = await openTransport(t, { trustedProxies });
     for (let count = 0; count < wrongCodes.burst; count++)
       await connectMember(kernel, { room: hello.room, code: "0" }, null, "203.0.113.9");
     const client = await connect({ headers: { "x-forwarded-for": "203.0.113.9" } });

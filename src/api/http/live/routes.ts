@@ -20,7 +20,7 @@ import { createSocketServer, SocketTransport } from "./socket.ts";
 
 export const livePath = "/api/v1/live";
 
-/** Adds both routes, and the one for rooms. Call `drain` before the door closes. */
+/** Adds both routes, and the one for rooms. Call `drain` before the transport closes. */
 export function addLive(
   app: FastifyInstance,
   parts: RoomSocketParts & Pick<RouteParts, "positions">,

@@ -9,7 +9,7 @@ import type { Headers } from "../security-headers.ts";
 
 /** Serves `/docs` with its style and script, and `/api/v1/openapi.json`. Calls `document` once. */
 export function addDocs(app: FastifyInstance, pageHeaders: Headers, document: () => JsonObject): void {
-  // Created on the first request, because the document needs the public address, which is known once the door listens.
+  // Created on the first request, because the document needs the public address, which is known once the transport listens.
   let made: { readonly json: string; readonly page: string } | null = null;
   const docs = () => {
     if (made === null) {

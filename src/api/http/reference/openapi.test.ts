@@ -1,16 +1,16 @@
 import assert from "node:assert/strict";
 import test, { after, before, describe } from "node:test";
 import type { JsonObject, JsonValue } from "#base/json.ts";
-import { openTestDoor, type TestDoor } from "../test-door.ts";
+import { openTestTransport, type TestTransport } from "../test-transport.ts";
 
 describe("the documents", () => {
-  let door: TestDoor;
+  let transport: TestTransport;
   let document: JsonObject;
   before(async () => {
-    door = await openTestDoor();
-    document = JSON.parse((await door.get("/api/v1/openapi.json")).text) as JsonObject;
+    transport = await openTestTransport();
+    document = JSON.parse((await transport.get("/api/v1/openapi.json")).text) as JsonObject;
   });
-  after(() => door.close());
+  after(() => transport.close());
 
   /** Follows a path into the document. Fails if a part is missing. */
   function at(...path: readonly string[]): JsonValue {
@@ -52,7 +52,7 @@ describe("the documents", () => {
   });
 
   test("the page shows every operation, explains every code, and loads nothing from elsewhere", async () => {
-    const { text: page } = await door.get("/docs");
+    const { text: page } = await transport.get("/docs");
     for (const name of ["notes.makeNote", "notes.getNoteFile", "notes.echo"])
       assert.ok(page.includes(`id="${name}"`), name);
     for (const code of ["invalid_input", "note_exists", "method_not_allowed", "bug"])
@@ -60,6 +60,6 @@ describe("the documents", () => {
     assert.doesNotMatch(page, / style=|<script>|(src|href)="(https?:)?\/\//);
     assert.ok(page.includes("Bread &amp; &lt;milk&gt;"), "what operations say is text, never markup");
     for (const asset of ["/docs/style.css", "/docs/search.js"])
-      assert.equal((await door.get(asset)).status, 200);
+      assert.equal((await transport.get(asset)).status, 200);
   });
 });

@@ -48,7 +48,7 @@ export function s3Bucket(address: S3Address, onProblem: (problem: string | null)
     // The SDK would print warnings between the lines of our log.
     logger: { debug() {}, info() {}, warn() {}, error() {} },
   } as const;
-  // Each download holds a connection, and the doors already limit those.
+  // Each download holds a connection, and the transports already limit those.
   const agent = { maxSockets: Number.POSITIVE_INFINITY };
   let client = new S3Client({
     ...options,

@@ -1,4 +1,4 @@
-/** The tutoring server's door. It stores nothing but model files, and only answers callers that have its token. */
+/** The tutoring server's gRPC service. It stores nothing but model files, and only answers callers that have its token. */
 import { hash, timingSafeEqual } from "node:crypto";
 import { once } from "node:events";
 import { createSecureServer, createServer, type Http2Session } from "node:http2";

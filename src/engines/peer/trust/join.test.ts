@@ -92,7 +92,7 @@ test("somebody in between with an authority of his own never sees the secret", a
   assert.deepEqual(impostor.told, []);
 });
 
-test("a wrong secret is refused with the cluster's sentence, and after twenty of them the door stays shut", async (t) => {
+test("a wrong secret is refused with the cluster's sentence, and after twenty of them further tries are refused", async (t) => {
   const authority = await newAuthority();
   const host = await startHost(t, authority);
   const fingerprint = fingerprintOf(authority.certificate);

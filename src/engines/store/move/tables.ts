@@ -120,10 +120,10 @@ export async function readEventLogTail(database: Database, engine: Engine): Prom
   const db = tablesOf(database);
   const counter =
     engine === "sqlite"
-      ? sql<{ last: number }>`select last from _feed`
+      ? sql<{ last: number }>`select last from _event_position`
       : sql<{
           last: number;
-        }>`select case when is_called then last_value else 0 end as last from store_feed_positions`;
+        }>`select case when is_called then last_value else 0 end as last from store_event_positions`;
   const pending = sql<UnorderedEvent>`select type, data, at from store_pending_events where position is null order by serial`;
   return {
     last: (await counter.execute(db)).rows[0]?.last ?? 0,
@@ -139,8 +139,8 @@ export async function continueEventLog(
 ): Promise<void> {
   const setCounter =
     engine === "sqlite"
-      ? sql`update _feed set last = ${last}`
-      : sql`select setval('store_feed_positions', ${Math.max(last, 1)})`;
+      ? sql`update _event_position set last = ${last}`
+      : sql`select setval('store_event_positions', ${Math.max(last, 1)})`;
   await setCounter.execute(tablesOf(tx.database));
   if (pending.length > 0) await tx.appendEvents(pending);
 }

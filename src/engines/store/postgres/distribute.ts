@@ -68,7 +68,7 @@ async function requireTables(client: pg.ClientBase, tables: readonly string[]): 
 /** From now on, readers of the event log stop at this end, which only moves when all shards have the events before it. */
 async function markEventLogAsSharded(client: pg.ClientBase): Promise<void> {
   await client.query(`${takeTurn}; insert into store_event_log_end
-    select case when is_called then last_value else 0 end from store_feed_positions
+    select case when is_called then last_value else 0 end from store_event_positions
     where not exists (select from store_event_log_end)`);
 }
 

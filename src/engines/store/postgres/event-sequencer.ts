@@ -15,7 +15,7 @@ const batchMax = 5_000;
 
 /** `store_event_log_end` has a row only if the event log is sharded. */
 export const eventTables = `
-  create sequence if not exists store_feed_positions as bigint minvalue 1 start 1 cache 1 no cycle;
+  create sequence if not exists store_event_positions as bigint minvalue 1 start 1 cache 1 no cycle;
   create table if not exists store_pending_events (
     serial bigint generated always as identity primary key,
     type text not null, data text not null, at bigint not null, position bigint
@@ -38,7 +38,7 @@ const move = `${takeTurn};
     where serial in (select serial from (${oldestPending}) oldest) and not exists (select from store_event_log_end)
     returning *)
   insert into ${eventTable} (position, type, data, at)
-  select nextval('store_feed_positions'), type, data, at from (select * from moved order by serial) ordered`;
+  select nextval('store_event_positions'), type, data, at from (select * from moved order by serial) ordered`;
 
 /**
  * Shards commit one after the other, so a reader could see position 9 before 8. So events stay pending, with their
@@ -47,7 +47,7 @@ const move = `${takeTurn};
 const copyToShards = `${takeTurn};
   with numbered as (
     update store_pending_events pending set position = fresh.position
-    from (select serial, nextval('store_feed_positions') as position from (${oldestPending}) oldest) fresh
+    from (select serial, nextval('store_event_positions') as position from (${oldestPending}) oldest) fresh
     where pending.serial = fresh.serial returning pending.*)
   insert into ${eventTable} (position, type, data, at) select position, type, data, at from numbered`;
 

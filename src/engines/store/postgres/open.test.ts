@@ -72,7 +72,7 @@ test("the events of a node that died after its commit reach the event log", { ti
     "insert into store_pending_events (type, data, at) values ('a', '{}', 0), ('b', '{}', 0)",
   );
   const woken = Promise.withResolvers<void>();
-  store.onChange((changes) => changes?.includes("feed_events") && woken.resolve());
+  store.onChange((changes) => changes?.includes("event_log") && woken.resolve());
   clock.advance(pollMs);
   await woken.promise;
   assert.deepEqual(await loggedEvents(store), ["1 a", "2 b"]);
@@ -83,12 +83,12 @@ test("a sharded event log ends where a shard doesn't show its events yet", { tim
   const { store, database } = await openOne(t, { clock });
   // Position 1 is given out, but its shard is still committing.
   await database.query(`insert into store_event_log_end values (0); insert into store_pending_events
-    (type, data, at, position) values ('late', '{}', 0, nextval('store_feed_positions'))`);
+    (type, data, at, position) values ('late', '{}', 0, nextval('store_event_positions'))`);
   await store.migrate(migrations);
   const end = async () => (await store.read(async (db) => db[eventLogCompleteTo])).value;
   await store.write((tx) => tx.appendEvents(eventsNamed("next")));
   assert.deepEqual([await loggedEvents(store), await end()], [["2 next"], 0]);
-  await database.query("insert into feed_events values (1, 'late', '{}', 0)");
+  await database.query("insert into event_log values (1, 'late', '{}', 0)");
   await until(
     async () => (await end()) === 2,
     () => clock.advance(pollMs),

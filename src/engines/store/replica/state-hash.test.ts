@@ -82,7 +82,7 @@ test("any cell that differs, in value or in kind, shows, and so does a row or a 
     "UPDATE notes SET text = 'a', body = x'6263' WHERE id = 'n9'",
     "DELETE FROM notes WHERE id = 'n49'",
     "UPDATE pairs SET a = 5 WHERE b = 'p1'",
-    "UPDATE _feed SET last = 1",
+    "UPDATE _event_position SET last = 1",
     "CREATE TABLE empty (id INTEGER NOT NULL PRIMARY KEY) STRICT",
     "INSERT INTO _migrations VALUES (1, 'notes/0001-notes', 'x')",
   ]) {

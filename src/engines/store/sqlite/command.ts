@@ -99,7 +99,7 @@ export function withoutWaiting<T>(
   });
 }
 
-const takePositions = "update _feed set last = last + ? returning last";
+const takePositions = "update _event_position set last = last + ? returning last";
 const insertEvent = `insert into ${eventTable} (position, type, data, at) values (?, ?, ?, ?)`;
 
 class CommandTransaction implements WriteTransaction {

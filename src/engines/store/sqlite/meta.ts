@@ -1,7 +1,7 @@
 /**
  * The store's own tables. `_meta` has the last entry of the log in the database, written in the same transaction as the
  * data. It differs between replicas, so it is written after a batch's changeset is taken. `_migrations` is filled by
- * applying migrations. `_feed` is replicated like any other table.
+ * applying migrations. `_event_position` is replicated like any other table.
  */
 import type { DatabaseSync } from "node:sqlite";
 import type { Configuration } from "#raft/configuration.ts";
@@ -34,9 +34,9 @@ export function createMeta(
       configuration_index INTEGER NOT NULL DEFAULT 0, configuration TEXT) STRICT;
     CREATE TABLE _migrations (
       number INTEGER NOT NULL PRIMARY KEY, name TEXT NOT NULL UNIQUE, statements_sha256 TEXT NOT NULL) STRICT;
-    CREATE TABLE _feed (id INTEGER NOT NULL PRIMARY KEY CHECK (id = 1), last INTEGER NOT NULL) STRICT;
+    CREATE TABLE _event_position (id INTEGER NOT NULL PRIMARY KEY CHECK (id = 1), last INTEGER NOT NULL) STRICT;
     INSERT INTO _meta (id, store_id, applied, term) VALUES (1, '${storeId}', 0, 0);
-    INSERT INTO _feed VALUES (1, 0);
+    INSERT INTO _event_position VALUES (1, 0);
     COMMIT`);
   if (configuration !== null) writeConfiguration(database, { index: 0, configuration });
 }

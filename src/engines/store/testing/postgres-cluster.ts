@@ -65,7 +65,7 @@ const deleteAllRows = `do $$ begin
   set local session_replication_role = replica;
   execute (select string_agg(format('delete from %I', relname), '; ') from pg_class
     where relnamespace = 'public'::regnamespace and relkind = 'r' and relname <> 'store_origin' and pg_relation_size(oid) > 0);
-  alter sequence store_feed_positions restart;
+  alter sequence store_event_positions restart;
 end $$`;
 
 /**

@@ -130,7 +130,7 @@ eachEngine("mails", (engine) => {
     const { value } = await school.kernel.store.read(async (database) => {
       const db = tablesOf<Record<string, Record<string, unknown>>>(database);
       const kept: unknown[] = [];
-      for (const table of ["mails", "jobs", "receipts", "audit_entries", "feed_events"])
+      for (const table of ["mails", "jobs", "idempotency_records", "audit_entries", "event_log"])
         kept.push((await sql`select * from ${sql.table(table)}`.execute(db)).rows);
       return JSON.stringify(kept);
     });

@@ -12,7 +12,7 @@ export async function schoolNetworks(database: Database): Promise<string[]> {
 
 /** gRPC never counts. It knows no trusted proxies, so a load balancer on campus would make every caller look local. */
 export function comesFrom(networks: readonly string[], origin: Origin | undefined): boolean {
-  if (origin === undefined || origin.door === "grpc") return false;
+  if (origin === undefined || origin.transport === "grpc") return false;
   const [address = ""] = origin.address?.split("%") ?? [];
   return isIP(address) !== 0 && inNetworks(networks)(address);
 }

@@ -198,9 +198,9 @@ eachEngine("two-step sign-in", (engine) => {
       const db = tablesOf<Record<string, Record<string, unknown>>>(database);
       const rows: unknown[] = [];
       for (const table of [
-        "receipts",
+        "idempotency_records",
         "audit_entries",
-        "feed_events",
+        "event_log",
         "totp_enrolments",
         "recovery_codes",
         "sign_in_challenges",

@@ -54,7 +54,7 @@ eachCourse("office documents", [materialsSlice], (built) => {
       idempotencyKey: null,
       atLeast: null,
       requestId: "early",
-      origin: { door: "http", address: null, agent: null },
+      origin: { transport: "http", address: null, agent: null },
     });
     await Promise.race([paused.promise, answer]);
     spy.mock.restore();

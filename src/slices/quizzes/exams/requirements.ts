@@ -1,4 +1,4 @@
-/** Where a quiz can be taken. It's part of the attempt's policies, so the kernel checks it for every request at every door. */
+/** Where a quiz can be taken. It's part of the attempt's policies, so the kernel checks it for every request on every transport. */
 import { z } from "zod";
 import type { Database } from "#engines/store/port.ts";
 import { accessGuards } from "#kernel/access/guards.ts";

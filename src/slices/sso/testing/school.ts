@@ -1,6 +1,6 @@
-/** A school with single sign-on behind a real HTTP door, and the steps of a browser that signs in. */
+/** A school with single sign-on behind a real HTTP transport, and the steps of a browser that signs in. */
 import assert from "node:assert/strict";
-import { createHttpDoor } from "#api/http/server.ts";
+import { createHttpTransport } from "#api/http/server.ts";
 import { sessionOperations } from "#app/session-operations.ts";
 import { ManualClock } from "#base/clock.ts";
 import type { JsonObject } from "#base/json.ts";
@@ -52,7 +52,7 @@ export async function openSsoSchool(
     store?.engine === "postgres"
       ? await openTestKernel({ ...shared, store, random: seededRandom(2) })
       : kernel;
-  const door = await createHttpDoor({
+  const transport = await createHttpTransport({
     kernel: other.kernel,
     settings: { host: "127.0.0.1", port: 0, publicUrl, tls: null, trustedProxies: [] },
     log: (_level, message, fields) => assert.fail(`${message} ${JSON.stringify(fields)}`),
@@ -62,14 +62,14 @@ export async function openSsoSchool(
     webRoot: null,
     sessions: sessionOperations,
   });
-  const { url: doorUrl } = await door.listen();
+  const { url: transportUrl } = await transport.listen();
   t.after(async () => {
-    await door.close();
+    await transport.close();
     if (other !== kernel) await other.close();
     await kernel.close();
   });
   const send = (url: string, init?: RequestInit) =>
-    fetch(url.replace(publicUrl, doorUrl), { redirect: "manual", ...init });
+    fetch(url.replace(publicUrl, transportUrl), { redirect: "manual", ...init });
   return { ...kernel, ...school, send, ...browserSteps(kernel, school, send) };
 }
 

@@ -98,7 +98,7 @@ eachCourse("conversations with the tutor", others, (built) => {
     ] as const)
       await assert.rejects(built().test.must(viewing, name, input), { code: "read_only_view" });
     assert.doesNotMatch(
-      (await exported("admin")) + (await stored("audit_entries", "feed_events")),
+      (await exported("admin")) + (await stored("audit_entries", "event_log")),
       new RegExp(`zebrafish|${turnId}|${conversationId}`),
     );
   });
@@ -154,7 +154,7 @@ eachCourse("conversations with the tutor", others, (built) => {
       idempotencyKey: null,
       atLeast: null,
       requestId: "stopped",
-      origin: { door: "internal", address: null, agent: null },
+      origin: { transport: "internal", address: null, agent: null },
     });
     const committed = Promise.withResolvers<unknown>();
     t.after(kernel.store.onCommit(committed.resolve));

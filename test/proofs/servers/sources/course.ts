@@ -40,7 +40,7 @@ export async function askTutor(demo: Demo, who: PersonKey, input: { courseId: st
     idempotencyKey: null,
     atLeast: null,
     requestId: "proof",
-    origin: { door: "internal", address: null, agent: "proof" },
+    origin: { transport: "internal", address: null, agent: "proof" },
   });
   return wholeAnswer(await Array.fromAsync(pieces as AsyncIterable<unknown> as AsyncIterable<Piece>));
 }

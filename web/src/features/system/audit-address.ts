@@ -10,12 +10,12 @@ export interface AuditAddress {
   /** Days in the reader's time zone, both included, such as `2026-11-21`. */
   readonly from?: string;
   readonly until?: string;
-  readonly door?: Door;
+  readonly transport?: Transport;
   readonly outcome?: Outcome;
 }
 
-export const doors = ["http", "grpc", "cli", "internal"] as const;
-export type Door = (typeof doors)[number];
+export const transports = ["http", "grpc", "cli", "internal"] as const;
+export type Transport = (typeof transports)[number];
 export const outcomes = ["done", "refused"] as const;
 export type Outcome = (typeof outcomes)[number];
 
@@ -23,7 +23,7 @@ export function auditAddress(given: Readonly<Record<string, unknown>>): AuditAdd
   const text = (name: string) =>
     typeof given[name] === "string" && given[name] !== "" ? { [name]: given[name] } : {};
   const day = (name: string) => (/^\d{4}-\d{2}-\d{2}$/.test(String(given[name])) ? text(name) : {});
-  const door = doors.find((each) => each === given.door);
+  const transport = transports.find((each) => each === given.transport);
   const outcome = outcomes.find((each) => each === given.outcome);
   return {
     ...text("actor"),
@@ -32,13 +32,13 @@ export function auditAddress(given: Readonly<Record<string, unknown>>): AuditAdd
     ...text("operation"),
     ...day("from"),
     ...day("until"),
-    ...(door === undefined ? {} : { door }),
+    ...(transport === undefined ? {} : { transport }),
     ...(outcome === undefined ? {} : { outcome }),
   };
 }
 
 /** Turns the filters into the operation's input. */
-export function filterOf({ actor, person, about, operation, from, until, door, outcome }: AuditAddress) {
+export function filterOf({ actor, person, about, operation, from, until, transport, outcome }: AuditAddress) {
   const begin = from === undefined ? null : new Date(`${from}T00:00`).getTime();
   const end = until === undefined ? null : dayAfter(until);
   return {
@@ -48,7 +48,7 @@ export function filterOf({ actor, person, about, operation, from, until, door, o
     ...(operation === undefined ? {} : { operation }),
     ...(begin === null || Number.isNaN(begin) ? {} : { from: begin }),
     ...(end === null || Number.isNaN(end) ? {} : { until: end }),
-    ...(door === undefined ? {} : { door }),
+    ...(transport === undefined ? {} : { transport }),
     ...(outcome === undefined ? {} : { outcome }),
   };
 }

@@ -116,7 +116,7 @@ function CommandCell({ entry, onAbout }: CommandCellProps) {
 function FromCell({ entry }: { readonly entry: AuditEntry }) {
   return (
     <span>
-      {text(`audit.door.${entry.door}`)}
+      {text(`audit.transport.${entry.transport}`)}
       {entry.address !== null && <span className="faint"> {entry.address}</span>}
     </span>
   );

@@ -13,7 +13,7 @@ import { ErrorNotice } from "../../ui/notice.tsx";
 import { EmptyState, PageHead } from "../../ui/pieces.tsx";
 import { pauseMs } from "../../ui/settled.ts";
 import { text } from "../../ui/text.ts";
-import { type AuditAddress, auditAddress, doors, filterOf, outcomes } from "./audit-address.ts";
+import { type AuditAddress, auditAddress, transports, filterOf, outcomes } from "./audit-address.ts";
 import { AuditTable } from "./audit-table.tsx";
 import "./messages.ts";
 import "./system.css";
@@ -64,13 +64,13 @@ export function AuditPage() {
           />
         ))}
         <Select
-          label={text("audit.door")}
+          label={text("audit.transport")}
           options={[
-            { value: "", label: text("audit.anyDoor") },
-            ...doors.map((value) => ({ value, label: text(`audit.door.${value}`) })),
+            { value: "", label: text("audit.anyTransport") },
+            ...transports.map((value) => ({ value, label: text(`audit.transport.${value}`) })),
           ]}
-          value={address.door ?? ""}
-          onChange={(door) => change(door === "" ? { door: undefined } : { door })}
+          value={address.transport ?? ""}
+          onChange={(transport) => change(transport === "" ? { transport: undefined } : { transport })}
         />
         <Select
           label={text("audit.outcome")}

@@ -53,7 +53,7 @@ function* findingsIn(database: DatabaseSync, objects: readonly SchemaObject[]): 
   }
 }
 
-const ownTables = new Set(["_meta", "_migrations", "_feed"]);
+const ownTables = new Set(["_meta", "_migrations", "_event_position"]);
 
 function* findingsInTable(database: DatabaseSync, table: string, sql: string): Generator<string> {
   const facts = database

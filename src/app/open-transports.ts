@@ -1,7 +1,12 @@
-/** Opens the HTTP and gRPC doors from the settings, the same way in every process of a node. */
-import { createGrpcDoor, type GrpcDoor } from "#api/grpc/door.ts";
+/** Opens the HTTP and gRPC transports from the settings, the same way in every process of a node. */
+import { createGrpcTransport, type GrpcTransport } from "#api/grpc/transport.ts";
 import { countCall, defaultRateLimits, type RateLimits } from "#api/http/rate-limits.ts";
-import { createHttpDoor, type HttpDoor, type HttpDoorOptions, type TlsPair } from "#api/http/server.ts";
+import {
+  createHttpTransport,
+  type HttpTransport,
+  type HttpTransportOptions,
+  type TlsPair,
+} from "#api/http/server.ts";
 import { isLoopback } from "#base/loopback.ts";
 import type { Bus } from "#engines/bus/port.ts";
 import { sessionOperations } from "./session-operations.ts";
@@ -9,8 +14,8 @@ import type { Config } from "./settings/config.ts";
 import { needsOfRoles } from "./settings/roles.ts";
 import { version } from "./version.ts";
 
-export interface DoorsOptions
-  extends Omit<HttpDoorOptions, "settings" | "version" | "sessions" | "limitsBus"> {
+export interface TransportsOptions
+  extends Omit<HttpTransportOptions, "settings" | "version" | "sessions" | "limitsBus"> {
   readonly bus: Bus;
   readonly config: Config;
   readonly tls: TlsPair | null;
@@ -19,17 +24,17 @@ export interface DoorsOptions
   readonly isGrpcLazy: boolean;
 }
 
-export interface Doors {
-  readonly http: HttpDoor;
-  readonly grpc: GrpcDoor;
+export interface Transports {
+  readonly http: HttpTransport;
+  readonly grpc: GrpcTransport;
   /** Uses another certificate for new connections. */
   setCertificate(tls: TlsPair): void;
   /** Ends streams, finishes the current requests, and closes the ports. */
   close(): Promise<void>;
 }
 
-/** Both doors, ready to listen. */
-export async function openDoors({
+/** Both transports, ready to listen. */
+export async function openTransports({
   config,
   bus,
   tls,
@@ -37,10 +42,10 @@ export async function openDoors({
   hostName,
   isGrpcLazy,
   ...options
-}: DoorsOptions): Promise<Doors> {
+}: TransportsOptions): Promise<Transports> {
   const { kernel, log, clock } = options;
   const { serves } = needsOfRoles(config.roles);
-  const http = await createHttpDoor({
+  const http = await createHttpTransport({
     ...options,
     webRoot: serves === "everything" ? options.webRoot : null,
     limitsBus: config.databaseUrl === null ? null : bus,
@@ -58,7 +63,7 @@ export async function openDoors({
       limits,
     },
   });
-  const grpc = createGrpcDoor({
+  const grpc = createGrpcTransport({
     kernel,
     log,
     clock,

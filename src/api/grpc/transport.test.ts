@@ -1,4 +1,4 @@
-/** The door from outside: a real @grpc/grpc-js client with only the generated `.proto` files. */
+/** The transport from outside: a real @grpc/grpc-js client with only the generated `.proto` files. */
 import assert from "node:assert/strict";
 import { createHash, randomBytes } from "node:crypto";
 import { once } from "node:events";
@@ -14,7 +14,7 @@ import { systemClock } from "#base/clock.ts";
 import { createRegistry } from "#kernel/run/registry.ts";
 import { openTestKernel, personToken, type TestKernel } from "#kernel/testing.ts";
 import { buildContract, generatedFiles } from "./contract.ts";
-import { createGrpcDoor, type GrpcDoor } from "./door.ts";
+import { createGrpcTransport, type GrpcTransport } from "./transport.ts";
 import { withPlainMessage } from "./status-message.ts";
 import { type Answer, connect, type GrpcClient } from "./test-client.ts";
 import { everyShape, notesSlice } from "./test-slice.ts";
@@ -22,7 +22,7 @@ import { everyShape, notesSlice } from "./test-slice.ts";
 const ada = personToken("ada", "student");
 let folder: string;
 let opened: TestKernel;
-let door: GrpcDoor;
+let transport: GrpcTransport;
 let client: GrpcClient;
 
 before(async () => {
@@ -32,7 +32,7 @@ before(async () => {
     await writeFile(join(folder, name), text);
   }
   opened = await openTestKernel({ slices: [notesSlice] });
-  door = createGrpcDoor({
+  transport = createGrpcTransport({
     kernel: opened.kernel,
     host: "127.0.0.1",
     port: 0,
@@ -40,7 +40,7 @@ before(async () => {
     clock: systemClock,
     fieldNumbers: {},
   });
-  const { port } = await door.start();
+  const { port } = await transport.start();
   client = connect(folder, `127.0.0.1:${port}`, credentials.createInsecure(), [
     "lyceum/v1/notes_service.proto",
     "grpc/health/v1/health.proto",
@@ -52,7 +52,7 @@ before(async () => {
 
 after(async () => {
   client.close();
-  await door.close();
+  await transport.close();
   await opened.close();
   await rm(folder, { recursive: true, force: true });
 });
@@ -375,7 +375,7 @@ describe("the protocols of gRPC itself", () => {
       readFile(join(testdata, "localhost.crt")),
       readFile(join(testdata, "localhost.key")),
     ]);
-    const secure = createGrpcDoor({
+    const secure = createGrpcTransport({
       kernel: opened.kernel,
       tls: { cert, key },
       host: "127.0.0.1",
@@ -399,8 +399,8 @@ describe("the protocols of gRPC itself", () => {
     const read = (name: string) => readFile(join(import.meta.dirname, "testdata", name));
     const tls = { cert: await read("localhost.crt"), key: await read("localhost.key") };
     const clear = { kernel: opened.kernel, host: "127.0.0.1", port: 0, log: () => {}, clock: systemClock };
-    const doors = [createGrpcDoor(clear), createGrpcDoor({ ...clear, tls })];
-    const [clearAt, secureAt] = await Promise.all(doors.map((each) => each.start()));
+    const transports = [createGrpcTransport(clear), createGrpcTransport({ ...clear, tls })];
+    const [clearAt, secureAt] = await Promise.all(transports.map((each) => each.start()));
     const secure = { ...present(secureAt, "where it listens"), ca: tls.cert, servername: "localhost" };
     const sockets = [
       { socket: connectSocket(present(clearAt, "where it listens")), opens: "connect" },
@@ -411,13 +411,13 @@ describe("the protocols of gRPC itself", () => {
     for (const { socket } of sockets) socket.on("error", () => {}).resume();
     await Promise.all(sockets.map(({ socket, opens }) => once(socket, opens)));
     const ended = sockets.map(({ socket }) => once(socket, "close"));
-    await Promise.all(doors.map((each) => each.close()));
+    await Promise.all(transports.map((each) => each.close()));
     await Promise.all(ended);
   });
 
   test("in clear text it opens on loopback only", () => {
     const open = () =>
-      createGrpcDoor({
+      createGrpcTransport({
         kernel: opened.kernel,
         host: "0.0.0.0",
         port: 0,

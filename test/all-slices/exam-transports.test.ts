@@ -1,7 +1,7 @@
 /** An exam in a room checks the browser and the network, however a request arrives. */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { createHttpDoor } from "#api/http/server.ts";
+import { createHttpTransport } from "#api/http/server.ts";
 import { sessionOperations } from "#app/session-operations.ts";
 import { slices } from "#app/slices.ts";
 import { configKeyHeader, examCookieName, examPath } from "#base/browser/exam-browser.ts";
@@ -31,9 +31,9 @@ async function listen(trustedProxies: string[]): Promise<string> {
     version: "0.0.0-test",
     sessions: sessionOperations,
   };
-  const door = await createHttpDoor({ kernel, clock, settings, ...rest });
-  closing.defer(() => door.close());
-  return (await door.listen()).url;
+  const transport = await createHttpTransport({ kernel, clock, settings, ...rest });
+  closing.defer(() => transport.close());
+  return (await transport.listen()).url;
 }
 
 before(async () => {
@@ -48,9 +48,9 @@ before(async () => {
 });
 after(() => closing.disposeAsync());
 
-function send(path: string, headers: Headers, body?: object, door = proxied): Promise<Response> {
+function send(path: string, headers: Headers, body?: object, transport = proxied): Promise<Response> {
   const json = "application/json";
-  return fetch(door + path, {
+  return fetch(transport + path, {
     headers: {
       authorization: "Bearer student",
       accept: json,
@@ -130,7 +130,7 @@ test("every request of an open attempt needs the Config Key", async () => {
 
   const examBrowser = { publicUrl, path: "/", header: null, cookie: stored };
   const request = requestFrom(
-    { door: "http", address: null, agent: null, examBrowser },
+    { transport: "http", address: null, agent: null, examBrowser },
     "quizzes.submitAttempt",
     { attemptId },
   );
@@ -155,16 +155,20 @@ test("only a trusted proxy can say that a student is on the school's network", a
     assert.equal(await set(wrong), "invalid_input");
   assert.equal(await set("192.0.2.0/24", "2001:db8::/32"), "done");
   const quizId = await create();
-  const from = async (address: string, door?: string) =>
-    (await answer(api("start-attempt"), { "x-forwarded-for": address }, { quizId }, door)).code;
+  const from = async (address: string, transport?: string) =>
+    (await answer(api("start-attempt"), { "x-forwarded-for": address }, { quizId }, transport)).code;
   const code = "attempt_needs_school_network";
   for (const inside of ["192.0.2.7", "::ffff:192.0.2.7", "2001:db8:1::7"])
     assert.equal(await from(inside), undefined);
   for (const outside of ["192.0.3.7", "2001:db9::7", "192.0.2.7, 203.0.113.9", "unknown"])
     assert.equal(await from(outside), code);
   assert.equal(await from("192.0.2.7", await listen([])), code);
-  const overGrpc = requestFrom({ door: "grpc", address: "192.0.2.7", agent: null }, "quizzes.startAttempt", {
-    quizId,
-  });
+  const overGrpc = requestFrom(
+    { transport: "grpc", address: "192.0.2.7", agent: null },
+    "quizzes.startAttempt",
+    {
+      quizId,
+    },
+  );
   await assert.rejects(school.kernel.call(overGrpc), { code });
 });

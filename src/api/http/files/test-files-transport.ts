@@ -9,7 +9,7 @@ import { sendProblem } from "../problem.ts";
 import { addFiles, signedAddressMax } from "./files.ts";
 import { addUploads } from "./uploads.ts";
 
-export interface TestFilesDoor {
+export interface TestFilesTransport {
   readonly url: string;
   readonly app: FastifyInstance;
   /** Bugs, which no test expects. */
@@ -18,7 +18,10 @@ export interface TestFilesDoor {
 }
 
 /** Opens the routes with `blobs`. Default: the kernel's own. */
-export async function openTestFilesDoor(test: TestKernel, blobs: BlobStore): Promise<TestFilesDoor> {
+export async function openTestFilesTransport(
+  test: TestKernel,
+  blobs: BlobStore,
+): Promise<TestFilesTransport> {
   const bugs: unknown[] = [];
   const app = Fastify({
     routerOptions: { maxParamLength: signedAddressMax },

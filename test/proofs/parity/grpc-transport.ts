@@ -1,38 +1,38 @@
 /** gRPC, as a program uses it: one message, or a stream with a start and chunks. */
 import { type Client, ConnectError, createClient } from "@connectrpc/connect";
-import { createGrpcTransport } from "@connectrpc/connect-node";
+import { createGrpcTransport as createChannel } from "@connectrpc/connect-node";
 import { createCodec, type MessageValue } from "#api/grpc/codec.ts";
 import { buildContract } from "#api/grpc/contract.ts";
-import { createGrpcDoor } from "#api/grpc/door.ts";
+import { createGrpcTransport } from "#api/grpc/transport.ts";
 import { readFieldNumbers } from "#api/grpc/field-numbers.ts";
 import { present } from "#base/assert.ts";
 import { systemClock } from "#base/clock.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import type { TestKernel } from "#kernel/testing.ts";
-import { inOrder, type OpenDoor, type Sending, type TakenFile, takenFile } from "./door.ts";
+import { inOrder, type OpenTransport, type Sending, type TakenFile, takenFile } from "./transport.ts";
 
 const chunkBytes = 64 * 1024;
 
 type Part = { readonly part: { readonly case: string; readonly value: unknown } };
 type Method = (message: unknown, options: { headers: Record<string, string> }) => unknown;
 
-export async function openGrpc(kernel: TestKernel): Promise<OpenDoor> {
-  const door = createGrpcDoor({
+export async function openGrpc(kernel: TestKernel): Promise<OpenTransport> {
+  const transport = createGrpcTransport({
     kernel: kernel.kernel,
     log: () => {},
     clock: systemClock,
     host: "127.0.0.1",
     port: 0,
   });
-  const { host, port } = await door.start();
-  const transport = createGrpcTransport({ baseUrl: `http://${host}:${port}` });
+  const { host, port } = await transport.start();
+  const channel = createChannel({ baseUrl: `http://${host}:${port}` });
   const contract = buildContract(kernel.kernel.registry, readFieldNumbers());
   const codec = createCodec(contract.linked);
   const methods = new Map(
     contract.wire.services.flatMap((service) => {
       const descriptor = present(contract.linked.getService(`lyceum.v1.${service.name}`), service.name);
-      const client: Client<typeof descriptor> = createClient(descriptor, transport);
+      const client: Client<typeof descriptor> = createClient(descriptor, channel);
       return service.methods.map((method) => [method.operation, { method, client }] as const);
     }),
   );
@@ -61,7 +61,7 @@ export async function openGrpc(kernel: TestKernel): Promise<OpenDoor> {
     return takenFile((answer as { fileName: string }).fileName, content);
   };
   return {
-    close: () => door.close(),
+    close: () => transport.close(),
     ask: (operation, input, token) =>
       refusable(async () => {
         const { method, call } = methodOf(operation);

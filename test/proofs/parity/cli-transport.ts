@@ -9,12 +9,12 @@ import { systemClock } from "#base/clock.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import type { TestKernel } from "#kernel/testing.ts";
-import { inOrder, type OpenDoor, type Outcome, plain, type Sending, takenFile } from "./door.ts";
-import { openHttpServer, sendFile } from "./http-door.ts";
+import { inOrder, type OpenTransport, type Outcome, plain, type Sending, takenFile } from "./transport.ts";
+import { openHttpServer, sendFile } from "./http-transport.ts";
 
-export async function openCommandLine(kernel: TestKernel): Promise<OpenDoor> {
+export async function openCommandLine(kernel: TestKernel): Promise<OpenTransport> {
   const { url, close } = await openHttpServer(kernel);
-  const home = await mkdtemp(join(tmpdir(), "lyceum-prove-doors-"));
+  const home = await mkdtemp(join(tmpdir(), "lyceum-prove-transports-"));
   const run = (
     operation: RegisteredOperation,
     input: JsonObject,

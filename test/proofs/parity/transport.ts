@@ -1,4 +1,4 @@
-/** What the proofs need from a door: a call, a file to send, files to receive. */
+/** What the proofs need from a transport: a call, a file to send, files to receive. */
 import { createHash } from "node:crypto";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
@@ -6,7 +6,7 @@ import type { RegisteredOperation } from "#kernel/run/registry.ts";
 /** The result of a call: the output (for a stream, the list of its pieces), or the code of the refusal. */
 export type Outcome = { readonly output: JsonValue } | { readonly code: string };
 
-/** The result of a read with files. Some doors say less in the answer than others, so we compare the files. */
+/** The result of a read with files. Some transports say less in the answer than others, so we compare the files. */
 export type Taken = { readonly code: string } | { readonly files: readonly TakenFile[] };
 
 export interface TakenFile {
@@ -29,7 +29,7 @@ export interface SentFile {
 /** Bytes to send, or an existing upload. */
 export type Sending = SentFile | { readonly uploadId: string };
 
-export interface OpenDoor {
+export interface OpenTransport {
   ask(operation: RegisteredOperation, input: JsonObject, token: string | null): Promise<Outcome>;
   send(
     operation: RegisteredOperation,
@@ -38,7 +38,7 @@ export interface OpenDoor {
     token: string | null,
   ): Promise<Outcome>;
   take(operation: RegisteredOperation, input: JsonObject, token: string | null): Promise<Taken>;
-  /** The bytes of the one file of `operation` from `offset` on, as this door resumes a download. */
+  /** The bytes of the one file of `operation` from `offset` on, as this transport resumes a download. */
   goOn(
     operation: RegisteredOperation,
     input: JsonObject,
@@ -54,7 +54,7 @@ export function takenFile(fileName: string, content: Uint8Array, text?: string):
 }
 
 /**
- * Sorted, so that the order does not depend on the door, and without duplicates: gRPC sends a file once, even if the
+ * Sorted, so that the order does not depend on the transport, and without duplicates: gRPC sends a file once, even if the
  * answer names it twice.
  */
 export function inOrder(files: readonly TakenFile[]): readonly TakenFile[] {

@@ -1,5 +1,5 @@
 /**
- * The gRPC door: every operation as a method, with health checks and reflection, over HTTP/2. Uses TLS. Without it,
+ * The gRPC transport: every operation as a method, with health checks and reflection, over HTTP/2. Uses TLS. Without it,
  * only this machine can connect.
  */
 
@@ -24,7 +24,7 @@ import type { GrpcCalls, GrpcCallsOptions } from "./calls.ts";
 const streamsPerConnectionMax = 256;
 const drainMs = 10_000;
 
-export interface GrpcDoorOptions extends GrpcCallsOptions {
+export interface GrpcTransportOptions extends GrpcCallsOptions {
   /** A certificate and key in PEM. Without them, only this machine can connect. */
   readonly tls?: { readonly cert: string | Buffer; readonly key: string | Buffer };
   readonly host: string;
@@ -34,20 +34,20 @@ export interface GrpcDoorOptions extends GrpcCallsOptions {
   readonly isLazy?: boolean;
 }
 
-export interface GrpcDoor {
+export interface GrpcTransport {
   /** For sharing its port with other processes. */
   readonly server: Server;
   /** Starts listening and returns the address. */
   start(): Promise<{ readonly host: string; readonly port: number }>;
   /** The current address, or null. */
   address(): { readonly host: string; readonly port: number } | null;
-  /** Uses another certificate for new connections. Only if the door was opened with one. */
-  setCertificate(tls: NonNullable<GrpcDoorOptions["tls"]>): void;
+  /** Uses another certificate for new connections. Only if the transport was opened with one. */
+  setCertificate(tls: NonNullable<GrpcTransportOptions["tls"]>): void;
   /** Accepts no more calls, waits for the current ones, then closes all connections. */
   close(): Promise<void>;
 }
 
-export function createGrpcDoor(options: GrpcDoorOptions): GrpcDoor {
+export function createGrpcTransport(options: GrpcTransportOptions): GrpcTransport {
   const { tls, host, port, log, clock } = options;
   if (tls === undefined && !isLoopback(host))
     throw new Error(
@@ -88,7 +88,7 @@ export function createGrpcDoor(options: GrpcDoorOptions): GrpcDoor {
     sessions.add(session);
     session.on("close", () => sessions.delete(session));
     session.once("stream", () => silent.heard(session.socket));
-    // The connection was just being opened when the door closed.
+    // The connection was just being opened when the transport closed.
     if (!server.listening) session.close();
   });
   server.on("sessionError", (error: Error) =>

@@ -1,6 +1,6 @@
 /** HTTP, as a program uses it: JSON, uploads with tus, and files from the addresses in answers. */
 
-import { createHttpDoor } from "#api/http/server.ts";
+import { createHttpTransport } from "#api/http/server.ts";
 import { sessionOperations } from "#app/session-operations.ts";
 import { systemClock } from "#base/clock.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
@@ -8,11 +8,11 @@ import { seededRandom } from "#base/random.ts";
 import { eventsOf } from "#base/stream-events.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import type { TestKernel } from "#kernel/testing.ts";
-import { inOrder, type OpenDoor, type Outcome, plain, type SentFile, takenFile } from "./door.ts";
+import { inOrder, type OpenTransport, type Outcome, plain, type SentFile, takenFile } from "./transport.ts";
 
 export async function openHttpServer(kernel: TestKernel) {
   const noLimit = 1e9;
-  const door = await createHttpDoor({
+  const transport = await createHttpTransport({
     kernel: kernel.kernel,
     log: () => {},
     clock: systemClock,
@@ -29,10 +29,10 @@ export async function openHttpServer(kernel: TestKernel) {
       limits: { sessionPerMinuteMax: noLimit, anonymousPerMinuteMax: noLimit, addressPerMinuteMax: noLimit },
     },
   });
-  return { url: (await door.listen()).url, close: () => door.close() };
+  return { url: (await transport.listen()).url, close: () => transport.close() };
 }
 
-export async function openHttp(kernel: TestKernel): Promise<OpenDoor> {
+export async function openHttp(kernel: TestKernel): Promise<OpenTransport> {
   const { url, close } = await openHttpServer(kernel);
   const ask = async (
     operation: RegisteredOperation,

@@ -1,11 +1,11 @@
-/** A door with a real socket and kernel, for the tests in this folder. */
+/** A transport with a real socket and kernel, for the tests in this folder. */
 import { request } from "node:http";
 import { systemClock } from "#base/clock.ts";
 import { seededRandom } from "#base/random.ts";
 import type { Cluster } from "#engines/store/replica/cluster.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
-import { createHttpDoor, type HttpDoor, type HttpDoorOptions } from "./server.ts";
+import { createHttpTransport, type HttpTransport, type HttpTransportOptions } from "./server.ts";
 import { notesAuthenticator, notesSessions, notesSlice } from "./test-slice.ts";
 
 export interface Answered {
@@ -16,10 +16,10 @@ export interface Answered {
   readonly body: Record<string, unknown>;
 }
 
-export interface TestDoor {
+export interface TestTransport {
   readonly url: string;
   readonly kernel: TestKernel;
-  readonly door: HttpDoor;
+  readonly transport: HttpTransport;
   readonly logged: { readonly message: string; readonly facts: Readonly<Record<string, unknown>> }[];
   get(path: string, headers?: Record<string, string>): Promise<Answered>;
   post(path: string, body: unknown, headers?: Record<string, string>): Promise<Answered>;
@@ -29,16 +29,16 @@ export interface TestDoor {
   close(): Promise<void>;
 }
 
-export async function openTestDoor(
-  changes: Partial<Pick<HttpDoorOptions, "webRoot" | "clock">> & {
-    readonly settings?: Partial<HttpDoorOptions["settings"]>;
+export async function openTestTransport(
+  changes: Partial<Pick<HttpTransportOptions, "webRoot" | "clock">> & {
+    readonly settings?: Partial<HttpTransportOptions["settings"]>;
     /** The addresses of the school's other nodes. */
     readonly sisters?: readonly string[];
   } = {},
-): Promise<TestDoor> {
+): Promise<TestTransport> {
   const kernel = await openTestKernel({ slices: [notesSlice], authenticator: notesAuthenticator });
   const logged: { message: string; facts: Readonly<Record<string, unknown>> }[] = [];
-  const door = await createHttpDoor({
+  const transport = await createHttpTransport({
     kernel: changes.sisters === undefined ? kernel.kernel : amongSisters(kernel.kernel, changes.sisters),
     log: (_level, message, facts = {}) => logged.push({ message, facts }),
     clock: changes.clock ?? systemClock,
@@ -55,7 +55,7 @@ export async function openTestDoor(
       ...changes.settings,
     },
   });
-  const { url } = await door.listen();
+  const { url } = await transport.listen();
 
   const send = async (path: string, init: RequestInit): Promise<Answered> => {
     const response = await fetch(url + path, { redirect: "manual", ...init });
@@ -73,7 +73,7 @@ export async function openTestDoor(
   return {
     url,
     kernel,
-    door,
+    transport,
     logged,
     send,
     post,
@@ -83,7 +83,7 @@ export async function openTestDoor(
       return { authorization: `Bearer ${String(body.token)}` };
     },
     async close() {
-      await door.close();
+      await transport.close();
       await kernel.close();
     },
   };
