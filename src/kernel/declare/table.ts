@@ -1,0 +1,48 @@
+/** The one declaration of a table. Its row type and its migrations follow from it. See docs/design/tables.md. */
+import type { Columns, RowOf } from "./column.ts";
+
+/** The columns of an index, in order. `where` and `expression` are SQL that both databases understand. */
+export type Index<Name extends string = string> =
+  | readonly Name[]
+  | { readonly columns: readonly Name[]; readonly where: string }
+  | { readonly expression: string };
+
+/** What a table says about its columns, whose names are `Name`. */
+interface TableSpec<Name extends string> {
+  /** The primary key, in order. */
+  readonly key: readonly Name[];
+  /** By name, which starts with the table's. */
+  readonly indexes?: Readonly<Record<string, Index<Name>>>;
+  /** Indexes that allow no duplicates. */
+  readonly unique?: Readonly<Record<string, Index<Name>>>;
+  /** The columns with personal data, so that exports and erasures are complete. */
+  readonly personal: readonly Name[];
+  /** Text columns that are stored encrypted. See `encryptedTexts` in `kernel/encryption/`. */
+  readonly encrypted?: readonly Name[];
+  /**
+   * Only for tables that grow with activity: the column that decides a row's shard on Citus. CONTRIBUTING.md has the
+   * rules for their keys and queries.
+   */
+  readonly distributedBy?: Name;
+  /** For rows that grow soon after they are added. See `leavesRoomIn` of `Migration`. */
+  readonly leavesRoom?: true;
+}
+
+export interface Table<Group extends Columns = Columns> extends TableSpec<string> {
+  readonly columns: Group;
+}
+
+/** Tables by name. */
+export type DeclaredTables = Readonly<Record<string, Table>>;
+
+/** The row types of these tables, as Kysely needs them. */
+export type RowsOf<Declared extends DeclaredTables> = {
+  [Name in keyof Declared]: RowOf<Declared[Name]["columns"]>;
+};
+
+/** Declares a table. After a change, run `npm run migration -- SLICE NAME`. */
+export function table<Group extends Columns>(
+  spec: { readonly columns: Group } & TableSpec<NoInfer<keyof Group & string>>,
+): Table<Group> {
+  return spec;
+}
