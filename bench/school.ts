@@ -56,7 +56,7 @@ async function measure({
 }): Promise<void> {
   const { people, courses, studentsPerCourse, assignments } = school.size;
   print(
-    `${people} people, ${courses} courses with up to ${studentsPerCourse} students, ${assignments} assignments handed in in each; ${school.rows} rows`,
+    `${people} people, ${courses} courses with up to ${studentsPerCourse} students, ${assignments} assignments submitted in each; ${school.rows} rows`,
   );
   print(`on the disk before: ${megabytes(await bytesIn(folder))}`);
   const began = performance.now();

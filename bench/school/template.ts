@@ -20,9 +20,9 @@ const content = join(import.meta.dirname, "../../src/app/demo/content");
 const files = readdirSync(join(content, "sky"))
   .filter((name) => /\.(md|pdf)$/.test(name))
   .map((name) => `sky/${name}`);
-const handedInFile = "work/eratosthenes-jonas.pdf";
-const gradedOf = (handedIn: number) => Math.floor(handedIn * 0.9);
-const releasedOf = (handedIn: number) => Math.ceil(handedIn * 0.75);
+const submittedFile = "work/eratosthenes-jonas.pdf";
+const gradedOf = (submitted: number) => Math.floor(submitted * 0.9);
+const releasedOf = (submitted: number) => Math.ceil(submitted * 0.75);
 
 /** Runs like the machine's clock, some days behind. */
 export class ShiftedClock implements Clock {
@@ -101,8 +101,8 @@ export async function makeTemplate(kernel: Kernel, clock: ShiftedClock, sizes: S
   const assignmentIds: string[] = [];
   for (let nth = 0; nth <= sizes.assignments; nth++) {
     clock.daysBehind = days - 1 - nth * 3;
-    const handedIn = nth < sizes.assignments;
-    assignmentIds.push(await addAssignment(school, courseId, { nth, handedIn, of: sizes.assignments }));
+    const submitted = nth < sizes.assignments;
+    assignmentIds.push(await addAssignment(school, courseId, { nth, submitted, of: sizes.assignments }));
   }
   const queryIds: string[] = [];
   for (let nth = 0; nth < sizes.queries; nth++)
@@ -134,9 +134,9 @@ async function addMaterial(school: Acting, courseId: string, nth: number): Promi
 async function addAssignment(
   school: Acting,
   courseId: string,
-  { nth, handedIn, of }: { nth: number; handedIn: boolean; of: number },
+  { nth, submitted, of }: { nth: number; submitted: boolean; of: number },
 ): Promise<string> {
-  const isText = nth % 2 === 1 || !handedIn;
+  const isText = nth % 2 === 1 || !submitted;
   const { assignmentId } = await school.as<{ assignmentId: string }>(
     "teacher",
     "assignments.createAssignment",
@@ -150,14 +150,14 @@ async function addAssignment(
       published: true,
     },
   );
-  if (!handedIn) return assignmentId;
+  if (!submitted) return assignmentId;
   if (isText) {
     const text =
       "I measured it on three days and took the mean. The spread was larger than I expected. ".repeat(8);
     await school.as("student", "assignments.saveDraft", { assignmentId, text, version: 0 });
     await school.as("student", "assignments.submitDraft", { assignmentId, version: 1 });
   } else {
-    const uploadId = await school.upload("student", handedInFile);
+    const uploadId = await school.upload("student", submittedFile);
     await school.as("student", "assignments.submitAssignment", { assignmentId, uploadId });
   }
   if (nth >= gradedOf(of)) return assignmentId;

@@ -30,14 +30,14 @@ export interface GradeStanding {
   /** Null while nothing counts. */
   readonly total: number | null;
   /** Where the lowest letter grade ends, or null if the course has no letters. */
-  readonly passMark: number | null;
+  readonly passingGrade: number | null;
   /** Without what the student is excused from, and without anonymous work. */
   readonly work: readonly WorkRecord[];
 }
 
 /** Without a gradebook, no one is excused, no column is hidden, and there are no totals. */
 export const gradebookFacts = contributionPoint<{
-  /** Who is excused from what, by `markKey`: everyone in the course, or one student. */
+  /** Who is excused from what, by `gradeKey`: everyone in the course, or one student. */
   excused(database: Database, courseId: string, studentId?: string): Promise<ReadonlySet<string>>;
   /** The ids of the columns that students can't see. `courseIds` is never empty. */
   hiddenColumns(database: Database, courseIds: readonly string[]): Promise<ReadonlySet<string>>;

@@ -74,14 +74,14 @@ export type ItemUse = UseState & {
 };
 
 /** What we know about one student and one activity. */
-export interface StudentMark {
+export interface StudentGrade {
   /** Null if not graded. */
   readonly hundredths: number | null;
   /** Who graded it last, and when. Null if not graded. */
   readonly gradedBy: string | null;
   readonly gradedAt: number | null;
   readonly isReleased: boolean;
-  readonly isHandedIn: boolean;
+  readonly isSubmitted: boolean;
   /** When the work that counts came in. Null if it hasn't, or if that isn't known. */
   readonly submittedAt: number | null;
   /** Whether the student could have submitted in time. Otherwise nothing is missing. */
@@ -93,12 +93,12 @@ export interface StudentMark {
 }
 
 /** A student who has done nothing yet. Sources can leave these out. */
-export const unmarked: StudentMark = {
+export const ungraded: StudentGrade = {
   hundredths: null,
   gradedBy: null,
   gradedAt: null,
   isReleased: false,
-  isHandedIn: false,
+  isSubmitted: false,
   submittedAt: null,
   isExpected: true,
   ownDueAt: null,
@@ -106,7 +106,7 @@ export const unmarked: StudentMark = {
 };
 
 /** The key for one student and one activity in a map. */
-export function markKey(workId: string, studentId: string): string {
+export function gradeKey(workId: string, studentId: string): string {
   return `${workId} ${studentId}`;
 }
 
@@ -151,7 +151,7 @@ export interface GradeSource {
   gradingPath(address: SubjectAddress): string;
   /** All in the course, also drafts and what modules hide. */
   inCourse(database: Database, courseId: string): Promise<readonly GradedWork[]>;
-  /** What a student has open, with their own dates. By default, that follows from `about`, the dates and `marks`. */
+  /** What a student has open, with their own dates. By default, that follows from `about`, the dates and `grades`. */
   openTo?(student: Viewing, courseId: string): Promise<readonly OpenWork[]>;
   /** The courses in which the student may have an exam open. Most of their requests ask, so it must be quick. */
   coursesWithExams?(student: Viewing, courseIds: readonly string[]): Promise<readonly string[]>;
@@ -160,12 +160,12 @@ export interface GradeSource {
     database: Database,
     question: { readonly courseId: string; readonly now: number },
   ): Promise<readonly ItemUse[]>;
-  /** The grades of one to a few hundred students, by `markKey`. The gradebook hides unreleased and anonymous ones. */
-  marks(
+  /** The grades of one to a few hundred students, by `gradeKey`. The gradebook hides unreleased and anonymous ones. */
+  grades(
     database: Database,
     students: { readonly courseId: string; readonly studentIds: readonly string[]; readonly now: number },
-  ): Promise<ReadonlyMap<string, StudentMark>>;
-  /** What these students have begun that `marks` doesn't show, as `markKey`s. They keep it if they change sections. */
+  ): Promise<ReadonlyMap<string, StudentGrade>>;
+  /** What these students have begun that `grades` doesn't show, as `gradeKey`s. They keep it if they change sections. */
   started?(
     database: Database,
     students: { readonly courseId: string; readonly studentIds: readonly string[] },

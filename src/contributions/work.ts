@@ -6,7 +6,7 @@ import type { Subject } from "./subject.ts";
 
 /** How far a student is with an activity. */
 export const WorkState = z
-  .enum(["upcoming", "to_do", "draft", "handed_in", "late", "graded", "missing", "closed"])
+  .enum(["upcoming", "to_do", "draft", "submitted", "late", "graded", "missing", "closed"])
   .meta({
     id: "WorkState",
     description: "`closed` is for work that the student couldn't submit in time, so it isn't missing.",
@@ -34,10 +34,10 @@ export interface OwnWork {
 export interface StudentWork {
   /** Activities for this student, without excused ones. */
   readonly expected: number;
-  readonly handedIn: number;
+  readonly submitted: number;
   readonly late: number;
   readonly missing: number;
-  readonly lastHandedInAt: number | null;
+  readonly lastSubmittedAt: number | null;
 }
 
 export interface CourseWork {
@@ -56,7 +56,7 @@ export interface PersonQuestion {
 export interface ClassQuestion {
   readonly courseId: string;
   readonly studentIds: readonly string[];
-  /** Who is excused from what, by `markKey`. */
+  /** Who is excused from what, by `gradeKey`. */
   readonly excused: ReadonlySet<string>;
   readonly now: number;
 }

@@ -92,8 +92,8 @@ async function openWorld(swapped: boolean): Promise<World> {
 
   const authors = swapped ? [classmate, student] : [student, classmate];
   const scenes: Scene[] = [];
-  for (const handsIn of ["students", "groups"]) {
-    const ofGroups = handsIn === "groups";
+  for (const submits of ["students", "groups"]) {
+    const ofGroups = submits === "groups";
     const assignmentId = await make(teacher, "assignments.createAssignment", "assignmentId", {
       ...{ courseId, title: "Anonymous", pointsMax: 10, published: true, isAnonymous: true },
       ...{ dueAt: kernel.clock.now() + minuteMs, latePolicy: "per_day", latePercent: 10 },

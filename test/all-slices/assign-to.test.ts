@@ -102,7 +102,7 @@ test("the page, calendar, reminders, gradebook and late work all use a section's
   await submit("classmate", assignmentId);
   assert.deepEqual((await get("instructor", assignmentId)).counts, {
     expected: 3,
-    handedIn: 2,
+    submitted: 2,
     late: 1,
     toGrade: 2,
     missing: 1,
@@ -150,7 +150,7 @@ test("a student who changes sections keeps started work, and nothing becomes lat
     own.map(({ mine }) => [mine?.state, mine?.dueAt]),
     [
       ["to_do", day(9)],
-      ["handed_in", day(5)],
+      ["submitted", day(5)],
       ["to_do", day(1)],
       ["to_do", day(20)],
     ],
@@ -266,7 +266,7 @@ test("a group across sections shares the latest date of its members, and keeps w
   goTo(day(3));
   for (const id of [shared, borrowed]) await submit("student", id);
   await call("instructor", "courses.removeGroup", { groupId: String(group?.groupId) });
-  for (const id of [shared, borrowed]) assert.equal((await get("student", id)).mine?.state, "handed_in");
+  for (const id of [shared, borrowed]) assert.equal((await get("student", id)).mine?.state, "submitted");
 });
 
 test("sections with their own time get their own classes and announcements", async () => {

@@ -145,7 +145,7 @@ test("who may do what, also in a course that is archived, or in the trash", asyn
     "# Generated: REWRITE=1 node --test test/all-slices/authorization-matrix.test.ts. Review each change.",
     "# yes: allowed.  no: forbidden.  -: as if it did not exist.  sign in: needs a session.",
     "# teacher, assistant, student, classmate, observer: in the course. as student: teaches it, but signed in by StudentLogin.",
-    "# colleague: teaches another course. outsider: a student who is in no course. The student handed in and asked.",
+    "# colleague: teaches another course. outsider: a student who is in no course. The student submitted and asked.",
     head(actors),
     ...live.map(lineOf),
   ]);

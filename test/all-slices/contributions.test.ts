@@ -47,7 +47,7 @@ const talks: Slice = {
             hidesNames: false,
           })),
       async progress(database, { courseId }) {
-        const one = { expected: 1, handedIn: 0, late: 0, missing: 0, lastHandedInAt: null };
+        const one = { expected: 1, submitted: 0, late: 0, missing: 0, lastSubmittedAt: null };
         const rows = await talksWith(database, "course_id", [courseId]);
         return { unnamed: 0, students: new Map(rows.map(({ studentId }) => [studentId, one])) };
       },

@@ -177,7 +177,7 @@ eachCourse(
         [false, true, false],
       );
       assert.deepEqual(
-        players.map(({ marks }) => marks.join()),
+        players.map(({ outcomes }) => outcomes.join()),
         ["correct,wrong,correct", "correct,wrong,unanswered"],
       );
       const { items: own } = await call("games.listOwnMistakes", { gameId }, "student");

@@ -78,27 +78,27 @@ async function merge({ kernel, admin }: Ground, fromId: string, intoId: string, 
 }
 
 eachEngine("merging two accounts", (engine) => {
-  test("a student's accounts become one: work, marks, receipts, and no trace of the old one", async (t) => {
+  test("a student's accounts become one: work, grades, receipts, and no trace of the old one", async (t) => {
     const ground = await open(t, engine);
     const { kernel, school, signIn, admin } = ground;
     const [fromId, intoId] = [idOf(school, "student"), idOf(school, "classmate")];
     const { assignmentId = "" } = inputOf(school, "assignments.listAppeals");
     const teacher = await signIn("grace@lindenhof.example");
     const [old, kept] = [await signIn("ada@lindenhof.example"), await signIn("xiaoming@lindenhof.example")];
-    const handIn = async (token: string, owner: string, text: string) =>
+    const submit = async (token: string, owner: string, text: string) =>
       kernel.must<{ submissionId: string; attempt: number; receipt: string }>(
         token,
         "assignments.submitAssignment",
         { assignmentId, uploadId: await kernel.upload(`person:${owner}`, "w.txt", Buffer.from(text)) },
       );
     kernel.clock.advance(60_000);
-    const later = await handIn(kept, intoId, "Mine, later.");
+    const later = await submit(kept, intoId, "Mine, later.");
     await kernel.must(teacher, "assignments.gradeSubmission", {
       ...{ submissionId: later.submissionId, points: 7, version: 1 },
     });
     await kernel.must(teacher, "assignments.releaseGrades", { assignmentId });
     const { materialId = "" } = inputOf(school, "materials.getMaterial");
-    for (const token of [old, kept]) await kernel.must(token, "materials.markMaterialRead", { materialId });
+    for (const token of [old, kept]) await kernel.must(token, "materials.gradeMaterialRead", { materialId });
     await kernel.kernel.settle();
     assert((await tablesNaming(kernel, fromId)).length > 10, "there is something to merge");
 
@@ -109,7 +109,7 @@ eachEngine("merging two accounts", (engine) => {
     assert.deepEqual(
       preview.conflicts.map(({ code, into, from, result }) => `${code}: ${into} and ${from} → ${result}`),
       // The last is the assignment with peer review.
-      ["both_handed_in: 1 and 1 → 2", "both_graded: 7 and 5 → 7", "both_handed_in: 1 and 1 → 2"],
+      ["both_submitted: 1 and 1 → 2", "both_graded: 7 and 5 → 7", "both_submitted: 1 and 1 → 2"],
     );
     assert(preview.shares.some(({ slice, from }) => slice === "assignments" && from > 0));
 

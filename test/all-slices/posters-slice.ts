@@ -112,7 +112,7 @@ export const postersSlice: Slice = {
           dueAt: null,
           isStarted: async () => text !== "",
         })),
-      marks: async () => new Map(),
+      grades: async () => new Map(),
     }),
     courseContents({
       about,

@@ -84,7 +84,7 @@ test("imports go down only: base < raft < engines < kernel < contributions < sli
   assert.deepEqual(
     wrong.map(({ from, to }) => `${from} imports ${to}`),
     [],
-    "Move what is shared down, or let app/compose.ts hand it in.",
+    "Move what is shared down, or let app/compose.ts pass it in.",
   );
 });
 
@@ -205,7 +205,7 @@ test("the kernel names no slice, and none of their kinds, acts, events or operat
       ...[...code.matchAll(declared)].map(([, word = ""]) => word),
     ])
     .filter((word) => !shared.includes(word));
-  assert(words.includes("hand_in") && words.includes("outline") && words.includes("grade.released"));
+  assert(words.includes("submit") && words.includes("outline") && words.includes("grade.released"));
   const named = new RegExp(`"(?:${words.join("|")}|(?:${Object.keys(sliceMayUse).join("|")})\\.\\w+)"`, "g");
   const wrong = codeUnder("src/kernel/").flatMap(({ file, code }) =>
     (code.match(named) ?? []).map((word) => `${file} names ${word}`),

@@ -19,7 +19,7 @@ import { openNode } from "#app/compose.ts";
 import { readConfig } from "#app/settings/config.ts";
 import { withoutModel } from "#app/testing/environment.ts";
 import { present } from "#base/assert.ts";
-import { folderOf, type HandedIn, handInAll } from "./archive/class.ts";
+import { folderOf, type SubmittedWork, submitAll } from "./archive/class.ts";
 import { readZip } from "./archive/zip.ts";
 import type { ProofOptions } from "./run.ts";
 
@@ -39,7 +39,7 @@ export async function prove({ count, seed, print }: ProofOptions): Promise<void>
   try {
     const { url } = present(await node.listen(), "the node listens").http;
     const bytesEach = Math.ceil(zipBytes / students);
-    const made = await handInAll(node.kernel, { students, bytesEach, seed });
+    const made = await submitAll(node.kernel, { students, bytesEach, seed });
     const files = watchFiles(node.kernel.services.blobs);
     const zipPath = join(folder, "work.zip");
     const began = performance.now();
@@ -114,7 +114,7 @@ async function watchedMemory(run: () => Promise<void>): Promise<number> {
   return most - before;
 }
 
-async function answered(url: string, { token, assignmentId }: HandedIn): Promise<Response> {
+async function answered(url: string, { token, assignmentId }: SubmittedWork): Promise<Response> {
   const asked = await fetch(`${url}/api/v1/assignments/download-submissions?assignmentId=${assignmentId}`, {
     headers: { authorization: `Bearer ${token}` },
   });
@@ -122,7 +122,7 @@ async function answered(url: string, { token, assignmentId }: HandedIn): Promise
   return asked;
 }
 
-async function fetchZip(url: string, made: HandedIn, path: string): Promise<void> {
+async function fetchZip(url: string, made: SubmittedWork, path: string): Promise<void> {
   const asked = await answered(url, made);
   const { body } = asked;
   assert(body !== null);
@@ -131,7 +131,7 @@ async function fetchZip(url: string, made: HandedIn, path: string): Promise<void
 }
 
 /** Starts a download and cancels it in the middle of a file. */
-async function abandon(url: string, made: HandedIn): Promise<void> {
+async function abandon(url: string, made: SubmittedWork): Promise<void> {
   const { body } = await answered(url, made);
   const reader = present(body, "a body").getReader();
   for (let pieces = 0; pieces < 8; pieces++) await reader.read();
@@ -139,7 +139,7 @@ async function abandon(url: string, made: HandedIn): Promise<void> {
 }
 
 /** Each student has one folder with their own file, and the list of contents says so. */
-async function checkZip(path: string, { students }: HandedIn): Promise<void> {
+async function checkZip(path: string, { students }: SubmittedWork): Promise<void> {
   const zip = await readZip(path);
   const [manifest, ...entries] = zip;
   assert.equal(manifest?.path, "manifest.csv");

@@ -40,9 +40,9 @@ export async function prove({ print }: ProofOptions): Promise<void> {
           await restart(node);
         }
         const { stdout } = await playing;
-        const { points, marks } = present((await report(game)).players[0], "the player");
+        const { points, outcomes } = present((await report(game)).players[0], "the player");
         assert.deepEqual(
-          [stdout.trim(), marks.includes("unanswered")],
+          [stdout.trim(), outcomes.includes("unanswered")],
           [`Place 1, with ${points} points`, false],
         );
         print(stdout.trim());

@@ -30,7 +30,7 @@ test("an instructor archives a course, reopens it, copies it, throws the copy aw
   await confirm(say("life.archive"));
   await page.getByText(say("settings.stateArchived")).waitFor();
 
-  // What is offered in an archive is what can be done there: marks go out, past imports are read.
+  // What is offered in an archive is what can be done there: grades go out, past imports are read.
   await page.goto(`/courses/${courseId}/grades`);
   await page.getByRole("button", { name: say("csv.out"), exact: true }).click();
   await page.getByRole("dialog").getByText(say("csv.outText")).waitFor();

@@ -1,6 +1,6 @@
 /**
  * Grading from the assignment to the appeal, in a real browser: files and a rubric with it, a submission with a receipt,
- * two markers who agree, a chosen grade released, an appeal, the changed grade and its history.
+ * two graders who agree, a chosen grade released, an appeal, the changed grade and its history.
  */
 import assert from "node:assert/strict";
 import { after, afterEach, before, test } from "node:test";
@@ -18,7 +18,7 @@ before(async () => {
 afterEach(() => demo.closeTabs());
 after(() => demo?.close());
 
-test("an assignment with files and a rubric, marked by two, released, appealed and changed", async () => {
+test("an assignment with files and a rubric, graded by two, released, appealed and changed", async () => {
   const { courseId } = demo;
   const at = `/courses/${courseId}/assignments`;
   const open = async (who: Parameters<Demo["openAs"]>[0], path: string): Promise<Page> => {
@@ -54,7 +54,7 @@ test("an assignment with files and a rubric, marked by two, released, appealed a
     await ines.getByRole("button", { name: say("attach.download", { file: "sheet.md" }) }).waitFor();
   });
 
-  await step("writes a rubric and says that two mark", async () => {
+  await step("writes a rubric and says that it has two graders", async () => {
     const level = (title: string, points: number) => ({ title, points });
     await demo.call("ines", "assignments.setRubric", {
       assignmentId,
@@ -76,13 +76,13 @@ test("an assignment with files and a rubric, marked by two, released, appealed a
   });
 
   const lena = await open("lena", page);
-  await step("the student sees file and rubric, hands in and gets a receipt", async () => {
+  await step("the student sees file and rubric, submits and gets a receipt", async () => {
     await lena.getByRole("button", { name: say("attach.download", { file: "sheet.md" }) }).waitFor();
     assert.equal(await lena.getByRole("button", { name: say("remove") }).count(), 0);
     await lena.getByText(say("rubric.forStudents", { points: 10 })).waitFor();
     await lena.getByLabel(say("submit.answer")).fill("It was short.");
     await lena.getByText(beginningOf("submit.savedAt")).waitFor();
-    await lena.getByRole("button", { name: say("submit.handIn"), exact: true }).click();
+    await lena.getByRole("button", { name: say("submit.submit"), exact: true }).click();
     await lena
       .getByRole("status")
       .filter({ hasText: say("submit.attempt", { attempt: 1 }) })
@@ -98,15 +98,15 @@ test("an assignment with files and a rubric, marked by two, released, appealed a
   const gradePage = `${page}/grade?submission=${submissionId}`;
   const tomas = await open("tomas", gradePage);
 
-  await step("two mark by the rubric, then agree", async () => {
+  await step("two graders grade by the rubric, then agree", async () => {
     await levelOn(tomas, 0).check();
     await levelOn(tomas, 3).check();
-    await tomas.getByRole("button", { name: say("grading.saveMark") }).click();
-    await tomas.getByText(say("grading.marksGiven", { count: 1 })).waitFor();
+    await tomas.getByRole("button", { name: say("grading.saveOwnGrade") }).click();
+    await tomas.getByText(say("grading.gradesGiven", { count: 1 })).waitFor();
     await ines.goto(gradePage);
     await levelOn(ines, 1).check();
     await levelOn(ines, 3).check();
-    await ines.getByRole("button", { name: say("grading.saveMark") }).click();
+    await ines.getByRole("button", { name: say("grading.saveOwnGrade") }).click();
     await ines.getByText(say("grading.difference", { points: 6 })).waitFor();
     await levelOn(ines, 1).check();
     await levelOn(ines, 2).check();
@@ -265,7 +265,7 @@ test("two graders with stale tabs: each sees what the other did, and nothing typ
   );
 });
 
-test("an instructor sees the assignment as a student would, hand-in form included, and comes back to it", async () => {
+test("an instructor sees the assignment as a student would, submission form included, and comes back to it", async () => {
   const { courseId } = demo;
   const { items: assignments } = await demo.call<{ items: { assignmentId: string; title: string }[] }>(
     "ines",
@@ -280,7 +280,7 @@ test("an instructor sees the assignment as a student would, hand-in form include
   await banner.waitFor();
   await page.getByText(say("submit.looking")).waitFor();
   await soon(async () =>
-    assert.ok(await page.getByRole("button", { name: say("submit.handIn"), exact: true }).isDisabled()),
+    assert.ok(await page.getByRole("button", { name: say("submit.submit"), exact: true }).isDisabled()),
   );
   await soon(async () => assert.ok(await page.getByRole("button", { name: /^Choose/ }).isDisabled()));
   assert.equal(await page.getByRole("button", { name: say("extensions.title") }).count(), 0);

@@ -174,7 +174,7 @@ async function walk({
     await soon(async () =>
       assert.equal(await student.getByLabel(say("submit.answer")).innerText(), "Read slowly."),
     );
-    await student.getByRole("button", { name: say("submit.handIn"), exact: true }).click();
+    await student.getByRole("button", { name: say("submit.submit"), exact: true }).click();
     const receipt = student.getByRole("status").filter({ hasText: say("submit.attempt", { attempt: 1 }) });
     await receipt.waitFor();
     await soon(async () => assert.match((await receipt.textContent()) ?? "", new RegExp(sha256)));
@@ -216,7 +216,7 @@ async function walk({
     await teacher.getByText(say("grading.saved"), { exact: true }).waitFor();
     await student.goto(`${courseAt}/grades`);
     // The grade is not released yet, so nothing of it appears.
-    await student.getByText(say("gradebook.fate.unmarked")).waitFor();
+    await student.getByText(say("gradebook.fate.ungraded")).waitFor();
     await teacher
       .getByRole("link", { name: say("grading.submissions") })
       .first()

@@ -39,7 +39,7 @@ test("a student sees today what is due, new and begun, goes on reading, and find
   await page.waitForURL(/#page=2/);
   await page.goto(`${at}/progress`);
   await page
-    .getByText(say("progress.counted", { read: 1, materials: 8, handedIn: 1, assignments: 3 }))
+    .getByText(say("progress.counted", { read: 1, materials: 8, submitted: 1, assignments: 3 }))
     .waitFor();
   await page.getByText(say("progress.percent", { percent: 18 })).waitFor();
   await page.getByText(say("progress.why.go_on")).waitFor();
@@ -60,7 +60,7 @@ test("instructors see who may need help, with the reasons, and open one student"
   await rows.nth(1).getByRole("link", { name: "Lena Fischer" }).click();
   await page.getByRole("heading", { name: say("progress.of", { name: "Lena Fischer" }) }).waitFor();
   await page
-    .getByText(say("progress.counted", { read: 0, materials: 8, handedIn: 0, assignments: 3 }))
+    .getByText(say("progress.counted", { read: 0, materials: 8, submitted: 0, assignments: 3 }))
     .waitFor();
   await page.getByRole("link", { name: say("progress.back") }).click();
   await page.getByLabel(say("progress.search")).fill("jonas");
@@ -68,7 +68,7 @@ test("instructors see who may need help, with the reasons, and open one student"
   await page.getByRole("link", { name: "Lena Fischer" }).waitFor({ state: "detached" });
 });
 
-test("marks are set by keyboard, pasted, undone, and met where somebody was first", async () => {
+test("grades are set by keyboard, pasted, undone, and met where somebody was first", async () => {
   await demo.call("ines", "grades.addGradeColumn", { courseId, title: "Taking part", pointsMax: 10 });
   const page = await demo.openAs("ines", `${at}/grades`);
   await cell(page, /^Amina Haddad, Taking part: no grade/).click();
@@ -121,7 +121,7 @@ test("marks are set by keyboard, pasted, undone, and met where somebody was firs
   await cell(page, /^Lena Fischer, Taking part: 9/).waitFor();
 });
 
-test("marks leave as CSV, come back changed, and a conflict is decided", async () => {
+test("grades leave as CSV, come back changed, and a conflict is decided", async () => {
   const page = await demo.openAs("ines", `${at}/grades`);
   await page.getByRole("button", { name: say("csv.button") }).click();
   const download = page.waitForEvent("download");
@@ -145,8 +145,8 @@ test("marks leave as CSV, come back changed, and a conflict is decided", async (
   await page
     .getByRole("dialog")
     .locator('input[type="file"]')
-    .setInputFiles({ name: "marks.csv", mimeType: "text/csv", buffer: Buffer.from(csv) });
-  await page.getByRole("heading", { name: say("csv.import", { file: "marks.csv" }) }).waitFor();
+    .setInputFiles({ name: "grades.csv", mimeType: "text/csv", buffer: Buffer.from(csv) });
+  await page.getByRole("heading", { name: say("csv.import", { file: "grades.csv" }) }).waitFor();
   await page.getByText(say("csv.open", { count: 1 })).waitFor();
   const row = page.getByRole("row").filter({ hasText: "Amina Haddad" });
   await row.getByText(/Tomáš Novák/).waitFor();

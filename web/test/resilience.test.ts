@@ -81,7 +81,7 @@ test("after a reload, a file only counts as incomplete if it didn't reach the dr
     await sent.promise;
     await page.reload();
     await page.getByText(say("submit.notYet")).waitFor();
-    const submit = page.getByRole("button", { name: say("submit.handIn"), exact: true });
+    const submit = page.getByRole("button", { name: say("submit.submit"), exact: true });
     await soon(async () => assert.equal(await submit.isEnabled(), arrives));
   }
 });

@@ -26,7 +26,7 @@ interface Tables {
 
 const operation = operationFor<Tables>();
 
-const NoteState = z.enum(["open", "handed-in"]).meta({ id: "NoteState" });
+const NoteState = z.enum(["open", "submitted"]).meta({ id: "NoteState" });
 
 const Note = z
   .object({
@@ -266,6 +266,6 @@ export const everyShape: JsonObject = {
   all: ["a", "b"],
   byName: { x: -1 },
   rows: [{ label: "one", points: null }],
-  states: ["handed-in", "open"],
+  states: ["submitted", "open"],
   kind: "longAnswer",
 };

@@ -103,7 +103,7 @@ describe("unary calls", () => {
       ...everyShape,
       only: { values: [] },
       byName: { values: { x: -1 } },
-      states: ["NOTE_STATE_HANDED_IN", "NOTE_STATE_OPEN"],
+      states: ["NOTE_STATE_SUBMITTED", "NOTE_STATE_OPEN"],
       kind: "KIND_LONG_ANSWER",
     });
     assert.deepEqual(JSON.parse(String(message.json)), everyShape);

@@ -3,7 +3,7 @@ import test, { after, before, describe } from "node:test";
 import { openTestTransport, type TestTransport } from "./test-transport.ts";
 
 describe("operations with files over HTTP", () => {
-  const bytes = Buffer.from("A text that was handed in.\n");
+  const bytes = Buffer.from("A text that was submitted.\n");
   let transport: TestTransport;
   let ada: Record<string, string>;
   let noteId: string;

@@ -19,7 +19,7 @@ import { backup } from "./backup.ts";
 import { examine } from "./doctor.ts";
 import { restore, untilOf } from "./restore.ts";
 
-const file = Buffer.from("what was handed in late");
+const file = Buffer.from("what was submitted late");
 
 let folder: string;
 let backupFile: string;

@@ -171,11 +171,11 @@ test("from the school's set-up to the grade that the student sees", { timeout: 1
   ]);
 
   const submitted = await json<{ blobs: Record<string, { submissionId: string; version: number }> }>("ines", [
-    ...["assignments", "get-submitted-assignment", "--assignment-id", assignmentId, "--output", "handed-in"],
+    ...["assignments", "get-submitted-assignment", "--assignment-id", assignmentId, "--output", "submitted"],
   ]);
   const [studentId, work] = Object.entries(submitted.blobs)[0] ?? [];
-  assert.ok((await readFile(join(home, "handed-in", String(studentId), "chapter.pdf"))).equals(pdf));
-  assert.deepEqual(await readdir(join(home, "handed-in", String(studentId))), ["chapter.pdf"], "saved once");
+  assert.ok((await readFile(join(home, "submitted", String(studentId), "chapter.pdf"))).equals(pdf));
+  assert.deepEqual(await readdir(join(home, "submitted", String(studentId))), ["chapter.pdf"], "saved once");
   await json("ines", [
     ...[
       "assignments",

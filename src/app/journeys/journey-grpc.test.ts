@@ -169,15 +169,15 @@ test("from the school's set-up to the grade that the student sees", { timeout: 1
     published: true,
   });
   const { assignmentId } = assignment;
-  const handIn = { assignmentId, fileName: "measured.pdf" };
+  const submit = { assignmentId, fileName: "measured.pdf" };
   const pretender = mira.upload(
     "AssignmentsService",
     "SubmitAssignment",
-    handIn,
+    submit,
     Buffer.from("no PDF at all"),
   );
   assert.ok([3, 9].includes(await codeOf(pretender)));
-  const receipt = await mira.upload("AssignmentsService", "SubmitAssignment", handIn, pdf);
+  const receipt = await mira.upload("AssignmentsService", "SubmitAssignment", submit, pdf);
   assert.equal(receipt.sha256, pdfSha256);
   assert.equal(receipt.attempt, 1);
 

@@ -255,7 +255,7 @@ export async function makeMarkedCourse(
 
   const { submissionId = "" } = await must("student", "assignments.submitAssignment", {
     assignmentId: opened,
-    uploadId: await file("student", ["work", "handed in", "file"], ofStudent),
+    uploadId: await file("student", ["work", "submitted", "file"], ofStudent),
   });
   await must("student", "assignments.saveDraft", {
     ...{ assignmentId: opened, version: 0, text: mark("work", "unsent", "text", ["student"]) },

@@ -74,7 +74,7 @@ export interface CourseBytes {
   /** Files from the people who teach. The course's limit applies to these. */
   readonly taught: number;
   /** Files from students, and those in conversations. They are only shown, because each person has their own limit. */
-  readonly handedIn: number;
+  readonly submitted: number;
 }
 
 export interface CourseLifeSpec<Tables> {
@@ -107,7 +107,7 @@ export interface CourseLife {
 /** For `bytes` of private files. An exact count would show when a student adds one, and how large it is. */
 export function privateBytes(byCourse: ReadonlyMap<string, number>) {
   const step = 100_000_000;
-  return new Map([...byCourse].map(([id, exact]) => [id, { taught: 0, handedIn: exact - (exact % step) }]));
+  return new Map([...byCourse].map(([id, exact]) => [id, { taught: 0, submitted: exact - (exact % step) }]));
 }
 
 /** Declares a part of a slice: `coursePartFor<MaterialsTables>()({ … })`. */

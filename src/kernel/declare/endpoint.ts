@@ -126,7 +126,7 @@ export function formPost(url: string, fields: Readonly<Record<string, string>>):
   return htmlPage({
     title: "Continue",
     body: `<form method="post" action="${escapeHtml(url)}">${inputs.join("")}<noscript><button>Continue</button></noscript></form>`,
-    // A field named "submit" would hide the form's own method.
+    // A field named `submit` would hide the form's own method.
     script: "HTMLFormElement.prototype.submit.call(document.forms[0])",
     // Browsers also apply this to the redirects that follow, which can lead anywhere.
     formAction: "https: http:",

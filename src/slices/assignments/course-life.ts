@@ -9,8 +9,8 @@ import { dueKey } from "./assignment/settings.ts";
 import { attachmentBytes, attachmentRows, purgeAttachments } from "./attachments/attachment-life.ts";
 import { feedbackBytes } from "./grading/feedback-files.ts";
 import { gradingRows, purgeGrading, rubricRows } from "./grading/grading-life.ts";
-import { handedInBytes } from "./submissions/attempts.ts";
-import { purgeHandingIn } from "./submissions/submission-life.ts";
+import { submittedBytes } from "./submissions/attempts.ts";
+import { purgeSubmissionData } from "./submissions/submission-life.ts";
 import type { AssignmentsTables } from "./tables.ts";
 
 const assignmentRows = coursePartFor<AssignmentsTables>()({
@@ -68,7 +68,7 @@ export const assignmentsLife = courseLifeFor<AssignmentsTables>()({
   parts: [assignmentRows, attachmentRows, rubricRows, gradingRows],
   async purge(step, courseId) {
     if (await purgeGrading(step, courseId)) return true;
-    if (await purgeHandingIn(step, courseId)) return true;
+    if (await purgeSubmissionData(step, courseId)) return true;
     if (await purgeSubmissions(step, courseId)) return true;
     if (await purgeAttachments(step, courseId)) return true;
     for (const table of ["grades", "assignment_extensions", "assignments"] as const) {
@@ -91,11 +91,11 @@ export const assignmentsLife = courseLifeFor<AssignmentsTables>()({
   async bytes(db, courseIds) {
     const attached = await attachmentBytes(db, courseIds);
     const feedback = await feedbackBytes(db, courseIds);
-    const handedIn = await handedInBytes(db, courseIds);
+    const submitted = await submittedBytes(db, courseIds);
     return new Map(
       courseIds.map((id) => [
         id,
-        { taught: (attached.get(id) ?? 0) + (feedback.get(id) ?? 0), handedIn: handedIn.get(id) ?? 0 },
+        { taught: (attached.get(id) ?? 0) + (feedback.get(id) ?? 0), submitted: submitted.get(id) ?? 0 },
       ]),
     );
   },

@@ -60,20 +60,20 @@ eachCourse("a course with work and grades, deleted for good", [materialsSlice, a
       ...{ assignmentId, version: 0, criteria },
     });
     await must("instructor", "assignments.updateGrading", {
-      ...{ assignmentId, version: 1, marking: "double_blind" },
-      firstMarkers: [built().people.assistant.id],
+      ...{ assignmentId, version: 1, workflow: "double_blind" },
+      firstGraders: [built().people.assistant.id],
     });
     const { submissionId } = await buildSubmission(built(), assignment);
     const levels = rubric.criteria.map(({ criterionId, levels: [, best] }) => ({
       ...{ criterionId, levelId: best?.levelId ?? "" },
     }));
-    const mark = async (as: Persona, operation: string) => {
+    const grade = async (as: Persona, operation: string) => {
       const { work } = await must<{ work: SubmittedWork }>(as, "assignments.getSubmission", { submissionId });
       await must(as, operation, { submissionId, levels, version: work.version });
     };
-    await mark("assistant", "assignments.gradeSubmission");
-    await mark("instructor", "assignments.gradeSubmission");
-    await mark("instructor", "assignments.agreeGrade");
+    await grade("assistant", "assignments.gradeSubmission");
+    await grade("instructor", "assignments.gradeSubmission");
+    await grade("instructor", "assignments.agreeGrade");
     const { sha256 } = await must<{ sha256: string }>("student", "assignments.downloadSubmission", {
       submissionId,
     });
@@ -99,7 +99,7 @@ eachCourse("a course with work and grades, deleted for good", [materialsSlice, a
   }
 
   /** A draft, several files, a second attempt, an extension and a file in the description. */
-  async function handedIn(): Promise<void> {
+  async function submitted(): Promise<void> {
     const assignment = await setting(built(), { acceptsText: true, filesMax: 3 });
     const desk = deskOf(built(), assignment);
     await desk.add("one.md", "1\n");
@@ -144,7 +144,7 @@ eachCourse("a course with work and grades, deleted for good", [materialsSlice, a
 
   test("no row is left in any table, and no file is held", async () => {
     await graded();
-    await handedIn();
+    await submitted();
     await inGroups();
     await merged();
     const before = await counted();

@@ -37,7 +37,9 @@ export const gradeChanged = eventType<GradeFacts>("grade.changed");
 /** A released grade is hidden again. */
 export const gradeHidden = eventType<GradeFacts>("grade.hidden");
 /** One of two graders has graded the submission. There is no final grade until they agree. */
-export const submissionMarked = eventType<AssignmentFacts & { submissionId: string }>("submission.marked");
+export const submissionProvisionallyGraded = eventType<AssignmentFacts & { submissionId: string }>(
+  "submission.provisionally-graded",
+);
 /** Grades have moved to a new version of the rubric. */
 export const rubricChanged = eventType<AssignmentFacts>("rubric.changed");
 export const appealOpened = eventType<GradeFacts & { appealId: string }>("appeal.opened");

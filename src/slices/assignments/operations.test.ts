@@ -37,12 +37,12 @@ const draft = async (built: BuiltCourse): Promise<Given> => ({
   assignment: await buildAssignment(built, { title: "A secret test", published: false }),
   submission: nothing,
 });
-const handedIn = async (built: BuiltCourse): Promise<Given> => {
+const submitted = async (built: BuiltCourse): Promise<Given> => {
   const assignment = await buildAssignment(built);
   return { assignment, submission: await buildSubmission(built, assignment) };
 };
 const graded = async (built: BuiltCourse): Promise<Given> => {
-  const given = await handedIn(built);
+  const given = await submitted(built);
   await buildGrade(built, given.submission);
   return given;
 };
@@ -63,7 +63,7 @@ const away = (
   turnedAway<Row["operation"], Given>(
     {
       operation,
-      given: given ?? handedIn,
+      given: given ?? submitted,
       input: (built, rest) => matrixInputs[operation]({ built, ...rest }),
     },
     allowed,
@@ -78,7 +78,7 @@ const input = (operation: Row["operation"], extra: object = {}) => ({
 });
 
 /** The student submits a file with this name and content. */
-const handsIn = (name: string, bytes: Uint8Array, outcome: string): Row => ({
+const submits = (name: string, bytes: Uint8Array, outcome: string): Row => ({
   operation: "assignments.submitAssignment",
   as: "student",
   about: `with ${name}`,
@@ -124,16 +124,16 @@ const scenarios: readonly Row[] = [
   {
     ...input("assignments.updateAssignment", { published: false }),
     as: "instructor",
-    about: "to hide it from those who have handed in",
-    given: handedIn,
+    about: "to hide it from those who have submitted",
+    given: submitted,
     outcome: "has_submissions",
   },
   {
     ...input("assignments.updateAssignment", { pointsMax: 8 }),
     as: "instructor",
-    about: "to fewer points than a mark",
+    about: "to fewer points than a grade",
     given: graded,
-    outcome: "points_below_mark",
+    outcome: "points_below_grade",
     says: /8\.5 points/,
   },
   {
@@ -223,9 +223,9 @@ const scenarios: readonly Row[] = [
     },
     events: ["submission.received"],
   },
-  handsIn("work.pdf", Buffer.from("no PDF at all, but a text"), "unsupported_type"),
-  handsIn("half.pdf", pdfOf(2).subarray(0, 200), "file_broken"),
-  handsIn("program.c", Buffer.from("int main(void) { return 0; }\n"), "done"),
+  submits("work.pdf", Buffer.from("no PDF at all, but a text"), "unsupported_type"),
+  submits("half.pdf", pdfOf(2).subarray(0, 200), "file_broken"),
+  submits("program.c", Buffer.from("int main(void) { return 0; }\n"), "done"),
   {
     operation: "assignments.submitAssignment",
     as: "student",
@@ -261,8 +261,8 @@ const scenarios: readonly Row[] = [
   {
     ...input("assignments.getMySubmission"),
     as: "classmate",
-    about: "who has handed in nothing",
-    given: handedIn,
+    about: "who has submitted nothing",
+    given: submitted,
     outcome: "done",
     output: ({ submission }) => assert.equal(submission, null),
     hides: (_built, { submission }) => [submission.submissionId, submission.fileName],
@@ -322,7 +322,7 @@ const scenarios: readonly Row[] = [
   {
     ...input("assignments.downloadSubmission"),
     as: "student",
-    given: handedIn,
+    given: submitted,
     outcome: "done",
     output: ({ fileName, sha256 }, _built, { submission }) =>
       assert.deepEqual([fileName, sha256], [submission.fileName, submission.sha256]),
@@ -331,17 +331,17 @@ const scenarios: readonly Row[] = [
     ...input("assignments.downloadSubmission", { attempt: 7 }),
     as: "instructor",
     about: "of an attempt that never was",
-    given: handedIn,
+    given: submitted,
     outcome: "not_found",
     says: /no attempt 7/,
   },
 
   ...away("assignments.gradeSubmission", [...staff, "student"], { member: "not_found" }),
-  { ...input("assignments.gradeSubmission"), as: "student", given: handedIn, outcome: "forbidden" },
+  { ...input("assignments.gradeSubmission"), as: "student", given: submitted, outcome: "forbidden" },
   {
     ...input("assignments.gradeSubmission", { points: 0.07, feedback: "" }),
     as: "assistant",
-    given: handedIn,
+    given: submitted,
     outcome: "done",
     output: ({ grade, version }) =>
       assert.deepEqual([(grade as SubmittedWork["grade"])?.points, version], [0.07, 2]),
@@ -351,7 +351,7 @@ const scenarios: readonly Row[] = [
     ...input("assignments.gradeSubmission", { points: 10.01 }),
     as: "assistant",
     about: "with more points than there are",
-    given: handedIn,
+    given: submitted,
     outcome: "invalid_input",
     says: /0 to 10 points/,
   },
@@ -359,7 +359,7 @@ const scenarios: readonly Row[] = [
     ...input("assignments.gradeSubmission", { points: -1 }),
     as: "assistant",
     about: "with less than nothing",
-    given: handedIn,
+    given: submitted,
     outcome: "invalid_input",
   },
   {
@@ -375,7 +375,7 @@ const scenarios: readonly Row[] = [
     as: "instructor",
     about: "after a newer attempt",
     given: async (built) => {
-      const given = await handedIn(built);
+      const given = await submitted(built);
       await buildSubmission(built, given.assignment, { text: "Better.\n" });
       return given;
     },
@@ -386,7 +386,7 @@ const scenarios: readonly Row[] = [
     operation: "assignments.gradeSubmission",
     as: "instructor",
     about: "naming another student",
-    given: handedIn,
+    given: submitted,
     input: ({ people }, { submission: { submissionId } }) => ({
       submissionId,
       studentId: people.classmate.id,
@@ -418,7 +418,7 @@ const scenarios: readonly Row[] = [
     operation: "assignments.releaseGrades",
     as: "instructor",
     about: "of work that has none",
-    given: handedIn,
+    given: submitted,
     input: (_built, { assignment, submission }) => ({
       assignmentId: assignment.assignmentId,
       submissionIds: [submission.submissionId],
@@ -521,7 +521,7 @@ eachCourse("work over time", [materialsSlice, assignmentsSlice], (built) => {
     assert.match(submission.attempts[0]?.receipt ?? "", /^Late: yes$/m);
   });
 
-  test("handed in again, it is the next attempt, and the earlier file is kept", async () => {
+  test("submitted again, it is the next attempt, and the earlier file is kept", async () => {
     const { test: kernel, people } = built();
     const assignment = await buildAssignment(built());
     const first = await buildSubmission(built(), assignment, { fileName: "first.md" });
@@ -536,7 +536,7 @@ eachCourse("work over time", [materialsSlice, assignmentsSlice], (built) => {
     assert.equal((await file({ attempt: 1 })).fileName, "first.md");
   });
 
-  test("a retry with the same key hands in once, even with a new upload of the same file", async () => {
+  test("a retry with the same key submits once, even with a new upload of the same file", async () => {
     const { test: kernel, people } = built();
     const { assignmentId } = await buildAssignment(built());
     const hand = async () => {
@@ -549,7 +549,7 @@ eachCourse("work over time", [materialsSlice, assignmentsSlice], (built) => {
     assert.deepEqual(await hand(), await hand());
   });
 
-  test("a released mark may be corrected, and stays released", async () => {
+  test("a released grade may be corrected, and stays released", async () => {
     const { test: kernel, people } = built();
     const { submission, assignment } = await released(built());
     await buildGrade(built(), submission, { points: 9, version: 2 });
@@ -583,9 +583,9 @@ eachCourse("work over time", [materialsSlice, assignmentsSlice], (built) => {
     assert.equal(blobs[outsider.id]?.studentName, outsider.name);
   });
 
-  test("two graders at once: one mark stands, the other hears of it", async () => {
+  test("two graders at once: one grade stands, the other hears of it", async () => {
     const { test: kernel, people } = built();
-    const { submission } = await handedIn(built());
+    const { submission } = await submitted(built());
     const give = (persona: Persona, points: number) =>
       kernel.call(people[persona].token, "assignments.gradeSubmission", {
         submissionId: submission.submissionId,

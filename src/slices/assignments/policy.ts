@@ -83,7 +83,7 @@ export function sightOf(
 }
 
 /** Whether someone may submit to an assignment and see their own submission. */
-export function decideHandIn(access: CourseAccess, facts: { readonly published: boolean }): Decision {
+export function decideSubmit(access: CourseAccess, facts: { readonly published: boolean }): Decision {
   const seen = decideSee(access, facts);
   if (!seen.allowed) return seen;
   if (!studies(access)) return denyForbidden("Only students of the course can submit work.");
@@ -159,10 +159,10 @@ export const mayChangeAssignment = assignmentRule((access, facts) =>
 export const seesAssignment = assignmentRows.policy("can see the assignment", maySeeAssignment);
 
 /** Students of the course, once it is published. */
-export const handsInAssignment = assignmentRows.policy(
+export const submitsAssignment = assignmentRows.policy(
   "is a student of the published assignment's course",
   async (found, question) => {
-    const decision = assignmentRule(decideHandIn)(found);
+    const decision = assignmentRule(decideSubmit)(found);
     return decision.allowed && (await wouldTellWhose(question, found.row.id)) ? staysAnonymous : decision;
   },
 );

@@ -28,7 +28,7 @@ export type AssignmentState = z.output<typeof AssignmentState>;
 
 /** Filters for the list of assignments: by the student's state, or for instructors by what there is to do. */
 export const AssignmentFilter = z
-  .enum(["all", "to_do", "handed_in", "graded", "missing", "to_grade", "unpublished"])
+  .enum(["all", "to_do", "submitted", "graded", "missing", "to_grade", "unpublished"])
   .meta({ id: "AssignmentFilter" });
 export const AssignmentSort = z.enum(["due", "newest", "title"]).meta({ id: "AssignmentSort" });
 
@@ -49,7 +49,7 @@ export type MyState = z.output<typeof MyState>;
 export const WorkCounts = z
   .object({
     expected: z.int().meta({ description: "The number of students, or of groups with members." }),
-    handedIn: z.int(),
+    submitted: z.int(),
     late: z.int().meta({ description: "The number of late submissions, by each student's own due date." }),
     toGrade: z.int().meta({ description: "The number of submissions whose latest attempt has no grade." }),
     missing: z.int().meta({

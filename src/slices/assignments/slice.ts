@@ -55,7 +55,7 @@ import { showNames } from "./grading/show-names.ts";
 import { updateGrading } from "./grading/update-grading.ts";
 import { indexedAssignments } from "./indexed.ts";
 import { assignments } from "./migrations/0001-assignments.ts";
-import { settingAndHandingIn } from "./migrations/0002-setting-and-handing-in.ts";
+import { settingAndSubmitting } from "./migrations/0002-setting-and-submitting.ts";
 import { grading } from "./migrations/0003-grading.ts";
 import { movedAttempts } from "./migrations/0004-moved-attempts.ts";
 import { waivedLateness } from "./migrations/0005-waived-lateness.ts";
@@ -180,7 +180,7 @@ export const assignmentsSlice = {
   ],
   migrations: [
     assignments,
-    settingAndHandingIn,
+    settingAndSubmitting,
     grading,
     movedAttempts,
     waivedLateness,
@@ -282,7 +282,7 @@ export const assignmentsSlice = {
       name: "assignments",
       isDefault: true,
       needs: ["groups", "gradebook", "places", "work_modes", "images"],
-      notes: ["markers_dropped"],
+      notes: ["graders_dropped"],
     }),
   ],
 } as const satisfies Slice;

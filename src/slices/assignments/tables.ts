@@ -124,7 +124,7 @@ export interface SubmissionAttemptsTable extends FileColumns {
   /** Whether it was late by the dates at that time, as the receipt says. */
   late: 0 | 1;
   /** Null for attempts older than this column. Then it was the student. */
-  handed_in_by: string | null;
+  submitted_by: string | null;
   text_answer: string | null;
   text_sha256: string | null;
   /** The receipt as issued, with its signature. Null for attempts older than receipts. */
@@ -209,7 +209,7 @@ export const assignmentsTables: Readonly<Record<keyof AssignmentsTables, TableFa
   submission_drafts: { personal: ["owner_key", "text", "updated_by"] },
   submission_draft_files: { personal: ["owner_key", "file_name", "added_by"] },
   submissions: { personal: ["student_id", "updated_by"] },
-  submission_attempts: { personal: ["file_name", "handed_in_by", "text_answer", "receipt_text"] },
+  submission_attempts: { personal: ["file_name", "submitted_by", "text_answer", "receipt_text"] },
   submission_files: { personal: ["file_name"] },
   submission_members: { personal: ["student_id"] },
   moved_attempts: { personal: [] },

@@ -57,7 +57,7 @@ export const assignmentsActs = [
     acts: [
       { act: "see", operation: getAssignment, input: ofAssignment },
       {
-        act: "hand_in",
+        act: "submit",
         operation: submitDraft,
         input: ({ id }) => ({ assignmentId: id, version: 0 }),
       },

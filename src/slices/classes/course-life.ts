@@ -95,6 +95,6 @@ export const classesLife = courseLifeFor<ClassesTables>()({
       .where("course_id", "in", courseIds)
       .groupBy("course_id")
       .execute();
-    return new Map(rows.map(({ course_id, bytes }) => [course_id, { taught: Number(bytes), handedIn: 0 }]));
+    return new Map(rows.map(({ course_id, bytes }) => [course_id, { taught: Number(bytes), submitted: 0 }]));
   },
 });

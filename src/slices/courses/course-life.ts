@@ -195,7 +195,7 @@ export const coursesLife = courseLifeFor<CoursesTables>()({
   async bytes(db, courseIds) {
     const bytes = new Map(await announcementFiles.bytes(db, courseIds));
     for (const [id, more] of await imageBytes(db, courseIds)) bytes.set(id, (bytes.get(id) ?? 0) + more);
-    return new Map([...bytes].map(([id, taught]) => [id, { taught, handedIn: 0 }]));
+    return new Map([...bytes].map(([id, taught]) => [id, { taught, submitted: 0 }]));
   },
   async purge(step, courseId) {
     const { tx } = step;

@@ -286,7 +286,7 @@ export const CourseStorage = z
     bytes: z
       .int()
       .meta({ description: "Files added by the people who teach the course. The limit applies to these." }),
-    handedInBytes: z
+    submittedBytes: z
       .int()
       .meta({ description: "Files submitted by students. They don't count toward the limit." }),
     bytesMax: z.int(),

@@ -99,6 +99,6 @@ export const decksLife = courseLifeFor<DecksTables>()({
       .where("course_id", "in", courseIds)
       .groupBy("course_id")
       .execute();
-    return new Map(rows.map((row) => [row.course_id, { taught: Number(row.bytes), handedIn: 0 }]));
+    return new Map(rows.map((row) => [row.course_id, { taught: Number(row.bytes), submitted: 0 }]));
   },
 });

@@ -72,7 +72,7 @@ function bestByTrying({ rules, cells }: Book): number | null {
   return best;
 }
 
-test("no other choice of dropped marks gives a better total, and what is said to count makes the total", () => {
+test("no other choice of dropped grades gives a better total, and what is said to count makes the total", () => {
   for (let seed = 0; seed < cases; seed++) {
     const book = bookOf(seed);
     const { percent, fates } = totalOf(book.rules, book.cells);
@@ -83,7 +83,7 @@ test("no other choice of dropped marks gives a better total, and what is said to
   }
 });
 
-test("a better mark never lowers the total", () => {
+test("a better grade never lowers the total", () => {
   for (let seed = 0; seed < cases; seed++) {
     const { rules, cells } = bookOf(seed);
     const before = totalOf(rules, cells).percent ?? 0;
@@ -106,12 +106,12 @@ test("a course of 3,000 students and 200 columns is done in a moment", () => {
   }));
   const begun = performance.now();
   for (let student = 0; student < 3_000; student++) {
-    const marks = random.bytes(200);
+    const grades = random.bytes(200);
     const cells = Array.from({ length: 200 }, (_, at) => ({
       columnId: `${at}`,
       categoryId: categories[at % 4]?.categoryId ?? null,
       hundredthsMax: 1_000 + 100 * (at % 17),
-      hundredths: (marks[at] ?? 0) * 4,
+      hundredths: (grades[at] ?? 0) * 4,
       isExcused: false,
       isMissing: false,
     }));

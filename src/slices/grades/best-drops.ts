@@ -8,14 +8,14 @@
  * better. This always ends, usually after two or three rounds. All numbers are whole, so there are no rounding errors.
  */
 
-export interface Mark {
+export interface Grade {
   readonly columnId: string;
   readonly hundredths: number;
   readonly hundredthsMax: number;
 }
 
 export interface Droppable {
-  readonly marks: readonly Mark[];
+  readonly grades: readonly Grade[];
   /** The maximum to drop. The last grade always stays. */
   readonly dropMax: number;
 }
@@ -27,7 +27,7 @@ export interface Droppable {
 export function bestDrops(categories: readonly Droppable[]): ReadonlySet<string> {
   let dropped: ReadonlySet<string> = new Set();
   while (true) {
-    const kept = categories.flatMap(({ marks }) => marks).filter(({ columnId }) => !dropped.has(columnId));
+    const kept = categories.flatMap(({ grades }) => grades).filter(({ columnId }) => !dropped.has(columnId));
     const points = kept.reduce((sum, { hundredths }) => sum + hundredths, 0);
     const pointsMax = kept.reduce((sum, { hundredthsMax }) => sum + hundredthsMax, 0);
     const next = new Set(categories.flatMap((category) => worthLeast(category, { points, pointsMax })));
@@ -38,13 +38,13 @@ export function bestDrops(categories: readonly Droppable[]): ReadonlySet<string>
 
 /** What to drop from one category if the share is `points` of `pointsMax`. */
 function worthLeast(
-  { marks, dropMax }: Droppable,
+  { grades, dropMax }: Droppable,
   { points, pointsMax }: { readonly points: number; readonly pointsMax: number },
 ): string[] {
-  const real = marks.filter(({ hundredthsMax }) => hundredthsMax > 0);
+  const real = grades.filter(({ hundredthsMax }) => hundredthsMax > 0);
   return (
     real
-      .map((mark) => ({ ...mark, worth: mark.hundredths * pointsMax - mark.hundredthsMax * points }))
+      .map((grade) => ({ ...grade, worth: grade.hundredths * pointsMax - grade.hundredthsMax * points }))
       // If the share stays the same either way, drop the one with more points.
       .sort(
         (a, b) =>

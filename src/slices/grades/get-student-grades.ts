@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { markKey } from "#contributions/grades.ts";
+import { gradeKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
@@ -63,8 +63,8 @@ export async function gradesOfStudent(
   const db = tablesOf<GradesTables>(database);
   const book = await loadBook(db, courseId, slices);
   const question = { studentIds: [studentId], reader, now };
-  const marks = await gradesIn(db, book, question);
-  const line = (await loadLines(db, book, question, marks)).get(studentId);
+  const grades = await gradesIn(db, book, question);
+  const line = (await loadLines(db, book, question, grades)).get(studentId);
   const shown = new Set(line?.cells.map(({ columnId }) => columnId));
   return {
     scheme: book.scheme,
@@ -72,7 +72,7 @@ export async function gradesOfStudent(
       .filter(({ columnId }) => shown.has(columnId))
       .map((column) => ({
         ...column,
-        dueAt: marks.get(markKey(column.columnId, studentId))?.ownDueAt ?? column.dueAt,
+        dueAt: grades.get(gradeKey(column.columnId, studentId))?.ownDueAt ?? column.dueAt,
       })),
     cells: [...(line?.cells ?? [])],
     total: book.scheme.showsTotal ? (line?.total ?? null) : null,

@@ -2,12 +2,12 @@
 import type { Kysely } from "kysely";
 import { batchesOf } from "#base/batches.ts";
 import type { ColumnQuestion, GradeStanding, TotalsQuestion, WorkRecord } from "#contributions/gradebook.ts";
-import { markKey, unmarked } from "#contributions/grades.ts";
+import { gradeKey, ungraded } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { gradesIn, loadBook, loadLines } from "./gradebook.ts";
 import type { GradesTables } from "./tables.ts";
 
-/** Who is excused from which column of a course, by `markKey`. */
+/** Who is excused from which column of a course, by `gradeKey`. */
 export async function excusedIn(
   database: Database,
   courseId: string,
@@ -20,7 +20,7 @@ export async function excusedIn(
     .where("excused", "=", 1);
   if (studentId !== undefined) select = select.where("student_id", "=", studentId);
   const rows = await select.execute();
-  return new Set(rows.map((row) => markKey(row.column_id, row.student_id)));
+  return new Set(rows.map((row) => gradeKey(row.column_id, row.student_id)));
 }
 
 /** The columns of these courses that students can't see. */
@@ -66,38 +66,40 @@ export async function totalsOfStudents(
   if (studentIds.length === 0) return totals;
   const book = await loadBook(db, courseId, slices);
   const limits = book.scheme.letters.map(({ from }) => from).filter((from) => from > 0);
-  const passMark = limits.length === 0 ? null : Math.min(...limits);
+  const passingGrade = limits.length === 0 ? null : Math.min(...limits);
   for (const some of batchesOf(studentIds, linesAtOnce)) {
-    const marks = await gradesIn(db, book, { studentIds: some, now });
-    const lines = await loadLines(db, book, { studentIds: some, reader: "staff", now }, marks);
+    const grades = await gradesIn(db, book, { studentIds: some, now });
+    const lines = await loadLines(db, book, { studentIds: some, reader: "staff", now }, grades);
     const enteredAt = await lastEntered(db, courseId, some);
     for (const [studentId, { total, cells }] of lines) {
       const work = book.columns.flatMap((column, at): WorkRecord[] => {
         const cell = cells[at];
         if (cell === undefined || cell.isExcused || cell.isUnassigned || column.hidesNames) return [];
         const { columnId, pointsMax } = column;
-        const key = markKey(columnId, studentId);
-        const mark = marks.get(key) ?? unmarked;
+        const key = gradeKey(columnId, studentId);
+        const grade = grades.get(key) ?? ungraded;
         const percent = cell.points === null || pointsMax === 0 ? null : (100 * cell.points) / pointsMax;
-        const gradedAt = cell.isOverride || column.work === null ? enteredAt.get(key) : mark.gradedAt;
+        const gradedAt = cell.isOverride || column.work === null ? enteredAt.get(key) : grade.gradedAt;
         return [
           {
             columnId,
             pointsMax: column.counts ? pointsMax : 0,
-            dueAt: mark.isExpected ? (mark.ownMissingAfter ?? book.missingAfter.get(columnId) ?? null) : null,
-            submittedAt: mark.submittedAt,
+            dueAt: grade.isExpected
+              ? (grade.ownMissingAfter ?? book.missingAfter.get(columnId) ?? null)
+              : null,
+            submittedAt: grade.submittedAt,
             gradedAt: percent === null ? null : (gradedAt ?? now),
             percent,
           },
         ];
       });
-      totals.set(studentId, { total: total.percent, passMark, work });
+      totals.set(studentId, { total: total.percent, passingGrade, work });
     }
   }
   return totals;
 }
 
-/** When each grade was last entered in the gradebook itself, by `markKey`. */
+/** When each grade was last entered in the gradebook itself, by `gradeKey`. */
 async function lastEntered(db: Kysely<GradesTables>, courseId: string, studentIds: readonly string[]) {
   const rows = await db
     .selectFrom("grade_cell_changes")
@@ -106,5 +108,5 @@ async function lastEntered(db: Kysely<GradesTables>, courseId: string, studentId
     .where("student_id", "in", studentIds)
     .groupBy(["column_id", "student_id"])
     .execute();
-  return new Map(rows.map((row) => [markKey(row.column_id, row.student_id), Number(row.at)]));
+  return new Map(rows.map((row) => [gradeKey(row.column_id, row.student_id), Number(row.at)]));
 }

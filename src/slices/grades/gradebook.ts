@@ -1,7 +1,7 @@
 /** Builds a gradebook from a few queries: its scheme, its columns, and a row for each student. */
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
-import { type GradeSource, markKey, type StudentMark } from "#contributions/grades.ts";
+import { type GradeSource, gradeKey, type StudentGrade } from "#contributions/grades.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import { loadAssigned, workInGradebook } from "#slices/courses/api.ts";
 import type { GradeCell, GradeColumn, GradeTotal, GradingScheme } from "./schema.ts";
@@ -134,7 +134,7 @@ export async function loadLines(
     now,
   }: { readonly studentIds: readonly string[]; readonly reader: Reader; readonly now: number },
   /** From `gradesIn`, if the caller needs them too. */
-  loadedMarks?: ReadonlyMap<string, StudentMark>,
+  loadedGrades?: ReadonlyMap<string, StudentGrade>,
 ): Promise<ReadonlyMap<string, Line>> {
   const { courseId } = book;
   const set =
@@ -146,19 +146,19 @@ export async function loadLines(
           .where("course_id", "=", courseId)
           .where("student_id", "in", studentIds)
           .execute();
-  const marks = loadedMarks ?? (await gradesIn(db, book, { studentIds, now }));
+  const grades = loadedGrades ?? (await gradesIn(db, book, { studentIds, now }));
   const assigned = await loadAssigned(db, [courseId], studentIds);
-  const setOf = new Map(set.map((cell) => [markKey(cell.column_id, cell.student_id), cell]));
+  const setOf = new Map(set.map((cell) => [gradeKey(cell.column_id, cell.student_id), cell]));
   return new Map(
     studentIds.map((studentId) => {
       const columns = book.columns.filter(({ posted }) => reader === "staff" || posted);
       const cells = columns.flatMap((column) => {
-        const key = markKey(column.columnId, studentId);
+        const key = gradeKey(column.columnId, studentId);
         // Graders don't see anonymous assignments next to a name.
         const isHidden = reader !== "own" && column.hidesNames;
         const cell = cellOf(column, {
           set: setOf.get(key),
-          mark: isHidden ? undefined : marks.get(key),
+          grade: isHidden ? undefined : grades.get(key),
           reader,
           missingAfter: isHidden ? null : (book.missingAfter.get(column.columnId) ?? null),
           now,
@@ -172,14 +172,14 @@ export async function loadLines(
   );
 }
 
-/** What other slices know of these students' work, by `markKey`. Includes unreleased and anonymous grades. */
+/** What other slices know of these students' work, by `gradeKey`. Includes unreleased and anonymous grades. */
 export async function gradesIn(
   db: Db,
   { courseId, sources }: Book,
   { studentIds, now }: { readonly studentIds: readonly string[]; readonly now: number },
-): Promise<ReadonlyMap<string, StudentMark>> {
+): Promise<ReadonlyMap<string, StudentGrade>> {
   if (studentIds.length === 0) return new Map();
-  return new Map(await gather(sources, ({ marks }) => marks(db, { courseId, studentIds, now })));
+  return new Map(await gather(sources, ({ grades }) => grades(db, { courseId, studentIds, now })));
 }
 
 type Unfated = Omit<GradeCell, "fate">;
@@ -188,26 +188,26 @@ function cellOf(
   { columnId, assignmentId, posted }: GradeColumn,
   known: {
     readonly set: GradeCellsTable | undefined;
-    readonly mark: StudentMark | undefined;
+    readonly grade: StudentGrade | undefined;
     readonly reader: Reader;
     /** For everyone. Null if nothing is missing, or if we can't say. */
     readonly missingAfter: number | null;
     readonly now: number;
   },
 ): Unfated {
-  const { set, mark, reader, missingAfter, now } = known;
+  const { set, grade, reader, missingAfter, now } = known;
   const isOverride = set !== undefined && set.hundredths !== null;
-  const hundredths = set?.hundredths ?? mark?.hundredths ?? null;
-  const isReleased = posted && hundredths !== null && (isOverride || mark?.isReleased === true);
+  const hundredths = set?.hundredths ?? grade?.hundredths ?? null;
+  const isReleased = posted && hundredths !== null && (isOverride || grade?.isReleased === true);
   const isSeen = reader === "staff" || isReleased;
-  const deadline = mark?.ownMissingAfter ?? missingAfter;
+  const deadline = grade?.ownMissingAfter ?? missingAfter;
   const isOverdue = deadline !== null && deadline < now;
   return {
     columnId,
     points: hundredths === null || !isSeen ? null : hundredths / 100,
     isOverride: isOverride && assignmentId !== null,
     isReleased,
-    isMissing: isOverdue && mark?.isExpected !== false && mark?.isHandedIn !== true && hundredths === null,
+    isMissing: isOverdue && grade?.isExpected !== false && grade?.isSubmitted !== true && hundredths === null,
     isExcused: set?.excused === 1,
     version: set?.version ?? 1,
   };

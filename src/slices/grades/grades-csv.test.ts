@@ -13,7 +13,7 @@ import {
   valueText,
 } from "./grades-csv.ts";
 
-const mark = (points: number | null, excused = false): CellValue => ({
+const grade = (points: number | null, excused = false): CellValue => ({
   hundredths: points === null ? null : Math.round(points * 100),
   excused,
 });
@@ -48,19 +48,19 @@ test("three states decide: the file, what it was when it was exported, and what 
     const cell = readCell(text, { pointsMax: 20 });
     return cell.kind === "problem" ? "problem" : outcomeOf(cell, base, here);
   };
-  assert.equal(of("8", mark(8), mark(8)), "same");
-  assert.equal(of("9", mark(8), mark(8)), "change");
-  assert.equal(of("9", mark(8), mark(7)), "conflict");
-  assert.equal(of("8", mark(8), mark(7)), "newer");
-  assert.equal(of("9", mark(8), mark(9)), "same", "both came to the same");
-  assert.equal(of("", mark(8), mark(8)), "change", "it was cleared");
-  assert.equal(of("EX", mark(8), mark(8)), "change");
-  assert.equal(of("EX", mark(8, true), mark(3, true)), "same", "excused, whatever the mark");
-  assert.equal(of("8", mark(8, true), mark(8, true)), "change", "no longer excused");
-  assert.equal(of("", null, mark(8)), "same", "without a base an empty cell says nothing");
-  assert.equal(of("9", null, mark(null)), "change");
-  assert.equal(of("9", null, mark(8)), "conflict");
-  assert.equal(of("9", null, mark(null, true)), "conflict");
+  assert.equal(of("8", grade(8), grade(8)), "same");
+  assert.equal(of("9", grade(8), grade(8)), "change");
+  assert.equal(of("9", grade(8), grade(7)), "conflict");
+  assert.equal(of("8", grade(8), grade(7)), "newer");
+  assert.equal(of("9", grade(8), grade(9)), "same", "both came to the same");
+  assert.equal(of("", grade(8), grade(8)), "change", "it was cleared");
+  assert.equal(of("EX", grade(8), grade(8)), "change");
+  assert.equal(of("EX", grade(8, true), grade(3, true)), "same", "excused, whatever the grade");
+  assert.equal(of("8", grade(8, true), grade(8, true)), "change", "no longer excused");
+  assert.equal(of("", null, grade(8)), "same", "without a base an empty cell says nothing");
+  assert.equal(of("9", null, grade(null)), "change");
+  assert.equal(of("9", null, grade(8)), "conflict");
+  assert.equal(of("9", null, grade(null, true)), "conflict");
 });
 
 test("columns are found by their id under any name, or by a name that only one bears", () => {
@@ -80,9 +80,9 @@ test("columns are found by their id under any name, or by a name that only one b
 
 test("what a line was is read as it was written, or not at all", () => {
   const cells = [
-    { columnId: "0190aaaa-0000-7000-8000-000000000001", ...mark(8.25) },
-    { columnId: "0190aaaa-0000-7000-8000-000000000002", ...mark(null) },
-    { columnId: "0190aaaa-0000-7000-8000-000000000003", ...mark(2, true) },
+    { columnId: "0190aaaa-0000-7000-8000-000000000001", ...grade(8.25) },
+    { columnId: "0190aaaa-0000-7000-8000-000000000002", ...grade(null) },
+    { columnId: "0190aaaa-0000-7000-8000-000000000003", ...grade(2, true) },
   ];
   const base = readBase(baseText(1_700_000_000_000, cells));
   assert.equal(base?.exportedAt, 1_700_000_000_000);

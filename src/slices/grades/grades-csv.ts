@@ -199,7 +199,7 @@ export interface Base {
   valueOf(columnId: string): CellValue;
 }
 
-const baseMark = "lyceum1";
+const basePrefix = "lyceum1";
 /** The end of an id is random, which is enough to tell a course's columns apart. */
 const keyOf = (columnId: string) => columnId.slice(-12);
 
@@ -211,13 +211,13 @@ export function baseText(
     const text = valueText(cell);
     return text === "" ? [] : [`${keyOf(cell.columnId)}=${text}`];
   });
-  return [baseMark, exportedAt, ...pairs].join(" ");
+  return [basePrefix, exportedAt, ...pairs].join(" ");
 }
 
 /** The exported values of a row, or null if they are missing or were edited. */
 export function readBase(text: string): Base | null {
-  const [mark, at = "", ...pairs] = text.trim().split(" ");
-  if (mark !== baseMark || !/^\d{1,15}$/.test(at)) return null;
+  const [prefix, at = "", ...pairs] = text.trim().split(" ");
+  if (prefix !== basePrefix || !/^\d{1,15}$/.test(at)) return null;
   const values = new Map<string, CellValue>();
   for (const each of pairs) {
     const [key = "", value = ""] = each.split("=");

@@ -87,7 +87,7 @@ eachCourse("grades", slices, (built) => {
     const own = () => call<StudentGrades>(built(), "student", "getStudentGrades");
     assert.equal(cellIn(await own(), assignmentId).points, null);
     await buildGrade(built(), work, { points: 9 });
-    assert.equal(cellIn(await own(), assignmentId).points, null, "it is marked, and private");
+    assert.equal(cellIn(await own(), assignmentId).points, null, "it is graded, and private");
     assert.equal(cellIn(await lineOf(built(), "student"), assignmentId).points, 9);
     await built().test.must(built().people.instructor.token, "assignments.releaseGrades", { assignmentId });
     const released = cellIn(await own(), assignmentId);
@@ -107,7 +107,7 @@ eachCourse("grades", slices, (built) => {
     );
   });
 
-  test("what is graded without names shows no mark beside one, and does not even say what is missing", async () => {
+  test("what is graded without names shows no grade beside one, and does not even say what is missing", async () => {
     const { instructor, student } = built().people;
     const assignment = await built().test.must<Assignment>(instructor.token, "assignments.createAssignment", {
       courseId: built().course.courseId,
@@ -130,7 +130,7 @@ eachCourse("grades", slices, (built) => {
     assert.equal(cellIn(shown, assignment.assignmentId).points, null);
   });
 
-  test("the total follows categories, weights, dropped and excused marks, and gives a letter", async () => {
+  test("the total follows categories, weights, dropped and excused grades, and gives a letter", async () => {
     const other = {
       ...built(),
       course: await buildBareCourse(built().test, built().people.instructor, { code: "SUM-1" }),
@@ -184,7 +184,7 @@ eachCourse("grades", slices, (built) => {
     assert.equal((await call<StudentGrades>(other, "student", "getStudentGrades")).total, null);
   });
 
-  test("two who mark one cell: the second hears who was first and of what, and changes nothing", async () => {
+  test("two who grade one cell: the second hears who was first and of what, and changes nothing", async () => {
     const { columnId } = await column(built(), "Oral");
     const options = (points: number) => set(built(), columnId, "classmate", { points });
     await call(built(), "assistant", "setGradeCells", { ...options(7), reason: "first look" });
@@ -214,7 +214,7 @@ eachCourse("grades", slices, (built) => {
     await call(built(), "instructor", "setGradeCells", set(built(), columnId, "student", { points: 52 }));
     const change = (pointsMax: number) =>
       attempt(built(), "instructor", "updateGradeColumn", { columnId, pointsMax });
-    assert.match(await change(10), /^points_below_mark: 1 student has more than 10 points .* up to 52/);
+    assert.match(await change(10), /^points_below_grade: 1 student has more than 10 points .* up to 52/);
     assert.equal(await change(60), "done");
     assert.equal(await change(0), "done", "as extra credit");
   });
@@ -271,8 +271,8 @@ eachCourse("grades", slices, (built) => {
       ["updateGradingScheme", { ...base, version: base.version + 1 }, /^stale_version/],
     ] as const)
       assert.match(await attempt(built(), "instructor", name, input), says, name);
-    const marked = set(built(), columnId, "student");
-    await call(built(), "instructor", "setGradeCells", marked);
+    const graded = set(built(), columnId, "student");
+    await call(built(), "instructor", "setGradeCells", graded);
     assert.match(await attempt(built(), "instructor", "removeGradeColumn", { columnId }), /^column_in_use/);
     await call(
       built(),

@@ -27,14 +27,14 @@ export const removeGradeColumn = operation({
         "not_found",
         "This gradebook doesn't have this column, or it belongs to an assignment or quiz.",
       );
-    const marked = await tx
+    const graded = await tx
       .selectFrom("grade_cells")
       .select("student_id")
       .where("column_id", "=", columnId)
       .where((each) => each.or([each("hundredths", "is not", null), each("excused", "=", 1)]))
       .limit(1)
       .executeTakeFirst();
-    if (marked !== undefined)
+    if (graded !== undefined)
       throw new Refusal(
         "column_in_use",
         "This column has grades. Remove them first, or exclude the column from the total and hide it.",

@@ -101,7 +101,7 @@ const cellFates = [
   "counted",
   "dropped",
   "excused",
-  "unmarked",
+  "ungraded",
   "missing_ignored",
   "missing_counted",
   "weightless",

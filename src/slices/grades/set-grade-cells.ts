@@ -135,10 +135,10 @@ async function changedMeanwhile(
   const column = book.columns.find((each) => each.columnId === columnId);
   const who = people.get(last?.changed_by ?? "")?.name ?? translatable("Someone");
   const student = people.get(studentId)?.name ?? translatable("this student");
-  const mark = last?.hundredths_after == null ? "no grade" : `${last.hundredths_after / 100} points`;
+  const grade = last?.hundredths_after == null ? "no grade" : `${last.hundredths_after / 100} points`;
   return new Refusal(
     "stale_version",
-    `${who} changed "${column?.title ?? ""}" for ${student} in the meantime, to ${mark}${last?.excused_after === 1 ? ", excused" : ""}. Check the new value, then try again.`,
+    `${who} changed "${column?.title ?? ""}" for ${student} in the meantime, to ${grade}${last?.excused_after === 1 ? ", excused" : ""}. Check the new value, then try again.`,
     { kind: "conflict" },
   );
 }

@@ -6,7 +6,7 @@ import { type Command, runTranscript } from "#base/data-driven.ts";
 import { MissingPolicy, TotalMethod } from "./schema.ts";
 import { type Cell, letterOf, totalOf } from "./total.ts";
 
-test("what marks come to", () => {
+test("what grades come to", () => {
   runTranscript(join(import.meta.dirname, "testdata/totals.txt"), (command) => {
     if (command.verb === "letter") {
       const letters = pairs(command, "letters").map(([letter, from]) => ({ letter, from: hundred(from) }));
@@ -30,7 +30,7 @@ test("what marks come to", () => {
 });
 
 function cellOf(written: string): Cell {
-  const [, category, columnId = "", mark, max, excused] = present(
+  const [, category, columnId = "", grade, max, excused] = present(
     /^(?:(\w+)\.)?(\w+):([\d.]+|-|m)\/([\d.]+)(x?)$/.exec(written),
     `not a cell: ${written}`,
   );
@@ -38,8 +38,8 @@ function cellOf(written: string): Cell {
     columnId,
     categoryId: category ?? null,
     hundredthsMax: hundred(max),
-    hundredths: mark === "-" || mark === "m" ? null : hundred(mark),
-    isMissing: mark === "m",
+    hundredths: grade === "-" || grade === "m" ? null : hundred(grade),
+    isMissing: grade === "m",
     isExcused: excused === "x",
   };
 }

@@ -36,7 +36,7 @@ export type CellFate =
   | "counted"
   | "dropped"
   | "excused"
-  | "unmarked"
+  | "ungraded"
   | "missing_ignored"
   | "missing_counted"
   | "weightless"
@@ -94,7 +94,7 @@ function countingOf(
   cells: readonly Cell[],
   fates: Map<string, CellFate>,
 ): Counting {
-  const marks = cells.flatMap((cell) => {
+  const grades = cells.flatMap((cell) => {
     const fate = fateOf(cell, missing);
     fates.set(cell.columnId, fate);
     const { columnId, hundredths, hundredthsMax } = cell;
@@ -102,7 +102,7 @@ function countingOf(
       ? [{ columnId, hundredths: hundredths ?? 0, hundredthsMax }]
       : [];
   });
-  return { categoryId: category?.categoryId ?? null, marks, dropMax: category?.dropLowest ?? 0 };
+  return { categoryId: category?.categoryId ?? null, grades, dropMax: category?.dropLowest ?? 0 };
 }
 
 interface Sum {
@@ -113,8 +113,8 @@ interface Sum {
 }
 
 /** Adds up what counts in one category. */
-function sumOf({ categoryId, marks }: Counting, dropped: ReadonlySet<string>): Sum {
-  const kept = marks.filter(({ columnId }) => !dropped.has(columnId));
+function sumOf({ categoryId, grades }: Counting, dropped: ReadonlySet<string>): Sum {
+  const kept = grades.filter(({ columnId }) => !dropped.has(columnId));
   return {
     categoryId,
     hundredths: kept.reduce((sum, { hundredths }) => sum + hundredths, 0),
@@ -126,7 +126,7 @@ function sumOf({ categoryId, marks }: Counting, dropped: ReadonlySet<string>): S
 function fateOf({ isExcused, hundredths, isMissing }: Cell, missing: MissingPolicy): CellFate {
   if (isExcused) return "excused";
   if (hundredths !== null) return "counted";
-  if (!isMissing) return "unmarked";
+  if (!isMissing) return "ungraded";
   return missing === "zero" ? "missing_counted" : "missing_ignored";
 }
 

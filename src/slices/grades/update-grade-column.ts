@@ -32,7 +32,7 @@ export const updateGradeColumn = operation({
   }),
   output: GradeColumn,
   policy: keepsGradebook,
-  refusals: { points_below_mark: "failed_precondition" },
+  refusals: { points_below_grade: "failed_precondition" },
   async handle({ input, tx, now, emit, slices }) {
     const { courseId, columnId } = input;
     const book = await loadBook(tx, courseId, slices);
@@ -92,7 +92,7 @@ async function requireNoGradeAbove(
   if (Number(count) === 0) return;
   const who = Number(count) === 1 ? "1 student has" : `${count} students have`;
   throw new Refusal(
-    "points_below_mark",
+    "points_below_grade",
     `${who} more than ${pointsMax} points in this column, up to ${Number(highest) / 100}. Change those grades first.`,
   );
 }

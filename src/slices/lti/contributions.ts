@@ -2,7 +2,7 @@
 
 import { courseContents } from "#contributions/contents.ts";
 import { copyChoice } from "#contributions/course-setup.ts";
-import { gradedWork, markKey, type StudentMark, unmarked } from "#contributions/grades.ts";
+import { gradedWork, gradeKey, type StudentGrade, ungraded } from "#contributions/grades.ts";
 import { courseParts } from "#contributions/parts.ts";
 import type { Subject } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
@@ -89,10 +89,10 @@ const toolColumns = gradedWork({
       isStarted: () => hasScores(database, item),
     }));
   },
-  async marks(database, { courseId, studentIds }) {
-    const marks = new Map<string, StudentMark>();
+  async grades(database, { courseId, studentIds }) {
+    const grades = new Map<string, StudentGrade>();
     const items = new Map((await selectLineItems(database, courseId).execute()).map((row) => [row.id, row]));
-    if (items.size === 0) return marks;
+    if (items.size === 0) return grades;
     const scores = await tablesOf<LtiTables>(database)
       .selectFrom("lti_scores")
       .selectAll()
@@ -103,16 +103,16 @@ const toolColumns = gradedWork({
       const item = items.get(score.line_item_id);
       if (item === undefined) continue;
       const hundredths = hundredthsOf(item, score);
-      marks.set(markKey(item.id, score.person_id), {
-        ...unmarked,
+      grades.set(gradeKey(item.id, score.person_id), {
+        ...ungraded,
         hundredths,
         gradedAt: hundredths === null ? null : score.scored_at,
         isReleased: hundredths !== null,
-        isHandedIn: hundredths !== null || score.submitted_at !== null,
+        isSubmitted: hundredths !== null || score.submitted_at !== null,
         submittedAt: score.submitted_at,
       });
     }
-    return marks;
+    return grades;
   },
 });
 

@@ -229,7 +229,7 @@ export const materialsLife = courseLifeFor<MaterialsTables>()({
   },
   async bytes(db, courseIds) {
     const found = await bytesByCourse(db, courseIds);
-    return new Map([...found].map(([courseId, taught]) => [courseId, { taught, handedIn: 0 }]));
+    return new Map([...found].map(([courseId, taught]) => [courseId, { taught, submitted: 0 }]));
   },
 });
 
@@ -261,21 +261,21 @@ async function purgeAssignments(tx: Tx, courseId: string): Promise<boolean> {
     .limit(1)
     .execute();
   if (assignment === undefined) return false;
-  const handedIn = await tx
-    .selectFrom("assignments_handed_in")
+  const submitted = await tx
+    .selectFrom("assignments_submitted")
     .select("person_id")
     .where("course_id", "=", courseId)
     .where("assignment_id", "=", assignment.assignment_id)
     .limit(purgedAtOnce)
     .execute();
-  for (const { person_id } of handedIn)
+  for (const { person_id } of submitted)
     await tx
-      .deleteFrom("assignments_handed_in")
+      .deleteFrom("assignments_submitted")
       .where("person_id", "=", person_id)
       .where("course_id", "=", courseId)
       .where("assignment_id", "=", assignment.assignment_id)
       .execute();
-  if (handedIn.length < purgedAtOnce)
+  if (submitted.length < purgedAtOnce)
     await tx.deleteFrom("course_assignments").where("assignment_id", "=", assignment.assignment_id).execute();
   return true;
 }

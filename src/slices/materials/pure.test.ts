@@ -26,7 +26,7 @@ const reader: ReaderFacts = {
   now: 100,
   boundBy: "all rules",
   readIds: new Set(["read"]),
-  handedInIds: new Set(["done"]),
+  submittedIds: new Set(["done"]),
   groupIds: new Set(["blue"]),
 };
 const required = (id: string, kind: "material" | "assignment" = "material", removed = false) => ({
@@ -45,7 +45,7 @@ const cases: readonly [string, Partial<ReleaseRules>, Partial<ReaderFacts>, read
   ["after one that is read", { after: [required("read")] }, {}, []],
   ["after one that is not", { after: [required("other")] }, {}, ["after_material"]],
   ["after one that was removed", { after: [required("other", "material", true)] }, {}, []],
-  ["after work that is handed in", { after: [required("done", "assignment")] }, {}, []],
+  ["after work that is submitted", { after: [required("done", "assignment")] }, {}, []],
   ["after work that is not", { after: [required("read", "assignment")] }, {}, ["after_assignment"]],
   ["for one's group", { groupIds: ["red", "blue"] }, {}, []],
   ["for another group", { groupIds: ["red"] }, {}, ["group"]],

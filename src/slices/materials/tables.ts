@@ -178,7 +178,7 @@ export interface MaterialsTables {
   /** Assignments known from the event log, so that they can be placed and required. */
   course_assignments: CourseAssignmentsTable;
   /** Who has submitted what, as known from the event log. */
-  assignments_handed_in: {
+  assignments_submitted: {
     person_id: string;
     course_id: string;
     assignment_id: string;
@@ -201,7 +201,7 @@ export const materialsTables: Readonly<Record<keyof MaterialsTables, TableFacts>
   material_prerequisites: { personal: [] },
   material_groups: { personal: [] },
   course_assignments: { personal: [] },
-  assignments_handed_in: { personal: ["person_id"] },
+  assignments_submitted: { personal: ["person_id"] },
   material_readings: { personal: ["person_id", "place", "opened_at", "read_at"] },
 };
 

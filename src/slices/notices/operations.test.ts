@@ -105,7 +105,7 @@ eachCourse("notices", slices, (built) => {
     assert(!(await kinds("student")).includes("query_merged"));
   });
 
-  onSqlite().test("handing in, extensions, grades and appeals: each is told once, to whom it concerns", async () => {
+  onSqlite().test("submitting, extensions, grades and appeals: each is told once, to whom it concerns", async () => {
     await quieten(built());
     const { people } = built();
     const assignment = await buildAssignment(built(), { title: "Three shadows", dueInMs: null });

@@ -131,7 +131,7 @@ eachCourse("observers", slices, (built) => {
     }>(built(), "outsider", "assignments.listObservedWork", { courseId, studentId });
     assert.deepEqual(
       work.items.map(({ title, state, grade }) => `${title}: ${state}${grade === null ? "" : ", graded"}`),
-      ["Late by now: missing", "Soon: to_do", "Graded: graded, graded", "Not released: handed_in"],
+      ["Late by now: missing", "Soon: to_do", "Graded: graded, graded", "Not released: submitted"],
     );
     const progress = await must<object>(built(), "outsider", "progress.getCourseProgress", {
       courseId,

@@ -2,12 +2,12 @@
 import { readingStates } from "#contributions/reading.ts";
 import type { NextStep, ProgressCount, ProgressItem } from "./schema.ts";
 
-type Parts = Pick<ProgressCount, "read" | "materials" | "handedIn" | "assignments">;
+type Parts = Pick<ProgressCount, "read" | "materials" | "submitted" | "assignments">;
 
 /** Each material and activity counts as one. Rounded down, so that 100% means everything. */
 export function withPercent(parts: Parts): ProgressCount {
   const all = parts.materials + parts.assignments;
-  const done = parts.read + parts.handedIn;
+  const done = parts.read + parts.submitted;
   return { ...parts, percent: all === 0 ? null : Math.floor((100 * done) / all) };
 }
 
@@ -22,7 +22,7 @@ export function countOf(items: readonly ProgressItem[]): ProgressCount {
   return withPercent({
     read: materials.filter(({ isDone }) => isDone).length,
     materials: materials.length,
-    handedIn: work.filter(({ isDone }) => isDone).length,
+    submitted: work.filter(({ isDone }) => isDone).length,
     assignments: work.length,
   });
 }
@@ -55,5 +55,5 @@ export function nextStepOf(
   if (begun !== undefined) return { why: "go_on", item: begun };
   const [first] = open;
   if (first === undefined) return null;
-  return { why: isReading(first) ? "read" : "hand_in", item: first };
+  return { why: isReading(first) ? "read" : "submit", item: first };
 }

@@ -8,7 +8,7 @@ import { type Sources, type Work, workOfPerson } from "./sources.ts";
 
 export type Courses = ReadonlyMap<string, AttendedCourse>;
 
-export function markOf(courses: Courses, courseId: string) {
+export function courseLabelOf(courses: Courses, courseId: string) {
   return { courseId, courseCode: courses.get(courseId)?.code ?? "" };
 }
 
@@ -16,7 +16,7 @@ export function newsItemOf(
   courses: Courses,
   { kind, id, courseId, title, at, path }: NewThing & Pick<NewsItem, "kind" | "path">,
 ): NewsItem {
-  return { ...markOf(courses, courseId), kind, subjectId: id, title, at, path };
+  return { ...courseLabelOf(courses, courseId), kind, subjectId: id, title, at, path };
 }
 
 /** A person's work in these courses that belongs in a list by date. Days are those of `timeZone`. */
@@ -43,7 +43,7 @@ export async function dueItems(
     const { id: assignmentId, kind, path, title, state, dueAt, untilAt, isOwnDate, courseId } = work;
     const zone = courses.get(courseId)?.timeZone ?? "UTC";
     const facts = { assignmentId, title, bucket, state, isDone, dueAt, untilAt, isOwnDate, timeZone: zone };
-    return [{ ...markOf(courses, courseId), ...facts, kind, path }];
+    return [{ ...courseLabelOf(courses, courseId), ...facts, kind, path }];
   });
   const order = DueBucket.options;
   const last = Number.MAX_SAFE_INTEGER;

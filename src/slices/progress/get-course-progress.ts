@@ -1,7 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import type { ContentsPosition } from "#contributions/contents.ts";
-import { markKey } from "#contributions/grades.ts";
+import { gradeKey } from "#contributions/grades.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
@@ -110,7 +110,7 @@ async function placedWork(
   const positions = await positionsIn(sources, courseId);
   return work.map((each) => {
     const { kind, id, path, title, dueAt } = each;
-    const isExcused = excused.has(markKey(id, studentId));
+    const isExcused = excused.has(gradeKey(id, studentId));
     const isDone = each.receivedAt !== null;
     const found = positions.get(id);
     return {

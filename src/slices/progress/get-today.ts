@@ -5,7 +5,7 @@ import type { Actor, Person } from "#kernel/declare/actor.ts";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";
 import { attendedCourses, courseIdField } from "#slices/courses/api.ts";
 import { timeZonesOf } from "#slices/identity/api.ts";
-import { type Courses, dueItems, markOf, newsItemOf } from "./due-items.ts";
+import { type Courses, dueItems, courseLabelOf, newsItemOf } from "./due-items.ts";
 import { type NewsItem, newsMax, recentMax, Today, waitingMax } from "./schema.ts";
 import {
   liveThings,
@@ -69,7 +69,7 @@ export const getToday = operation({
       live: (await liveThings(sources, actor, all)).map(({ courseId, title, path }) => ({
         title,
         path,
-        ...markOf(courses, courseId),
+        ...courseLabelOf(courses, courseId),
       })),
       due: await dueItems(sources, courses, {
         ...{ personId: person.personId, courseIds: studied, now, timeZone },
@@ -81,14 +81,18 @@ export const getToday = operation({
       reading: reading.map(({ id, ...one }) => ({
         ...one,
         materialId: id,
-        ...markOf(courses, one.courseId),
+        ...courseLabelOf(courses, one.courseId),
       })),
       grading: grading.map(({ id, ...one }) => ({
         ...one,
         assignmentId: id,
-        ...markOf(courses, one.courseId),
+        ...courseLabelOf(courses, one.courseId),
       })),
-      queries: queries.map(({ id, ...one }) => ({ ...one, queryId: id, ...markOf(courses, one.courseId) })),
+      queries: queries.map(({ id, ...one }) => ({
+        ...one,
+        queryId: id,
+        ...courseLabelOf(courses, one.courseId),
+      })),
     };
   },
 });

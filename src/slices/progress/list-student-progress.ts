@@ -88,8 +88,8 @@ function keyOf({ progress: one, urgencyKey }: AssessedStudent, sort: ProgressSor
       return 0;
     case "read":
       return share(count.read, count.materials);
-    case "handed_in":
-      return share(count.handedIn, count.assignments);
+    case "submitted":
+      return share(count.submitted, count.assignments);
     case "missing":
       return -one.missing;
     case "late":

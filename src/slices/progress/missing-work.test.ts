@@ -168,7 +168,7 @@ eachCourse("dates of work", slices, (built) => {
     const { mine } = await kernel.must<Assignment>(people.student.token, "assignments.getAssignment", {
       assignmentId,
     });
-    assert.deepEqual([mine?.state, mine?.isLate], ["handed_in", false]);
+    assert.deepEqual([mine?.state, mine?.isLate], ["submitted", false]);
     const { submission } = await kernel.must<{ submission: MySubmission }>(
       people.student.token,
       "assignments.getMySubmission",

@@ -117,7 +117,7 @@ eachCourse("progress", slices, (built) => {
     kernel.clock.advance(dayMs);
     assert.equal(await of("student", "Was due"), undefined);
     for (const who of ["instructor", "observer", "outsider", "former"] as const)
-      assert.deepEqual((await todayOf(built(), who)).due, [], `${who} hands nothing in`);
+      assert.deepEqual((await todayOf(built(), who)).due, [], `${who} submits nothing`);
   });
 
   test("Today: what came since the last visit, and reading writes nothing", async () => {
@@ -139,7 +139,7 @@ eachCourse("progress", slices, (built) => {
     await buildMaterial(built(), { published: false, title: "A draft" });
     const { materialId } = await buildMaterial(built(), { published: true, title: "Light" });
     await must(built(), "instructor", "courses.postAnnouncement", { courseId, title: "Room changed" });
-    const assignment = await buildAssignment(built(), { title: "Marked" });
+    const assignment = await buildAssignment(built(), { title: "Graded" });
     await buildGrade(built(), await buildSubmission(built(), assignment), { points: 9 });
     const query = { courseId, title: "How far?", body: "How far is it?" };
     const { queryId } = await must<{ queryId: string }>(built(), "student", "queries.createQuery", query);
@@ -150,12 +150,12 @@ eachCourse("progress", slices, (built) => {
     await must(built(), "instructor", "assignments.releaseGrades", { assignmentId: assignment.assignmentId });
     await must(built(), "assistant", "queries.answerQuery", { queryId, body: "Far." });
     kernel.clock.advance(1_000);
-    assert.deepEqual((await kinds("student")).slice(0, 2).sort(), ["answer How far?", "grade Marked"]);
+    assert.deepEqual((await kinds("student")).slice(0, 2).sort(), ["answer How far?", "grade Graded"]);
     assert(!(await kinds("classmate")).some((each) => /^(grade|answer)/.test(each)), "not the classmate's");
     await must(built(), "instructor", "grades.updateGradeColumn", {
       ...{ courseId, columnId: assignment.assignmentId, posted: false },
     });
-    assert(!(await kinds("student")).includes("grade Marked"), "its column is hidden");
+    assert(!(await kinds("student")).includes("grade Graded"), "its column is hidden");
     await must(built(), "instructor", "grades.updateGradeColumn", {
       ...{ courseId, columnId: assignment.assignmentId, posted: true },
     });
@@ -305,7 +305,7 @@ eachCourse("progress", slices, (built) => {
       people.student.id,
     ]);
     assert.deepEqual(ids(await listOf(built(), { groupId: "no-such-group" })), []);
-    for (const sort of ["behind", "name", "read", "handed_in", "missing", "late", "active", "total"]) {
+    for (const sort of ["behind", "name", "read", "submitted", "missing", "late", "active", "total"]) {
       const first = await listOf(built(), { sort, limit: 1 });
       const second = await listOf(built(), { sort, limit: 1, cursor: first.nextCursor ?? "" });
       assert.deepEqual(

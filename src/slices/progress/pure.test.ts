@@ -86,7 +86,7 @@ test("a percentage is rounded down, so that 100 % means everything", () => {
   assert.equal(countOf([...many, item("last", done)]).percent, 100);
   assert.equal(countOf([item("not for them", { isCounted: false })]).percent, null);
   assert.deepEqual(countOf([item("a", done), item("b", { kind: "assignment", state: "to_do" })]), {
-    ...{ read: 1, materials: 1, handedIn: 0, assignments: 1, percent: 50 },
+    ...{ read: 1, materials: 1, submitted: 0, assignments: 1, percent: 50 },
   });
 });
 
@@ -105,6 +105,6 @@ test("next is what is overdue and still taken, then what is due soon, then what 
   assert.equal(next([...reading, work("soon", { dueAt: now + dayMs })]), "due_soon soon");
   assert.equal(next([...reading, work("far", { dueAt: now + 9 * dayMs })]), "go_on begun");
   assert.equal(next([item("locked", { state: "locked" }), item("open")]), "read open");
-  assert.equal(next([work("free", {})]), "hand_in free");
+  assert.equal(next([work("free", {})]), "submit free");
   assert.equal(next([work("not yet", { state: "upcoming" }), item("done", { isDone: true })]), null);
 });

@@ -35,14 +35,14 @@ export const DueBucket = z.enum(["overdue", "today", "week", "later", "undated"]
 export type DueBucket = z.output<typeof DueBucket>;
 
 const instant = (what: string) => z.int().meta({ description: `${what}, in milliseconds UTC.` });
-const CourseMark = {
+const CourseLabel = {
   courseId: z.string(),
   courseCode: z.string(),
 };
 
 export const DueItem = z
   .object({
-    ...CourseMark,
+    ...CourseLabel,
     assignmentId: z.string().meta({ description: "The id of the work. `kind` says what it is." }),
     title: z.string(),
     bucket: DueBucket,
@@ -60,7 +60,7 @@ export type DueItem = z.output<typeof DueItem>;
 
 export const NewsItem = z
   .object({
-    ...CourseMark,
+    ...CourseLabel,
     kind: declaredKinds((slices) => ["grade", ...news.of(slices).map(({ kind }) => kind)]),
     subjectId: z.string().meta({
       description: "The id of the thing that it's about.",
@@ -74,7 +74,7 @@ export type NewsItem = z.output<typeof NewsItem>;
 
 export const OpenReading = z
   .object({
-    ...CourseMark,
+    ...CourseLabel,
     materialId: z.string(),
     title: z.string(),
     place: z
@@ -88,7 +88,7 @@ export const OpenReading = z
 
 export const WaitingGrading = z
   .object({
-    ...CourseMark,
+    ...CourseLabel,
     assignmentId: z.string().meta({ description: "The id of the work. `kind` says what it is." }),
     title: z.string(),
     toGrade: z.int().meta({ description: "The number of submissions to grade." }),
@@ -103,14 +103,14 @@ export const WaitingGrading = z
 
 export const WaitingQuestion = z
   .object({
-    ...CourseMark,
+    ...CourseLabel,
     queryId: z.string(),
     title: z.string(),
     waitingSince: instant("How long it has been waiting"),
   })
   .meta({ id: "WaitingQuestion" });
 
-const LiveItem = z.object({ ...CourseMark, title: z.string(), path: pathField }).meta({ id: "LiveItem" });
+const LiveItem = z.object({ ...CourseLabel, title: z.string(), path: pathField }).meta({ id: "LiveItem" });
 
 export const Today = z
   .object({
@@ -168,7 +168,7 @@ export const ProgressCount = z
   .object({
     read: z.int(),
     materials: z.int().meta({ description: "The number of materials that count." }),
-    handedIn: z.int(),
+    submitted: z.int(),
     assignments: z.int().meta({ description: "The number of assignments and other activities that count." }),
     percent: z.int().nullable().meta({
       description: "The percentage of items that are read or submitted. Null if nothing counts.",
@@ -179,7 +179,7 @@ export type ProgressCount = z.output<typeof ProgressCount>;
 
 export const NextStep = z
   .object({
-    why: z.enum(["overdue", "due_soon", "go_on", "read", "hand_in"]),
+    why: z.enum(["overdue", "due_soon", "go_on", "read", "submit"]),
     item: ProgressItem,
   })
   .meta({ id: "NextStep" });
@@ -259,7 +259,7 @@ export const ProgressFilter = z.enum(["all", "behind", "missing", "inactive"]).m
 export type ProgressFilter = z.output<typeof ProgressFilter>;
 
 export const ProgressSort = z
-  .enum(["behind", "name", "read", "handed_in", "missing", "late", "active", "total"])
+  .enum(["behind", "name", "read", "submitted", "missing", "late", "active", "total"])
   .meta({ id: "ProgressSort", description: "Most urgent first, or by name." });
 export type ProgressSort = z.output<typeof ProgressSort>;
 

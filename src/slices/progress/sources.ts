@@ -136,7 +136,7 @@ export async function newGrades({ db, slices }: Sources, question: NewGradesQues
     .slice(0, question.limit);
 }
 
-/** Who is excused from what, by `markKey`: everyone in the course, or one student. */
+/** Who is excused from what, by `gradeKey`: everyone in the course, or one student. */
 export async function excusedIn({ db, slices }: Sources, courseId: string, studentId?: string) {
   return new Set(
     await gather(await gradebookFacts.ready(db, slices), ({ excused }) => excused(db, courseId, studentId)),

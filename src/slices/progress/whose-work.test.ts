@@ -154,7 +154,7 @@ async function build({ test: kernel, people, course }: BuiltCourse): Promise<Sce
                 ...attempt,
                 received_at,
                 late: 0,
-                handed_in_by: null,
+                submitted_by: null,
                 text_answer: "Here.",
                 receipt_text: null,
               },
@@ -271,7 +271,7 @@ eachCourse("whose work it is", slices, (built) => {
           { assignmentId },
         );
         assert.deepEqual(
-          [submission?.isHandedIn ?? false, submission?.grade?.points ?? null],
+          [submission?.isSubmitted ?? false, submission?.grade?.points ?? null],
           [truth.isSubmitted, truth.points],
           `assignment: ${about}`,
         );

@@ -52,6 +52,6 @@ export const queriesLife = courseLifeFor<QueriesTables>()({
   },
   async bytes(db, courseIds) {
     const bytes = await queryFiles.bytes(db, courseIds);
-    return new Map([...bytes].map(([id, handedIn]) => [id, { taught: 0, handedIn }]));
+    return new Map([...bytes].map(([id, submitted]) => [id, { taught: 0, submitted }]));
   },
 });

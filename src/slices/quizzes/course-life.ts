@@ -70,6 +70,6 @@ export const quizzesLife = courseLifeFor<QuizzesTables>()({
       .where("course_id", "in", courseIds)
       .groupBy("course_id")
       .execute();
-    return new Map(rows.map((row) => [row.course_id, { taught: 0, handedIn: Number(row.bytes) }]));
+    return new Map(rows.map((row) => [row.course_id, { taught: 0, submitted: Number(row.bytes) }]));
   },
 });

@@ -76,7 +76,7 @@ export interface QuizAttemptsTable {
   /** The page that may save answers. */
   holder: string | null;
   /** JSON: how answers are scored, as set when it started. */
-  marking: string;
+  scoring: string;
   /** The sum so far. Null while it's open. */
   points_hundredths: number | null;
   points_max_hundredths: number;

@@ -38,6 +38,6 @@ export const reviewsLife = courseLifeFor<ReviewsTables>()({
       .where("course_id", "in", courseIds)
       .groupBy("course_id")
       .execute();
-    return new Map(rows.map((row) => [row.course_id, { taught: 0, handedIn: Number(row.bytes) }]));
+    return new Map(rows.map((row) => [row.course_id, { taught: 0, submitted: Number(row.bytes) }]));
   },
 });

@@ -1,7 +1,7 @@
 /** Where people come across packages: in modules, in the gradebook, in the audit trail and in explanations of access. */
 
 import { courseContents } from "#contributions/contents.ts";
-import { gradedWork, markKey, type StudentMark, unmarked } from "#contributions/grades.ts";
+import { gradedWork, gradeKey, type StudentGrade, ungraded } from "#contributions/grades.ts";
 import { on } from "#kernel/declare/event.ts";
 import { actsOn, type ThingKind } from "#kernel/declare/things.ts";
 import { loadResults } from "./attempts/results.ts";
@@ -63,8 +63,8 @@ export const packageColumns = gradedWork({
       isStarted: () => hasAttempts(database, row),
       loadText: async () => row.description,
     })),
-  async marks(database, { courseId, studentIds }) {
-    const marks = new Map<string, StudentMark>();
+  async grades(database, { courseId, studentIds }) {
+    const grades = new Map<string, StudentGrade>();
     for (const row of await packagesIn(database, courseId)) {
       if (row.points_max_hundredths === 0) continue;
       const resultOf = await loadResults(database, row, studentIds);
@@ -76,11 +76,11 @@ export const packageColumns = gradedWork({
           gradedAt: finishedAt,
           submittedAt: finishedAt,
           isReleased: true,
-          isHandedIn: true,
+          isSubmitted: true,
         };
-        marks.set(markKey(row.id, studentId), { ...unmarked, ...graded });
+        grades.set(gradeKey(row.id, studentId), { ...ungraded, ...graded });
       }
     }
-    return marks;
+    return grades;
   },
 });

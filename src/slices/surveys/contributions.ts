@@ -1,7 +1,7 @@
 /** Where people come across surveys: in what is due, the gradebook, the calendar and notifications. */
 
 import { calendarDates } from "#contributions/calendar.ts";
-import { gradedWork, markKey, unmarked } from "#contributions/grades.ts";
+import { gradedWork, gradeKey, ungraded } from "#contributions/grades.ts";
 import { notification } from "#contributions/notifications.ts";
 import { courseParts } from "#contributions/parts.ts";
 import type { Subject } from "#contributions/subject.ts";
@@ -61,7 +61,7 @@ async function loadParts(database: Database, rows: readonly ListedRow[], personI
 }
 
 function workState(part: Awaited<ReturnType<typeof loadParts>>[number], now: number): WorkState {
-  if (part.hasAnswered) return "handed_in";
+  if (part.hasAnswered) return "submitted";
   const state = stateOf(part.row, part, now);
   if (state === "upcoming") return state;
   if (state === "open") return "to_do";
@@ -100,16 +100,16 @@ const surveyColumns = gradedWork({
       isDraft: row.published === 0,
       isStarted: async () => (await countResponses(tablesOf(database), row)) > 0,
     })),
-  async marks(database, { courseId, studentIds }) {
+  async grades(database, { courseId, studentIds }) {
     const parts = await loadParts(database, await surveysIn(database, [courseId]), studentIds);
     return new Map(
       parts.map(({ row, studentId, hasAnswered, closesAt, untilAt, isExpected }) => [
-        markKey(row.id, studentId),
+        gradeKey(row.id, studentId),
         {
-          ...unmarked,
+          ...ungraded,
           isExpected,
           ...(closesAt !== row.closes_at && { ownDueAt: closesAt, ownMissingAfter: untilAt }),
-          ...(hasAnswered && { hundredths: row.points_hundredths, isHandedIn: true, isReleased: true }),
+          ...(hasAnswered && { hundredths: row.points_hundredths, isSubmitted: true, isReleased: true }),
         },
       ]),
     );

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import type { Kysely } from "kysely";
 import type { JsonObject } from "#base/json.ts";
 import { hourMs } from "#base/time-units.ts";
-import { gradedWork, markKey } from "#contributions/grades.ts";
+import { gradedWork, gradeKey } from "#contributions/grades.ts";
 import { dueWork } from "#contributions/work.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
@@ -129,11 +129,11 @@ eachCourse("surveys", [surveysSlice], (built) => {
     clock.advance(hourMs);
     assert.partialDeepStrictEqual(await due(), [{ id, state: "missing" }]);
     await assert.rejects(answer(responseTo(id, "Fine"), "classmate"), /isn't open/);
-    const marks = await read(async (db) =>
-      gradedWork.of([surveysSlice])[0]?.marks(db, { courseId, studentIds, now: clock.now() }),
+    const grades = await read(async (db) =>
+      gradedWork.of([surveysSlice])[0]?.grades(db, { courseId, studentIds, now: clock.now() }),
     );
     assert.deepEqual(
-      studentIds.map((each) => marks?.get(markKey(id, each))?.hundredths),
+      studentIds.map((each) => grades?.get(gradeKey(id, each))?.hundredths),
       [200, null],
     );
     await update(id, 2, { isEnded: true });

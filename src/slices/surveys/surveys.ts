@@ -1,6 +1,6 @@
 /** Loads surveys, and works out what they are for one person. */
 import { present } from "#base/assert.ts";
-import { markKey } from "#contributions/grades.ts";
+import { gradeKey } from "#contributions/grades.ts";
 import type { CourseAccess } from "#contributions/membership.ts";
 import type { Viewing } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
@@ -65,10 +65,10 @@ export async function loadOwn(database: Database, rows: readonly ListedRow[], st
     )
     .where("student_id", "in", studentIds)
     .execute();
-  const answered = new Set(participants.map((each) => markKey(each.survey_id, each.student_id)));
+  const answered = new Set(participants.map((each) => gradeKey(each.survey_id, each.student_id)));
   return (row: ListedRow, studentId: string) => ({
     ...assigned.datesOf(row.id, studentId, datesOf(row)),
-    hasAnswered: answered.has(markKey(row.id, studentId)),
+    hasAnswered: answered.has(gradeKey(row.id, studentId)),
     assignedSince: assigned.since(row.id, studentId),
   });
 }

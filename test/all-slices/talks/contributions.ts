@@ -1,7 +1,7 @@
 /** How talks take part in notifications, search, the calendar and the gradebook. */
 
 import { calendarDates } from "#contributions/calendar.ts";
-import { gradedWork, markKey, unmarked } from "#contributions/grades.ts";
+import { gradedWork, gradeKey, ungraded } from "#contributions/grades.ts";
 import { notification } from "#contributions/notifications.ts";
 import type { Subject } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
@@ -87,11 +87,11 @@ export const talksContributions = [
         isStarted: async () => row.points !== null,
       }));
     },
-    marks: async (database, { courseId }) =>
+    grades: async (database, { courseId }) =>
       new Map(
         (await talksWith(database, "course_id", [courseId])).map(({ id, studentId, points }) => [
-          markKey(id, studentId),
-          { ...unmarked, hundredths: points === null ? null : points * 100, isReleased: true },
+          gradeKey(id, studentId),
+          { ...ungraded, hundredths: points === null ? null : points * 100, isReleased: true },
         ]),
       ),
   }),

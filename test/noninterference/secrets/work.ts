@@ -100,15 +100,15 @@ export const workSecrets = [
     const cell = { columnId, studentId: student.id, version: 1, points: either(2, 9), excused: false };
     await teacher.does("grades.setGradeCells", { cells: [cell] });
   }),
-  secret("who marks, and a first mark", staff, async ({ teacher, assistant, student, either }) => {
+  secret("who grades, and a first grade", staff, async ({ teacher, assistant, student, either }) => {
     const { assignmentId } = await teacher.does("assignments.createAssignment", essay);
     const [first, second] = [either(teacher, assistant), either(assistant, teacher)];
-    const markers = { firstMarkers: [first.id], secondMarkers: [second.id] };
+    const graders = { firstGraders: [first.id], secondGraders: [second.id] };
     await teacher.does("assignments.updateGrading", {
       assignmentId,
       version: 0,
-      marking: "double_blind",
-      ...markers,
+      workflow: "double_blind",
+      ...graders,
     });
     const submissionId = await submit(student, assignmentId);
     await first.does("assignments.gradeSubmission", { submissionId, version: 1, points: either(2, 9) });

@@ -6,7 +6,7 @@ import { seededRandom } from "#base/random.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import { buildPerson, buildSchool } from "#slices/identity/fixtures.ts";
 
-export interface HandedInBy {
+export interface Submitter {
   readonly id: string;
   readonly name: string;
   readonly fileName: string;
@@ -14,11 +14,11 @@ export interface HandedInBy {
   readonly bytes: () => Buffer;
 }
 
-export interface HandedIn {
+export interface SubmittedWork {
   /** The instructor's token. */
   readonly token: string;
   readonly assignmentId: string;
-  readonly students: readonly HandedInBy[];
+  readonly students: readonly Submitter[];
 }
 
 /** Names, and their folder names that every file system accepts. */
@@ -40,14 +40,14 @@ export function folderOf(name: string): string {
   return safe + name.slice(plain.length);
 }
 
-export async function handInAll(
+export async function submitAll(
   kernel: Kernel,
   {
     students: count,
     bytesEach,
     seed,
   }: { readonly students: number; readonly bytesEach: number; readonly seed: number },
-): Promise<HandedIn> {
+): Promise<SubmittedWork> {
   const { blobs, tokens } = kernel.services;
   const ground = { kernel, clock: systemClock, tokens };
   const random = seededRandom(seed);
@@ -68,7 +68,7 @@ export async function handInAll(
     "assignments.createAssignment",
     { courseId, title: "Shadow", pointsMax: 10, published: true },
   );
-  const students: HandedInBy[] = [];
+  const students: Submitter[] = [];
   await inTurns(count, async (nth) => {
     const [first] = names[nth % names.length] ?? names[0];
     // Every name appears twice if there are enough people.

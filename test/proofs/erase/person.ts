@@ -90,7 +90,7 @@ export async function liveInSchool(cluster: TestCluster, mark: string): Promise<
   await teacher.ask("assignments.grantExtension", {
     ...{ assignmentId: essay, studentId: person.id, extraAttempts: 1, reason: said("Ill:") },
   });
-  const sharedText = "Everybody hands this in, word for word.";
+  const sharedText = "Everyone submits this, word for word.";
   await person.ask("assignments.saveDraft", { assignmentId: later, text: said("A draft by"), version: 0 });
   await person.ask("assignments.addDraftFile", {
     assignmentId: later,
@@ -104,11 +104,11 @@ export async function liveInSchool(cluster: TestCluster, mark: string): Promise<
     assignmentId: later,
     uploadId: await upload(mate, "shared.txt", sharedText),
   });
-  const handedIn = await person.ask("assignments.submitAssignment", {
+  const submitted = await person.ask("assignments.submitAssignment", {
     assignmentId: essay,
     uploadId: await upload(person, `essay ${mark}.txt`, said("An essay by")),
   });
-  const submissionId = String(handedIn.submissionId);
+  const submissionId = String(submitted.submissionId);
   await teacher.ask("assignments.addFeedbackFile", {
     submissionId,
     uploadId: await upload(teacher, `to ${mark}.txt`, said("Dear")),

@@ -70,7 +70,7 @@ const bodies: readonly string[] = [
 export function createInputs({ below, pick, ids: known, now }: Choices) {
   const ids = [...new Set([...known.values()].flat())];
   const byField = new Map<string, readonly string[]>();
-  /** Usually an id of the kind in the field's name: `groupSetIds` gets ids of `groupSet`, `markerId` any. */
+  /** Usually an id of the kind in the field's name: `groupSetIds` gets ids of `groupSet`, `graderId` any. */
   const anIdFor = (field: string): string => {
     if (below(4) === 0) return pick(ids);
     const fitting = byField.get(field) ?? idsFor(field, known);

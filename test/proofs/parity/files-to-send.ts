@@ -132,7 +132,10 @@ export function handsOf({ assignmentId, quiz, recordingId }: Things): Readonly<R
     "identity.uploadPeopleImport": { by: "admin", file: text("people – new.csv", people) },
     "items.uploadItemImport": { by: "teacher", file: text("cells.gift", ["Cells divide.{T}"]) },
     "transfers.uploadCourseImport": { by: "teacher", file: text("course.imscc", ["No course"]) },
-    "grades.uploadGradeImport": { by: "teacher", file: text("marks.csv", ["email;Oral", "a@b.example;7,5"]) },
+    "grades.uploadGradeImport": {
+      by: "teacher",
+      file: text("grades.csv", ["email;Oral", "a@b.example;7,5"]),
+    },
     "assignments.addAssignmentAttachment": { by: "teacher", file: office },
     "assignments.addUnsentAttachment": { by: "teacher", file: office },
     "assignments.replaceAssignmentAttachment": { by: "teacher", file: { ...office, fileName: "Neu.docx" } },

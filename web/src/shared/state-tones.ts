@@ -6,7 +6,7 @@ type State = ReadOutput<"progress.getCourseProgress">["modules"][number]["items"
 
 export const stateTones: Readonly<Partial<Record<State, Tone>>> = {
   read: "good",
-  handed_in: "good",
+  submitted: "good",
   graded: "good",
   late: "warm",
   draft: "warm",

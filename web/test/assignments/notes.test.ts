@@ -125,7 +125,7 @@ test("notes on the last page of a rotated 300-page PDF: on the student's screen,
   const file = { name: "thesis.pdf", mimeType: "application/pdf", buffer: Buffer.from(await pdf.save()) };
   await lena.locator('main input[type="file"]').last().setInputFiles(file);
   await lena.getByRole("button", { name: say("attach.remove", { file: file.name }) }).waitFor();
-  await lena.getByRole("button", { name: say("submit.handIn"), exact: true }).click();
+  await lena.getByRole("button", { name: say("submit.submit"), exact: true }).click();
   await lena.getByText(say("submit.waiting")).waitFor();
 
   const ines = await demo.openAs("ines", `${path}/grade`);

@@ -84,7 +84,7 @@ eachCourse("annotations", [materialsSlice, assignmentsSlice], (built) => {
   test("blind graders see each other's annotations only when both have graded", async () => {
     const { assignmentId, submissionId, note, seenBy } = await submitted();
     const { version } = await must<{ version: number }>("instructor", "getGrading", { assignmentId });
-    await must("instructor", "updateGrading", { assignmentId, version, marking: "double_blind" });
+    await must("instructor", "updateGrading", { assignmentId, version, workflow: "double_blind" });
     await must("assistant", "saveAnnotation", note("One"));
     await must("instructor", "saveAnnotation", note("Two"));
     await buildGrade(built(), { submissionId });

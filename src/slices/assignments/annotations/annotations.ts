@@ -5,8 +5,8 @@ import { peopleByIds } from "#slices/identity/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { gradingRow } from "../grading/grading-settings.ts";
 import type { AnnotationsTable } from "../grading/grading-tables.ts";
-import { marksGiven } from "../grading/mark-work.ts";
-import { placesSeenBy } from "../grading/marking.ts";
+import { gradesGiven } from "../grading/grade-work.ts";
+import { placesSeenBy } from "../grading/two-graders.ts";
 import { loadParticipation } from "../submissions/own-attempts.ts";
 import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
 import type { Annotation, AnnotationShape } from "./annotation-schema.ts";
@@ -30,12 +30,12 @@ export async function annotationsForGrader(
   graderId: string,
 ): Promise<AnnotationsTable[]> {
   const rows = await loadAnnotations(db, work.id);
-  const { marking } = await gradingRow(db, await assignmentRow(db, work.assignment_id));
-  if (marking === "single") return rows;
-  const given = (await marksGiven(db, work.id)).filter(({ attempt }) => attempt === work.attempt);
-  const places = placesSeenBy(graderId, { marking, given });
+  const { workflow } = await gradingRow(db, await assignmentRow(db, work.assignment_id));
+  if (workflow === "single") return rows;
+  const given = (await gradesGiven(db, work.id)).filter(({ attempt }) => attempt === work.attempt);
+  const places = placesSeenBy(graderId, { workflow, given });
   if (places.length === 2) return rows;
-  const authors = given.filter(({ place }) => places.includes(place)).map(({ markerId }) => markerId);
+  const authors = given.filter(({ place }) => places.includes(place)).map(({ graderId }) => graderId);
   return rows.filter(({ author_id }) => author_id === graderId || authors.includes(author_id));
 }
 

@@ -87,9 +87,9 @@ export const listAssignments = operation({
   },
 });
 
-const statesOfFilter: Readonly<Record<"to_do" | "handed_in" | "graded" | "missing", readonly WorkState[]>> = {
+const statesOfFilter: Readonly<Record<"to_do" | "submitted" | "graded" | "missing", readonly WorkState[]>> = {
   to_do: ["to_do", "draft", "missing"],
-  handed_in: ["handed_in", "late"],
+  submitted: ["submitted", "late"],
   graded: ["graded"],
   missing: ["missing"],
 };

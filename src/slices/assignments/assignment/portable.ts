@@ -85,7 +85,7 @@ export const portableAssignments = portableKindFor<AssignmentsTables>()({
     }
     if (await hasLaterRubric(tx, assignmentId))
       throw new Refusal("failed_precondition", "Its rubric was added or changed since.");
-    for (const table of ["rubrics", "assignment_markers", "assignment_grading"] as const)
+    for (const table of ["rubrics", "assignment_graders", "assignment_grading"] as const)
       await tx.deleteFrom(table).where("assignment_id", "=", assignmentId).execute();
     await tx.deleteFrom("assignments").where("id", "=", assignmentId).execute();
     emit(assignmentDeleted, { assignmentId, courseId });

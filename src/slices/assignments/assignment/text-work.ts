@@ -8,11 +8,11 @@ import { personOf, refusalOfDecision } from "#kernel/declare/policy.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { isLate, windowAt } from "../deadlines/dates.ts";
 import { assignmentUpdated } from "../events.ts";
-import { assignmentRows, handsInAssignment } from "../policy.ts";
+import { assignmentRows, submitsAssignment } from "../policy.ts";
 import type { Sign } from "../receipts/receipt.ts";
 import { submissionOf } from "../submissions/owners.ts";
 import { textAnswerLengthMax } from "../submissions/submission-schema.ts";
-import { handInRefusals, loadSubmissionContext, takeAttempt, type Work } from "../submissions/submitting.ts";
+import { submitRefusals, loadSubmissionContext, takeAttempt, type Work } from "../submissions/submitting.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import { insertAssignment } from "./create-assignment.ts";
 import { instructionsLengthMax, newSettingsFields } from "./settings-schema.ts";
@@ -24,7 +24,7 @@ type Command = Omit<Step<never>, "tx"> & { readonly tx: Database; readonly actor
 export type TextSubmitting = Command & { readonly facts: { readonly sign: Sign } };
 
 /** What `submitText` can refuse with. */
-export const textRefusals = handInRefusals;
+export const textRefusals = submitRefusals;
 
 const Settings = z.object(newSettingsFields);
 
@@ -68,7 +68,7 @@ export async function submitText(command: TextSubmitting, assignmentId: string, 
   const { actor, now } = command;
   const { personId } = personOf(actor);
   const tx = tablesOf<AssignmentsTables>(command.tx);
-  const decision = await handsInAssignment.decide({ actor, now, database: tx, input: { assignmentId } });
+  const decision = await submitsAssignment.decide({ actor, now, database: tx, input: { assignmentId } });
   if (!decision.allowed) throw refusalOfDecision(decision);
   const { row } = decision.found;
   if (row.accepts_text === 0 || row.group_set_id !== null || row.anonymous === 1)

@@ -43,7 +43,7 @@ export const updateAssignment = operation({
   refusals: {
     stale_version: "conflict",
     has_submissions: "failed_precondition",
-    points_below_mark: "failed_precondition",
+    points_below_grade: "failed_precondition",
     rubric_changing: "conflict",
     rubric_sum: "failed_precondition",
     names_hidden: "failed_precondition",
@@ -57,7 +57,7 @@ export const updateAssignment = operation({
     if (row.published === 1 && !isPublished) await requireNoWork(tx, row.id);
     const columns = columnsOf(withChanges(settingsOf(row), changed));
     if (columns.points_max_hundredths < row.points_max_hundredths)
-      await requireNoMarkAbove(tx, row.id, columns.points_max_hundredths);
+      await requireNoGradeAbove(tx, row.id, columns.points_max_hundredths);
     if (columns.points_max_hundredths !== row.points_max_hundredths)
       await requireRubricGives(tx, row.id, columns.points_max_hundredths);
     const by = changedBy(actor);
@@ -142,7 +142,7 @@ async function requireNoWork(tx: Kysely<AssignmentsTables>, assignmentId: string
     );
 }
 
-async function requireNoMarkAbove(
+async function requireNoGradeAbove(
   tx: Kysely<AssignmentsTables>,
   assignmentId: string,
   hundredthsMax: number,
@@ -156,7 +156,7 @@ async function requireNoMarkAbove(
   const highest = Math.max(Number(raw ?? 0), Number(counting ?? 0));
   if (highest > hundredthsMax)
     throw new Refusal(
-      "points_below_mark",
+      "points_below_grade",
       `Someone already has ${fromHundredths(highest)} points for this assignment. Change that grade first.`,
     );
 }

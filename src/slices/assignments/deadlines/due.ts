@@ -1,11 +1,11 @@
 /** Upcoming due dates, for reminders. */
 
-import { markKey, unmarked } from "#contributions/grades.ts";
+import { gradeKey, ungraded } from "#contributions/grades.ts";
 import type { DueDate } from "#contributions/notifications.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { assignedDeadlines } from "#slices/courses/api.ts";
 import { isVisibleToStudents } from "#slices/materials/api.ts";
-import { marksOfStudents } from "../grading/marks.ts";
+import { gradesOfStudents } from "../grading/student-grades.ts";
 import type { AssignmentsTables } from "../tables.ts";
 
 /**
@@ -74,9 +74,9 @@ export async function studentsOwing(
     .where("id", "=", id)
     .executeTakeFirst();
   if (assignment === undefined || !(await isVisibleToStudents(database, assignment))) return [];
-  const marks = await marksOfStudents(database, { courseId, studentIds });
+  const grades = await gradesOfStudents(database, { courseId, studentIds });
   return studentIds.filter((studentId) => {
-    const { isHandedIn, isExpected, ownDueAt } = marks.get(markKey(id, studentId)) ?? unmarked;
-    return isExpected && !isHandedIn && (ownDueAt ?? assignment.dueAt) === dueAt;
+    const { isSubmitted, isExpected, ownDueAt } = grades.get(gradeKey(id, studentId)) ?? ungraded;
+    return isExpected && !isSubmitted && (ownDueAt ?? assignment.dueAt) === dueAt;
   });
 }

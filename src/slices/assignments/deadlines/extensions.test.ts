@@ -39,7 +39,7 @@ eachCourse("extensions", [materialsSlice, assignmentsSlice], (built) => {
     await student.add("shadow.md");
     assert.equal((await student.submit(1)).late, false);
     const seen = await student.must<Assignment>("getAssignment");
-    assert.deepEqual([seen.mine?.state, seen.mine?.dueAt, seen.dueAt], ["handed_in", dueAt, now + 1_000]);
+    assert.deepEqual([seen.mine?.state, seen.mine?.dueAt, seen.dueAt], ["submitted", dueAt, now + 1_000]);
 
     const { extensionId } = given;
     assert.match(await refusal("revokeExtension", { extensionId, version: 7 }), /^stale_version/);
@@ -70,10 +70,10 @@ eachCourse("extensions", [materialsSlice, assignmentsSlice], (built) => {
       [everybodys.dueAt, everybodys.untilAt, false, "open"],
     );
     const counts = async () => (await teach<Assignment>("getAssignment", { assignmentId })).counts;
-    assert.deepEqual(await counts(), { expected: 2, handedIn: 0, late: 0, toGrade: 0, missing: 0 });
+    assert.deepEqual(await counts(), { expected: 2, submitted: 0, late: 0, toGrade: 0, missing: 0 });
     await desk.add("shadow.md");
     assert.equal((await desk.submit(1)).late, false);
-    assert.deepEqual(await counts(), { expected: 2, handedIn: 1, late: 0, toGrade: 1, missing: 0 });
+    assert.deepEqual(await counts(), { expected: 2, submitted: 1, late: 0, toGrade: 1, missing: 0 });
     const lines = await teach<{ items: { isLate: boolean }[] }>("listSubmissions", { assignmentId });
     assert(lines.items.every(({ isLate }) => !isLate));
 
@@ -132,9 +132,9 @@ eachCourse("extensions", [materialsSlice, assignmentsSlice], (built) => {
     const nobody = { count: 0, people: [] };
     const { id: personId, name } = people.student;
     const student = { count: 1, people: [{ personId, name }] };
-    const rest = { handedIn: 2, unmoved: 1 };
+    const rest = { submitted: 2, unmoved: 1 };
     assert.deepEqual(await preview(now - 1), { becomeLate: student, becomeOnTime: nobody, ...rest });
-    const undated = { handedIn: 2, unmoved: 0 };
+    const undated = { submitted: 2, unmoved: 0 };
     assert.deepEqual(await preview(null), { becomeLate: nobody, becomeOnTime: nobody, ...undated });
     await teach("updateAssignment", { assignmentId, version: 1, dueAt: now - 1 });
     assert.deepEqual(await preview(now + 5), { becomeLate: nobody, becomeOnTime: student, ...rest });
@@ -155,7 +155,7 @@ eachCourse("where everybody stands", [materialsSlice, assignmentsSlice], (built)
         dueAt: now + 50_000,
         ...changes,
       });
-    const handedIn = await make("d handed in");
+    const submitted = await make("d submitted");
     const late = await make("c late", { dueAt: now });
     const graded = await make("b graded");
     await make("a missing", { dueAt: now });
@@ -164,7 +164,7 @@ eachCourse("where everybody stands", [materialsSlice, assignmentsSlice], (built)
     await make("g to do");
     await make("h unpublished", { published: false });
     kernel.clock.advance(10);
-    await buildSubmission(built(), handedIn);
+    await buildSubmission(built(), submitted);
     await buildSubmission(built(), late);
     await buildGrade(built(), await buildSubmission(built(), graded));
     const { assignmentId } = graded;
@@ -183,14 +183,14 @@ eachCourse("where everybody stands", [materialsSlice, assignmentsSlice], (built)
       "a missing",
       "b graded",
       "c late",
-      "d handed_in",
+      "d submitted",
       "e upcoming",
       "f draft",
       "g to_do",
     ]);
     assert.deepEqual(await states({ sort: "title", filter: "to_do" }), ["a missing", "f draft", "g to_do"]);
     assert.deepEqual(await states({ sort: "title", filter: "missing" }), ["a missing"]);
-    assert.deepEqual(await states({ sort: "newest", limit: 1, filter: "handed_in" }), ["d handed_in"]);
+    assert.deepEqual(await states({ sort: "newest", limit: 1, filter: "submitted" }), ["d submitted"]);
     const first = await list("student", { sort: "title", limit: 2 });
     const next = await list("student", { sort: "title", limit: 2, cursor: first.nextCursor });
     assert.deepEqual(
@@ -202,8 +202,8 @@ eachCourse("where everybody stands", [materialsSlice, assignmentsSlice], (built)
     assert.deepEqual(
       counted.items.map(({ title, counts }) => [title, counts]),
       [
-        ["c late", { expected: 2, handedIn: 1, late: 1, toGrade: 1, missing: 1 }],
-        ["d handed in", { expected: 2, handedIn: 1, late: 0, toGrade: 1, missing: 0 }],
+        ["c late", { expected: 2, submitted: 1, late: 1, toGrade: 1, missing: 1 }],
+        ["d submitted", { expected: 2, submitted: 1, late: 0, toGrade: 1, missing: 0 }],
       ],
     );
     assert.equal((await list("instructor", { filter: "unpublished" })).items[0]?.title, "h unpublished");
@@ -221,7 +221,7 @@ eachCourse("a course without students", [materialsSlice, assignmentsSlice], (bui
       "assignments.listAssignments",
       { courseId },
     );
-    const counts = { expected: 0, handedIn: 0, late: 0, toGrade: 0, missing: 0 };
+    const counts = { expected: 0, submitted: 0, late: 0, toGrade: 0, missing: 0 };
     assert.deepEqual(items[0]?.counts, counts);
   });
 });
@@ -251,7 +251,7 @@ eachCourse("work of groups", [materialsSlice, assignmentsSlice], (built) => {
     const receipt = await other.submit(2);
     assert.match(await ada.code("submitDraft", { version: 2 }), /^stale_version/);
     const mine = await ada.mine();
-    assert.equal(mine.submission?.attempts[0]?.handedInBy.personId, classmate.id);
+    assert.equal(mine.submission?.attempts[0]?.submittedBy.personId, classmate.id);
     assert.deepEqual(
       mine.terms.members.map(({ personId }) => personId).sort(),
       [student.id, classmate.id].sort(),
@@ -265,7 +265,7 @@ eachCourse("work of groups", [materialsSlice, assignmentsSlice], (built) => {
     const { counts } = await kernel.must<Assignment>(instructor.token, "assignments.getAssignment", {
       assignmentId: assignment.assignmentId,
     });
-    assert.deepEqual(counts, { expected: 1, handedIn: 1, late: 0, toGrade: 1, missing: 0 });
+    assert.deepEqual(counts, { expected: 1, submitted: 1, late: 0, toGrade: 1, missing: 0 });
     await courses("setGroupOfPerson", { groupSetId, groupId: null, personId: student.id });
     assert.equal(
       (await ada.mine()).submission?.submissionId,
@@ -291,7 +291,7 @@ eachCourse("work of groups", [materialsSlice, assignmentsSlice], (built) => {
     const work = await buildSubmission(built(), assignment);
     await join(classmate.id);
     const late = deskOf(built(), assignment, "classmate");
-    assert.equal((await late.mine()).terms.mayHandIn, true, "submitting again counts for both");
+    assert.equal((await late.mine()).terms.maySubmit, true, "submitting again counts for both");
     await buildGrade(built(), work);
     const { submission, terms } = await late.mine();
     assert.equal(submission, null);

@@ -1,7 +1,7 @@
 /** Loads the dates that apply to students and groups: those that they were assigned, with their extensions. */
 import { type Kysely, sql } from "kysely";
 import type { Dates } from "#contributions/assigned.ts";
-import { markKey } from "#contributions/grades.ts";
+import { gradeKey } from "#contributions/grades.ts";
 import { loadAssigned } from "#slices/courses/api.ts";
 import type {
   AssignmentExtensionsTable,
@@ -81,13 +81,13 @@ export async function loadDeadlines(
     );
   if (ownerKeys !== undefined) select = select.where("owner_key", "in", ownerKeys);
   const granted = rows.length === 0 || ownerKeys?.length === 0 ? [] : await select.execute();
-  const extensions = new Map(granted.map((row) => [markKey(row.assignment_id, row.owner_key), row]));
+  const extensions = new Map(granted.map((row) => [gradeKey(row.assignment_id, row.owner_key), row]));
   // Reports ask for every student and assignment, and most have the same dates.
   const common = new Map(rows.filter(({ id }) => !assigned.ids.has(id)).map((row) => [row, datesOf(row)]));
   function deadlineOf(row: DatedRow, ownerKey: string): Deadline {
     const own = assigned.of(row.id, ownerKey);
     const assignedDates = common.get(row) ?? datesOf(row, own);
-    const extension = extensions.get(markKey(row.id, ownerKey));
+    const extension = extensions.get(gradeKey(row.id, ownerKey));
     return {
       isAssigned: own.length > 0,
       assignedAt: assigned.since(row.id, ownerKey),

@@ -32,7 +32,7 @@ export const previewDates = operation({
     .object({
       becomeLate: Moved,
       becomeOnTime: Moved,
-      handedIn: z.int().meta({ description: "The number of submissions." }),
+      submitted: z.int().meta({ description: "The number of submissions." }),
       unmoved: z
         .int()
         .meta({ description: "The number of students or groups who keep a due date of their own." }),
@@ -81,7 +81,7 @@ export const previewDates = operation({
     return {
       becomeLate: movedOf(late),
       becomeOnTime: movedOf(onTime),
-      handedIn: work.length,
+      submitted: work.length,
       unmoved: work.filter((row) => deadlineOf(moved, ownerKey(row)).dates.dueAt !== dueAt).length,
     };
   },

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { personOf } from "#kernel/declare/policy.ts";
 import { fileRefusals, pagesOf } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
-import { audienceOfWork, handsInAssignment } from "../policy.ts";
+import { audienceOfWork, submitsAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { Draft } from "../submissions/submission-schema.ts";
 import { loadSubmissionContext, openRefusals, requireOpen } from "../submissions/submitting.ts";
@@ -19,7 +19,7 @@ export const addDraftFile = operation({
   accepts: "blob",
   input: z.strictObject({ assignmentId: assignmentIdField, uploadId: uploadIdField }),
   output: Draft,
-  policy: handsInAssignment,
+  policy: submitsAssignment,
   audience: ({ found }) => audienceOfWork(found.row),
   refusals: {
     ...fileRefusals,

@@ -3,7 +3,7 @@ import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
-import { handsInAssignment } from "../policy.ts";
+import { submitsAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { draftFileIdField } from "../submissions/submission-schema.ts";
 import { loadSubmissionContext } from "../submissions/submitting.ts";
@@ -19,7 +19,7 @@ export const downloadDraftFile = operation({
   returns: "blob",
   input: z.strictObject({ assignmentId: assignmentIdField, fileId: draftFileIdField }),
   output: FileReference,
-  policy: handsInAssignment,
+  policy: submitsAssignment,
   async handle({ input, found, actor, db }) {
     const submitter = await loadSubmissionContext(db, found.row, personOf(actor).personId);
     const file = (await filesInDraft(db, submitter)).find(({ id }) => id === input.fileId);

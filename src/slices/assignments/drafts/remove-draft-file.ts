@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { handsInAssignment } from "../policy.ts";
+import { submitsAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { Draft, draftFileIdField } from "../submissions/submission-schema.ts";
 import { loadSubmissionContext } from "../submissions/submitting.ts";
@@ -16,7 +16,7 @@ export const removeDraftFile = operation({
   audience: "none",
   input: z.strictObject({ assignmentId: assignmentIdField, fileId: draftFileIdField }),
   output: Draft,
-  policy: handsInAssignment,
+  policy: submitsAssignment,
   async handle({ input, found, actor, tx, now, blobs }) {
     const { personId } = personOf(actor);
     const submitter = await loadSubmissionContext(tx, found.row, personId);

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { audienceOfWork, handsInAssignment } from "../policy.ts";
+import { audienceOfWork, submitsAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { Draft, draftVersionField, textAnswerField } from "../submissions/submission-schema.ts";
 import { loadSubmissionContext, openRefusals, requireOpen } from "../submissions/submitting.ts";
@@ -20,7 +20,7 @@ export const saveDraft = operation({
     version: draftVersionField,
   }),
   output: Draft,
-  policy: handsInAssignment,
+  policy: submitsAssignment,
   audience: ({ found }) => audienceOfWork(found.row),
   refusals: {
     stale_version: "conflict",

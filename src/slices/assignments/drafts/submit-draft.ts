@@ -4,7 +4,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { latePercentAt, requireSeen } from "../deadlines/late-now.ts";
-import { handsInAssignment } from "../policy.ts";
+import { submitsAssignment } from "../policy.ts";
 import { signerOf } from "../receipts/signing.ts";
 import { assignmentIdField } from "../schema.ts";
 import {
@@ -13,7 +13,7 @@ import {
   seenLatePercentField,
 } from "../submissions/submission-schema.ts";
 import {
-  handInRefusals,
+  submitRefusals,
   loadSubmissionContext,
   requireOpen,
   takeAttempt,
@@ -42,12 +42,12 @@ export const submitDraft = operation({
     ).optional(),
   }),
   output: SubmissionReceipt,
-  policy: handsInAssignment,
+  policy: submitsAssignment,
   refusals: {
-    ...handInRefusals,
+    ...submitRefusals,
     stale_version: "conflict",
     late_now: "failed_precondition",
-    nothing_to_hand_in: "failed_precondition",
+    nothing_to_submit: "failed_precondition",
     too_many_files: "failed_precondition",
     no_text: "failed_precondition",
     unsupported_type: "unsupported_type",
@@ -81,7 +81,7 @@ function requireWork(
   text: string | null,
 ): void {
   if (files.length === 0 && text === null)
-    throw new Refusal("nothing_to_hand_in", "Your draft is empty. Add a file or write something first.");
+    throw new Refusal("nothing_to_submit", "Your draft is empty. Add a file or write something first.");
   if (files.length > assignment.files_max)
     throw new Refusal(
       "too_many_files",

@@ -3,37 +3,44 @@ import { changedBy, manages } from "#slices/courses/api.ts";
 import { gradesSubmission } from "../policy.ts";
 import { SubmittedWork } from "../submissions/submission-schema.ts";
 import { operation } from "../tables.ts";
-import { givenMark } from "./grade-writer.ts";
-import { gradeWork, MarkInput, markedWork, markRefusals, marksGiven, workToMark } from "./mark-work.ts";
-import { requireBothMarks } from "./marking.ts";
+import { givenGrade } from "./grade-writer.ts";
+import {
+  gradeWork,
+  GradeInput,
+  workAfterGrading,
+  gradeRefusals,
+  gradesGiven,
+  workToGrade,
+} from "./grade-work.ts";
+import { requireBothGrades } from "./two-graders.ts";
 
 /** Turns two different grades into one, or changes the final grade. Either grader or an instructor can do it. */
 export const agreeGrade = operation({
   name: "assignments.agreeGrade",
   summary: "Sets the grade that two graders agreed on.",
   kind: "command",
-  input: MarkInput,
+  input: GradeInput,
   output: SubmittedWork,
   policy: gradesSubmission,
-  refusals: { ...markRefusals, marks_missing: "failed_precondition", single_marking: "failed_precondition" },
+  refusals: { ...gradeRefusals, grades_missing: "failed_precondition", single_grader: "failed_precondition" },
   async handle({ input, found: { row, access }, actor, tx, now, newId, emit }) {
-    const toMark = await workToMark(tx, row, input);
-    const { work, assignment } = toMark;
-    if (toMark.marking === "single")
+    const toGrade = await workToGrade(tx, row, input);
+    const { work, assignment } = toGrade;
+    if (toGrade.workflow === "single")
       throw new Refusal(
-        "single_marking",
+        "single_grader",
         "This assignment needs only one grader. Grade the submission directly.",
       );
-    const given = await marksGiven(tx, work.id);
+    const given = await gradesGiven(tx, work.id);
     const by = changedBy(actor);
-    const isMarker = given.some(({ markerId }) => markerId === by);
-    if (!isMarker && !manages(access))
-      throw new Refusal("not_marker", "Only the two graders or an instructor can set the agreed grade.", {
+    const isGrader = given.some(({ graderId }) => graderId === by);
+    if (!isGrader && !manages(access))
+      throw new Refusal("not_grader", "Only the two graders or an instructor can set the agreed grade.", {
         kind: "forbidden",
       });
-    requireBothMarks(given, work.attempt);
-    const mark = await givenMark(tx, assignment, input);
-    await gradeWork({ tx, now, by, newId, emit }, toMark, { ...input, mark, kind: "agreed" });
-    return markedWork({ tx, now, by }, toMark);
+    requireBothGrades(given, work.attempt);
+    const grade = await givenGrade(tx, assignment, input);
+    await gradeWork({ tx, now, by, newId, emit }, toGrade, { ...input, grade, kind: "agreed" });
+    return workAfterGrading({ tx, now, by }, toGrade);
   },
 });

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { markKey } from "#contributions/grades.ts";
+import { gradeKey } from "#contributions/grades.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { personOf } from "#kernel/declare/policy.ts";
@@ -108,7 +108,7 @@ export const getGrades = operation({
     const assignments = [...new Set(page.items.map((each) => each.assignmentId))];
     const counted = await workThatCounts(db, { assignments, studentIds: [personId] });
     const isCounted = (each: GradeEntry) =>
-      counted.get(markKey(each.assignmentId, personId))?.submissionId === each.submissionId;
+      counted.get(gradeKey(each.assignmentId, personId))?.submissionId === each.submissionId;
     return { ...page, items: page.items.filter(isCounted) };
   },
 });

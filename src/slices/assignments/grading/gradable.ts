@@ -13,14 +13,14 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { refusalOfDecision } from "#kernel/declare/policy.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { isVisibleToStudents } from "#slices/materials/api.ts";
-import { handsInAssignment, mayGradeSubmission } from "../policy.ts";
+import { submitsAssignment, mayGradeSubmission } from "../policy.ts";
 import { choicesOf, currentRubric, rubricOf } from "../rubrics/rubrics.ts";
 import { assignmentSubject, submissionSubject } from "../subjects.ts";
 import { filesOfAttempts } from "../submissions/attempts.ts";
 import type { AssignmentsTable, AssignmentsTables, GradesTable } from "../tables.ts";
-import { givenMark, gradesOf, putFeedback } from "./grade-writer.ts";
+import { givenGrade, gradesOf, putFeedback } from "./grade-writer.ts";
 import { gradingRow } from "./grading-settings.ts";
-import { gradeWork, markAsChanged, workToMark } from "./mark-work.ts";
+import { gradeWork, markAsChanged, workToGrade } from "./grade-work.ts";
 import { fromHundredths } from "./points.ts";
 import { nameView } from "./pseudonyms.ts";
 
@@ -47,7 +47,7 @@ export async function gradableAssignment(
     notes: "",
     criteria: rubric === null ? [] : (await rubricOf(db, rubric)).criteria,
     pointsMax: fromHundredths(assignment.points_max_hundredths),
-    byHandBecause: (await gradingRow(db, assignment)).marking === "single" ? null : "two_graders",
+    byHandBecause: (await gradingRow(db, assignment)).workflow === "single" ? null : "two_graders",
     showsGrades: async () => false,
     answers: (ids) => answersOf(db, assignment, ids),
 
@@ -59,7 +59,7 @@ export async function gradableAssignment(
 
     async grade(deciding, { id, version }, { points, levels, feedback }) {
       const { work, context } = await allowedWork(db, deciding, id);
-      const toMark = await workToMark(db, work, { version });
+      const toGrade = await workToGrade(db, work, { version });
       const earlier = [...(await gradesOf(db, id)).values()].filter(
         ({ attempt }) => attempt === work.attempt,
       );
@@ -69,8 +69,13 @@ export async function gradableAssignment(
           "Members of this group have different points. Open the original to change the grade.",
         );
       const given = levels.length > 0 ? { levels } : { points };
-      await gradeWork(context, toMark, {
-        mark: await givenMark(db, assignment, { ...given, feedback, submissionId: id, replacesLevels: true }),
+      await gradeWork(context, toGrade, {
+        grade: await givenGrade(db, assignment, {
+          ...given,
+          feedback,
+          submissionId: id,
+          replacesLevels: true,
+        }),
         kind: "graded",
         reason: "",
         adjustments: [],
@@ -86,7 +91,7 @@ export async function gradableAssignment(
     },
 
     async ownGrade({ actor, now }, id) {
-      const seen = await handsInAssignment.decide({ actor, now, database, input: { assignmentId: workId } });
+      const seen = await submitsAssignment.decide({ actor, now, database, input: { assignmentId: workId } });
       if (!seen.allowed || !(await isVisibleToStudents(database, seen.found.row))) return null;
       const grade = await db
         .selectFrom("grades")

@@ -1,14 +1,21 @@
 import type { Kysely } from "kysely";
 import { changedBy } from "#slices/courses/api.ts";
-import { submissionMarked } from "../events.ts";
+import { submissionProvisionallyGraded } from "../events.ts";
 import { gradesSubmission } from "../policy.ts";
 import { alreadyAgreed } from "../submissions/submission.ts";
 import { SubmittedWork } from "../submissions/submission-schema.ts";
 import { type AssignmentsTables, operation, type SubmissionsTable } from "../tables.ts";
-import { type GivenMark, givenMark } from "./grade-writer.ts";
-import { markersOf } from "./grading-settings.ts";
-import { gradeWork, MarkInput, markedWork, markRefusals, marksGiven, workToMark } from "./mark-work.ts";
-import { placeFor } from "./marking.ts";
+import { type GivenGrade, givenGrade } from "./grade-writer.ts";
+import { gradersOf } from "./grading-settings.ts";
+import {
+  gradeWork,
+  GradeInput,
+  workAfterGrading,
+  gradeRefusals,
+  gradesGiven,
+  workToGrade,
+} from "./grade-work.ts";
+import { placeFor } from "./two-graders.ts";
 
 /**
  * Grades the latest attempt. The version protects against a newer attempt and another grader. The grade stays private
@@ -21,33 +28,38 @@ export const gradeSubmission = operation({
     "Grades a submission with points or rubric levels, and feedback. Students see the grade once it's released.",
   kind: "command",
   leavesWorkAlone: true,
-  input: MarkInput,
+  input: GradeInput,
   output: SubmittedWork,
   policy: gradesSubmission,
   refusals: {
-    ...markRefusals,
+    ...gradeRefusals,
     already_agreed: "failed_precondition",
-    first_mark_missing: "failed_precondition",
+    first_grade_missing: "failed_precondition",
   },
   async handle({ input, found: { row }, actor, tx, now, newId, emit }) {
-    const toMark = await workToMark(tx, row, input);
-    const { work, assignment, marking } = toMark;
-    const mark = await givenMark(tx, assignment, input);
+    const toGrade = await workToGrade(tx, row, input);
+    const { work, assignment, workflow } = toGrade;
+    const grade = await givenGrade(tx, assignment, input);
     const by = changedBy(actor);
-    if (marking === "single")
-      await gradeWork({ tx, now, by, newId, emit }, toMark, { ...input, mark, kind: "graded" });
+    if (workflow === "single")
+      await gradeWork({ tx, now, by, newId, emit }, toGrade, { ...input, grade, kind: "graded" });
     else {
-      const given = await marksGiven(tx, work.id);
+      const given = await gradesGiven(tx, work.id);
       if (await hasGrade(tx, work)) throw alreadyAgreed();
-      const markers = await markersOf(tx, assignment.id);
-      await putMark(tx, work, { ...mark, place: placeFor(by, { marking, markers, given }), by, now });
-      emit(submissionMarked, {
+      const graders = await gradersOf(tx, assignment.id);
+      await putProvisionalGrade(tx, work, {
+        ...grade,
+        place: placeFor(by, { workflow, graders, given }),
+        by,
+        now,
+      });
+      emit(submissionProvisionallyGraded, {
         assignmentId: work.assignment_id,
         courseId: work.course_id,
         submissionId: work.id,
       });
     }
-    return markedWork({ tx, now, by }, toMark);
+    return workAfterGrading({ tx, now, by }, toGrade);
   },
 });
 
@@ -63,25 +75,25 @@ async function hasGrade(tx: Kysely<AssignmentsTables>, work: SubmissionsTable): 
   return row !== undefined;
 }
 
-async function putMark(
+async function putProvisionalGrade(
   tx: Kysely<AssignmentsTables>,
   work: SubmissionsTable,
-  mark: GivenMark & { readonly place: "first" | "second"; readonly by: string; readonly now: number },
+  grade: GivenGrade & { readonly place: "first" | "second"; readonly by: string; readonly now: number },
 ): Promise<void> {
   const row = {
-    marker_id: mark.by,
+    grader_id: grade.by,
     attempt: work.attempt,
-    points_hundredths: mark.hundredths,
-    levels: mark.levels,
-    rubric_version: mark.rubricVersion,
-    feedback: mark.feedback,
-    marked_at: mark.now,
+    points_hundredths: grade.hundredths,
+    levels: grade.levels,
+    rubric_version: grade.rubricVersion,
+    feedback: grade.feedback,
+    graded_at: grade.now,
   };
   await tx
-    .insertInto("marks")
+    .insertInto("provisional_grades")
     .values({
       submission_id: work.id,
-      place: mark.place,
+      place: grade.place,
       assignment_id: work.assignment_id,
       course_id: work.course_id,
       ...row,

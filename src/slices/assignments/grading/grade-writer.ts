@@ -25,7 +25,7 @@ import type { NameView } from "./pseudonyms.ts";
 type Db = Kysely<AssignmentsTables>;
 
 /** The grade as the grader gives it. */
-export interface GivenMark {
+export interface GivenGrade {
   readonly hundredths: number;
   readonly levels: string | null;
   readonly rubricVersion: number | null;
@@ -42,7 +42,7 @@ export interface GradeContext {
 }
 
 /** Gets the points from points or levels. One of the two must be given. */
-export async function givenMark(
+export async function givenGrade(
   tx: Db,
   assignment: AssignmentsTable,
   input: {
@@ -52,7 +52,7 @@ export async function givenMark(
     readonly submissionId: string;
     readonly replacesLevels: boolean;
   },
-): Promise<GivenMark> {
+): Promise<GivenGrade> {
   const rubrics = await rubricsInForce(tx, assignment.id);
   refuseWhileApplying(rubrics);
   const { feedback, levels, points } = input;
@@ -177,7 +177,7 @@ export async function adjustedBy(
 export interface PlannedGrade {
   readonly assignment: AssignmentsTable;
   readonly work: SubmissionsTable;
-  readonly mark: GivenMark;
+  readonly grade: GivenGrade;
   readonly kind: "graded" | "agreed";
   readonly reason: string;
   readonly waivesLateness: boolean;
@@ -188,14 +188,14 @@ export interface PlannedGrade {
 /** Writes the grade of everyone the submission counts for, with its history. */
 export async function putGrades(context: GradeContext, planned: PlannedGrade): Promise<void> {
   const { tx, now, by, emit } = context;
-  const { assignment, work, mark } = planned;
+  const { assignment, work, grade } = planned;
   const members = await membersOf(tx, work);
   const late = await latenessOf(tx, assignment, work);
   const percent = planned.waivesLateness ? 0 : late.percent;
   const waived: 0 | 1 = planned.waivesLateness ? 1 : 0;
   const before = await gradesOf(tx, work.id);
   for (const studentId of members) {
-    const raw = planned.adjusted.get(studentId) ?? mark.hundredths;
+    const raw = planned.adjusted.get(studentId) ?? grade.hundredths;
     const earlier = before.get(studentId);
     const row = {
       attempt: work.attempt,
@@ -204,9 +204,9 @@ export async function putGrades(context: GradeContext, planned: PlannedGrade): P
       late_percent: percent,
       late_due_at: percent === 0 ? null : late.dueAt,
       late_waived: waived,
-      levels: mark.levels,
-      rubric_version: mark.rubricVersion,
-      feedback: mark.feedback,
+      levels: grade.levels,
+      rubric_version: grade.rubricVersion,
+      feedback: grade.feedback,
       graded_by: by,
       graded_at: now,
     };

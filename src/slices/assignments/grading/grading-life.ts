@@ -28,8 +28,8 @@ export const rubricRows = coursePartFor<AssignmentsTables>()({
           assignment_id: newIdOf(row.assignment_id),
           course_id: courseId,
           version: 1,
-          marks: 0,
-          marks_done: 0,
+          grades: 0,
+          grades_done: 0,
           made_by: by,
           made_at: now,
           applied_at: now,
@@ -50,16 +50,16 @@ export const gradingRows = coursePartFor<AssignmentsTables>()({
       .select((each) => [
         "assignments.title as title",
         each
-          .selectFrom("assignment_markers")
-          .select(({ fn }) => fn.countAll<number>().as("markers"))
-          .whereRef("assignment_markers.assignment_id", "=", "assignment_grading.assignment_id")
-          .as("markers"),
+          .selectFrom("assignment_graders")
+          .select(({ fn }) => fn.countAll<number>().as("graders"))
+          .whereRef("assignment_graders.assignment_id", "=", "assignment_grading.assignment_id")
+          .as("graders"),
       ])
       .where("assignment_grading.course_id", "=", courseId)
       .orderBy("assignment_grading.assignment_id")
       .execute(),
   idOf: () => null,
-  notes: ({ title, markers }) => (Number(markers) > 0 ? [{ kind: "markers_dropped", title }] : []),
+  notes: ({ title, graders }) => (Number(graders) > 0 ? [{ kind: "graders_dropped", title }] : []),
   async write({ tx, now, courseId, by, newIdOf, random }, rows) {
     for (const row of rows)
       await tx
@@ -67,7 +67,7 @@ export const gradingRows = coursePartFor<AssignmentsTables>()({
         .values({
           assignment_id: newIdOf(row.assignment_id),
           course_id: courseId,
-          marking: row.marking,
+          workflow: row.workflow,
           appeal_days: row.appeal_days,
           pseudonym_key: row.pseudonym_key === null ? null : newPseudonymKey(random),
           names_shown_at: null,
@@ -101,16 +101,16 @@ export async function purgeGrading(
     await tx.deleteFrom(table).where("id", "in", ids).execute();
     return true;
   }
-  const marks = await tx
-    .selectFrom("marks")
+  const provisionalGrades = await tx
+    .selectFrom("provisional_grades")
     .select("submission_id")
     .distinct()
     .where("course_id", "=", courseId)
     .limit(rowsPurgedAtOnce / 2)
     .execute();
-  if (marks.length > 0) {
-    const ids = marks.map((row) => row.submission_id);
-    await tx.deleteFrom("marks").where("submission_id", "in", ids).execute();
+  if (provisionalGrades.length > 0) {
+    const ids = provisionalGrades.map((row) => row.submission_id);
+    await tx.deleteFrom("provisional_grades").where("submission_id", "in", ids).execute();
     return true;
   }
   return purgeSettings(tx, courseId);
@@ -140,7 +140,7 @@ async function purgeSettings(tx: Step<AssignmentsTables>["tx"], courseId: string
     .execute();
   if (settings.length === 0) return false;
   const ids = settings.map((row) => row.assignment_id);
-  await tx.deleteFrom("assignment_markers").where("assignment_id", "in", ids).execute();
+  await tx.deleteFrom("assignment_graders").where("assignment_id", "in", ids).execute();
   await tx.deleteFrom("assignment_grading").where("assignment_id", "in", ids).execute();
   return true;
 }

@@ -15,7 +15,7 @@ const reasonLengthMax = 2_000;
 /** Feedback files per submission. */
 export const feedbackFilesMax = 10;
 /** First or second graders of an assignment. */
-export const markersMax = 50;
+export const gradersMax = 50;
 /** Comments that one grader can save. */
 export const commentsMax = 300;
 export const commentLengthMax = 2_000;
@@ -78,10 +78,10 @@ export const Rubric = z
     state: z.enum(["proposed", "applying", "current", "past"]).meta({ id: "RubricState" }),
     criteria: z.array(RubricCriterion).meta({ description: "Empty if there is no rubric." }),
     pointsMax: z.number().meta({ description: "The total of the best levels." }),
-    marks: z.int().meta({
+    grades: z.int().meta({
       description: "The number of grades that used the previous rubric when this one was proposed.",
     }),
-    marksDone: z.int().meta({ description: "How many of them were processed so far." }),
+    gradesDone: z.int().meta({ description: "How many of them were processed so far." }),
     madeBy: PersonName,
     madeAt: z.int().meta({ description: "Milliseconds UTC." }),
   })
@@ -116,24 +116,26 @@ export const FeedbackFile = z
   .meta({ id: "FeedbackFile" });
 export type FeedbackFile = z.output<typeof FeedbackFile>;
 
-export const Marking = z.enum(["single", "double_blind", "second_reads_first"]).meta({ id: "Marking" });
-export type Marking = z.output<typeof Marking>;
-export const MarkerPlace = z.enum(["first", "second"]).meta({ id: "MarkerPlace" });
-export type MarkerPlace = z.output<typeof MarkerPlace>;
+export const GradingWorkflow = z
+  .enum(["single", "double_blind", "second_reads_first"])
+  .meta({ id: "GradingWorkflow" });
+export type GradingWorkflow = z.output<typeof GradingWorkflow>;
+export const GraderPlace = z.enum(["first", "second"]).meta({ id: "GraderPlace" });
+export type GraderPlace = z.output<typeof GraderPlace>;
 
 /** The grade of one of two graders, before they agree. */
-export const Mark = z
+export const ProvisionalGrade = z
   .object({
-    place: MarkerPlace,
-    marker: PersonName,
+    place: GraderPlace,
+    grader: PersonName,
     attempt: z.int(),
     points: z.number(),
     levels: z.array(ChosenLevel),
     feedback: z.string(),
-    markedAt: z.int().meta({ description: "Milliseconds UTC." }),
+    gradedAt: z.int().meta({ description: "Milliseconds UTC." }),
   })
-  .meta({ id: "Mark" });
-export type Mark = z.output<typeof Mark>;
+  .meta({ id: "ProvisionalGrade" });
+export type ProvisionalGrade = z.output<typeof ProvisionalGrade>;
 
 const GradeChangeKind = z
   .enum(["graded", "agreed", "rubric", "released", "hidden", "lateness"])
@@ -198,9 +200,9 @@ export type Appeal = z.output<typeof Appeal>;
 export const GradingSettings = z
   .object({
     assignmentId: z.string(),
-    marking: Marking,
-    firstMarkers: z.array(PersonName),
-    secondMarkers: z.array(PersonName),
+    workflow: GradingWorkflow,
+    firstGraders: z.array(PersonName),
+    secondGraders: z.array(PersonName),
     appealDays: z.int().nullable(),
     hidesNames: z.boolean().meta({ description: "Whether graders currently see pseudonyms." }),
     namesShownAt: z.int().nullable(),

@@ -26,7 +26,7 @@ export async function gradingRow(
     row ?? {
       assignment_id: assignment.id,
       course_id: assignment.course_id,
-      marking: "single",
+      workflow: "single",
       appeal_days: appealDaysUsual,
       pseudonym_key: null,
       names_shown_at: null,
@@ -49,21 +49,21 @@ export async function putGradingRow(tx: Db, row: AssignmentGradingTable): Promis
     .execute();
 }
 
-export interface Markers {
+export interface Graders {
   readonly first: readonly string[];
   readonly second: readonly string[];
 }
 
 /** The first and second graders. If none are named, everyone who teaches the course can grade. */
-export async function markersOf(db: Db, assignmentId: string): Promise<Markers> {
+export async function gradersOf(db: Db, assignmentId: string): Promise<Graders> {
   const rows = await db
-    .selectFrom("assignment_markers")
-    .select(["place", "marker_id"])
+    .selectFrom("assignment_graders")
+    .select(["place", "grader_id"])
     .where("assignment_id", "=", assignmentId)
-    .orderBy("marker_id")
+    .orderBy("grader_id")
     .execute();
   const at = (place: "first" | "second") =>
-    rows.filter((row) => row.place === place).map((row) => row.marker_id);
+    rows.filter((row) => row.place === place).map((row) => row.grader_id);
   return { first: at("first"), second: at("second") };
 }
 
@@ -73,7 +73,7 @@ export function hidesNames(row: Pick<AssignmentGradingTable, "pseudonym_key" | "
 
 /** The settings for the API. */
 export async function gradingSettingsOf(db: Db, row: AssignmentGradingTable): Promise<GradingSettings> {
-  const { first, second } = await markersOf(db, row.assignment_id);
+  const { first, second } = await gradersOf(db, row.assignment_id);
   const people = await peopleByIds(db, [
     ...first,
     ...second,
@@ -82,9 +82,9 @@ export async function gradingSettingsOf(db: Db, row: AssignmentGradingTable): Pr
   const named = (personId: string) => ({ personId, name: people.get(personId)?.name ?? "" });
   return {
     assignmentId: row.assignment_id,
-    marking: row.marking,
-    firstMarkers: first.map(named),
-    secondMarkers: second.map(named),
+    workflow: row.workflow,
+    firstGraders: first.map(named),
+    secondGraders: second.map(named),
     appealDays: row.appeal_days,
     hidesNames: hidesNames(row),
     namesShownAt: row.names_shown_at,

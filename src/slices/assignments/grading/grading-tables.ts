@@ -14,8 +14,8 @@ export interface RubricsTable {
   /** `proposed` if it would change grades and no one has confirmed it. `applying` while they change. */
   state: "proposed" | "applying" | "current" | "past";
   /** Grades by the previous rubric: how many there are, and how many have been processed. */
-  marks: number;
-  marks_done: number;
+  grades: number;
+  grades_done: number;
   made_by: string;
   made_at: number;
   applied_at: number | null;
@@ -25,7 +25,7 @@ export interface RubricsTable {
 export interface AssignmentGradingTable {
   assignment_id: string;
   course_id: string;
-  marking: "single" | "double_blind" | "second_reads_first";
+  workflow: "single" | "double_blind" | "second_reads_first";
   /** Days after a release in which students may appeal. Null if they can't. */
   appeal_days: number | null;
   /** The key for pseudonyms. Null if names were never hidden. */
@@ -39,26 +39,26 @@ export interface AssignmentGradingTable {
 }
 
 /** The two graders of an assignment. If none are named, everyone who teaches the course can grade. */
-export interface AssignmentMarkersTable {
+export interface AssignmentGradersTable {
   assignment_id: string;
   place: "first" | "second";
-  marker_id: string;
+  grader_id: string;
 }
 
 /** The grade of one of two graders, kept apart from the other one and the final grade. */
-export interface MarksTable {
+export interface ProvisionalGradesTable {
   submission_id: string;
   place: "first" | "second";
   assignment_id: string;
   course_id: string;
-  marker_id: string;
+  grader_id: string;
   attempt: number;
   points_hundredths: number;
   /** JSON: the chosen levels with comments. Null if graded by points. */
   levels: string | null;
   rubric_version: number | null;
   feedback: string;
-  marked_at: number;
+  graded_at: number;
 }
 
 /** The history of grades. Rows are only added, never changed. */
@@ -162,8 +162,8 @@ export interface GradingTables {
   annotations: AnnotationsTable;
   rubrics: RubricsTable;
   assignment_grading: AssignmentGradingTable;
-  assignment_markers: AssignmentMarkersTable;
-  marks: MarksTable;
+  assignment_graders: AssignmentGradersTable;
+  provisional_grades: ProvisionalGradesTable;
   grade_changes: GradeChangesTable;
   grade_releases: GradeReleasesTable;
   appeals: AppealsTable;
@@ -176,8 +176,8 @@ export const gradingTables: Readonly<Record<keyof GradingTables, TableFacts>> = 
   annotations: { personal: ["shape", "comment", "author_id"] },
   rubrics: { personal: ["made_by"] },
   assignment_grading: { personal: ["names_shown_by", "names_shown_reason", "updated_by"] },
-  assignment_markers: { personal: ["marker_id"] },
-  marks: { personal: ["marker_id", "points_hundredths", "levels", "feedback"] },
+  assignment_graders: { personal: ["grader_id"] },
+  provisional_grades: { personal: ["grader_id", "points_hundredths", "levels", "feedback"] },
   grade_changes: {
     personal: [
       "student_id",

@@ -14,11 +14,11 @@ import type { Assignment } from "../schema.ts";
 import { assignmentsSlice } from "../slice.ts";
 import type { SubmissionListLine } from "../submissions/submission-list-schema.ts";
 import type { MySubmission, SubmissionReceipt, SubmittedWork } from "../submissions/submission-schema.ts";
-import type { Appeal, GradeChange, GradingSettings, Mark, Rubric } from "./grading-schema.ts";
+import type { Appeal, GradeChange, GradingSettings, ProvisionalGrade, Rubric } from "./grading-schema.ts";
 
 interface ToGrade {
   readonly work: SubmittedWork;
-  readonly marks: readonly Mark[];
+  readonly provisionalGrades: readonly ProvisionalGrade[];
   readonly nextSubmissionId: string | null;
 }
 
@@ -113,7 +113,7 @@ eachCourse("grading", [materialsSlice, assignmentsSlice], (built) => {
     assert.notEqual(copied.criteria[0]?.criterionId, made.criteria[0]?.criterionId);
   });
 
-  test("a rubric that changes after grading began shows whose mark moves, and moves it once agreed", async () => {
+  test("a rubric that changes after grading began shows whose grade moves, and moves it once agreed", async () => {
     const assignment = await buildAssignment(built());
     const { assignmentId } = assignment;
     const made = await rubric(assignment);
@@ -128,7 +128,7 @@ eachCourse("grading", [materialsSlice, assignmentsSlice], (built) => {
     method.levels = method.levels.map((each) => (each.title === "some" ? { ...each, points: 4 } : each));
     const request = { assignmentId, version: made.version, criteria: changed as unknown as JsonObject[] };
     const proposal = await must<Rubric>("instructor", "setRubric", request);
-    assert.deepEqual([proposal.state, proposal.marks], ["proposed", 2]);
+    assert.deepEqual([proposal.state, proposal.grades], ["proposed", 2]);
     assert.equal((await mine(assignment)).grade?.points, 7);
     const preview = await must<JsonObject>("instructor", "previewRubric", { assignmentId });
     const { moves, stays, regrades, releasedMoves, items } = preview;
@@ -336,25 +336,25 @@ eachCourse("grading", [materialsSlice, assignmentsSlice], (built) => {
     const { assignmentId } = assignment;
     const { submissionId, ...rest } = await buildSubmission(built(), assignment);
     const submission = { submissionId, ...rest };
-    const scheme = { assignmentId, version: 0, marking: "double_blind" };
+    const scheme = { assignmentId, version: 0, workflow: "double_blind" };
     assert.equal(await refused("assistant", "updateGrading", scheme), "forbidden");
     await must("instructor", "updateGrading", scheme);
     const one = await grade(submission, { points: 6, version: 1 }, "assistant");
     assert.equal(one.grade, null);
     const blind = await must<ToGrade>("instructor", "getSubmission", { submissionId });
-    assert.deepEqual(blind.marks, []);
+    assert.deepEqual(blind.provisionalGrades, []);
     assert.equal(
       await refused("instructor", "agreeGrade", { submissionId, points: 6, version: 2 }),
-      "marks_missing",
+      "grades_missing",
     );
     await grade(submission, { points: 8, version: 2 }, "instructor");
     assert.equal(
       await refused("admin", "gradeSubmission", { submissionId, points: 1, version: 3 }),
-      "not_marker",
+      "not_grader",
     );
     const both = await must<ToGrade>("assistant", "getSubmission", { submissionId });
     assert.deepEqual(
-      both.marks.map(({ place, points }) => [place, points]),
+      both.provisionalGrades.map(({ place, points }) => [place, points]),
       [
         ["first", 6],
         ["second", 8],
@@ -367,30 +367,30 @@ eachCourse("grading", [materialsSlice, assignmentsSlice], (built) => {
       await refused("assistant", "gradeSubmission", { submissionId, points: 1, version: 4 }),
       "already_agreed",
     );
-    const back = { assignmentId, version: 1, marking: "single" };
-    assert.equal(await refused("instructor", "updateGrading", back), "marking_begun");
+    const back = { assignmentId, version: 1, workflow: "single" };
+    assert.equal(await refused("instructor", "updateGrading", back), "grading_begun");
   });
 
-  test("a second reader waits for the first and sees that mark; markers teach the course", async () => {
+  test("a second reader waits for the first and sees that grade; graders teach the course", async () => {
     const { people } = built();
     const assignment = await buildAssignment(built());
     const { assignmentId } = assignment;
     const submission = await buildSubmission(built(), assignment);
     const { submissionId } = submission;
-    const wrong = { assignmentId, version: 0, firstMarkers: [people.student.id] };
+    const wrong = { assignmentId, version: 0, firstGraders: [people.student.id] };
     assert.equal(await refused("instructor", "updateGrading", wrong), "invalid_input");
     await must("instructor", "updateGrading", {
       assignmentId,
       version: 0,
-      marking: "second_reads_first",
-      firstMarkers: [people.assistant.id],
-      secondMarkers: [people.instructor.id],
+      workflow: "second_reads_first",
+      firstGraders: [people.assistant.id],
+      secondGraders: [people.instructor.id],
     });
     const early = { submissionId, points: 5, version: 1 };
-    assert.equal(await refused("instructor", "gradeSubmission", early), "first_mark_missing");
+    assert.equal(await refused("instructor", "gradeSubmission", early), "first_grade_missing");
     await grade(submission, { points: 5, version: 1 });
     const read = await must<ToGrade>("instructor", "getSubmission", { submissionId });
-    assert.equal(read.marks[0]?.points, 5);
+    assert.equal(read.provisionalGrades[0]?.points, 5);
   });
 
   test("a release is undone at once, later with a reason; each step stands in the history", async () => {

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { pointsMaxMax } from "../assignment/settings-schema.ts";
 import { fromHundredths, hasTwoDecimals, toHundredths } from "./points.ts";
 
-test("every mark that can be written is stored exactly and given back as it was", () => {
+test("every grade that can be written is stored exactly and given back as it was", () => {
   for (let hundredths = 0; hundredths <= pointsMaxMax * 100; hundredths++) {
     const points = Number((hundredths / 100).toFixed(2));
     assert(hasTwoDecimals(points), `${points}`);

@@ -4,13 +4,13 @@ import { changedBy, courseStaff, idField, nextVersion, requireVersion } from "#s
 import { managesAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { appealDaysMax, GradingSettings, Marking, markersMax } from "./grading-schema.ts";
+import { appealDaysMax, GradingSettings, GradingWorkflow, gradersMax } from "./grading-schema.ts";
 import { gradingRow, gradingSettingsOf, putGradingRow } from "./grading-settings.ts";
 
-const markersField = (what: string) =>
+const gradersField = (what: string) =>
   z
     .array(idField("a person who teaches the course"))
-    .max(markersMax)
+    .max(gradersMax)
     .optional()
     .meta({
       description: `The people who can be the ${what} grader. Empty for everyone who teaches the course.`,
@@ -25,9 +25,9 @@ export const updateGrading = operation({
   input: z.strictObject({
     assignmentId: assignmentIdField,
     version: z.int().min(0).meta({ description: "The version of the settings you last read." }),
-    marking: Marking.optional(),
-    firstMarkers: markersField("first"),
-    secondMarkers: markersField("second"),
+    workflow: GradingWorkflow.optional(),
+    firstGraders: gradersField("first"),
+    secondGraders: gradersField("second"),
     appealDays: z.int().min(1).max(appealDaysMax).nullable().optional().meta({
       description:
         "The number of days after a release in which students can request a regrade. Null to turn off regrade requests.",
@@ -35,50 +35,50 @@ export const updateGrading = operation({
   }),
   output: GradingSettings,
   policy: managesAssignment,
-  refusals: { stale_version: "conflict", marking_begun: "failed_precondition" },
+  refusals: { stale_version: "conflict", grading_begun: "failed_precondition" },
   async handle({ input, found: { row: assignment }, actor, tx, now }) {
     const row = await gradingRow(tx, assignment);
     await requireVersion(tx, "the grading settings", row, input.version);
-    const marking = input.marking ?? row.marking;
-    if (marking !== row.marking) {
-      for (const table of ["marks", "grades"] as const) {
-        const mark = await tx
+    const workflow = input.workflow ?? row.workflow;
+    if (workflow !== row.workflow) {
+      for (const table of ["provisional_grades", "grades"] as const) {
+        const grade = await tx
           .selectFrom(table)
           .select("submission_id")
           .where("assignment_id", "=", assignment.id)
           .limit(1)
           .executeTakeFirst();
-        if (mark !== undefined)
+        if (grade !== undefined)
           throw new Refusal(
-            "marking_begun",
+            "grading_begun",
             "Grading has already started, so you can't change the number of graders.",
           );
       }
     }
     const staff = new Set(await courseStaff(tx, assignment.course_id));
     for (const [place, ids] of [
-      ["first", input.firstMarkers],
-      ["second", input.secondMarkers],
+      ["first", input.firstGraders],
+      ["second", input.secondGraders],
     ] as const) {
       if (ids === undefined) continue;
-      const field = `${place}Markers`;
+      const field = `${place}Graders`;
       ids.forEach((id, at) => {
         if (!staff.has(id)) throw invalidField(`${field}.${at}`, "This person doesn't teach the course.");
       });
       await tx
-        .deleteFrom("assignment_markers")
+        .deleteFrom("assignment_graders")
         .where("assignment_id", "=", assignment.id)
         .where("place", "=", place)
         .execute();
       for (const id of new Set(ids))
         await tx
-          .insertInto("assignment_markers")
-          .values({ assignment_id: assignment.id, place, marker_id: id })
+          .insertInto("assignment_graders")
+          .values({ assignment_id: assignment.id, place, grader_id: id })
           .execute();
     }
     const changed = {
       ...row,
-      marking,
+      workflow,
       appeal_days: input.appealDays === undefined ? row.appeal_days : input.appealDays,
       ...nextVersion(row, changedBy(actor), now),
     };

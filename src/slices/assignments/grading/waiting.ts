@@ -4,7 +4,7 @@ import type { Kysely } from "kysely";
 import { dayMs } from "#base/time-units.ts";
 import {
   type GraderQuestion,
-  markKey,
+  gradeKey,
   type NewGrade,
   type NewGradesQuestion,
   type WaitingWork,
@@ -123,7 +123,7 @@ export async function gradesReleasedSince(
     studentIds: [personId],
   });
   const isCounted = ({ assignmentId, submissionId }: (typeof rows)[number]) =>
-    counted.get(markKey(assignmentId, personId))?.submissionId === submissionId;
+    counted.get(gradeKey(assignmentId, personId))?.submissionId === submissionId;
   return rows
     .filter(isCounted)
     .flatMap(({ assignmentId: id, courseId, title, releasedAt }) =>

@@ -27,8 +27,8 @@ function rubrics(schema: SchemaModule) {
       .addColumn("criteria", "text", required)
       .addColumn("points_max_hundredths", "integer", required)
       .addColumn("state", "text", required)
-      .addColumn("marks", "integer", required)
-      .addColumn("marks_done", "integer", required)
+      .addColumn("grades", "integer", required)
+      .addColumn("grades_done", "integer", required)
       .addColumn("made_by", "text", required)
       .addColumn("made_at", "integer", required)
       .addColumn("applied_at", "integer")
@@ -42,7 +42,7 @@ function settings(schema: SchemaModule) {
       .createTable("assignment_grading")
       .addColumn("assignment_id", "text", key)
       .addColumn("course_id", "text", required)
-      .addColumn("marking", "text", required)
+      .addColumn("workflow", "text", required)
       .addColumn("appeal_days", "integer")
       .addColumn("pseudonym_key", "text")
       .addColumn("names_shown_at", "integer")
@@ -52,28 +52,28 @@ function settings(schema: SchemaModule) {
       .addColumn("updated_by", "text", required)
       .addColumn("updated_at", "integer", required),
     schema
-      .createTable("assignment_markers")
+      .createTable("assignment_graders")
       .addColumn("assignment_id", "text", required)
       .addColumn("place", "text", required)
-      .addColumn("marker_id", "text", required)
-      .addPrimaryKeyConstraint("assignment_markers_pk", ["assignment_id", "place", "marker_id"]),
+      .addColumn("grader_id", "text", required)
+      .addPrimaryKeyConstraint("assignment_graders_pk", ["assignment_id", "place", "grader_id"]),
     schema
-      .createTable("marks")
+      .createTable("provisional_grades")
       .addColumn("submission_id", "text", required)
       .addColumn("place", "text", required)
       .addColumn("assignment_id", "text", required)
       .addColumn("course_id", "text", required)
-      .addColumn("marker_id", "text", required)
+      .addColumn("grader_id", "text", required)
       .addColumn("attempt", "integer", required)
       .addColumn("points_hundredths", "integer", required)
       .addColumn("levels", "text")
       .addColumn("rubric_version", "integer")
       .addColumn("feedback", "text", required)
-      .addColumn("marked_at", "integer", required)
-      .addPrimaryKeyConstraint("marks_pk", ["submission_id", "place"]),
+      .addColumn("graded_at", "integer", required)
+      .addPrimaryKeyConstraint("provisional_grades_pk", ["submission_id", "place"]),
     schema
-      .createIndex("marks_by_assignment")
-      .on("marks")
+      .createIndex("provisional_grades_by_assignment")
+      .on("provisional_grades")
       .columns(["assignment_id", "submission_id", "place"]),
   ];
 }

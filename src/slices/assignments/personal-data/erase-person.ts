@@ -47,10 +47,10 @@ export const eraseSubmission = rowErasure(async (step, [id = ""], personId) => {
 export const eraseAttempt = rowErasure(async ({ tx, count }, [id = "", attempt = "0"], personId) => {
   const result = await tx
     .updateTable("submission_attempts")
-    .set({ handed_in_by: erasedPersonId, receipt_text: null })
+    .set({ submitted_by: erasedPersonId, receipt_text: null })
     .where("submission_id", "=", id)
     .where("attempt", "=", Number(attempt))
-    .where("handed_in_by", "=", personId)
+    .where("submitted_by", "=", personId)
     .executeTakeFirst();
   count({ rows: Number(result.numUpdatedRows) });
   return false;
@@ -101,7 +101,7 @@ async function dropRows({ tx, count }: Step, id: string): Promise<boolean> {
 }
 
 async function dropSubmission({ tx, count, emit }: Step, id: string): Promise<boolean> {
-  for (const table of ["submission_members", "grades", "marks"] as const) {
+  for (const table of ["submission_members", "grades", "provisional_grades"] as const) {
     const result = await tx.deleteFrom(table).where("submission_id", "=", id).executeTakeFirst();
     count({ rows: Number(result.numDeletedRows) });
   }

@@ -55,7 +55,7 @@ export const submissionsSection = section({
           withdrawn_at: attempt.withdrawn_at,
           text: attempt.text_answer,
           // If another member submitted it, the receipt has that person's name.
-          receipt: (attempt.handed_in_by ?? work.student_id) === personId ? attempt.receipt_text : null,
+          receipt: (attempt.submitted_by ?? work.student_id) === personId ? attempt.receipt_text : null,
           files: (files.get(attemptKey(attempt)) ?? []).map((file) => ({ ...file })),
         })),
       })),

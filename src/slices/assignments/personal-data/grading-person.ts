@@ -8,12 +8,12 @@ export const gradingPersonTables: {
   annotations: { key: ["id"], authored: ["author_id"] },
   rubrics: { key: ["assignment_id", "version"], authored: ["made_by"] },
   assignment_grading: { key: ["assignment_id"], authored: ["names_shown_by", "updated_by"] },
-  assignment_markers: {
-    key: ["assignment_id", "place", "marker_id"],
-    theirs: ["marker_id"],
+  assignment_graders: {
+    key: ["assignment_id", "place", "grader_id"],
+    theirs: ["grader_id"],
     shown: "Named as grader",
   },
-  marks: { key: ["submission_id", "place"], authored: ["marker_id"] },
+  provisional_grades: { key: ["submission_id", "place"], authored: ["grader_id"] },
   grade_changes: {
     key: ["id"],
     theirs: ["student_id"],

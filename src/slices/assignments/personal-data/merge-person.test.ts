@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { textAnswerLengthMax } from "../submissions/submission-schema.ts";
-import { gradeThatCounts } from "./merge-marks.ts";
+import { gradeThatCounts } from "./merge-grading.ts";
 import { unitedText } from "./merge-person.ts";
 
 const grade = (points_hundredths: number, released_at: number | null = null) => ({
@@ -10,7 +10,7 @@ const grade = (points_hundredths: number, released_at: number | null = null) => 
   released_at,
 });
 
-test("the mark that was shown stands, then the better one, then that of the newer work", () => {
+test("the grade that was shown stands, then the better one, then that of the newer work", () => {
   assert.equal(gradeThatCounts(undefined, undefined), undefined);
   const [low, high, shown] = [grade(500), grade(900), grade(300, 1)];
   assert.equal(gradeThatCounts(low, undefined), low);

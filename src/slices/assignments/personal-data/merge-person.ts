@@ -4,8 +4,8 @@ import { type AccountMerge, conflictsShownMax, type MergeConflict } from "#kerne
 import type { Step } from "#kernel/declare/step.ts";
 import { textAnswerLengthMax } from "../submissions/submission-schema.ts";
 import type { AssignmentsTables } from "../tables.ts";
-import { gradeThatCounts } from "./merge-marks.ts";
-import { bothHandedIn, mergeWork } from "./merge-work.ts";
+import { gradeThatCounts } from "./merge-grading.ts";
+import { bothSubmitted, mergeWork } from "./merge-work.ts";
 
 type Db = Kysely<AssignmentsTables>;
 
@@ -107,7 +107,7 @@ function later(one: number | null, other: number | null): number | null {
 
 /** Submissions that both accounts have, with their grades. */
 export async function conflictsInAssignments(db: Db, merge: AccountMerge): Promise<MergeConflict[]> {
-  const pairs = await bothHandedIn(db, merge, conflictsShownMax);
+  const pairs = await bothSubmitted(db, merge, conflictsShownMax);
   if (pairs.length === 0) return [];
   const assignments = await db
     .selectFrom("assignments")
@@ -132,7 +132,7 @@ export async function conflictsInAssignments(db: Db, merge: AccountMerge): Promi
   return pairs.flatMap(({ from, into }) => {
     const about = assignments.find(({ id }) => id === into.assignment_id)?.title ?? "";
     const work = {
-      code: "both_handed_in",
+      code: "both_submitted",
       about,
       into: String(into.attempt),
       from: String(from.attempt),
@@ -142,13 +142,13 @@ export async function conflictsInAssignments(db: Db, merge: AccountMerge): Promi
     if (kept === undefined || other === undefined) return [work];
     const points = ({ points_hundredths }: typeof kept) => String(points_hundredths / 100);
     const counting = gradeThatCounts(kept, other) ?? kept;
-    const marks = {
+    const grades = {
       code: "both_graded",
       about,
       into: points(kept),
       from: points(other),
       result: points(counting),
     };
-    return [work, marks];
+    return [work, grades];
   });
 }

@@ -9,7 +9,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import { submissionDeleted } from "../events.ts";
 import { attemptRows, furtherFiles } from "../submissions/attempts.ts";
 import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
-import { mergeMarks } from "./merge-marks.ts";
+import { mergeGrading } from "./merge-grading.ts";
 
 type Db = Kysely<AssignmentsTables>;
 type WorkStep = Step<AssignmentsTables>;
@@ -20,7 +20,7 @@ export interface WorkPair {
 }
 
 /** Assignments that both accounts submitted, without group work. */
-export async function bothHandedIn(
+export async function bothSubmitted(
   db: Db,
   { from, into }: Pick<AccountMerge, "from" | "into">,
   limit: number,
@@ -60,11 +60,11 @@ export async function bothHandedIn(
 
 /** Does one step for one assignment. Returns whether there is more, here or elsewhere. */
 export async function mergeWork(step: WorkStep, merge: AccountMerge): Promise<boolean> {
-  const [pair] = await bothHandedIn(step.tx, merge, 1);
+  const [pair] = await bothSubmitted(step.tx, merge, 1);
   if (pair === undefined) return false;
   const [older, newer] = await inOrder(step.tx, pair);
   if (await moveNextAttempt(step, older, newer)) return true;
-  await mergeMarks(step, { older, newer, merge });
+  await mergeGrading(step, { older, newer, merge });
   await endSubmission(step, { older, newer, merge });
   return true;
 }

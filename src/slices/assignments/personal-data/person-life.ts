@@ -45,7 +45,7 @@ export const assignmentsPerson = personLifeFor<AssignmentsTables>()({
     },
     submission_attempts: {
       key: ["submission_id", "attempt"],
-      theirs: ["handed_in_by"],
+      theirs: ["submitted_by"],
       shown: { by: submissionsSection.name },
       erase: eraseAttempt,
     },

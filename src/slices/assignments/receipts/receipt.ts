@@ -11,7 +11,7 @@ export interface ReceiptFacts {
   readonly assignmentId: string;
   readonly assignmentTitle: string;
   readonly attempt: number;
-  readonly handedInBy: string;
+  readonly submittedBy: string;
   readonly receivedAt: number;
   readonly late: boolean;
   readonly files: readonly {
@@ -32,7 +32,7 @@ export function writeReceipt(facts: ReceiptFacts, sign: Sign): string {
     `Assignment: ${facts.assignmentTitle} (${facts.assignmentId})`,
     `Submission: ${facts.submissionId}`,
     `Attempt: ${facts.attempt}`,
-    `Submitted by: ${facts.handedInBy}`,
+    `Submitted by: ${facts.submittedBy}`,
     `Received: ${new Date(facts.receivedAt).toISOString()}`,
     `Late: ${facts.late ? "yes" : "no"}`,
     ...facts.files.map(

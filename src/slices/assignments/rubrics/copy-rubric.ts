@@ -41,7 +41,7 @@ export const copyRubric = operation({
     stale_version: "conflict",
     rubric_changing: "conflict",
     rubric_sum: "failed_precondition",
-    points_below_mark: "failed_precondition",
+    points_below_grade: "failed_precondition",
     no_rubric: "failed_precondition",
   },
   async handle({ input, found: { row: assignment }, actor, tx, now, newId }) {

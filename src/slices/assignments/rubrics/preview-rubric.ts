@@ -7,7 +7,7 @@ import { nameView, withoutLateness } from "../grading/pseudonyms.ts";
 import { teachesAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { type GradesTable, operation } from "../tables.ts";
-import { moveMark } from "./rubric.ts";
+import { moveGrade } from "./rubric.ts";
 import { choicesOf, rubricsInForce } from "./rubrics.ts";
 
 const RubricMove = z
@@ -63,7 +63,7 @@ export const previewRubric = operation({
       .execute();
     const looked = rows.map((row) => {
       const hundredths = row.raw_hundredths ?? row.points_hundredths;
-      return { row, move: moveMark(next.criteria, { choices: choicesOf(row), hundredths }) };
+      return { row, move: moveGrade(next.criteria, { choices: choicesOf(row), hundredths }) };
     });
     const changed = looked.flatMap(({ row, move }) =>
       move.outcome === "stays" ? [] : [{ row, move, outcome: move.outcome }],

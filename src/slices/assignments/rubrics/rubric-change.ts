@@ -40,7 +40,7 @@ export async function putRubric(tx: Db, options: RubricInput): Promise<StoredRub
   const best = criteria.length === 0 ? assignment.points_max_hundredths : bestOf(criteria);
   requireSound(criteria, options.takesPoints ? best : assignment.points_max_hundredths);
   if (best < assignment.points_max_hundredths) await requireNoGradeByPointsAbove(tx, assignment.id, best);
-  const marks = await marksByRubric(tx, assignment.id);
+  const grades = await gradesByRubric(tx, assignment.id);
   const version = (await latestVersion(tx, assignment.id)) + 1;
   const row = {
     assignment_id: assignment.id,
@@ -48,16 +48,16 @@ export async function putRubric(tx: Db, options: RubricInput): Promise<StoredRub
     course_id: assignment.course_id,
     criteria: JSON.stringify(criteria),
     points_max_hundredths: best,
-    state: marks === 0 ? "current" : "proposed",
-    marks,
-    marks_done: 0,
+    state: grades === 0 ? "current" : "proposed",
+    grades,
+    grades_done: 0,
     made_by: options.by,
     made_at: options.now,
-    applied_at: marks === 0 ? options.now : null,
+    applied_at: grades === 0 ? options.now : null,
   } as const;
-  await retire(tx, assignment.id, marks === 0 ? ["current", "proposed"] : ["proposed"]);
+  await retire(tx, assignment.id, grades === 0 ? ["current", "proposed"] : ["proposed"]);
   await tx.insertInto("rubrics").values(row).execute();
-  if (marks === 0) await takePoints(tx, assignment, { best, by: options.by, now: options.now });
+  if (grades === 0) await takePoints(tx, assignment, { best, by: options.by, now: options.now });
   return { row, criteria };
 }
 
@@ -93,16 +93,16 @@ export async function takePoints(
 }
 
 /** The number of grades given with a rubric, including those of graders who haven't agreed yet. */
-async function marksByRubric(tx: Db, assignmentId: string): Promise<number> {
+async function gradesByRubric(tx: Db, assignmentId: string): Promise<number> {
   let count = 0;
-  for (const table of ["grades", "marks"] as const) {
-    const { marks } = await tx
+  for (const table of ["grades", "provisional_grades"] as const) {
+    const { grades } = await tx
       .selectFrom(table)
-      .select(({ fn }) => fn.countAll<number>().as("marks"))
+      .select(({ fn }) => fn.countAll<number>().as("grades"))
       .where("assignment_id", "=", assignmentId)
       .where("rubric_version", "is not", null)
       .executeTakeFirstOrThrow();
-    count += Number(marks);
+    count += Number(grades);
   }
   return count;
 }
@@ -116,7 +116,7 @@ async function requireNoGradeByPointsAbove(tx: Db, assignmentId: string, best: n
     .executeTakeFirstOrThrow();
   if (highest !== null && Number(highest) > best)
     throw new Refusal(
-      "points_below_mark",
+      "points_below_grade",
       `Someone already has ${fromHundredths(Number(highest))} points that were given without the rubric. Change that grade first.`,
       { kind: "failed_precondition" },
     );

@@ -9,7 +9,7 @@ import { gradeFacts } from "../grading/grade-facts.ts";
 import { addChange, afterLateness } from "../grading/grade-writer.ts";
 import type { RubricsTable } from "../grading/grading-tables.ts";
 import type { AssignmentsTables, GradesTable } from "../tables.ts";
-import { type Criterion, moveMark } from "./rubric.ts";
+import { type Criterion, moveGrade } from "./rubric.ts";
 import { retire, takePoints } from "./rubric-change.ts";
 import { choicesOf, storedRubric } from "./rubrics.ts";
 
@@ -38,18 +38,18 @@ export const applyRubricJob = jobFor<AssignmentsTables>()<Input, { moved: number
       const step: Moved = await write((context) => moveGrades(context, { ...input, criteria, after }));
       moved += step.moved;
       if (step.last === null) break;
-      const { marks_done: done, marks: total } = await read((db) => rubricRow(db, input));
+      const { grades_done: done, grades: total } = await read((db) => rubricRow(db, input));
       progress(done / total, `${done} of ${total} grades`);
       after = step.last;
     }
-    let afterMark: MarkKey | null = null;
+    let afterProvisional: ProvisionalKey | null = null;
     for (;;) {
       signal.throwIfAborted();
-      const last: MarkKey | null = await write((context) =>
-        moveMarks(context, { ...input, criteria, afterMark }),
+      const last: ProvisionalKey | null = await write((context) =>
+        moveProvisionalGrades(context, { ...input, criteria, afterProvisional }),
       );
       if (last === null) break;
-      afterMark = last;
+      afterProvisional = last;
     }
     await write((context) => flip(context, input));
     return { moved };
@@ -57,7 +57,7 @@ export const applyRubricJob = jobFor<AssignmentsTables>()<Input, { moved: number
   isAwaited: async (db, input) => (await rubricOf(db, input).executeTakeFirst())?.state === "applying",
 });
 
-interface MarkKey {
+interface ProvisionalKey {
   readonly submissionId: string;
   readonly place: "first" | "second";
 }
@@ -66,7 +66,7 @@ interface MarkKey {
 async function countFromZero(tx: Kysely<AssignmentsTables>, job: Input): Promise<void> {
   await tx
     .updateTable("rubrics")
-    .set({ marks_done: 0 })
+    .set({ grades_done: 0 })
     .where("assignment_id", "=", job.assignmentId)
     .where("version", "=", job.version)
     .execute();
@@ -104,7 +104,7 @@ async function moveGrades(
   let moved = 0;
   for (const row of rows) {
     const hundredths = row.raw_hundredths ?? row.points_hundredths;
-    const move = moveMark(job.criteria, { choices: choicesOf(row), hundredths });
+    const move = moveGrade(job.criteria, { choices: choicesOf(row), hundredths });
     if (move.hundredths === null) continue;
     const change: Partial<GradesTable> = { rubric_version: job.version };
     if (move.outcome === "moves") {
@@ -136,7 +136,7 @@ async function moveGrades(
       .execute();
   await tx
     .updateTable("rubrics")
-    .set((each) => ({ marks_done: each("marks_done", "+", rows.length) }))
+    .set((each) => ({ grades_done: each("grades_done", "+", rows.length) }))
     .where("assignment_id", "=", job.assignmentId)
     .where("version", "=", job.version)
     .execute();
@@ -148,32 +148,35 @@ async function moveGrades(
 }
 
 /** Moves the grades of two graders in the same way. They have no history of their own. */
-async function moveMarks(
+async function moveProvisionalGrades(
   { tx }: Step<AssignmentsTables>,
-  job: Input & { readonly criteria: readonly Criterion[]; readonly afterMark: MarkKey | null },
-): Promise<MarkKey | null> {
+  job: Input & { readonly criteria: readonly Criterion[]; readonly afterProvisional: ProvisionalKey | null },
+): Promise<ProvisionalKey | null> {
   let select = tx
-    .selectFrom("marks")
+    .selectFrom("provisional_grades")
     .selectAll()
     .where("assignment_id", "=", job.assignmentId)
     .where("rubric_version", "<", job.version)
     .orderBy("submission_id")
     .orderBy("place")
     .limit(stepMax);
-  const { afterMark } = job;
-  if (afterMark !== null)
+  const { afterProvisional } = job;
+  if (afterProvisional !== null)
     select = select.where((each) =>
       each.or([
-        each("submission_id", ">", afterMark.submissionId),
-        each.and([each("submission_id", "=", afterMark.submissionId), each("place", ">", afterMark.place)]),
+        each("submission_id", ">", afterProvisional.submissionId),
+        each.and([
+          each("submission_id", "=", afterProvisional.submissionId),
+          each("place", ">", afterProvisional.place),
+        ]),
       ]),
     );
   const rows = await select.execute();
   for (const row of rows) {
-    const move = moveMark(job.criteria, { choices: choicesOf(row), hundredths: row.points_hundredths });
+    const move = moveGrade(job.criteria, { choices: choicesOf(row), hundredths: row.points_hundredths });
     if (move.hundredths === null) continue;
     await tx
-      .updateTable("marks")
+      .updateTable("provisional_grades")
       .set({ points_hundredths: move.hundredths, rubric_version: job.version })
       .where("submission_id", "=", row.submission_id)
       .where("place", "=", row.place)
@@ -192,7 +195,7 @@ async function flip(
   await retire(tx, assignmentId, ["current"]);
   await tx
     .updateTable("rubrics")
-    .set({ state: "current", applied_at: now, marks_done: row.marks })
+    .set({ state: "current", applied_at: now, grades_done: row.grades })
     .where("assignment_id", "=", assignmentId)
     .where("version", "=", version)
     .execute();

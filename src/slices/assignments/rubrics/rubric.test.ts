@@ -4,9 +4,9 @@ import { test } from "node:test";
 import { runTranscript } from "#base/data-driven.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { fromHundredths, toHundredths } from "../grading/points.ts";
-import { type Choice, type Criterion, moveMark, pointsOfChoices, requireSound } from "./rubric.ts";
+import { type Choice, type Criterion, moveGrade, pointsOfChoices, requireSound } from "./rubric.ts";
 
-test("rubrics and the marks that they give", () => {
+test("rubrics and the grades that they give", () => {
   let criteria: readonly Criterion[] = [];
   runTranscript(join(import.meta.dirname, "../testdata/rubric.txt"), (command) => {
     try {
@@ -19,7 +19,7 @@ test("rubrics and the marks that they give", () => {
           return `${fromHundredths(pointsOfChoices(criteria, choicesOf(command.arg("by"))))} points`;
         case "move": {
           const hundredths = toHundredths(Number(command.arg("from")));
-          const move = moveMark(criteria, { choices: choicesOf(command.arg("by")), hundredths });
+          const move = moveGrade(criteria, { choices: choicesOf(command.arg("by")), hundredths });
           return move.hundredths === null
             ? move.outcome
             : `${move.outcome}: ${fromHundredths(move.hundredths)} points`;

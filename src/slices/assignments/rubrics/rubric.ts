@@ -90,14 +90,14 @@ export function pointsOfChoices(criteria: readonly Criterion[], choices: readonl
 }
 
 /** What happens to a grade of `hundredths`, given with `choices`, under other criteria. */
-export function moveMark(
+export function moveGrade(
   criteria: readonly Criterion[],
-  mark: { readonly choices: readonly Choice[]; readonly hundredths: number },
+  grade: { readonly choices: readonly Choice[]; readonly hundredths: number },
 ): Move {
-  const byCriterion = new Map(mark.choices.map((choice) => [choice.criterionId, choice]));
+  const byCriterion = new Map(grade.choices.map((choice) => [choice.criterionId, choice]));
   const hundredths = sumOf(criteria, byCriterion);
   if (hundredths === null) return { outcome: "regrade", hundredths };
-  return { outcome: hundredths === mark.hundredths ? "stays" : "moves", hundredths };
+  return { outcome: hundredths === grade.hundredths ? "stays" : "moves", hundredths };
 }
 
 /** The sum of the chosen levels, or null if a criterion has none that still exists. */

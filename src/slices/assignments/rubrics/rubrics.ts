@@ -110,8 +110,8 @@ export async function rubricOf(db: Db, { row, criteria }: StoredRubric): Promise
       levels: levels.map(({ hundredths, ...level }) => ({ ...level, points: fromHundredths(hundredths) })),
     })),
     pointsMax: fromHundredths(row.points_max_hundredths),
-    marks: row.marks,
-    marksDone: row.marks_done,
+    grades: row.grades,
+    gradesDone: row.grades_done,
     madeBy: { personId: row.made_by, name: people.get(row.made_by)?.name ?? "" },
     madeAt: row.made_at,
   };
@@ -182,7 +182,7 @@ export function refuseWhileApplying({ next }: RubricsInForce): void {
   if (next?.row.state === "applying")
     throw new Refusal(
       "rubric_changing",
-      `The rubric is being changed: ${next.row.marks_done} of ${next.row.marks} grades are updated. Try again in a moment.`,
+      `The rubric is being changed: ${next.row.grades_done} of ${next.row.grades} grades are updated. Try again in a moment.`,
       { kind: "conflict" },
     );
 }

@@ -42,7 +42,7 @@ export const setRubric = operation({
     stale_version: "conflict",
     rubric_changing: "conflict",
     rubric_sum: "failed_precondition",
-    points_below_mark: "failed_precondition",
+    points_below_grade: "failed_precondition",
   },
   async handle(context) {
     return rubricOf(context.tx, await saveRubric(context, context.found.row, context.input));

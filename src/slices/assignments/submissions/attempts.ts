@@ -53,7 +53,7 @@ export async function requireRoomForFiles(
 }
 
 /** The bytes of submissions and drafts in each course. Courses without any are missing. */
-export async function handedInBytes(
+export async function submittedBytes(
   db: Kysely<AssignmentsTables>,
   courseIds: readonly string[],
 ): Promise<ReadonlyMap<string, number>> {

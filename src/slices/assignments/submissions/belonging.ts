@@ -5,7 +5,7 @@
  * observers and reminders.
  */
 import type { Kysely } from "kysely";
-import { markKey } from "#contributions/grades.ts";
+import { gradeKey } from "#contributions/grades.ts";
 import type { AssignmentsTables } from "../tables.ts";
 
 type Db = Kysely<AssignmentsTables>;
@@ -22,7 +22,7 @@ export interface CountedWork {
   readonly isWithdrawn: boolean;
 }
 
-/** The submission that counts for each student in each assignment, by `markKey`. Students without one are missing. */
+/** The submission that counts for each student in each assignment, by `gradeKey`. Students without one are missing. */
 export async function workThatCounts(
   db: Db,
   {
@@ -101,7 +101,7 @@ export async function workThatCounts(
   }
   const chosen = new Map<string, Part>();
   for (const part of work.values()) {
-    const key = markKey(part.assignmentId, part.studentId);
+    const key = gradeKey(part.assignmentId, part.studentId);
     const known = chosen.get(key);
     if (known === undefined || counts(part, known)) chosen.set(key, part);
   }

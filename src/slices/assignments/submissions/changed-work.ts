@@ -31,12 +31,12 @@ async function isGrader(db: Kysely<AssignmentsTables>, work: SubmissionsTable): 
     .where("graded_by", "=", work.updated_by)
     .limit(1)
     .executeTakeFirst();
-  const mark = await db
-    .selectFrom("marks")
+  const provisional = await db
+    .selectFrom("provisional_grades")
     .select("submission_id")
     .where("submission_id", "=", work.id)
-    .where("marker_id", "=", work.updated_by)
+    .where("grader_id", "=", work.updated_by)
     .limit(1)
     .executeTakeFirst();
-  return grade !== undefined || mark !== undefined;
+  return grade !== undefined || provisional !== undefined;
 }

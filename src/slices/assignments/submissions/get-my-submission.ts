@@ -1,6 +1,6 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import { markKey } from "#contributions/grades.ts";
+import { gradeKey } from "#contributions/grades.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { msUntilNext } from "#kernel/declare/recheck.ts";
@@ -12,7 +12,7 @@ import { datesOfWork, isExtended } from "../deadlines/extensions.ts";
 import { latePercentAt } from "../deadlines/late-now.ts";
 import { draftOf } from "../drafts/drafts.ts";
 import { gradingRow } from "../grading/grading-settings.ts";
-import { handsInAssignment } from "../policy.ts";
+import { submitsAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import {
   type AssignmentsTable,
@@ -25,7 +25,7 @@ import { attemptKey, filesOfAttempts } from "./attempts.ts";
 import { workThatCounts } from "./belonging.ts";
 import { ownAttempts } from "./own-attempts.ts";
 import { submissionOf } from "./owners.ts";
-import { handIn, refusalOf } from "./submission.ts";
+import { submit, refusalOf } from "./submission.ts";
 import { Draft, MySubmission, MyTerms } from "./submission-schema.ts";
 import {
   allowanceOf,
@@ -54,13 +54,13 @@ export const getMySubmission = operation({
     .meta({ id: "MySubmissionAnswer" }),
   // The late deduction grows with time.
   recheckMs: ({ terms }, now) => msUntilNext([...windowStarts(terms), now + 60_000], now),
-  policy: handsInAssignment,
+  policy: submitsAssignment,
   async handle({ input, found, actor, db, now }) {
     const { personId } = personOf(actor);
     const submitter = await loadSubmissionContext(db, found.row, personId);
     const { assignmentId } = input;
     const counted = await workThatCounts(db, { assignments: [assignmentId], studentIds: [personId] });
-    const submissionId = counted.get(markKey(assignmentId, personId))?.submissionId;
+    const submissionId = counted.get(gradeKey(assignmentId, personId))?.submissionId;
     const row =
       submissionId === undefined
         ? undefined
@@ -98,13 +98,13 @@ async function mySubmissionOf(
     .executeTakeFirst();
   const people = await peopleByIds(db, [
     row.student_id,
-    ...attempts.flatMap(({ handed_in_by }) => handed_in_by ?? []),
+    ...attempts.flatMap(({ submitted_by }) => submitted_by ?? []),
   ]);
   const parts = await gradeParts(db, grade === undefined ? [] : [grade]);
   return {
     submissionId: row.id,
     assignmentId: assignment.id,
-    isHandedIn: row.withdrawn_at === null,
+    isSubmitted: row.withdrawn_at === null,
     attempts: attempts.map((each) => {
       const ofAttempt = files.get(attemptKey(each)) ?? [];
       return {
@@ -115,7 +115,7 @@ async function mySubmissionOf(
         receivedAt: each.received_at,
         queuedAt: each.queued_at ?? null,
         late: isLate(dueAt, each.received_at),
-        handedInBy: personName(each.handed_in_by ?? row.student_id, people),
+        submittedBy: personName(each.submitted_by ?? row.student_id, people),
         withdrawnAt: each.withdrawn_at,
         receipt: each.receipt_text,
       };
@@ -167,7 +167,7 @@ async function termsOf(
   const allowance = await allowanceOf(db, assignment, extension, dates, row);
   const whyNot = refusalOf(() => {
     requireOpen(submitter, now);
-    handIn(state, allowance);
+    submit(state, allowance);
   });
   const isOfOthers = row !== undefined && row.withdrawn_at === null && row.id !== countedId;
   const people = await peopleByIds(db, [...owner.memberIds]);
@@ -177,7 +177,7 @@ async function termsOf(
     attemptsUsed: allowance.used,
     window: windowAt(dates, now),
     latePercentNow: (await latePercentAt(db, submitter, now)) ?? 0,
-    mayHandIn: whyNot === null,
+    maySubmit: whyNot === null,
     whyNot: whyNot !== null && isOfOthers ? joinedLater : whyNot,
     mayWithdraw:
       state !== null && !isOfOthers && refusalOf(() => withdrawn(submitter, state, allowance, now)) === null,

@@ -6,9 +6,15 @@ import { appealsForGraders } from "../appeals/appeal.ts";
 import { assignmentOf, assignmentRow } from "../assignment/assignments.ts";
 import { feedbackFileOf, feedbackFiles } from "../grading/feedback-files.ts";
 import { latenessOf, membersOf } from "../grading/grade-writer.ts";
-import { Appeal, FeedbackFile, GradingSettings, Mark, Rubric } from "../grading/grading-schema.ts";
+import {
+  Appeal,
+  FeedbackFile,
+  GradingSettings,
+  ProvisionalGrade,
+  Rubric,
+} from "../grading/grading-schema.ts";
 import { gradingRow, gradingSettingsOf } from "../grading/grading-settings.ts";
-import { placesSeenBy } from "../grading/marking.ts";
+import { placesSeenBy } from "../grading/two-graders.ts";
 import { fromHundredths } from "../grading/points.ts";
 import { nameView } from "../grading/pseudonyms.ts";
 import { gradesSubmission } from "../policy.ts";
@@ -43,8 +49,10 @@ export const getSubmission = operation({
           description:
             "For group work: each member's points before late deductions. Empty while names are hidden.",
         }),
-      marks: z.array(Mark).meta({ description: "The graders' grades that you can see, of up to two." }),
-      marksGiven: z.int().meta({ description: "How many of the two graders have graded this attempt." }),
+      provisionalGrades: z
+        .array(ProvisionalGrade)
+        .meta({ description: "The graders' grades that you can see, of up to two." }),
+      gradesGiven: z.int().meta({ description: "How many of the two graders have graded this attempt." }),
       feedbackFiles: z.array(FeedbackFile),
       appeals: z.array(Appeal).meta({ description: "Newest first." }),
       place: z.int().meta({
@@ -60,19 +68,22 @@ export const getSubmission = operation({
     const assignment = await assignmentRow(db, row.assignment_id);
     const settings = await gradingRow(db, assignment);
     const rubric = await currentRubric(db, assignment.id);
-    const marks = await db
-      .selectFrom("marks")
+    const provisionalGrades = await db
+      .selectFrom("provisional_grades")
       .selectAll()
       .where("submission_id", "=", row.id)
       .orderBy("place")
       .execute();
     const viewerId = actor.kind === "person" ? actor.personId : "";
-    const given = marks.map((mark) => ({ place: mark.place, markerId: mark.marker_id }));
-    const seen = new Set(placesSeenBy(viewerId, { marking: settings.marking, given }));
-    const levels = await levelReader(db, marks);
+    const given = provisionalGrades.map((provisional) => ({
+      place: provisional.place,
+      graderId: provisional.grader_id,
+    }));
+    const seen = new Set(placesSeenBy(viewerId, { workflow: settings.workflow, given }));
+    const levels = await levelReader(db, provisionalGrades);
     const people = await peopleByIds(
       db,
-      marks.map((mark) => mark.marker_id),
+      provisionalGrades.map((provisional) => provisional.grader_id),
     );
     const members = await membersOf(db, row);
     const names = await nameView(db, assignment.id, members);
@@ -108,18 +119,18 @@ export const getSubmission = operation({
                 points: raw === null ? null : fromHundredths(raw),
               };
             }),
-      marks: marks
+      provisionalGrades: provisionalGrades
         .filter(({ place }) => seen.has(place))
-        .map((mark) => ({
-          place: mark.place,
-          marker: { personId: mark.marker_id, name: people.get(mark.marker_id)?.name ?? "" },
-          attempt: names.attemptOf(mark.attempt),
-          points: fromHundredths(mark.points_hundredths),
-          levels: levels(mark),
-          feedback: mark.feedback,
-          markedAt: mark.marked_at,
+        .map((provisional) => ({
+          place: provisional.place,
+          grader: { personId: provisional.grader_id, name: people.get(provisional.grader_id)?.name ?? "" },
+          attempt: names.attemptOf(provisional.attempt),
+          points: fromHundredths(provisional.points_hundredths),
+          levels: levels(provisional),
+          feedback: provisional.feedback,
+          gradedAt: provisional.graded_at,
         })),
-      marksGiven: marks.filter((mark) => mark.attempt === row.attempt).length,
+      gradesGiven: provisionalGrades.filter((provisional) => provisional.attempt === row.attempt).length,
       feedbackFiles: (await feedbackFiles.list(db, { submission_id: row.id })).map(feedbackFileOf),
       appeals: await appealsForGraders(db, appeals),
       ...(await neighboursOf(db, assignment, row.id, {

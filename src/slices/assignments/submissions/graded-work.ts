@@ -1,13 +1,13 @@
 /** Assignments as graded work, and which of them a student can work on right now. */
 
-import { gradedWork, markKey } from "#contributions/grades.ts";
+import { gradedWork, gradeKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { groupsOfPerson } from "#slices/courses/api.ts";
 import { missingAfter, windowAt } from "../deadlines/dates.ts";
 import { datesOf, loadDeadlines } from "../deadlines/extensions.ts";
 import { gradableAssignment } from "../grading/gradable.ts";
-import { marksOfStudents } from "../grading/marks.ts";
+import { gradesOfStudents } from "../grading/student-grades.ts";
 import { hiddenAssignments } from "../grading/pseudonyms.ts";
 import { gradesReleasedSince, waitingWork } from "../grading/waiting.ts";
 import { assignmentSubject } from "../subjects.ts";
@@ -20,7 +20,7 @@ export const gradedAssignments = gradedWork({
   about: assignmentSubject,
   gradableTask: gradableAssignment,
   gradingPath: (address) => `${assignmentSubject.path(address)}/submissions`,
-  marks: marksOfStudents,
+  grades: gradesOfStudents,
   waiting: waitingWork,
   released: gradesReleasedSince,
   async inCourse(database, courseId) {
@@ -54,8 +54,8 @@ export const gradedAssignments = gradedWork({
     );
     return rows.flatMap((row) =>
       studentIds
-        .filter((each) => drafts.has(markKey(row.id, ownerKeyOf(row, each) ?? each)))
-        .map((each) => markKey(row.id, each)),
+        .filter((each) => drafts.has(gradeKey(row.id, ownerKeyOf(row, each) ?? each)))
+        .map((each) => gradeKey(row.id, each)),
     );
   },
   /** Submitting doesn't end it, because students can withdraw their work or pass a solution on. A final grade does. */

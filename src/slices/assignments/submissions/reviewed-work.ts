@@ -1,6 +1,6 @@
 /** What peer review needs to know about assignments and their submissions. It decides itself who may read them. */
 
-import { markKey } from "#contributions/grades.ts";
+import { gradeKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { joinedAt } from "#slices/courses/api.ts";
 import { loadVisibility } from "#slices/materials/api.ts";
@@ -73,7 +73,7 @@ export async function loadSubmitters(
     const owner = ownerKeyOf(row, studentId);
     const own = deadlineOf(row, owner ?? studentId);
     if (!own.isAssigned) return [];
-    const work = counted.get(markKey(row.id, studentId));
+    const work = counted.get(gradeKey(row.id, studentId));
     return {
       studentId,
       deadline: missingAfter(own.dates),

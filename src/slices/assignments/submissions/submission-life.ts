@@ -10,7 +10,7 @@ const rowsPurgedAtOnce = 80;
  * Deletes a limited number of rows. Returns whether there are more. Must run before submissions and assignments are
  * deleted.
  */
-export async function purgeHandingIn(step: Step<AssignmentsTables>, courseId: string): Promise<boolean> {
+export async function purgeSubmissionData(step: Step<AssignmentsTables>, courseId: string): Promise<boolean> {
   return (
     (await purgeAttempts(step, courseId)) ||
     (await purgeMembers(step, courseId)) ||

@@ -25,7 +25,7 @@ export interface SubmissionListRow {
   readonly hasDraft: Flag;
   readonly members: number;
   /** How many of the two graders have graded the latest attempt. */
-  readonly marks: number;
+  readonly grades_given: number;
   readonly gradeAttempt: number | null;
   readonly hundredths: number | null;
   readonly releasedAt: number | null;
@@ -66,7 +66,7 @@ export async function submissionListLines(
           ]),
         )
         .then(
-          sql<SubmissionListState>`case "marks" when 0 then 'handed_in' when 1 then 'one_mark' else 'to_agree' end`,
+          sql<SubmissionListState>`case "grades_given" when 0 then 'submitted' when 1 then 'one_grade' else 'to_agree' end`,
         )
         .when("releasedAt", "is", null)
         .then(sql<SubmissionListState>`'graded'`)
@@ -147,11 +147,11 @@ function workLines(db: Db, assignment: AssignmentsTable, hidesNames: boolean, de
         .end()
         .as("members"),
       each
-        .selectFrom("marks as mark")
-        .select(({ fn }) => fn.countAll<number>().as("marks"))
-        .whereRef("mark.submission_id", "=", "work.id")
-        .whereRef("mark.attempt", "=", "work.attempt")
-        .as("marks"),
+        .selectFrom("provisional_grades as provisional")
+        .select(({ fn }) => fn.countAll<number>().as("grades_given"))
+        .whereRef("provisional.submission_id", "=", "work.id")
+        .whereRef("provisional.attempt", "=", "work.attempt")
+        .as("grades_given"),
       "grade.attempt as gradeAttempt",
       unlessHidden(
         sql<number | null>`"grade"."points_hundredths"`,
@@ -214,7 +214,7 @@ function missingLines(db: Db, assignment: AssignmentsTable, deadlineOf: Deadline
           .end()
           .as("hasDraft"),
         sql<number>`1`.as("members"),
-        sql<number>`0`.as("marks"),
+        sql<number>`0`.as("grades_given"),
         sql<number | null>`null`.as("gradeAttempt"),
         sql<number | null>`null`.as("hundredths"),
         sql<number | null>`null`.as("releasedAt"),

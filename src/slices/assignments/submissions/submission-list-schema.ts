@@ -2,11 +2,11 @@
 import { z } from "zod";
 
 export const SubmissionListState = z
-  .enum(["missing", "draft", "withdrawn", "handed_in", "one_mark", "to_agree", "graded", "released"])
+  .enum(["missing", "draft", "withdrawn", "submitted", "one_grade", "to_agree", "graded", "released"])
   .meta({
     id: "RosterState",
     description:
-      "The state of the work. `one_mark` and `to_agree` are for work with two graders. Students see a grade when it's `released`, not when it's `graded`.",
+      "The state of the work. `one_grade` and `to_agree` are for work with two graders. Students see a grade when it's `released`, not when it's `graded`.",
   });
 export type SubmissionListState = z.output<typeof SubmissionListState>;
 
@@ -20,8 +20,8 @@ export const SubmissionListFilter = z
     "missing",
     "draft",
     "withdrawn",
-    "handed_in",
-    "one_mark",
+    "submitted",
+    "one_grade",
     "to_agree",
     "graded",
     "released",

@@ -81,7 +81,7 @@ eachCourse("the list of submissions", [materialsSlice, assignmentsSlice], (built
       const [best] = await walk({ assignmentId, sort: "points" });
       assert.equal(best?.points, 4);
       const [first] = await walk({ assignmentId, sort: "state" });
-      assert.equal(first?.state, "handed_in");
+      assert.equal(first?.state, "submitted");
       const byTime = await walk({ assignmentId, sort: "received" });
       // The order of submitting could reveal who is who.
       if (isAnonymous) assert.deepEqual(byTime, whole.items);
@@ -125,7 +125,7 @@ eachCourse("the list of submissions", [materialsSlice, assignmentsSlice], (built
       [2, one?.submissionId, null],
     );
     const graded = work.find(({ state }) => state === "graded");
-    const waiting = work.find(({ state }) => state === "handed_in");
+    const waiting = work.find(({ state }) => state === "submitted");
     const outside = await near(graded?.submissionId, "to_grade");
     assert.deepEqual([outside.place, outside.nextSubmissionId], [0, waiting?.submissionId]);
   });

@@ -58,8 +58,8 @@ interface NamedRow extends StatedRow {
 type Lines = SelectQueryBuilder<{ lines: NamedRow }, "lines", NamedRow>;
 
 const states: readonly SubmissionListState[] = [
-  "handed_in",
-  "one_mark",
+  "submitted",
+  "one_grade",
   "to_agree",
   "graded",
   "released",
@@ -67,7 +67,7 @@ const states: readonly SubmissionListState[] = [
   "withdrawn",
   "missing",
 ];
-const toGrade: readonly SubmissionListState[] = ["handed_in", "one_mark", "to_agree"];
+const toGrade: readonly SubmissionListState[] = ["submitted", "one_grade", "to_agree"];
 const work: readonly SubmissionListState[] = [...toGrade, "graded", "released"];
 
 /** The states that match a filter. */

@@ -87,7 +87,7 @@ const SubmissionAttempt = z
     late: z.boolean().meta({ description: "Whether the attempt is late by your current due date." }),
     files: z.array(FileReference),
     text: z.string().nullable().meta({ description: "The submitted text. Null if there is none." }),
-    handedInBy: PersonName,
+    submittedBy: PersonName,
     withdrawnAt: z
       .int()
       .nullable()
@@ -126,7 +126,7 @@ export const MyTerms = z
     latePercentNow: z.int().meta({
       description: "The percentage deducted if you submit now. 0 if you're on time.",
     }),
-    mayHandIn: z.boolean(),
+    maySubmit: z.boolean(),
     whyNot: serverText.nullable().meta({ description: "Why you can't submit. Null if you can." }),
     mayWithdraw: z.boolean().meta({ description: "Whether you can withdraw your submission." }),
     members: z
@@ -168,7 +168,7 @@ export const MySubmission = z
     assignmentId: z.string(),
     attempts: z.array(SubmissionAttempt).meta({ description: "Newest first." }),
     grade: Grade.nullable().meta({ description: "Null until the grade is released." }),
-    isHandedIn: z
+    isSubmitted: z
       .boolean()
       .meta({ description: "Whether the latest attempt counts. False if it was withdrawn." }),
     appeals: z.array(Appeal).meta({ description: "Your regrade requests, newest first." }),

@@ -7,7 +7,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import type { Withdrawal } from "../assignment/settings-schema.ts";
 import { isLate } from "../deadlines/dates.ts";
 import { fromHundredths, toHundredths } from "../grading/points.ts";
-import { grade, handIn, release, type SubmissionState, withdraw } from "./submission.ts";
+import { grade, submit, release, type SubmissionState, withdraw } from "./submission.ts";
 
 test("the life of a submission", () => {
   let state: SubmissionState | null = null;
@@ -17,8 +17,8 @@ test("the life of a submission", () => {
         const attempt = Number(command.arg("attempts"));
         return { attempt, withdrawn: false, version: attempt, grade: null };
       }
-      case "hand-in":
-        return handIn(state, {
+      case "submit":
+        return submit(state, {
           used: Number(command.optional("used") ?? 0),
           attemptsMax: command.optional("of") === null ? null : Number(command.arg("of")),
           mayFollowGrade: command.optional("follows") === "yes",
@@ -55,10 +55,10 @@ test("the life of a submission", () => {
   });
 });
 
-function show({ attempt: number, version, withdrawn, grade: mark }: SubmissionState): string {
+function show({ attempt: number, version, withdrawn, grade: grade }: SubmissionState): string {
   const attempt = withdrawn ? `${number} taken back` : number;
-  if (mark === null) return `attempt ${attempt}, version ${version}, no grade`;
-  const known = mark.releasedAt === null ? "private" : `released at ${mark.releasedAt}`;
-  const points = fromHundredths(mark.hundredths);
-  return `attempt ${attempt}, version ${version}, ${points} points for attempt ${mark.attempt}, ${known}`;
+  if (grade === null) return `attempt ${attempt}, version ${version}, no grade`;
+  const known = grade.releasedAt === null ? "private" : `released at ${grade.releasedAt}`;
+  const points = fromHundredths(grade.hundredths);
+  return `attempt ${attempt}, version ${version}, ${points} points for attempt ${grade.attempt}, ${known}`;
 }

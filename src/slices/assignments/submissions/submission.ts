@@ -35,7 +35,7 @@ export interface Allowance {
 }
 
 /** Submits work: for the first time, again until it is graded, or after the grade if that is allowed. */
-export function handIn(state: SubmissionState | null, allowance: Allowance): SubmissionState {
+export function submit(state: SubmissionState | null, allowance: Allowance): SubmissionState {
   if (state === null) return { attempt: 1, withdrawn: false, version: 1, grade: null };
   const { grade, attempt } = state;
   const isOpenGrade = grade !== null && grade.releasedAt === null && grade.attempt === attempt;
@@ -69,7 +69,7 @@ export function withdraw(
   state: SubmissionState,
   { rule, isPastDue, isReplaceable }: WithdrawalTerms,
 ): SubmissionState {
-  if (state.withdrawn) throw new Refusal("nothing_handed_in", "You haven't submitted anything to withdraw.");
+  if (state.withdrawn) throw new Refusal("nothing_submitted", "You haven't submitted anything to withdraw.");
   if (rule === "never")
     throw new Refusal("withdrawal_closed", "You can't withdraw submissions for this assignment.");
   if (rule === "until_due" && isPastDue)

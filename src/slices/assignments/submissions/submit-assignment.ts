@@ -5,12 +5,12 @@ import { personOf } from "#kernel/declare/policy.ts";
 import { fileRefusals, pagesOf } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { requireAccepted } from "../drafts/accepted-files.ts";
-import { audienceOfWork, handsInAssignment } from "../policy.ts";
+import { audienceOfWork, submitsAssignment } from "../policy.ts";
 import { signerOf } from "../receipts/signing.ts";
 import { assignmentIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { SubmissionReceipt } from "./submission-schema.ts";
-import { handInRefusals, loadSubmissionContext, takeAttempt } from "./submitting.ts";
+import { submitRefusals, loadSubmissionContext, takeAttempt } from "./submitting.ts";
 
 /**
  * Submits one file as the student's next attempt, without a draft, and returns a receipt. For programs and single
@@ -24,9 +24,9 @@ export const submitAssignment = operation({
   accepts: "blob",
   input: z.strictObject({ assignmentId: assignmentIdField, uploadId: uploadIdField }),
   output: SubmissionReceipt,
-  policy: handsInAssignment,
+  policy: submitsAssignment,
   audience: ({ found }) => audienceOfWork(found.row),
-  refusals: { ...fileRefusals, ...handInRefusals, no_files: "failed_precondition" },
+  refusals: { ...fileRefusals, ...submitRefusals, no_files: "failed_precondition" },
   async prepare({ found, blob, services }) {
     const file = uploadOf({ blob });
     requireAccepted(file, found.row);

@@ -14,7 +14,7 @@ import type { SubmittedWork } from "./submission-schema.ts";
 
 const sha256 = (bytes: Uint8Array | string) => createHash("sha256").update(bytes).digest("hex");
 
-eachCourse("handing in", [materialsSlice, assignmentsSlice], (built) => {
+eachCourse("submitting", [materialsSlice, assignmentsSlice], (built) => {
   onSqlite().test("text and files stay in the draft, on every device, until they are submitted together", async () => {
     const assignment = await setting(built(), { filesMax: 3, acceptsText: true });
     const desk = deskOf(built(), assignment);
@@ -113,7 +113,7 @@ eachCourse("handing in", [materialsSlice, assignmentsSlice], (built) => {
     ]);
     assert.deepEqual(both.map((each) => each.split(":")[0]).sort(), ["done", "stale_version"]);
     assert.equal((await desk.mine()).submission?.attempts.length, 1);
-    assert.match(await desk.code("submitDraft", { version: 2 }), /^nothing_to_hand_in/);
+    assert.match(await desk.code("submitDraft", { version: 2 }), /^nothing_to_submit/);
   });
 
   test("only what the assignment takes comes into the draft, and each refusal says what that is", async () => {
@@ -137,7 +137,7 @@ eachCourse("handing in", [materialsSlice, assignmentsSlice], (built) => {
     assert.deepEqual((await desk.add("better.py", "print(3)\n")).files.length, 1);
   });
 
-  test("a draft that fitted is checked again when it is handed in, and stays as it is", async () => {
+  test("a draft that fitted is checked again when it is submitted, and stays as it is", async () => {
     const assignment = await setting(built(), { filesMax: 2 });
     const desk = deskOf(built(), assignment);
     await desk.add("one.md");
@@ -190,11 +190,11 @@ eachCourse("handing in", [materialsSlice, assignmentsSlice], (built) => {
     kernel.clock.advance(2_001);
     assert.match(await desk.code("submitDraft", { version: 1 }), /^closed: .*Your draft is saved/);
     const { draft, terms, submission } = await desk.mine();
-    assert.deepEqual([draft.files.length, terms.mayHandIn, submission], [1, false, null]);
+    assert.deepEqual([draft.files.length, terms.maySubmit, submission], [1, false, null]);
     assert.match(terms.whyNot ?? "", /is closed/);
   });
 
-  test("what handing in costs now is told before it has cost anything, by the student's own date", async () => {
+  test("what submitting costs now is told before it has cost anything, by the student's own date", async () => {
     const { test: kernel, people } = built();
     const dayMs = 24 * 3_600_000;
     const dueAt = kernel.clock.now() + 1_000;
@@ -217,7 +217,7 @@ eachCourse("handing in", [materialsSlice, assignmentsSlice], (built) => {
     assert.equal(await costs(), 0);
   });
 
-  test("an enrolment that ends in the middle loses nothing and hands nothing in", async () => {
+  test("an enrolment that ends in the middle loses nothing and submits nothing", async () => {
     const { test: kernel, people, course } = built();
     const { courseId } = course;
     const enrol = () =>
@@ -245,7 +245,7 @@ eachCourse("handing in", [materialsSlice, assignmentsSlice], (built) => {
     await desk.submit(1);
     await desk.add("second.md");
     await desk.submit(3);
-    assert.match(await desk.code("submitDraft", { version: 4 }), /^nothing_to_hand_in/);
+    assert.match(await desk.code("submitDraft", { version: 4 }), /^nothing_to_submit/);
     await desk.add("third.md");
     assert.match(await desk.code("submitDraft", { version: 5 }), /^attempts_exhausted: You've used .*2/);
 
@@ -257,7 +257,7 @@ eachCourse("handing in", [materialsSlice, assignmentsSlice], (built) => {
       "what was in the draft already is not mixed with the attempt",
     );
     const { submission, terms } = await desk.mine();
-    assert.deepEqual([submission?.isHandedIn, terms.attemptsUsed, terms.mayWithdraw], [false, 1, false]);
+    assert.deepEqual([submission?.isSubmitted, terms.attemptsUsed, terms.mayWithdraw], [false, 1, false]);
     const listed = await kernel.must<{ blobs: object }>(
       people.instructor.token,
       "assignments.getSubmittedAssignment",
@@ -284,7 +284,7 @@ eachCourse("handing in", [materialsSlice, assignmentsSlice], (built) => {
     kernel.clock.advance(1_000);
     assert.equal(await mayWithdraw(), false);
     assert.match(await desk.code("withdrawSubmission", { attempt: 1 }), /^withdrawal_closed/);
-    assert.equal((await desk.mine()).submission?.isHandedIn, true);
+    assert.equal((await desk.mine()).submission?.isSubmitted, true);
   });
 
   onSqlite().test("nothing is submitted later, or at a higher cost, than the student has seen", async () => {

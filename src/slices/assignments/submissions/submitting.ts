@@ -24,11 +24,11 @@ import type {
 } from "../tables.ts";
 import { attemptRows, furtherFiles, requireRoomForFiles } from "./attempts.ts";
 import { type Owner, ownerOf, submissionOf } from "./owners.ts";
-import { type Allowance, handIn, type SubmissionState } from "./submission.ts";
+import { type Allowance, submit, type SubmissionState } from "./submission.ts";
 import type { SubmissionReceipt } from "./submission-schema.ts";
 
 /** Reasons to refuse a submission, apart from the kind and size of a file. */
-export const handInRefusals = {
+export const submitRefusals = {
   ...ownStorageRefusals,
   already_graded: "failed_precondition",
   attempts_exhausted: "failed_precondition",
@@ -39,9 +39,9 @@ export const handInRefusals = {
 
 /** Reasons to refuse a change of a draft. */
 export const openRefusals = {
-  not_open: handInRefusals.not_open,
-  closed: handInRefusals.closed,
-  no_group: handInRefusals.no_group,
+  not_open: submitRefusals.not_open,
+  closed: submitRefusals.closed,
+  no_group: submitRefusals.no_group,
 } as const;
 
 type Context = Pick<
@@ -102,7 +102,7 @@ export async function takeAttempt(
   requireOpen({ owner, dates }, now);
   const earlier = await submissionOf(tx, assignment.id, owner);
   const state = earlier === undefined ? null : await stateOf(tx, earlier);
-  const next = handIn(state, await allowanceOf(tx, assignment, extension, dates, earlier));
+  const next = submit(state, await allowanceOf(tx, assignment, extension, dates, earlier));
   if (earlier !== undefined && files.length > 0) await requireRoomForFiles(tx, assignment, earlier.id);
   const { attempt } = next;
   // Normal ids start with a timestamp, which could reveal whose anonymous submission it is.
@@ -139,7 +139,7 @@ export async function takeAttempt(
       assignmentId: assignment.id,
       assignmentTitle: assignment.title,
       attempt,
-      handedInBy: personId,
+      submittedBy: personId,
       receivedAt: now,
       late,
       files: files.map(fileOf),
@@ -158,7 +158,7 @@ export async function takeAttempt(
     ...fileColumnsOf(first ?? noFile),
     received_at: now,
     late: late ? 1 : 0,
-    handed_in_by: personId,
+    submitted_by: personId,
     text_answer: text,
     text_sha256: textFacts?.sha256 ?? null,
     receipt_text: receipt,

@@ -1,12 +1,12 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import { markKey } from "#contributions/grades.ts";
+import { gradeKey } from "#contributions/grades.ts";
 import { columnsOfFile } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { draftFiles, draftOf, draftRow, filesInDraft, touchDraft } from "../drafts/drafts.ts";
 import { submissionWithdrawn } from "../events.ts";
-import { handsInAssignment } from "../policy.ts";
+import { submitsAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { type AssignmentsTables, operation, type SubmissionsTable } from "../tables.ts";
 import { filesOf, furtherFiles } from "./attempts.ts";
@@ -30,11 +30,11 @@ export const withdrawSubmission = operation({
     attempt: z.int().min(1).meta({ description: "The attempt to withdraw, which must be the latest one." }),
   }),
   output: Draft,
-  policy: handsInAssignment,
+  policy: submitsAssignment,
   refusals: {
     stale_version: "conflict",
     already_graded: "failed_precondition",
-    nothing_handed_in: "failed_precondition",
+    nothing_submitted: "failed_precondition",
     withdrawal_closed: "failed_precondition",
     upload_expired: "failed_precondition",
   },
@@ -44,8 +44,8 @@ export const withdrawSubmission = operation({
     const { assignment, owner, extension, dates } = submitter;
     const row = await submissionOf(tx, assignment.id, owner);
     const counted = await workThatCounts(tx, { assignments: [assignment.id], studentIds: [personId] });
-    if (row === undefined || counted.get(markKey(assignment.id, personId))?.submissionId !== row.id)
-      throw new Refusal("nothing_handed_in", "You haven't submitted anything to withdraw.");
+    if (row === undefined || counted.get(gradeKey(assignment.id, personId))?.submissionId !== row.id)
+      throw new Refusal("nothing_submitted", "You haven't submitted anything to withdraw.");
     if (row.attempt !== input.attempt)
       throw new Refusal(
         "stale_version",

@@ -51,10 +51,10 @@ export async function countsOf(
   return new Map(
     assignments.map((row) => {
       const total = totals.get(row.id);
-      const handedIn = Number(total?.handedIn ?? 0);
+      const submitted = Number(total?.submitted ?? 0);
       const counts = {
-        expected: handedIn,
-        handedIn,
+        expected: submitted,
+        submitted,
         late: Number(total?.late ?? 0),
         toGrade: Number(total?.toGrade ?? 0),
         missing: 0,
@@ -73,7 +73,7 @@ export async function countsOf(
       for (const key of owing) addOwing(key, 1);
       addOwing(
         everyoneElse,
-        Math.max(0, owners.size + Number(total?.departed ?? 0) - handedIn - owing.length),
+        Math.max(0, owners.size + Number(total?.departed ?? 0) - submitted - owing.length),
       );
       return [row.id, counts];
     }),
@@ -128,7 +128,7 @@ async function loadWork(
         .onRef("grades.attempt", "=", "submissions.attempt"),
     )
     .select((each) => [
-      each.fn.countAll().as("handedIn"),
+      each.fn.countAll().as("submitted"),
       each.fn
         .countAll()
         .filterWhereRef("submission_attempts.received_at", ">", "assignments.due_at")

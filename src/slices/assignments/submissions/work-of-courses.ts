@@ -3,7 +3,7 @@
  * by one.
  */
 import type { Kysely } from "kysely";
-import { markKey } from "#contributions/grades.ts";
+import { gradeKey } from "#contributions/grades.ts";
 import type { ClassQuestion, CourseWork, OwnWork, PersonQuestion } from "#contributions/work.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { groupsOfPersonAnywhere, joinedAt } from "#slices/courses/api.ts";
@@ -57,7 +57,7 @@ async function hiddenOf(db: Db, rows: readonly AssignmentFacts[]): Promise<Reado
 }
 
 /**
- * The progress of these students with the visible assignments of a course. `excused` contains keys from `markKey`.
+ * The progress of these students with the visible assignments of a course. `excused` contains keys from `gradeKey`.
  * Takes a fixed number of queries and one row per submission.
  */
 export async function workOfCourse(
@@ -82,15 +82,15 @@ export async function workOfCourse(
     unnamed: all.length - assignments.length,
     students: new Map(
       studentIds.map((studentId) => {
-        const work = { expected: 0, handedIn: 0, late: 0, missing: 0, lastHandedInAt: 0 };
+        const work = { expected: 0, submitted: 0, late: 0, missing: 0, lastSubmittedAt: 0 };
         for (const row of assignments) {
           const owner = ownerKeyOf(row, studentId);
           const deadline = deadlineOf(row, owner ?? studentId);
-          const own = counted.get(markKey(row.id, studentId));
+          const own = counted.get(gradeKey(row.id, studentId));
           const receivedAt = own?.isWithdrawn === false ? own.receivedAt : undefined;
           const isPast = isLate(missingAfter(deadline.dates), now);
-          if (receivedAt !== undefined) work.lastHandedInAt = Math.max(work.lastHandedInAt, receivedAt);
-          if (!deadline.isAssigned || excused.has(markKey(row.id, studentId))) continue;
+          if (receivedAt !== undefined) work.lastSubmittedAt = Math.max(work.lastSubmittedAt, receivedAt);
+          if (!deadline.isAssigned || excused.has(gradeKey(row.id, studentId))) continue;
           work.expected++;
           const membership = {
             since: since(courseId, studentId),
@@ -101,14 +101,14 @@ export async function workOfCourse(
             if (isDue) work.missing++;
             continue;
           }
-          work.handedIn++;
+          work.submitted++;
           // The group that submitted it. The student may be in another one now.
           const { dates } = deadlineOf(row, own?.groupId ?? studentId);
           if (isLate(dates.dueAt, receivedAt)) work.late++;
         }
         return [
           studentId,
-          { ...work, lastHandedInAt: work.lastHandedInAt === 0 ? null : work.lastHandedInAt },
+          { ...work, lastSubmittedAt: work.lastSubmittedAt === 0 ? null : work.lastSubmittedAt },
         ];
       }),
     ),

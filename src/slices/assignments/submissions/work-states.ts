@@ -1,6 +1,6 @@
 /** The states of students in a course's assignments, in a fixed number of queries. */
 import type { Kysely } from "kysely";
-import { markKey } from "#contributions/grades.ts";
+import { gradeKey } from "#contributions/grades.ts";
 import type { WorkState } from "#contributions/work.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
@@ -60,7 +60,7 @@ export interface WorkFacts {
 /** The state in one word. The order of the checks matters. */
 function workStateOf(dates: AssignmentDates, work: WorkFacts, now: number): WorkState {
   if (work.isReleased) return "graded";
-  if (work.receivedAt !== null) return work.isLate ? "late" : "handed_in";
+  if (work.receivedAt !== null) return work.isLate ? "late" : "submitted";
   const window = windowAt(dates, now);
   if (window === "upcoming") return "upcoming";
   if (work.isExpected && (window === "late" || window === "closed")) return "missing";
@@ -123,10 +123,10 @@ export async function statesAnywhere(
   const since = await joinedAt(db, { courseIds, personIds: [personId] });
   return new Map(
     assignments.map((assignment) => {
-      const key = markKey(assignment.id, keyOf(assignment));
+      const key = gradeKey(assignment.id, keyOf(assignment));
       const deadline = deadlineOf(assignment, keyOf(assignment));
       const { dates } = deadline;
-      const counted = work.get(markKey(assignment.id, personId));
+      const counted = work.get(gradeKey(assignment.id, personId));
       const own = counted?.isWithdrawn === true ? undefined : counted;
       const facts = {
         hasDraft: drafts.has(key),
@@ -159,7 +159,7 @@ export async function statesAnywhere(
   );
 }
 
-/** Drafts that aren't empty, by the `markKey` of assignment and owner. */
+/** Drafts that aren't empty, by the `gradeKey` of assignment and owner. */
 export async function draftsOf(
   db: Db,
   ids: readonly string[],
@@ -179,7 +179,7 @@ export async function draftsOf(
     .where("assignment_id", "in", ids)
     .where("owner_key", "in", keys)
     .execute();
-  return new Set([...texts, ...files].map((row) => markKey(row.assignment_id, row.owner_key)));
+  return new Set([...texts, ...files].map((row) => gradeKey(row.assignment_id, row.owner_key)));
 }
 
 /** The submissions for which the person has a released grade. */

@@ -1,6 +1,6 @@
 /** One column in the gradebook for all classes of a course: the share that each student attended. */
 
-import { gradedWork, markKey, unmarked } from "#contributions/grades.ts";
+import { gradedWork, gradeKey, ungraded } from "#contributions/grades.ts";
 import { courseParts } from "#contributions/parts.ts";
 import type { Subject } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
@@ -62,7 +62,7 @@ export const attendanceColumn = gradedWork({
       // It runs all term.
       isStarted: async () => true,
     })),
-  async marks(database, { courseId, studentIds }) {
+  async grades(database, { courseId, studentIds }) {
     const [column] = await attendanceColumnsIn(database, courseId);
     if (column === undefined || column.points === 0) return new Map();
     const classes = await selectClasses(database)
@@ -79,7 +79,7 @@ export const attendanceColumn = gradedWork({
     return new Map(
       [...Map.groupBy(counted, (record) => record.person_id)].map(([studentId, own]) => {
         const hundredths = Math.round((column.points * 100 * own.filter(hasAttended).length) / own.length);
-        return [markKey(column.id, studentId), { ...unmarked, hundredths, isReleased: true }];
+        return [gradeKey(column.id, studentId), { ...ungraded, hundredths, isReleased: true }];
       }),
     );
   },

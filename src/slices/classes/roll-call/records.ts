@@ -1,6 +1,6 @@
 /** A student's attendance at a class, online or in a room. Lists, exports and the gradebook all read it here. */
 import type { Kysely } from "kysely";
-import { markKey } from "#contributions/grades.ts";
+import { gradeKey } from "#contributions/grades.ts";
 import type { CourseAccess } from "#contributions/membership.ts";
 import type { Database } from "#engines/store/port.ts";
 import { hasMigration } from "#kernel/declare/has-migration.ts";
@@ -39,9 +39,9 @@ export async function loadRecords(
     joins = joins.where("person_id", "in", personIds);
   }
   const marked = (await hasRollCall(db)) ? await marks.execute() : [];
-  const records = new Map(marked.map((mark) => [markKey(mark.class_id, mark.person_id), mark]));
+  const records = new Map(marked.map((mark) => [gradeKey(mark.class_id, mark.person_id), mark]));
   for (const join of await joins.execute()) {
-    const key = markKey(join.class_id, join.person_id);
+    const key = gradeKey(join.class_id, join.person_id);
     if (records.get(key)?.marked_by == null)
       records.set(key, { ...join, status: "present", marked_by: join.person_id });
   }

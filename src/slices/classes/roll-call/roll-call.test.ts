@@ -96,7 +96,7 @@ eachCourse("roll call", [materialsSlice, moderationSlice, chatSlice, classesSlic
       const { value } = await kernel.store.read(async (db) =>
         gradedWork
           .of([classesSlice])[0]
-          ?.marks(db, { courseId, studentIds: [people[who].id], now: clock.now() }),
+          ?.grades(db, { courseId, studentIds: [people[who].id], now: clock.now() }),
       );
       assert.partialDeepStrictEqual([...(value?.values() ?? [])], [{ hundredths }]);
     }

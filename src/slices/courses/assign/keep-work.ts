@@ -1,6 +1,6 @@
 /** A student who changes sections keeps what they have started, and nothing becomes late or missing because of it. */
 
-import { markKey } from "#contributions/grades.ts";
+import { gradeKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import { workInCourse } from "../work/course-work.ts";
@@ -41,7 +41,7 @@ export async function keepingWork(
     const [old, current] = [before.assigneeIds(id, studentId), after.assigneeIds(id, studentId)];
     if (old.join() === current.join()) return [];
     // Later dates would extend an exam that is under way, or let a peer reviewer submit again on time.
-    if (started.has(markKey(id, studentId)) && old.length > 0)
+    if (started.has(gradeKey(id, studentId)) && old.length > 0)
       return [{ id, assigneeIds: old, since: 0, isStarted: true }];
     const keepsAll = after.isFor(id, studentId) && isOverdue(id, studentId);
     const assigneeIds = old.filter((each) => !current.includes(each) && (keepsAll || each === deletedId));
@@ -85,7 +85,7 @@ async function keep(
     .execute();
 }
 
-/** Which of these activities the students have started, by `markKey`, and whether their deadline has passed. */
+/** Which of these activities the students have started, by `gradeKey`, and whether their deadline has passed. */
 export async function loadProgress(
   { tx, slices, now }: AssignStep,
   courseId: string,
@@ -95,13 +95,13 @@ export async function loadProgress(
   const work = new Map(all.filter(({ id }) => ids.has(id)).map((each) => [each.id, each]));
   const sources = [...new Set(work.values().map(({ source }) => source))];
   const question = { courseId, studentIds, now };
-  const marks = new Map(await gather(sources, (source) => source.marks(tx, question)));
+  const grades = new Map(await gather(sources, (source) => source.grades(tx, question)));
   return {
     started: new Set([
-      ...[...marks].flatMap(([key, mark]) => (mark.isHandedIn || mark.hundredths !== null ? key : [])),
+      ...[...grades].flatMap(([key, grade]) => (grade.isSubmitted || grade.hundredths !== null ? key : [])),
       ...(await gather(sources, async (source) => (await source.started?.(tx, question)) ?? [])),
     ]),
     isOverdue: (id: string, studentId: string) =>
-      (marks.get(markKey(id, studentId))?.ownMissingAfter ?? work.get(id)?.missingAfter ?? Infinity) <= now,
+      (grades.get(gradeKey(id, studentId))?.ownMissingAfter ?? work.get(id)?.missingAfter ?? Infinity) <= now,
   };
 }

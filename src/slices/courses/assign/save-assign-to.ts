@@ -1,7 +1,7 @@
 /** Stores who an activity is for, in the command that saves the activity, so that other students are never notified. */
 
 import type { Dates } from "#contributions/assigned.ts";
-import { markKey } from "#contributions/grades.ts";
+import { gradeKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
@@ -71,7 +71,7 @@ export async function saveAssignTo(
   const students = [...(await studentIdsOf(tx, courseId))];
   const leftOut = students.filter((each) => before.isFor(id, each) && !after.isFor(id, each));
   const { started } = await loadProgress(command, courseId, { ids: new Set([id]), studentIds: leftOut });
-  if (leftOut.some((studentId) => started.has(markKey(id, studentId))))
+  if (leftOut.some((studentId) => started.has(gradeKey(id, studentId))))
     throw invalidField(
       "assignTo",
       "This would take it away from students who have started it. Keep their section, or add them by name.",

@@ -28,14 +28,14 @@ export async function bytesOf(
   slices: readonly Slice[],
   courseIds: readonly string[],
 ): Promise<ReadonlyMap<string, CourseBytes>> {
-  const sums = new Map(courseIds.map((id) => [id, { taught: 0, handedIn: 0 }]));
+  const sums = new Map(courseIds.map((id) => [id, { taught: 0, submitted: 0 }]));
   if (courseIds.length === 0) return sums;
   for (const { course } of await migratedSlices(db, slices))
     for (const [id, bytes] of (await course?.bytes(db as never, courseIds)) ?? []) {
-      const before = sums.get(id) ?? { taught: 0, handedIn: 0 };
+      const before = sums.get(id) ?? { taught: 0, submitted: 0 };
       sums.set(id, {
         taught: before.taught + bytes.taught,
-        handedIn: before.handedIn + bytes.handedIn,
+        submitted: before.submitted + bytes.submitted,
       });
     }
   return sums;
@@ -46,12 +46,12 @@ export function storageOf(
   bytes: CourseBytes | undefined,
   schoolMax: number,
 ): CourseStorage {
-  const { taught = 0, handedIn = 0 } = bytes ?? {};
+  const { taught = 0, submitted = 0 } = bytes ?? {};
   const bytesMax = course.storage_bytes_max ?? schoolMax;
   return {
     courseId: course.id,
     bytes: taught,
-    handedInBytes: handedIn,
+    submittedBytes: submitted,
     bytesMax,
     bytesLeft: Math.max(0, bytesMax - taught),
     isOwnLimit: course.storage_bytes_max !== null,

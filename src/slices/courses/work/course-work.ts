@@ -4,7 +4,7 @@ import {
   type DeclaredWork,
   type GradeSource,
   gradedWork,
-  markKey,
+  gradeKey,
   type OpenWork,
 } from "#contributions/grades.ts";
 import type { Asking, Viewing } from "#contributions/subject.ts";
@@ -124,7 +124,7 @@ export async function workOpenTo(
 async function openByDates(
   viewing: Viewing,
   courseId: string,
-  { about, marks }: GradeSource,
+  { about, grades }: GradeSource,
   all: readonly DeclaredWork[],
 ): Promise<OpenWork[]> {
   const { database, actor, now } = viewing;
@@ -133,11 +133,11 @@ async function openByDates(
     viewing,
     all.map(({ id }) => id),
   );
-  const own = await marks(database, { courseId, studentIds: [personId], now });
+  const own = await grades(database, { courseId, studentIds: [personId], now });
   return all.flatMap(({ id, dueAt, closesAt }) => {
-    const mark = own.get(markKey(id, personId));
-    const endsAt = mark?.ownDueAt ?? closesAt ?? dueAt;
-    const hasGrade = mark?.isReleased === true && mark.hundredths !== null;
+    const grade = own.get(gradeKey(id, personId));
+    const endsAt = grade?.ownDueAt ?? closesAt ?? dueAt;
+    const hasGrade = grade?.isReleased === true && grade.hundredths !== null;
     return seen.has(id) && (now < (endsAt ?? 0) || (closesAt === null && !hasGrade)) ? { id, endsAt } : [];
   });
 }

@@ -1,6 +1,6 @@
 /** Games in the gradebook, and homework with a due date among a student's work. */
 import { present } from "#base/assert.ts";
-import { gradedWork, markKey, type StudentMark, unmarked } from "#contributions/grades.ts";
+import { gradedWork, gradeKey, type StudentGrade, ungraded } from "#contributions/grades.ts";
 import { launchable } from "#contributions/launchable.ts";
 import { dueWork, lastActive, type WorkState } from "#contributions/work.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
@@ -32,7 +32,7 @@ export async function loadWork(
     // Missing a live game is no missing work: the student may have been ill, or have played as a guest.
     const isExpected = game.closes_at !== null && since(game.course_id, personId) < game.closes_at;
     const state = ((): WorkState => {
-      if (finishedAt !== null) return game.graded === 1 ? "graded" : "handed_in";
+      if (finishedAt !== null) return game.graded === 1 ? "graded" : "submitted";
       if (hasEnded) return isExpected ? "missing" : "closed";
       return result === undefined ? "to_do" : "draft";
     })();
@@ -87,26 +87,26 @@ export const gameColumns = gradedWork({
         return questions.map(({ shown }) => shown.text).join("\n\n");
       },
     })),
-  async marks(database, { courseId, studentIds, now }) {
+  async grades(database, { courseId, studentIds, now }) {
     const games = await gradedGames(database, courseId);
     const workOf = await loadWork(database, games, studentIds, now);
-    const marks = new Map<string, StudentMark>();
+    const grades = new Map<string, StudentGrade>();
     for (const game of games)
       for (const studentId of studentIds) {
         const { hundredths, finishedAt, isExpected } = workOf(game, studentId);
-        const isHandedIn = finishedAt !== null;
-        const mark = {
-          ...unmarked,
+        const isSubmitted = finishedAt !== null;
+        const grade = {
+          ...ungraded,
           hundredths,
           gradedAt: finishedAt,
-          isReleased: isHandedIn,
-          isHandedIn,
+          isReleased: isSubmitted,
+          isSubmitted,
           submittedAt: finishedAt,
           isExpected,
         };
-        marks.set(markKey(game.id, studentId), mark);
+        grades.set(gradeKey(game.id, studentId), grade);
       }
-    return marks;
+    return grades;
   },
 });
 
@@ -148,16 +148,16 @@ export const dueHomework = dueWork({
     const workOf = await loadWork(database, games, studentIds, now);
     const students = studentIds.map((studentId) => {
       const expected = games
-        .filter(({ id }) => !excused.has(markKey(id, studentId)))
+        .filter(({ id }) => !excused.has(gradeKey(id, studentId)))
         .map((game) => workOf(game, studentId))
         .filter(({ state }) => state !== "closed");
       const finished = expected.flatMap(({ finishedAt }) => finishedAt ?? []);
       const work = {
         expected: expected.length,
-        handedIn: finished.length,
+        submitted: finished.length,
         late: 0,
         missing: expected.filter(({ state }) => state === "missing").length,
-        lastHandedInAt: finished.length === 0 ? null : Math.max(...finished),
+        lastSubmittedAt: finished.length === 0 ? null : Math.max(...finished),
       };
       return [studentId, work] as const;
     });

@@ -33,7 +33,7 @@ const ReportedPlayer = z
     team: z.int().nullable(),
     points: z.int(),
     correct: z.number().describe("With partial credit."),
-    marks: z
+    outcomes: z
       .array(z.enum(["correct", "partial", "wrong", "voted", "unanswered"]))
       .describe("For each question, in order."),
   })
@@ -94,7 +94,7 @@ export const getGameReport = operation({
         team,
         points: sum(answers.map(({ points }) => points)),
         correct: Math.round(100 * sum(answers.map(({ fraction }) => fraction ?? 0))) / 100,
-        marks: questions.map((_, at) => markOf(fractions.get(at + 1))),
+        outcomes: questions.map((_, at) => outcomeOf(fractions.get(at + 1))),
       };
     });
     return {
@@ -118,7 +118,7 @@ export const getGameReport = operation({
 
 const sum = (numbers: readonly number[]) => numbers.reduce((total, each) => total + each, 0);
 
-function markOf(fraction: number | null | undefined): z.output<typeof ReportedPlayer>["marks"][number] {
+function outcomeOf(fraction: number | null | undefined): z.output<typeof ReportedPlayer>["outcomes"][number] {
   if (fraction === undefined) return "unanswered";
   if (fraction === null) return "voted";
   if (fraction === 1) return "correct";

@@ -1,6 +1,6 @@
 /** How people did in games. Lists, the gradebook, due work and reminders all ask here. */
 
-import { markKey } from "#contributions/grades.ts";
+import { gradeKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { GameHead } from "../game/games.ts";
 import type { GamesTables } from "../tables.ts";
@@ -37,9 +37,9 @@ export async function loadResults(
     .where("player.removed", "=", 0)
     .groupBy(["player.game_id", "player.person_id", "player.finished_at"])
     .execute();
-  const byKey = new Map(rows.map((row) => [markKey(row.game_id, row.person_id ?? ""), row]));
+  const byKey = new Map(rows.map((row) => [gradeKey(row.game_id, row.person_id ?? ""), row]));
   return (game, personId) => {
-    const row = byKey.get(markKey(game.id, personId));
+    const row = byKey.get(gradeKey(game.id, personId));
     return (
       row && {
         points: Number(row.points),

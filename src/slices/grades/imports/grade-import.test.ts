@@ -46,7 +46,7 @@ const exported = async (built: BuiltCourse, input: object = {}) =>
     })
   ).text;
 async function preview(built: BuiltCourse, text: string, who: Persona = "instructor"): Promise<GradeImport> {
-  const uploadId = await sendFile(built, built.people[who], "marks.csv", Buffer.from(text));
+  const uploadId = await sendFile(built, built.people[who], "grades.csv", Buffer.from(text));
   const { courseId } = built.course;
   const { importId } = await must<GradeImport>(built, who, "grades.uploadGradeImport", {
     courseId,
@@ -67,7 +67,7 @@ const cellsOf = async (built: BuiltCourse, importId: string, outcome?: string) =
       ...(outcome === undefined ? {} : { outcome }),
     })
   ).items;
-const markOf = async (built: BuiltCourse, columnId: string, who: Persona = "student") => {
+const gradeOf = async (built: BuiltCourse, columnId: string, who: Persona = "student") => {
   const { items } = await must<{
     items: {
       student: { personId: string };
@@ -92,7 +92,7 @@ function edited(
   return rows.map((row) => row.map((field) => `"${field.replaceAll('"', '""')}"`).join(";")).join("\r\n");
 }
 
-eachCourse("marks as CSV", slices, (built) => {
+eachCourse("grades as CSV", slices, (built) => {
   onSqlite().test("only people who teach the course can export or import grades", async () => {
     const { columnId } = await column(built(), "Whose");
     const { importId } = await preview(built(), await exported(built()));
@@ -117,7 +117,7 @@ eachCourse("marks as CSV", slices, (built) => {
           `${name} as ${who}`,
         );
     }
-    assert.equal((await markOf(built(), columnId)).points, null);
+    assert.equal((await gradeOf(built(), columnId)).points, null);
     assert.equal(await attempt(built(), "admin", "grades.getGradeImport", { importId }), "done");
   });
 
@@ -147,18 +147,18 @@ eachCourse("marks as CSV", slices, (built) => {
     const text = await exported(built());
     const one = await preview(built(), edited(text, student, { [columnId]: "7,25", [cleared.columnId]: "" }));
     assert.deepEqual([one.changes, one.conflicts, one.toApply, one.linesRead], [2, 0, 2, 2]);
-    assert.equal((await markOf(built(), columnId)).points, null);
+    assert.equal((await gradeOf(built(), columnId)).points, null);
     const done = await apply(built(), one.importId);
     assert.deepEqual([done.state, done.applied, done.skipped], ["done", 2, 0]);
-    assert.equal((await markOf(built(), columnId)).points, 7.25);
-    assert.equal((await markOf(built(), cleared.columnId)).points, null);
+    assert.equal((await gradeOf(built(), columnId)).points, 7.25);
+    assert.equal((await gradeOf(built(), cleared.columnId)).points, null);
     const { items } = await must<{ items: { source: string; reason: string; pointsAfter: number }[] }>(
       ...[built(), "assistant" as const, "grades.listGradeChanges"],
       { courseId: built().course.courseId, columnId, studentId: student.id },
     );
     assert.deepEqual(
       items.map(({ source, reason, pointsAfter }) => [source, reason, pointsAfter]),
-      [["csv", "CSV: marks.csv", 7.25]],
+      [["csv", "CSV: grades.csv", 7.25]],
     );
     assert.match(
       await attempt(built(), "instructor", "grades.applyGradeImport", { importId: one.importId }),
@@ -215,10 +215,10 @@ eachCourse("marks as CSV", slices, (built) => {
     assert.deepEqual([(await choose({ choice: "file" })).toApply], [2]);
     await choose({ choice: "here" });
     await apply(built(), importId);
-    assert.equal((await markOf(built(), first.columnId)).points, 9);
-    assert.equal((await markOf(built(), other?.columnId ?? "")).points, 6);
+    assert.equal((await gradeOf(built(), first.columnId)).points, 9);
+    assert.equal((await gradeOf(built(), other?.columnId ?? "")).points, 6);
     assert.equal(
-      (await markOf(built(), third.columnId)).points,
+      (await gradeOf(built(), third.columnId)).points,
       6,
       "changed here, and not in the file: it stays",
     );
@@ -231,12 +231,12 @@ eachCourse("marks as CSV", slices, (built) => {
     await set(built(), "assistant", columnId, { points: 4 });
     const done = await apply(built(), one.importId);
     assert.deepEqual([done.applied, done.skipped], [0, 1]);
-    assert.equal((await markOf(built(), columnId)).points, 4);
+    assert.equal((await gradeOf(built(), columnId)).points, 4);
     const [cell] = await cellsOf(built(), one.importId);
     assert.match(cell?.skipped ?? "", /to 4 points after the preview/);
   });
 
-  onSqlite().test("an assignment's own mark: set over, and never cleared from a file", async () => {
+  onSqlite().test("an assignment's own grade: set over, and never cleared from a file", async () => {
     const assignment = await buildAssignment(built(), { title: "Graded there", pointsMax: 10 });
     const { assignmentId } = assignment;
     await buildGrade(built(), await buildSubmission(built(), assignment), { points: 8 });
@@ -246,7 +246,7 @@ eachCourse("marks as CSV", slices, (built) => {
     assert.equal(cleared.invalid, 1);
     assert.match((await cellsOf(built(), cleared.importId))[0]?.reason ?? "", /can't clear this grade/);
     await apply(built(), (await preview(built(), edited(text, student, { [assignmentId]: "9" }))).importId);
-    assert.equal((await markOf(built(), assignmentId)).points, 9);
+    assert.equal((await gradeOf(built(), assignmentId)).points, 9);
     const old = await preview(built(), edited(text, student, { [assignmentId]: "7" }));
     assert.equal(old.conflicts, 1, "a second file from the same export meets the first");
     const fresh = await buildAssignment(built(), { title: "Regraded", pointsMax: 10 });
@@ -297,7 +297,7 @@ eachCourse("marks as CSV", slices, (built) => {
     }
     const many = `Student ID;Bad input\n${Array.from({ length: 20_001 }, (_, at) => `x${at};1`).join("\n")}`;
     assert.match((await preview(built(), many)).problem ?? "", /more than 20000 lines/);
-    assert.equal((await markOf(built(), columnId)).points, null);
+    assert.equal((await gradeOf(built(), columnId)).points, null);
     // Without the exported values we can't tell which one is newer.
     await set(built(), "instructor", columnId, { points: 5 });
     const plain = await preview(built(), `Email,Bad input\n${student.email},6\n${classmate.email},7`);
@@ -326,8 +326,8 @@ eachCourse("marks as CSV", slices, (built) => {
     const one = await preview(built(), file);
     assert.deepEqual([one.ignoredColumns, one.changes], [["Blind"], 1]);
     await must(built(), "instructor", "grades.cancelGradeImport", { importId: one.importId });
-    assert.equal((await markOf(built(), columnId)).points, null);
-    assert.equal((await markOf(built(), blind.assignmentId)).points, null);
+    assert.equal((await gradeOf(built(), columnId)).points, null);
+    assert.equal((await gradeOf(built(), blind.assignmentId)).points, null);
     built().test.clock.advance(31 * 86_400_000);
     await built().test.kernel.settle();
     const { items } = await must<{ items: unknown[] }>(built(), "instructor", "grades.listGradeImports", {

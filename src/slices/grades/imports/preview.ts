@@ -1,6 +1,6 @@
 /** Reads a file of grades and prepares the preview: what would happen to each cell. Nothing else changes. */
 import type { Kysely } from "kysely";
-import { markKey } from "#contributions/grades.ts";
+import { gradeKey } from "#contributions/grades.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { type CsvRow, openCsvFile } from "#kernel/csv/csv-file.ts";
 import { type NewLine, type PreviewContext, UnreadableImport } from "#kernel/imports/spec.ts";
@@ -181,7 +181,7 @@ function cellOf(
   { line, label, column, base, studentId }: CellSource,
   hereOf: ReadonlyMap<string, Here>,
 ): NewCell | null {
-  const here = hereOf.get(markKey(column.columnId, studentId)) ?? nothingHere;
+  const here = hereOf.get(gradeKey(column.columnId, studentId)) ?? nothingHere;
   const place: NewCell = {
     ...blank(line, label),
     column_id: column.columnId,
@@ -218,7 +218,7 @@ const nothingHere: Here = {
   at: null,
 };
 
-/** The grades of these students, with who set each and when, by `markKey`. */
+/** The grades of these students, with who set each and when, by `gradeKey`. */
 async function whatIsHere(
   db: Db,
   book: Book,
@@ -227,14 +227,14 @@ async function whatIsHere(
   if (studentIds.length === 0) return new Map();
   const { courseId } = book;
   const lines = await loadLines(db, book, { studentIds, reader: "staff", now });
-  const marks = await gradesIn(db, book, { studentIds, now });
+  const grades = await gradesIn(db, book, { studentIds, now });
   const set = await db
     .selectFrom("grade_cells")
     .select(["column_id", "student_id", "hundredths"])
     .where("course_id", "=", courseId)
     .where("student_id", "in", studentIds)
     .execute();
-  const ownOf = new Map(set.map((each) => [markKey(each.column_id, each.student_id), each.hundredths]));
+  const ownOf = new Map(set.map((each) => [gradeKey(each.column_id, each.student_id), each.hundredths]));
   // Ids grow, so the last row of a cell is its latest change.
   const changes = await db
     .selectFrom("grade_cell_changes")
@@ -243,20 +243,20 @@ async function whatIsHere(
     .where("student_id", "in", studentIds)
     .orderBy("id")
     .execute();
-  const changeOf = new Map(changes.map((each) => [markKey(each.column_id, each.student_id), each]));
+  const changeOf = new Map(changes.map((each) => [gradeKey(each.column_id, each.student_id), each]));
   const here = new Map<string, Here>();
   for (const [studentId, line] of lines)
     for (const cell of line.cells) {
-      const key = markKey(cell.columnId, studentId);
-      const [change, mark, own] = [changeOf.get(key), marks.get(key), ownOf.get(key) ?? null];
-      const isByAssignment = own === null && !cell.isExcused && mark?.hundredths != null;
+      const key = gradeKey(cell.columnId, studentId);
+      const [change, grade, own] = [changeOf.get(key), grades.get(key), ownOf.get(key) ?? null];
+      const isByAssignment = own === null && !cell.isExcused && grade?.hundredths != null;
       here.set(key, {
         hundredths: cell.points === null ? null : Math.round(cell.points * 100),
         excused: cell.isExcused,
         version: cell.version,
         ownHundredths: own,
-        by: isByAssignment ? mark.gradedBy : (change?.changed_by ?? null),
-        at: isByAssignment ? mark.gradedAt : (change?.changed_at ?? null),
+        by: isByAssignment ? grade.gradedBy : (change?.changed_by ?? null),
+        at: isByAssignment ? grade.gradedAt : (change?.changed_at ?? null),
       });
     }
   return here;

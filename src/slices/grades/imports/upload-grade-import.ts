@@ -19,7 +19,7 @@ export const uploadGradeImport = operation({
   policy: keepsGradebook,
   refusals: fileRefusals,
   prepare: async (context) =>
-    requireTableFile(uploadOf(context), { of: "marks", bytesMax: gradeImportBytesMax }),
+    requireTableFile(uploadOf(context), { of: "grades", bytesMax: gradeImportBytesMax }),
   handle: (context) =>
     gradeImporter.upload(context, {
       course_id: context.input.courseId,

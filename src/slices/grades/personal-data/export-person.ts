@@ -4,7 +4,7 @@ import type { GradesTables } from "../tables.ts";
 
 /** Hidden columns are for instructors only. */
 export const cellsSection = personSectionFor<GradesTables>()({
-  name: "gradebook-marks",
+  name: "gradebook-grades",
   title: "Gradebook grades",
   async page({ db, personId }, { limit, offset }) {
     const rows = await db

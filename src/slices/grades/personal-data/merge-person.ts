@@ -5,15 +5,15 @@ import type { Step } from "#kernel/declare/step.ts";
 import type { GradeCellsTable, GradesTables } from "../tables.ts";
 
 type Db = Kysely<GradesTables>;
-type Mark = Pick<GradeCellsTable, "hundredths" | "excused">;
+type Grade = Pick<GradeCellsTable, "hundredths" | "excused">;
 
 const cellsPerStep = 100;
 
 /** A grade wins over none, and a better one over a worse one. An excuse always stays. */
-function betterMark<Cell extends Mark>(kept: Cell, other: Cell): Mark {
-  const marks = [kept.hundredths, other.hundredths].filter((each) => each !== null);
+function betterGrade<Cell extends Grade>(kept: Cell, other: Cell): Grade {
+  const grades = [kept.hundredths, other.hundredths].filter((each) => each !== null);
   const excused = kept.excused === 1 || other.excused === 1;
-  return { hundredths: marks.length === 0 ? null : Math.max(...marks), excused: excused ? 1 : 0 };
+  return { hundredths: grades.length === 0 ? null : Math.max(...grades), excused: excused ? 1 : 0 };
 }
 
 /** Merges the next cells that both accounts have. Returns whether there are more. The history shows each change. */
@@ -21,10 +21,10 @@ export async function mergeInGradebooks(
   { tx, now, newId }: Step<GradesTables>,
   merge: AccountMerge,
 ): Promise<boolean> {
-  const pairs = await bothMarked(tx, merge, cellsPerStep);
+  const pairs = await bothGraded(tx, merge, cellsPerStep);
   for (const { from, into } of pairs) {
     const key = { column_id: into.column_id, student_id: into.student_id };
-    const after = betterMark(into, from);
+    const after = betterGrade(into, from);
     await tx
       .deleteFrom("grade_cells")
       .where("column_id", "=", from.column_id)
@@ -57,7 +57,7 @@ export async function mergeInGradebooks(
 }
 
 export async function conflictsInGradebooks(db: Db, merge: AccountMerge): Promise<MergeConflict[]> {
-  const pairs = (await bothMarked(db, merge, conflictsShownMax)).filter(
+  const pairs = (await bothGraded(db, merge, conflictsShownMax)).filter(
     ({ from, into }) => from.hundredths !== into.hundredths || from.excused !== into.excused,
   );
   if (pairs.length === 0) return [];
@@ -71,20 +71,20 @@ export async function conflictsInGradebooks(db: Db, merge: AccountMerge): Promis
     )
     .execute();
   return pairs.map(({ from, into }) => ({
-    code: "marks_differ",
+    code: "grades_differ",
     about: columns.find(({ id }) => id === into.column_id)?.title ?? "",
-    into: describeMark(into),
-    from: describeMark(from),
-    result: describeMark(betterMark(into, from)),
+    into: describeGrade(into),
+    from: describeGrade(from),
+    result: describeGrade(betterGrade(into, from)),
   }));
 }
 
-function describeMark({ hundredths, excused }: Mark): string {
-  const mark = hundredths === null ? "–" : String(hundredths / 100);
-  return excused === 1 ? `${mark} (excused)` : mark;
+function describeGrade({ hundredths, excused }: Grade): string {
+  const grade = hundredths === null ? "–" : String(hundredths / 100);
+  return excused === 1 ? `${grade} (excused)` : grade;
 }
 
-async function bothMarked(db: Db, { from, into }: AccountMerge, limit: number) {
+async function bothGraded(db: Db, { from, into }: AccountMerge, limit: number) {
   const theirs = await db
     .selectFrom("grade_cells")
     .selectAll()

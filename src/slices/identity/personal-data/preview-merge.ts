@@ -48,7 +48,7 @@ export const previewMerge = operation({
               slice: z.string(),
               code: z
                 .string()
-                .meta({ description: "How the accounts overlap: roles_differ, both_handed_in." }),
+                .meta({ description: "How the accounts overlap: roles_differ, both_submitted." }),
               about: z.string().meta({ description: "The course, group set or assignment." }),
               into: z.string(),
               from: z.string(),

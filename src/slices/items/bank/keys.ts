@@ -1,7 +1,7 @@
 /** Which work asks the questions of the bank, and whether a student may have their keys. */
 
 import { assert } from "#base/assert.ts";
-import { gradedWork, type ItemUse, markKey } from "#contributions/grades.ts";
+import { gradedWork, type ItemUse, gradeKey } from "#contributions/grades.ts";
 import type { Asking } from "#contributions/subject.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
@@ -95,13 +95,13 @@ async function isAnyToCome(asking: Asking, showing: Showing, ids: readonly strin
   );
   const sources = [...new Set(work.map(({ source }) => source))];
   const own = new Map(
-    await gather(sources, ({ marks }) => marks(database, { courseId, studentIds: [personId], now })),
+    await gather(sources, ({ grades }) => grades(database, { courseId, studentIds: [personId], now })),
   );
   const assigned = await loadAssigned(database, [courseId], []);
   return work.some(
     ({ id, closesAt }) =>
       assigned.allDates(id, { closesAt }).some((dates) => dates.closesAt !== null) ||
-      !own.get(markKey(id, personId))?.isHandedIn,
+      !own.get(gradeKey(id, personId))?.isSubmitted,
   );
 }
 

@@ -18,7 +18,7 @@ eachCourse("materials after assignments", [materialsSlice, assignmentsSlice], (b
     (await must<Material>(who, "materials.getMaterial", { materialId })).locks.map(({ kind }) => kind);
   const settle = () => built().test.kernel.settle();
 
-  test("what one member of a group hands in opens it to all of them, until it is taken back", async () => {
+  test("what one member of a group submits opens it to all of them, until it is taken back", async () => {
     const { course, people } = built();
     const { courseId } = course;
     const { groupSetId } = await must<{ groupSetId: string }>("instructor", "courses.createGroupSet", {

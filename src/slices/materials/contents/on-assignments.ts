@@ -72,7 +72,7 @@ function queryFor(tx: Kysely<MaterialsTables>, activity: ActivityChange): { exec
     case "completed": {
       const names_hidden = activity.hidesNames ? 1 : 0;
       return tx
-        .insertInto("assignments_handed_in")
+        .insertInto("assignments_submitted")
         .values(
           activity.studentIds.map((person_id) => ({ person_id, course_id, assignment_id, names_hidden })),
         )
@@ -80,14 +80,14 @@ function queryFor(tx: Kysely<MaterialsTables>, activity: ActivityChange): { exec
     }
     case "withdrawn":
       return tx
-        .deleteFrom("assignments_handed_in")
+        .deleteFrom("assignments_submitted")
         .where("course_id", "=", course_id)
         .where("assignment_id", "=", assignment_id)
         .where("person_id", "in", activity.studentIds);
     case "names_hidden":
     case "names_shown":
       return tx
-        .updateTable("assignments_handed_in")
+        .updateTable("assignments_submitted")
         .set({ names_hidden: activity.change === "names_hidden" ? 1 : 0 })
         .where("course_id", "=", course_id)
         .where("assignment_id", "=", assignment_id);

@@ -27,7 +27,7 @@ export interface ReaderFacts {
   /** Observers don't submit and aren't in groups, so only dates apply to them. */
   readonly boundBy: "all rules" | "dates";
   readonly readIds: ReadonlySet<string>;
-  readonly handedInIds: ReadonlySet<string>;
+  readonly submittedIds: ReadonlySet<string>;
   readonly groupIds: ReadonlySet<string>;
 }
 
@@ -53,7 +53,7 @@ export function locksOf(rules: ReleaseRules, reader: ReaderFacts): Lock[] {
   if (availableFrom !== null && reader.now < availableFrom) locks.push({ kind: "from", at: availableFrom });
   if (reader.boundBy === "dates") return locks;
   for (const { kind, id, removed } of after) {
-    const done = kind === "material" ? reader.readIds : reader.handedInIds;
+    const done = kind === "material" ? reader.readIds : reader.submittedIds;
     if (!removed && !done.has(id))
       locks.push({ kind: kind === "material" ? "after_material" : "after_assignment", id });
   }

@@ -119,14 +119,14 @@ export const contents: Migration = {
       .on("course_assignments")
       .columns(["course_id", "module_id", "place", "assignment_id"]),
     schema
-      .createTable("assignments_handed_in")
+      .createTable("assignments_submitted")
       .addColumn("person_id", "text", (column) => column.notNull())
       .addColumn("course_id", "text", (column) => column.notNull())
       .addColumn("assignment_id", "text", (column) => column.notNull())
-      .addPrimaryKeyConstraint("assignments_handed_in_pk", ["person_id", "course_id", "assignment_id"]),
+      .addPrimaryKeyConstraint("assignments_submitted_pk", ["person_id", "course_id", "assignment_id"]),
     schema
-      .createIndex("assignments_handed_in_by_assignment")
-      .on("assignments_handed_in")
+      .createIndex("assignments_submitted_by_assignment")
+      .on("assignments_submitted")
       .columns(["course_id", "assignment_id"]),
 
     schema

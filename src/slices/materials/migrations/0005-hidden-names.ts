@@ -5,7 +5,7 @@ import type { Migration } from "#engines/store/port.ts";
 export const hiddenNames: Migration = {
   name: "materials/0005-hidden-names",
   up: (schema) => [
-    (schema.alterTable("assignments_handed_in") as AlterTableBuilder).addColumn(
+    (schema.alterTable("assignments_submitted") as AlterTableBuilder).addColumn(
       "names_hidden",
       "integer",
       (column) => column.notNull().defaultTo(0),

@@ -26,7 +26,7 @@ export const materialsPerson = personLifeFor<MaterialsTables>()({
     material_prerequisites: "nobody",
     material_groups: "nobody",
     course_assignments: "nobody",
-    assignments_handed_in: {
+    assignments_submitted: {
       key: ["person_id", "course_id", "assignment_id"],
       theirs: ["person_id"],
       shown: { never: "included in more detail in the submissions" },

@@ -182,7 +182,7 @@ async function loadFacts(
   const withGroups = courseIdsOf(bound.filter(({ id }) => groupsOf.has(id)));
   const ownGroups = await groupsOfPersonByCourse(db, withGroups, viewer.personId ?? "");
   const afterWork = bound.filter((row) => prerequisites(row).some(({ kind }) => kind === "assignment"));
-  const handedInIds = await handedInOf(db, viewer, courseIdsOf(afterWork));
+  const submittedIds = await submittedOf(db, viewer, courseIdsOf(afterWork));
   const readIds = new Set([...readings].flatMap(([id, { read_at }]) => (read_at === null ? [] : id)));
   const facts = new Map<string, Facts>();
   for (const [courseId, ofCourse] of Map.groupBy(rows, (row) => row.course_id)) {
@@ -204,7 +204,7 @@ async function loadFacts(
         now,
         boundBy: viewer.boundBy,
         readIds,
-        handedInIds,
+        submittedIds,
         groupIds: new Set((ownGroups.get(courseId) ?? []).map(({ groupId }) => groupId)),
       },
     });
@@ -226,10 +226,10 @@ async function readingsOf(db: Db, viewer: Viewer, ids: readonly string[]) {
 }
 
 /** Includes work that is for other students, which must not lock anything for this one. */
-async function handedInOf(db: Db, viewer: Viewer, courseIds: readonly string[]) {
+async function submittedOf(db: Db, viewer: Viewer, courseIds: readonly string[]) {
   if (courseIds.length === 0 || viewer.personId === null) return new Set<string>();
   let select = db
-    .selectFrom("assignments_handed_in")
+    .selectFrom("assignments_submitted")
     .select("assignment_id")
     .where("person_id", "=", viewer.personId)
     .where("course_id", "in", courseIds);

@@ -19,7 +19,7 @@ export const inactiveDays = 14;
 /** Reading is only compared once the median student has read this share of the materials. */
 const comparedShareMin = 0.2;
 /** In percent, for courses without letter grades. */
-export const usualPassMark = 50;
+export const usualPassingGrade = 50;
 /**
  * Grades are falling if the latest ones are this many percentage points below the earlier ones, beyond the class's own
  * fall. Otherwise one hard assignment would put most of the class on the list.
@@ -142,9 +142,9 @@ export function warningsOf(
 ): HelpReason[] {
   const { count, lastActiveAt, since, standing } = student;
   const warnings: HelpReason[] = [];
-  const passMark = standing?.passMark ?? usualPassMark;
-  if (standing?.total != null && standing.total < passMark)
-    warnings.push({ kind: "low_grade", count: Math.floor(standing.total), of: Math.ceil(passMark) });
+  const passingGrade = standing?.passingGrade ?? usualPassingGrade;
+  if (standing?.total != null && standing.total < passingGrade)
+    warnings.push({ kind: "low_grade", count: Math.floor(standing.total), of: Math.ceil(passingGrade) });
   const idleDays = Math.floor((now - (lastActiveAt ?? since)) / dayMs);
   if (hasContents && idleDays >= inactiveDays)
     warnings.push({ kind: "inactive", count: lastActiveAt === null ? null : idleDays, of: null });

@@ -94,7 +94,7 @@ async function factsOfStudents(sources: Sources, courseId: string, record: Grade
     const done = work.of(personId);
     const moments = [
       ...read.map((each) => each.lastOpenedAt),
-      ...done.map((each) => each.lastHandedInAt),
+      ...done.map((each) => each.lastSubmittedAt),
       ...active.map((each) => each.get(personId)),
     ].filter((at) => at != null);
     return {
@@ -104,7 +104,7 @@ async function factsOfStudents(sources: Sources, courseId: string, record: Grade
       count: withPercent({
         read: sum(read, "read"),
         materials: sum(read, "expected"),
-        handedIn: sum(done, "handedIn"),
+        submitted: sum(done, "submitted"),
         assignments: sum(done, "expected"),
       }),
       late: sum(done, "late"),

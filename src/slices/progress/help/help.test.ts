@@ -114,7 +114,7 @@ test("training follows the school's own outcomes, but a missing submission never
 });
 
 const now = 60 * dayMs;
-const counted = (read: number) => ({ read, materials: 10, handedIn: 2, assignments: 4, percent: null });
+const counted = (read: number) => ({ read, materials: 10, submitted: 2, assignments: 4, percent: null });
 const warnings = (facts: Partial<StudentFacts>, ofClass = {}) =>
   warningsOf(
     { count: counted(10), lastActiveAt: now - dayMs, since: 0, ...facts },
@@ -135,12 +135,12 @@ test("fixed rules notice students who are inactive or read little", () => {
 });
 
 test("a failing total is urgent even if the whole class has one, and falling grades are a reason", () => {
-  const graded = (total: number, grades: readonly number[], passMark: number | null = null) => {
+  const graded = (total: number, grades: readonly number[], passingGrade: number | null = null) => {
     const { work } = student(
       "x",
       grades.map((grade) => [1, grade] as const),
     );
-    return warnings({ standing: { total, passMark, work } });
+    return warnings({ standing: { total, passingGrade, work } });
   };
   assert.deepEqual(graded(55, [55], 60), [{ kind: "low_grade", count: 55, of: 60 }]);
   assert.deepEqual(graded(75, [90, 90, 70, 50]), [{ kind: "falling_grades", count: 60, of: 90 }]);
@@ -154,7 +154,7 @@ test("hard assignments don't put the whole class on the list", () => {
       "x",
       [100, 100, latest, latest].map((grade) => [1, grade] as const),
     );
-    return { standing: { total: 80, passMark: null, work } };
+    return { standing: { total: 80, passingGrade: null, work } };
   });
   assert.deepEqual(
     students.flatMap((each) => warnings(each, { medianFall: medianFall(students) })),

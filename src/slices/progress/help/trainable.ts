@@ -4,7 +4,7 @@ import type { GradeStanding } from "#contributions/gradebook.ts";
 import { courseOffering, liveCourseIds, studentEnrolments } from "#slices/courses/api.ts";
 import type { ExampleSource, TrainableModel } from "#slices/predictions/api.ts";
 import { totalsOf } from "../sources.ts";
-import { usualPassMark } from "./assessment.ts";
+import { usualPassingGrade } from "./assessment.ts";
 import { type GradedClass, gradedClass } from "./class-record.ts";
 import { featureNames, isDone, type StudentRecord } from "./features.ts";
 import {
@@ -74,9 +74,9 @@ async function finishedClass(source: ExampleSource, courseId: string): Promise<F
  * enrollments with the term. Totals can ignore missing work, so lacking most of it counts as failing too.
  */
 function wasUnsuccessful(student: StudentRecord, { standings }: GradedClass, endedAt: number): boolean {
-  const { total = null, passMark = null } = standings.get(student.personId) ?? {};
+  const { total = null, passingGrade = null } = standings.get(student.personId) ?? {};
   const due = student.work.filter(({ dueAt }) => dueAt !== null && dueAt <= endedAt);
   const missing = due.filter((work) => !isDone(work));
   const leftEarly = missing.some(({ dueAt }) => (student.leftAt ?? Infinity) < (dueAt ?? 0));
-  return leftEarly || missing.length * 2 > due.length || (total ?? 100) < (passMark ?? usualPassMark);
+  return leftEarly || missing.length * 2 > due.length || (total ?? 100) < (passingGrade ?? usualPassingGrade);
 }

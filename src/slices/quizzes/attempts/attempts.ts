@@ -5,7 +5,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
 import { type ItemContent, type ItemResponse, itemVersions, withCorrectedKey } from "#slices/items/api.ts";
 import type { QuizAnswersTable, QuizAttemptsTable, QuizzesTables } from "../tables.ts";
-import type { Marking } from "./schema.ts";
+import type { Scoring } from "./schema.ts";
 
 type Db = Kysely<QuizzesTables>;
 /** An answer, or an item that was drawn for a preview. */
@@ -76,8 +76,8 @@ export async function contentOf(db: Db, answer: Pinned): Promise<ItemContent> {
 }
 
 /** The settings that the attempt started with. */
-export function markingOf({ marking }: Pick<QuizAttemptsTable, "marking">): Marking {
-  return JSON.parse(marking) as Marking;
+export function scoringOf({ scoring }: Pick<QuizAttemptsTable, "scoring">): Scoring {
+  return JSON.parse(scoring) as Scoring;
 }
 
 /** What the student last saved, or null. */

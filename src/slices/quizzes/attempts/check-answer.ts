@@ -4,7 +4,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { isGradedByHand, keyRefusals, requireKeys } from "#slices/items/api.ts";
 import { loadReview } from "../quiz/review.ts";
 import { operation } from "../tables.ts";
-import { answerAt, contentOf, markingOf, triesOf } from "./attempts.ts";
+import { answerAt, contentOf, scoringOf, triesOf } from "./attempts.ts";
 import { heldRefusals, requireHeld } from "./holder.ts";
 import { columnsAfterTry } from "./key-scores.ts";
 import { ownsAttempt } from "./policy.ts";
@@ -39,8 +39,8 @@ export const checkAnswer = operation({
     await requireHeld(tx, context);
     const answer = await answerAt(tx, input);
     const content = await contentOf(tx, answer);
-    const marking = markingOf(found.row);
-    if (marking.feedback === "deferred" || isGradedByHand(content.type))
+    const scoring = scoringOf(found.row);
+    if (scoring.feedback === "deferred" || isGradedByHand(content.type))
       throw new Refusal("no_feedback_yet", "This question is graded after you submit the quiz.");
     if (answer.response === null) throw new Refusal("nothing_to_check", "Answer the question first.");
     if ((input.sequence ?? answer.sequence) !== answer.sequence)
@@ -58,7 +58,7 @@ export const checkAnswer = operation({
         .execute();
     const { solutions } = await loadReview(tx, found.parent, now);
     return present(
-      checkedResult({ ...answer, ...columns }, content, { marking, keys, showsSolution: solutions }),
+      checkedResult({ ...answer, ...columns }, content, { scoring, keys, showsSolution: solutions }),
       "it has a try",
     );
   },

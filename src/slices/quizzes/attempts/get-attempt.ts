@@ -2,11 +2,11 @@ import { z } from "zod";
 import { ItemImage, loadKeys } from "#slices/items/api.ts";
 import { loadReview } from "../quiz/review.ts";
 import { operation } from "../tables.ts";
-import { markingOf } from "./attempts.ts";
+import { scoringOf } from "./attempts.ts";
 import { heldRefusals, requireHeld } from "./holder.ts";
 import { ownsAttempt } from "./policy.ts";
 import { answeredQuestions, checkedResult, imagesOf, keysWanted } from "./questions.ts";
-import { AnsweredQuestion, heldFields, Marking } from "./schema.ts";
+import { AnsweredQuestion, heldFields, Scoring } from "./schema.ts";
 
 /** The questions of an open attempt, for the tab that has it. */
 export const getAttempt = operation({
@@ -18,7 +18,7 @@ export const getAttempt = operation({
   input: z.strictObject(heldFields),
   output: z.object({
     instructions: z.string(),
-    marking: Marking,
+    scoring: Scoring,
     questions: z.array(AnsweredQuestion),
     images: z.array(ItemImage),
   }),
@@ -27,18 +27,18 @@ export const getAttempt = operation({
   async handle(context) {
     const { found, db, now } = context;
     await requireHeld(db, context);
-    const marking = markingOf(found.row);
+    const scoring = scoringOf(found.row);
     const { solutions } = await loadReview(db, found.parent, now);
     const keys =
-      marking.feedback === "deferred"
+      scoring.feedback === "deferred"
         ? null
         : await loadKeys({ ...context, database: db }, await keysWanted(db, found));
     const questions = await answeredQuestions(db, found, (answer, content) => ({
-      result: checkedResult(answer, content, { marking, keys, showsSolution: solutions }),
+      result: checkedResult(answer, content, { scoring, keys, showsSolution: solutions }),
     }));
     return {
       instructions: found.parent.instructions,
-      marking,
+      scoring,
       questions,
       images: await imagesOf(db, found.courseId, questions),
     };

@@ -24,7 +24,7 @@ export const previewQuiz = operation({
   refusals: drawRefusals,
   async handle({ input, found: { row: quiz }, db }) {
     const drawn = await drawItems(db, quiz, { random: seededRandom(input.seed).bytes });
-    const questions = (await questionsOf(db, drawn, { quiz, marking: settingsOf(quiz) })).map(
+    const questions = (await questionsOf(db, drawn, { quiz, scoring: settingsOf(quiz) })).map(
       ({ question }) => question,
     );
     return { title: quiz.title, questions, images: await imagesFor(db, quiz.course_id, questions) };

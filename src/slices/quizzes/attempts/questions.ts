@@ -15,18 +15,18 @@ import { partsOf } from "../quiz/quizzes.ts";
 import { gradeOfAttempt, pointsOf } from "../results/grade.ts";
 import type { QuizAnswersTable, QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 import { answerFiles } from "./answer-files.ts";
-import { answersOf, contentsOf, markingOf, responseOf, triesOf } from "./attempts.ts";
+import { answersOf, contentsOf, scoringOf, responseOf, triesOf } from "./attempts.ts";
 import type { DrawnItem } from "./draw.ts";
 import { keyScoresOf } from "./key-scores.ts";
 import type { FoundAttempt } from "./policy.ts";
-import type { AnsweredQuestion, AnswerResult, AttemptSummary, Marking, Question } from "./schema.ts";
+import type { AnsweredQuestion, AnswerResult, AttemptSummary, Scoring, Question } from "./schema.ts";
 import { scoreAnswer } from "./scoring.ts";
 
 /** The question for each drawn item, next to its row and its content with the key. */
 export async function questionsOf<Row extends DrawnItem>(
   db: Kysely<QuizzesTables>,
   rows: readonly Row[],
-  { quiz, marking }: { readonly quiz: QuizzesTable; readonly marking: Marking },
+  { quiz, scoring }: { readonly quiz: QuizzesTable; readonly scoring: Scoring },
 ): Promise<{ row: Row; content: ItemContent; question: Question }[]> {
   const contents = await contentsOf(db, rows);
   const parts = new Map(
@@ -37,7 +37,7 @@ export async function questionsOf<Row extends DrawnItem>(
     const question = {
       position: row.position,
       section: rows[at - 1]?.part_id === row.part_id ? null : (parts.get(row.part_id) ?? null),
-      item: show(variantOf(content, row.seed), { shuffle: marking.shuffleOptions }),
+      item: show(variantOf(content, row.seed), { shuffle: scoring.shuffleOptions }),
       isGradedByHand: isGradedByHand(content.type),
       pointsMax: row.points_max_hundredths / 100,
     };
@@ -54,7 +54,7 @@ export async function answeredQuestions<Revealed>(
   const files = await answerFiles.list(db, { attempt_id: attempt.id });
   const questions = await questionsOf(db, await answersOf(db, attempt.id), {
     quiz,
-    marking: markingOf(attempt),
+    scoring: scoringOf(attempt),
   });
   return questions.map(({ row, content, question }) => ({
     ...question,
@@ -78,20 +78,20 @@ export function checkedResult(
   answer: QuizAnswersTable,
   content: ItemContent,
   {
-    marking,
+    scoring,
     keys = null,
     showsSolution = false,
-  }: { readonly marking: Marking; readonly keys?: Keys; readonly showsSolution?: boolean },
+  }: { readonly scoring: Scoring; readonly keys?: Keys; readonly showsSolution?: boolean },
 ): AnswerResult | null {
   const { checked, tries } = keyScoresOf(answer);
   if (checked === null) return null;
   const variant = variantOf(content, answer.seed);
   const triesLeft =
-    marking.feedback === "interactive" && checked.fraction !== 1 ? marking.triesMax - tries.length : 0;
+    scoring.feedback === "interactive" && checked.fraction !== 1 ? scoring.triesMax - tries.length : 0;
   return {
     response: triesOf(answer).at(-1) ?? null,
     score: keys === null ? withoutFeedback(checked) : checked,
-    points: pointsOf(scoreAnswer(answer, tries, marking).points_hundredths),
+    points: pointsOf(scoreAnswer(answer, tries, scoring).points_hundredths),
     triesUsed: tries.length,
     triesLeft,
     hint: triesLeft > 0 ? (variant.hints[tries.length - 1] ?? "") : "",

@@ -10,12 +10,12 @@ import { loadOwnReview, type Review, reviewWaitsFor } from "../quiz/review.ts";
 import { pointsOf } from "../results/grade.ts";
 import { Correction } from "../schema.ts";
 import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
-import { markingOf, responseOf } from "./attempts.ts";
+import { scoringOf, responseOf } from "./attempts.ts";
 import { isRunning } from "./holder.ts";
 import { keyScoresOf } from "./key-scores.ts";
 import { type FoundAttempt, seesAttempt } from "./policy.ts";
 import { answeredQuestions, imagesOf, keysWanted, summaryOf, withoutFeedback } from "./questions.ts";
-import { AnsweredQuestion, type AnswerResult, AttemptSummary, attemptIdField, Marking } from "./schema.ts";
+import { AnsweredQuestion, type AnswerResult, AttemptSummary, attemptIdField, Scoring } from "./schema.ts";
 
 const ReviewedQuestion = AnsweredQuestion.extend({
   answerId: z.string(),
@@ -35,7 +35,7 @@ export const reviewAttempt = operation({
   output: AttemptSummary.extend({
     title: z.string(),
     studentName: z.string(),
-    marking: Marking,
+    scoring: Scoring,
     questionCount: z.int(),
     answeredCount: z.int(),
     canContinue: z.boolean().describe("Whether it's yours and has time left, as after it was reopened."),
@@ -99,7 +99,7 @@ export const reviewAttempt = operation({
         : null,
       title: quiz.title,
       studentName: nameOf(attempt.student_id),
-      marking: markingOf(attempt),
+      scoring: scoringOf(attempt),
       questionCount: all.length,
       answeredCount: all.filter(({ response }) => response !== null).length,
       canContinue: !teaches(found.access) && hasTime,

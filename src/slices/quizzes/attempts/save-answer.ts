@@ -6,7 +6,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import { ItemResponse, isBlank, responseProblem } from "#slices/items/api.ts";
 import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
 import { answerFiles } from "./answer-files.ts";
-import { answerAt, contentOf, markingOf, responseOf } from "./attempts.ts";
+import { answerAt, contentOf, scoringOf, responseOf } from "./attempts.ts";
 import { heldRefusals, holderOf, requireHeld } from "./holder.ts";
 import { scoresAfterSaving } from "./key-scores.ts";
 import { ownsAttempt } from "./policy.ts";
@@ -64,13 +64,13 @@ export const saveAnswer = operation({
     } = context;
     const answer = await answerAt(tx, input);
     if (auditPeriodOf(answer.saved_at ?? 0) === auditPeriodOf(now)) context.skipAudit();
-    const marking = markingOf(attempt);
+    const scoring = scoringOf(attempt);
     const { response } = input;
     const next: Saved = {
       position: answer.position,
       attempt_id: answer.attempt_id,
       response: response === null || isBlank(response) ? null : JSON.stringify(response),
-      certainty: marking.asksCertainty ? (input.certainty as Saved["certainty"]) : null,
+      certainty: scoring.asksCertainty ? (input.certainty as Saved["certainty"]) : null,
       flagged: input.isFlagged ? 1 : 0,
       sequence: input.sequence,
       saved_at: now,
@@ -89,7 +89,7 @@ export const saveAnswer = operation({
         kind: "conflict",
       });
     const content = await contentOf(tx, answer);
-    const checked = checkedResult(answer, content, { marking });
+    const checked = checkedResult(answer, content, { scoring });
     if (checked?.triesLeft === 0 && !keeps("response"))
       throw new Refusal("answer_checked", "This answer has been checked, so you can't change it.");
     if (checked !== null && !keeps("certainty"))

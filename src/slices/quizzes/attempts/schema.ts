@@ -34,14 +34,14 @@ export const endsAtField = z
 /** Names an attempt and the tab that works on it. */
 export const heldFields = { attemptId: attemptIdField, tab: tabField };
 
-export const Marking = QuizSettings.pick({
+export const Scoring = QuizSettings.pick({
   feedback: true,
   triesMax: true,
   tryPenaltyPercent: true,
   asksCertainty: true,
   shuffleOptions: true,
-}).meta({ id: "AttemptMarking" });
-export type Marking = z.output<typeof Marking>;
+}).meta({ id: "AttemptScoring" });
+export type Scoring = z.output<typeof Scoring>;
 
 export const AnswerFile = z
   .object({ fileId: z.string(), file: FileReference.pick({ fileName: true, bytes: true }) })

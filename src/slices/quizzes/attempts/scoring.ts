@@ -4,27 +4,27 @@ import { preparedForRow } from "#kernel/declare/prepared.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import type { QuizAnswersTable, QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
-import { answersOf, markingOf } from "./attempts.ts";
+import { answersOf, scoringOf } from "./attempts.ts";
 import { type KeyScores, keyScoresOf } from "./key-scores.ts";
-import type { Marking } from "./schema.ts";
+import type { Scoring } from "./schema.ts";
 
 type Given = Pick<QuizAnswersTable, "certainty" | "points_max_hundredths">;
 type AnswerScore = Pick<QuizAnswersTable, "fraction" | "points_hundredths">;
 type Total = Pick<QuizAttemptsTable, "points_hundredths" | "points_max_hundredths" | "ungraded">;
 
 /** An answer's score by the key. Its best try counts, less the penalty for each try before it. */
-export function scoreAnswer(answer: Given, tries: KeyScores["tries"], marking: Marking): AnswerScore {
+export function scoreAnswer(answer: Given, tries: KeyScores["tries"], scoring: Scoring): AnswerScore {
   if (tries.length === 0) return { fraction: 0, points_hundredths: 0 };
   const stake = stakes[answer.certainty ?? 1];
   let [fraction, share] = [0, -Infinity];
   for (const [before, scored] of tries.entries()) {
     if (scored === null) return { fraction: null, points_hundredths: null };
     const lessPenalty = (value: number) =>
-      Math.min(value, Math.max(0, value - (before * marking.tryPenaltyPercent) / 100));
+      Math.min(value, Math.max(0, value - (before * scoring.tryPenaltyPercent) / 100));
     const correct = Math.max(0, scored);
     const staked = correct * stake.correct + (1 - correct) * stake.wrong;
     fraction = Math.max(fraction, lessPenalty(correct));
-    share = Math.max(share, lessPenalty(marking.asksCertainty ? staked : scored));
+    share = Math.max(share, lessPenalty(scoring.asksCertainty ? staked : scored));
   }
   return { fraction, points_hundredths: Math.round(share * answer.points_max_hundredths) || 0 };
 }
@@ -32,15 +32,15 @@ export function scoreAnswer(answer: Given, tries: KeyScores["tries"], marking: M
 /** An attempt and its answers with their scores. A correction counts first, then a person's grade, then the key. */
 export function scoredAttempt(
   quiz: Pick<QuizzesTable, "corrections">,
-  attempt: Pick<QuizAttemptsTable, "marking">,
+  attempt: Pick<QuizAttemptsTable, "scoring">,
   given: readonly QuizAnswersTable[],
 ): { readonly answers: QuizAnswersTable[]; readonly total: Total } {
   const corrections = correctionsOf(quiz);
-  const marking = markingOf(attempt);
+  const scoring = scoringOf(attempt);
   const answers = given.map((answer) => {
     const { saved, tries } = keyScoresOf(answer);
     // What is left unchecked is one more try. If it repeats the last one, it can't be better.
-    const byKey = scoreAnswer(answer, saved === null ? tries : [...tries, saved.fraction], marking);
+    const byKey = scoreAnswer(answer, saved === null ? tries : [...tries, saved.fraction], scoring);
     const correction = corrections.get(answer.item_id);
     const corrected = correction && { full_credit: answer.points_max_hundredths, dropped: 0 }[correction];
     return {

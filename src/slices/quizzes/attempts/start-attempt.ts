@@ -14,7 +14,7 @@ import { finishAttempt } from "./finish.ts";
 import { holderOf, isRunning } from "./holder.ts";
 import { limitGuesses, passwordRefusals, requirePassword } from "./password.ts";
 import { startsAttempt } from "./policy.ts";
-import { attemptIdField, Marking, passwordField, tabField } from "./schema.ts";
+import { attemptIdField, Scoring, passwordField, tabField } from "./schema.ts";
 
 export const Obstacle = z
   .enum(["quiz_not_open", "quiz_closed", "no_attempts_left"])
@@ -89,7 +89,7 @@ export const startAttempt = operation({
         number: earlier.length + 1,
         started_at: now,
         holder: holderOf(actor, input.tab),
-        marking: JSON.stringify(Marking.parse(settingsOf(quiz))),
+        scoring: JSON.stringify(Scoring.parse(settingsOf(quiz))),
         points_max_hundredths: drawn.reduce((sum, item) => sum + item.points_max_hundredths, 0),
         ungraded: 0,
       })

@@ -1,6 +1,6 @@
 /** Quizzes as graded work. Practice quizzes have no column. */
 
-import { gradedWork, markKey, type StudentMark } from "#contributions/grades.ts";
+import { gradedWork, gradeKey, type StudentGrade } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { isAmong } from "#slices/courses/api.ts";
 import { visibleToStudents } from "#slices/materials/api.ts";
@@ -50,27 +50,27 @@ export const quizColumns = gradedWork({
   coursesWithExams,
   questions: itemsInQuizzes,
 
-  async marks(database, { courseId, studentIds, now }) {
+  async grades(database, { courseId, studentIds, now }) {
     const quizzes = (await quizzesIn(database, [courseId])).filter(hasColumn);
     const resultOf = await loadStudentResults(tablesOf(database), quizzes, studentIds, now);
-    const marks = new Map<string, StudentMark>();
+    const grades = new Map<string, StudentGrade>();
     for (const quiz of quizzes)
       for (const studentId of studentIds) {
         const { rules, hundredths, isReleased, isExpected, submittedAt } = resultOf(quiz, studentId);
         const ownDueAt = rules.closesAt === quiz.closes_at ? null : rules.closesAt;
-        marks.set(markKey(quiz.id, studentId), {
+        grades.set(gradeKey(quiz.id, studentId), {
           hundredths,
           gradedBy: null,
           gradedAt: hundredths === null ? null : submittedAt,
           isReleased,
-          isHandedIn: submittedAt !== null,
+          isSubmitted: submittedAt !== null,
           submittedAt,
           isExpected,
           ownDueAt,
           ownMissingAfter: ownDueAt,
         });
       }
-    return marks;
+    return grades;
   },
 
   async started(database, { courseId, studentIds }) {
@@ -80,7 +80,7 @@ export const quizColumns = gradedWork({
       .where("course_id", "=", courseId)
       .where("student_id", "in", studentIds)
       .execute();
-    return rows.map((row) => markKey(row.quiz_id, row.student_id));
+    return rows.map((row) => gradeKey(row.quiz_id, row.student_id));
   },
 
   async waiting(database, { taught, managed, among, limit }) {

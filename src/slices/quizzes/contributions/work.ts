@@ -1,6 +1,6 @@
 /** Graded quizzes are due, and count as progress. Practice only counts as being active. */
 
-import { markKey } from "#contributions/grades.ts";
+import { gradeKey } from "#contributions/grades.ts";
 import { dueWork, lastActive, type StudentWork } from "#contributions/work.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { loadStudentResults, type StudentResult } from "../results/student-results.ts";
@@ -20,7 +20,7 @@ export const dueQuizzes = dueWork({
         courseId: quiz.course_id,
         title: quiz.title,
         // Starting another attempt doesn't undo the submitted one.
-        state: state === "draft" && submittedAt !== null ? "handed_in" : state,
+        state: state === "draft" && submittedAt !== null ? "submitted" : state,
         dueAt: rules.closesAt,
         untilAt: rules.closesAt,
         isOwnDate: isExtended,
@@ -34,7 +34,7 @@ export const dueQuizzes = dueWork({
     const resultOf = await loadStudentResults(tablesOf(database), quizzes, studentIds, now);
     const resultsOf = (studentId: string) =>
       quizzes
-        .filter(({ id }) => !excused.has(markKey(id, studentId)))
+        .filter(({ id }) => !excused.has(gradeKey(id, studentId)))
         .map((quiz) => resultOf(quiz, studentId));
     return { students: new Map(studentIds.map((id) => [id, workOf(resultsOf(id))])), unnamed: 0 };
   },
@@ -45,10 +45,10 @@ function workOf(results: readonly StudentResult[]): StudentWork {
   const submitted = expected.flatMap(({ submittedAt }) => submittedAt ?? []);
   return {
     expected: expected.length,
-    handedIn: submitted.length,
+    submitted: submitted.length,
     late: 0,
     missing: expected.filter(({ state }) => state === "missing").length,
-    lastHandedInAt: submitted.length === 0 ? null : Math.max(...submitted),
+    lastSubmittedAt: submitted.length === 0 ? null : Math.max(...submitted),
   };
 }
 

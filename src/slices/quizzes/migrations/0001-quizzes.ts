@@ -66,7 +66,7 @@ export const quizzes: Migration = {
       .addColumn("submitted_at", "integer")
       .addColumn("submitted_by", "text")
       .addColumn("holder", "text")
-      .addColumn("marking", "text", (column) => column.notNull())
+      .addColumn("scoring", "text", (column) => column.notNull())
       .addColumn("points_hundredths", "integer")
       .addColumn("points_max_hundredths", "integer", (column) => column.notNull())
       .addColumn("ungraded", "integer", (column) => column.notNull()),

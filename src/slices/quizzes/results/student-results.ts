@@ -1,6 +1,6 @@
 /** How far students are with quizzes. Lists, the gradebook, progress and reminders all ask here. */
 import type { Kysely } from "kysely";
-import { markKey } from "#contributions/grades.ts";
+import { gradeKey } from "#contributions/grades.ts";
 import type { WorkState } from "#contributions/work.ts";
 import { joinedAt } from "#slices/courses/api.ts";
 import { asAssigned, loadClassRules, type QuizRules, windowAt } from "../accommodations/rules.ts";
@@ -51,12 +51,12 @@ export async function loadStudentResults(
           .where("student_id", "in", studentIds)
           .orderBy("id")
           .execute();
-  const byKey = Map.groupBy(rows, (row) => markKey(row.quiz_id, row.student_id));
+  const byKey = Map.groupBy(rows, (row) => gradeKey(row.quiz_id, row.student_id));
   const shown = new Set(
     quizzes.filter((quiz) => gradeShownFrom(quiz, classRules) <= now).map(({ id }) => id),
   );
   return (quiz, studentId) => {
-    const attempts = byKey.get(markKey(quiz.id, studentId)) ?? [];
+    const attempts = byKey.get(gradeKey(quiz.id, studentId)) ?? [];
     const rules = classRules.of(quiz, studentId);
     const hundredths = gradeOf(quiz, attempts);
     const assigned = classRules.assigned.of(quiz.id, studentId);
@@ -84,7 +84,7 @@ function stateOf(
   now: number,
 ): WorkState {
   if (attempts.some((row) => row.submitted_at === null)) return "draft";
-  if (attempts.length > 0) return isReleased ? "graded" : "handed_in";
+  if (attempts.length > 0) return isReleased ? "graded" : "submitted";
   const window = windowAt(rules, now);
   if (window === "closed") return isExpected ? "missing" : "closed";
   return window === "open" ? "to_do" : "upcoming";

@@ -1,7 +1,7 @@
 /** Reviews on the home page, on the calendar and in the gradebook. */
 
 import { calendarDates } from "#contributions/calendar.ts";
-import { gradedWork, markKey, type StudentMark, unmarked } from "#contributions/grades.ts";
+import { gradedWork, gradeKey, type StudentGrade, ungraded } from "#contributions/grades.ts";
 import { courseParts } from "#contributions/parts.ts";
 import { dueWork, type PersonQuestion } from "#contributions/work.ts";
 import type { Database } from "#engines/store/port.ts";
@@ -35,7 +35,7 @@ export const dueReviews = dueWork({
   about: roundSubject,
   ofPerson: async (database, question) =>
     (await ownRounds(database, question)).map(({ round, dueAt, finishedAt, isOverdue, isLate }) => {
-      const [open, done] = [isOverdue ? "missing" : "to_do", isLate ? "late" : "handed_in"] as const;
+      const [open, done] = [isOverdue ? "missing" : "to_do", isLate ? "late" : "submitted"] as const;
       return {
         id: round.id,
         courseId: round.course_id,
@@ -99,10 +99,10 @@ export const reviewColumns = gradedWork({
     (await ownRounds(database, { personId: changedBy(actor), courseIds: [courseId], now }))
       .filter(({ finishedAt, isOverdue }) => finishedAt === null && !isOverdue)
       .map(({ round, dueAt }) => ({ id: round.id, endsAt: dueAt })),
-  async marks(database, { courseId, studentIds, now }) {
+  async grades(database, { courseId, studentIds, now }) {
     const rounds = (await enabledIn(database, courseId)).filter((round) => round.points_hundredths > 0);
     const progressIn = await loadProgress(database, rounds, studentIds, now);
-    const marks = new Map<string, StudentMark>();
+    const grades = new Map<string, StudentGrade>();
     for (const round of rounds)
       for (const { studentId, deadline, submissionId, isExpected } of await loadSubmitters(
         database,
@@ -114,8 +114,8 @@ export const reviewColumns = gradedWork({
         // A part only counts after the due date, so that the first review doesn't lower a student's total.
         const countsSince =
           progress?.finishedAt ?? (progress?.isOverdue && progress.submitted > 0 ? dueAt : null);
-        marks.set(markKey(round.id, studentId), {
-          ...unmarked,
+        grades.set(gradeKey(round.id, studentId), {
+          ...ungraded,
           // A student with no one to review misses nothing.
           isExpected: progress !== null || (isExpected && submissionId === null),
           ownDueAt: dueAt === usualDueAt(round) ? null : dueAt,
@@ -125,11 +125,11 @@ export const reviewColumns = gradedWork({
               hundredths: progress.hundredths,
               gradedAt: countsSince,
               submittedAt: countsSince,
-              isHandedIn: true,
+              isSubmitted: true,
               isReleased: true,
             }),
         });
       }
-    return marks;
+    return grades;
   },
 });

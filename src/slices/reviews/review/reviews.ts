@@ -1,6 +1,6 @@
 /** Reads reviews, and says how far a student is with theirs. */
 
-import { markKey } from "#contributions/grades.ts";
+import { gradeKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
@@ -112,7 +112,7 @@ export async function loadProgress(
             rounds.map(({ id }) => id),
           )
           .execute();
-  const byKey = Map.groupBy(reviews, (review) => markKey(review.round_id, review.reviewer_id));
+  const byKey = Map.groupBy(reviews, (review) => gradeKey(review.round_id, review.reviewer_id));
   return (round: RoundsTable, studentId: string) =>
-    progressOf(round, byKey.get(markKey(round.id, studentId)) ?? [], now);
+    progressOf(round, byKey.get(gradeKey(round.id, studentId)) ?? [], now);
 }

@@ -106,7 +106,7 @@ async function changeElsewhere(demo: Demo, phone: Phone) {
   await phone.page.locator(".draft-theirs", { hasText: "From the laptop" }).scrollIntoViewIfNeeded();
   await phone.look("22-conflict");
   await phone.button("submit.keepMine").click();
-  await phone.button("submit.handIn").click();
+  await phone.button("submit.submit").click();
   await task.arrives("From the phone");
 }
 
@@ -184,10 +184,10 @@ async function fillDevice(demo: Demo, phone: Phone) {
   await page.evaluate(
     "IDBObjectStore.prototype.put = () => { throw new DOMException('', 'QuotaExceededError'); }; 0",
   );
-  await phone.button("submit.handIn").click();
+  await phone.button("submit.submit").click();
   await phone.sees("offline.full");
   await page.reload();
-  await phone.button("submit.handIn").click();
+  await phone.button("submit.submit").click();
   await phone.sees("submit.notArrived");
   await phone.goOnline(demo.url);
   await task.arrives("Still on the screen");

@@ -243,7 +243,7 @@ async function submit(phone: Phone, path: string): Promise<void> {
   await phone.look("08-photos");
   await phone.button("photos.finish").click();
   await phone.sees("outbox.kind.draftFile");
-  await phone.button("submit.handIn").click();
+  await phone.button("submit.submit").click();
   await phone.sees("submit.notArrived");
   await phone.look("09-not-arrived");
 }

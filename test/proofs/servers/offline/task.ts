@@ -65,7 +65,7 @@ export class Task {
 
   async submitOffline(text: string): Promise<void> {
     await this.writeOffline(text);
-    await this.#phone.button("submit.handIn").click();
+    await this.#phone.button("submit.submit").click();
     await this.#phone.sees("submit.notArrived");
   }
 

@@ -112,7 +112,7 @@ function Group({
         </div>
       )}
       <Table
-        caption={title ?? text("myGrades.marks")}
+        caption={title ?? text("myGrades.grades")}
         rows={cells}
         keyOf={({ columnId }) => columnId}
         columns={[

@@ -131,7 +131,7 @@ export function GradebookGrid({ book, rows, loadRows, saver, onColumn, onDetails
 
   return (
     <div className="gradebook-frame">
-      <table className="gradebook" {...asGrid} aria-label={text("gradebook.marks")} ref={table}>
+      <table className="gradebook" {...asGrid} aria-label={text("gradebook.grades")} ref={table}>
         <thead>
           <tr>
             <th scope="col">{text("gradebook.student")}</th>
@@ -168,7 +168,7 @@ export function GradebookGrid({ book, rows, loadRows, saver, onColumn, onDetails
                     aria-label={text("gradebook.cellLabel", {
                       student: row.student.name,
                       column: column.title,
-                      mark: words === "" ? text("gradebook.noMark") : words,
+                      grade: words === "" ? text("gradebook.noGrade") : words,
                     })}
                     onKeyDown={(event) => onKey(event, at)}
                     onPaste={(event) => void onPaste(event, at)}

@@ -64,7 +64,7 @@ export function OneStudent({
                 aria-label={text("gradebook.cellLabel", {
                   student: row.student.name,
                   column: column.title,
-                  mark: words === "" ? text("gradebook.noMark") : words,
+                  grade: words === "" ? text("gradebook.noGrade") : words,
                 })}
                 onPress={() => onDetails(row, column)}
               >

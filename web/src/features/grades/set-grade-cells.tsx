@@ -65,7 +65,7 @@ export function SetGradeCellDialog({
       {column.work != null && (
         <p className="row row-apart">
           <span>
-            {cell.points === null ? text("gradebook.noMark") : pointsText(cell.points)}
+            {cell.points === null ? text("gradebook.noGrade") : pointsText(cell.points)}
             {cell.isOverride && ` (${text("gradebook.override")})`}
           </span>
           <PlaceLink href={column.work.gradingPath}>{text("cell.open")}</PlaceLink>
@@ -117,7 +117,7 @@ function History(of: { readonly courseId: string; readonly columnId: string; rea
   const changes = usePages("grades.listGradeChanges", of);
   const words = (points: number | null, excused: boolean) =>
     [
-      points === null ? text("gradebook.noMark") : pointsText(points),
+      points === null ? text("gradebook.noGrade") : pointsText(points),
       ...(excused ? [text("gradebook.excused")] : []),
     ].join(", ");
   return (

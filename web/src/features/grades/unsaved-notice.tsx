@@ -45,7 +45,7 @@ export function UnsavedNotice({ unsaved, saver, rows }: Props) {
             {text("gradebook.cellLabel", {
               student: each.student.name,
               column: each.column.title,
-              mark: wordsOf(each.cell, each) || text("gradebook.noMark"),
+              grade: wordsOf(each.cell, each) || text("gradebook.noGrade"),
             })}
           </li>
         ))}

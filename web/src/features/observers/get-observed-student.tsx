@@ -72,7 +72,7 @@ function Due({ observed: { due, timeZone } }: { readonly observed: Observed }) {
                     </p>
                   </div>
                   {isDone ? (
-                    <Badge tone="good">{text("observed.handedIn")}</Badge>
+                    <Badge tone="good">{text("observed.submitted")}</Badge>
                   ) : (
                     dueAt !== null && (
                       <Badge tone={bucket === "overdue" ? "danger" : "warm"}>{relativeText(dueAt)}</Badge>

@@ -21,7 +21,7 @@ type Filter = NonNullable<ReadInput<"progress.listStudentProgress">["filter"]>;
 type Sort = NonNullable<ReadInput<"progress.listStudentProgress">["sort"]>;
 
 const filters: readonly Filter[] = ["all", "behind", "missing", "inactive"];
-const sorts: readonly Sort[] = ["behind", "name", "read", "handed_in", "missing", "late", "active", "total"];
+const sorts: readonly Sort[] = ["behind", "name", "read", "submitted", "missing", "late", "active", "total"];
 
 export function StudentsProgress({ courseId }: { readonly courseId: string }) {
   const [filter, setFilter] = useState<Filter>("all");
@@ -115,10 +115,10 @@ function Rows({ courseId, rows }: { readonly courseId: string; readonly rows: re
       ),
     },
     {
-      title: text("progress.handedInCount"),
+      title: text("progress.submittedCount"),
       align: "end",
       cell: ({ count }) => (
-        <Figure>{text("progress.ofAll", { done: count.handedIn, all: count.assignments })}</Figure>
+        <Figure>{text("progress.ofAll", { done: count.submitted, all: count.assignments })}</Figure>
       ),
     },
     { title: text("progress.late"), align: "end", cell: ({ late }) => late },

@@ -11,7 +11,7 @@ import "../assignments.css";
 const toneOf: Readonly<Partial<Record<NonNullable<Assignment["mine"]>["state"], Tone>>> = {
   to_do: "accent",
   draft: "accent",
-  handed_in: "good",
+  submitted: "good",
   late: "warm",
   graded: "good",
   missing: "danger",
@@ -27,10 +27,10 @@ export function MyStateBadge({ state }: { readonly state: NonNullable<Assignment
 
 /** Leaves out counts of 0. */
 export function Counts({ counts }: { readonly counts: NonNullable<Assignment["counts"]> }) {
-  const { expected, handedIn, toGrade, late, missing } = counts;
+  const { expected, submitted, toGrade, late, missing } = counts;
   return (
     <span className="assignment-counts">
-      <Badge>{text("assignments.count.handedIn", { count: handedIn, total: expected })}</Badge>
+      <Badge>{text("assignments.count.submitted", { count: submitted, total: expected })}</Badge>
       {toGrade > 0 && <Badge tone="warm">{text("assignments.count.toGrade", { count: toGrade })}</Badge>}
       {late > 0 && <Badge>{text("assignments.count.late", { count: late })}</Badge>}
       {missing > 0 && <Badge tone="danger">{text("assignments.count.missing", { count: missing })}</Badge>}

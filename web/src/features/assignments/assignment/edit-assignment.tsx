@@ -115,7 +115,7 @@ function AssignmentForm({
   const moreOptions = useRef<HTMLDetailsElement>(null);
   const wasPublished = assignment?.state === "published";
   const publishes = useRef(wasPublished);
-  const gradedCount = (assignment?.counts?.handedIn ?? 0) - (assignment?.counts?.toGrade ?? 0);
+  const gradedCount = (assignment?.counts?.submitted ?? 0) - (assignment?.counts?.toGrade ?? 0);
   const hasRubric = criteria.length > 0;
   // A module's "Add" menu links here. The id is empty for the items outside all modules.
   const [moduleId] = useState(() => new URLSearchParams(location.search).get("module"));
@@ -255,7 +255,7 @@ function AssignmentForm({
                 : submitButton(text("assignments.saveDraft"), false, isPending)}
               {!wasPublished && submitButton(text("assignments.publish"), true, isPending)}
               {wasPublished &&
-                assignment.counts?.handedIn === 0 &&
+                assignment.counts?.submitted === 0 &&
                 submitButton(text("assignments.unpublish"), false, isPending)}
               <PlaceLink look="quiet" href={back}>
                 {text("cancel")}

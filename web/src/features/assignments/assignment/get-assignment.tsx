@@ -135,7 +135,7 @@ export function AssignmentPage() {
 
 /** After submitting, students see their result above the instructions. */
 function isDone({ mine }: Assignment): boolean {
-  return mine !== null && ["handed_in", "late", "graded"].includes(mine.state);
+  return mine !== null && ["submitted", "late", "graded"].includes(mine.state);
 }
 
 /** The keys keep what's typed in the form when the order changes. */

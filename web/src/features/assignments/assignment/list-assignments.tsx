@@ -14,7 +14,7 @@ import "../../../shared/grading/grading.css";
 import "../assignments.css";
 
 const filters = {
-  student: ["all", "to_do", "handed_in", "graded", "missing"],
+  student: ["all", "to_do", "submitted", "graded", "missing"],
   staff: ["all", "to_grade", "unpublished"],
 } as const;
 type Filter = (typeof filters)["student" | "staff"][number];

@@ -45,19 +45,19 @@ function GradingForm({ courseId, grading, onClose }: GradingFormProps) {
   const update = useCommand("assignments.updateGrading");
   const staff = useStaff(courseId);
   const { assignmentId, version } = grading;
-  const [marking, setMarking] = useState(grading.marking);
+  const [workflow, setWorkflow] = useState(grading.workflow);
   const [takesAppeals, setTakes] = useState(grading.appealDays !== null);
-  const named = { first: grading.firstMarkers, second: grading.secondMarkers };
+  const named = { first: grading.firstGraders, second: grading.secondGraders };
 
   async function save(fields: Readonly<Record<string, string>>, key: string) {
     const chosen = (place: "first" | "second") =>
       staff
         .filter(({ personId }) => fields[`${place}.${personId}`] !== undefined)
         .map((each) => each.personId);
-    const markers =
-      marking === "single" ? {} : { firstMarkers: chosen("first"), secondMarkers: chosen("second") };
+    const graders =
+      workflow === "single" ? {} : { firstGraders: chosen("first"), secondGraders: chosen("second") };
     const appealDays = takesAppeals ? numberIn(fields.appealDays ?? "") : null;
-    await update.run({ assignmentId, version, marking, ...markers, appealDays }, key);
+    await update.run({ assignmentId, version, workflow, ...graders, appealDays }, key);
     toast(text("grading.settingsSaved"));
     onClose();
   }
@@ -68,15 +68,15 @@ function GradingForm({ courseId, grading, onClose }: GradingFormProps) {
         <>
           <Select
             label={text("grading.scheme")}
-            value={marking}
-            onChange={setMarking}
+            value={workflow}
+            onChange={setWorkflow}
             options={schemes.map((value) => ({ value, label: text(`grading.scheme.${value}`) }))}
           />
-          {marking !== "single" &&
+          {workflow !== "single" &&
             places.map((place) => (
               <fieldset key={place} className="setting-section">
-                <legend>{text(`grading.markers.${place}`)}</legend>
-                <p className="faint">{text("grading.markersHint")}</p>
+                <legend>{text(`grading.graders.${place}`)}</legend>
+                <p className="faint">{text("grading.gradersHint")}</p>
                 {staff.map(({ personId, name }) => (
                   <Checkbox
                     key={personId}

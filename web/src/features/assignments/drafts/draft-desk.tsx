@@ -41,7 +41,7 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
   const { assignmentId, filesMax, acceptsText } = assignment;
   const { draft, terms, submission } = mine;
   const written = useDraftText(assignment, draft);
-  const [isHandingIn, setHandingIn] = useState(false);
+  const [isSubmitting, setSubmitting] = useState(false);
   const [error, setError] = useState<unknown>(null);
   const uploads = useUploads(async (uploadId, _file, key) => {
     await command("assignments.addDraftFile", { assignmentId, uploadId }, key);
@@ -68,8 +68,8 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
     for (const { id } of items) queue.dismiss(id);
   }
 
-  async function handIn() {
-    setHandingIn(true);
+  async function submit() {
+    setSubmitting(true);
     setError(null);
     onReceipt(null);
     const submitLater = () => queueSubmission(assignment, { mine, text: written.text, queuedFiles });
@@ -79,7 +79,7 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
     } catch (failure) {
       setError(failure);
     } finally {
-      setHandingIn(false);
+      setSubmitting(false);
       await refresh();
     }
   }
@@ -125,11 +125,11 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
       <div className="row">
         <Button
           look="primary"
-          isPending={isHandingIn}
+          isPending={isSubmitting}
           isDisabled={isReadOnly || isEmpty || isIncomplete || written.theirs !== null}
-          onPress={() => void handIn()}
+          onPress={() => void submit()}
         >
-          {text(submission?.isHandedIn ? "submit.handInAgain" : "submit.handIn")}
+          {text(submission?.isSubmitted ? "submit.submitAgain" : "submit.submit")}
         </Button>
         <span className="faint">
           {isEmpty

@@ -85,7 +85,7 @@ export async function queueSubmission(
     fileBytes: [...draft.files.map(({ file }) => file.bytes), ...queuedFiles.map(({ size }) => size)],
     attempt: submission?.attempts[0]?.attempt ?? 0,
     // Late work is better than none. But it could be worse than an attempt that was on time, so then the student decides.
-    latePercent: submission?.isHandedIn ? seenLatePercent(terms) : undefined,
+    latePercent: submission?.isSubmitted ? seenLatePercent(terms) : undefined,
   };
   const work = { kind: "submission", assignmentId, seen } as const;
   await enqueue({ title, path: assignmentPath(assignment), text, work });

@@ -32,7 +32,7 @@ export function GradeConflict({ work, seenAttempt, isShared, onKeepMine, onTakeT
         {seenAttempt < attempt ? (
           <p>{text("grading.newAttempt")}</p>
         ) : (
-          isShared && grade === null && <p>{text("grading.otherMark")}</p>
+          isShared && grade === null && <p>{text("grading.otherGrade")}</p>
         )}
         {grade !== null && (
           <div className="grade-theirs stack-tight">

@@ -45,12 +45,12 @@ export interface GradeFormProps {
 
 export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) {
   const isOpenCourse = useIsOpen();
-  const { work, rubric, grading, marks, marksGiven } = found;
-  const isShared = grading.marking !== "single";
-  const isAgreeing = isShared && marksGiven === 2;
-  const own = marks.find(({ marker }) => marker.personId === graderId);
+  const { work, rubric, grading, provisionalGrades, gradesGiven } = found;
+  const isShared = grading.workflow !== "single";
+  const isAgreeing = isShared && gradesGiven === 2;
+  const own = provisionalGrades.find(({ grader }) => grader.personId === graderId);
   const saved =
-    isShared && work.grade === null && own !== undefined ? markDraft(own, work) : savedGrade(work);
+    isShared && work.grade === null && own !== undefined ? provisionalDraft(own, work) : savedGrade(work);
   const { draft: shown, isDirty, change, settle } = useGradeDraft(work.submissionId, work.attempt, saved);
   const give = useCommand("assignments.gradeSubmission");
   const agree = useCommand("assignments.agreeGrade");
@@ -216,7 +216,7 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
           isPending={save.isPending}
           isDisabled={isStale || !isOpenCourse}
         >
-          {text(isAgreeing ? "grading.agree" : isShared ? "grading.saveMark" : "save")}
+          {text(isAgreeing ? "grading.agree" : isShared ? "grading.saveOwnGrade" : "save")}
         </Button>
         {onNext && (
           <Button
@@ -263,16 +263,16 @@ function levelsOf({ levels }: GradeDraft) {
   return Object.entries(levels).map(([criterionId, { levelId, note }]) => ({ criterionId, levelId, note }));
 }
 
-function markDraft(
-  mark: SubmissionToGrade["marks"][number],
+function provisionalDraft(
+  provisional: SubmissionToGrade["provisionalGrades"][number],
   { version, attempt }: SubmittedWork,
 ): GradeDraft {
   return {
-    points: String(mark.points),
+    points: String(provisional.points),
     levels: Object.fromEntries(
-      mark.levels.map(({ criterionId, levelId, note }) => [criterionId, { levelId, note }]),
+      provisional.levels.map(({ criterionId, levelId, note }) => [criterionId, { levelId, note }]),
     ),
-    feedback: mark.feedback,
+    feedback: provisional.feedback,
     reason: "",
     version,
     attempt,

@@ -20,7 +20,7 @@ import { AnswerAppeal } from "../appeals/appeals.tsx";
 import { FeedbackFiles } from "./feedback-files.tsx";
 import { GradeForm } from "./grade-form.tsx";
 import { GradeHistory } from "./grade-history.tsx";
-import { Marks } from "./marks.tsx";
+import { ProvisionalGrades } from "./provisional-grades.tsx";
 import "../../materials/messages.ts";
 import "../../../shared/grading/grading-messages.ts";
 import "../../../shared/files/reader.css";
@@ -158,7 +158,7 @@ function Desk({ found, onStale }: DeskProps) {
           {appeals.map((appeal) => (
             <AnswerAppeal key={appeal.appealId} appeal={appeal} timeZone={assignment.timeZone} />
           ))}
-          <Marks found={found} />
+          <ProvisionalGrades found={found} />
           <fieldset className="bare" disabled={!isOpenCourse}>
             <GradeForm found={found} graderId={me.person.id} onStale={onStale} onNext={next} />
           </fieldset>

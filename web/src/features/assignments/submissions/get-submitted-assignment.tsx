@@ -134,8 +134,8 @@ export function SubmissionsPage() {
         {head !== undefined && (
           <dl className="figures">
             <Figure
-              term={text("grading.handedIn")}
-              value={text("grading.handedInOf", { count: head.counts.work, total: head.counts.all })}
+              term={text("grading.submitted")}
+              value={text("grading.submittedOf", { count: head.counts.work, total: head.counts.all })}
             />
             <Figure term={text("grading.toGrade")} value={String(head.counts.toGrade)} />
             <Figure term={text("grading.private")} value={String(head.counts.graded)} />
@@ -216,8 +216,8 @@ function Figure({ term, value }: { readonly term: string; readonly value: string
 }
 
 const toneOf: Readonly<Partial<Record<SubmissionListLine["state"], Tone>>> = {
-  handed_in: "warm",
-  one_mark: "warm",
+  submitted: "warm",
+  one_grade: "warm",
   to_agree: "warm",
   graded: "accent",
   released: "good",
@@ -299,7 +299,7 @@ function columnsOf({
       cell: ({ state, hasAppeal, isRegrade }) => (
         <span className="row">
           <Badge {...(toneOf[state] ? { tone: toneOf[state] } : {})}>
-            {text(isRegrade && state === "handed_in" ? "grading.regrade" : `grading.state.${state}`)}
+            {text(isRegrade && state === "submitted" ? "grading.regrade" : `grading.state.${state}`)}
           </Badge>
           {hasAppeal && <Badge tone="danger">{text("grading.filter.appeal")}</Badge>}
         </span>

@@ -75,8 +75,8 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
                 <NotArrived entry={queued.submission} terms={found.terms} timeZone={timeZone} />
                 {unsent}
               </>
-            ) : found.terms.mayHandIn && isOpenCourse ? (
-              isAgain || queued.files.length > 0 || !isAllHandedIn(found, assignmentId) ? (
+            ) : found.terms.maySubmit && isOpenCourse ? (
+              isAgain || queued.files.length > 0 || !isAllSubmitted(found, assignmentId) ? (
                 <DraftDesk
                   assignment={assignment}
                   mine={found}
@@ -88,7 +88,7 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
                 />
               ) : (
                 <div>
-                  <Button onPress={() => setAgain(true)}>{text("submit.handInAgain")}</Button>
+                  <Button onPress={() => setAgain(true)}>{text("submit.submitAgain")}</Button>
                 </div>
               )
             ) : (
@@ -126,17 +126,17 @@ function useReadAtDates({ data, dataUpdatedAt, refetch }: UseQueryResult<MySubmi
 }
 
 /** If everything is submitted, an empty form would look as if something were missing. */
-function isAllHandedIn({ submission, draft }: MySubmission, assignmentId: string): boolean {
+function isAllSubmitted({ submission, draft }: MySubmission, assignmentId: string): boolean {
   const isEmpty =
     draft.text === "" && draft.files.length === 0 && !hasDraft(submissionDraftName(assignmentId));
-  return submission?.isHandedIn === true && isEmpty;
+  return submission?.isSubmitted === true && isEmpty;
 }
 
 /** Confirms that the work arrived, until there's a grade. */
 function Received(props: { readonly mine: MySubmission; readonly timeZone: string }) {
   const { submission } = props.mine;
   const latest = submission?.attempts[0];
-  if (!submission?.isHandedIn || submission.grade !== null || latest === undefined) return null;
+  if (!submission?.isSubmitted || submission.grade !== null || latest === undefined) return null;
   const when = dateTimeIn(latest.receivedAt, props.timeZone);
   return (
     <Notice tone="good" title={text("submit.receipt")}>
@@ -162,7 +162,7 @@ function Terms(props: { readonly terms: MySubmission["terms"]; readonly assignme
       {terms.untilAt !== null && terms.window !== "closed" && (
         <p className="soft">{text("submit.until", { when: dateTimeIn(terms.untilAt, timeZone) })}</p>
       )}
-      {assignment.groupSetId !== null && terms.mayHandIn && (
+      {assignment.groupSetId !== null && terms.maySubmit && (
         <p className="soft">{text("submit.group", { names })}</p>
       )}
     </div>
@@ -201,7 +201,7 @@ function Attempts({ assignment, submission, terms, mayWithdraw, onWithdrawn }: A
   return (
     <div className="stack-tight">
       {submission.grade === null && (
-        <p className="soft">{text(submission.isHandedIn ? "submit.waiting" : "submit.withdrawnNow")}</p>
+        <p className="soft">{text(submission.isSubmitted ? "submit.waiting" : "submit.withdrawnNow")}</p>
       )}
       <div className="row row-apart">
         <h3>{text("submit.attempts")}</h3>
@@ -266,7 +266,7 @@ function Attempt({ assignment, submissionId, attempt: each }: AttemptProps) {
           )}
         </div>
         <p className="faint">
-          {assignment.groupSetId === null ? when : text("submit.by", { name: each.handedInBy.name, when })}
+          {assignment.groupSetId === null ? when : text("submit.by", { name: each.submittedBy.name, when })}
         </p>
         {typeof each.queuedAt === "number" && (
           <p className="faint">

@@ -161,7 +161,7 @@ function Storage({ courseId }: { readonly courseId: string }) {
     <section className="section" aria-labelledby="storage">
       <h2 id="storage">{text("settings.storage")}</h2>
       <Loaded of={storage} lines={1}>
-        {({ bytes, bytesMax, handedInBytes, isOwnLimit }) => (
+        {({ bytes, bytesMax, submittedBytes, isOwnLimit }) => (
           <div className="stack prose">
             <ProgressBar
               label={text("settings.storageLabel")}
@@ -169,7 +169,7 @@ function Storage({ courseId }: { readonly courseId: string }) {
               detail={text("settings.storageUsed", { used: bytesText(bytes), max: bytesText(bytesMax) })}
             />
             <p className="soft">
-              {text("settings.storageHandedIn", { bytes: bytesText(handedInBytes) })}{" "}
+              {text("settings.storageSubmitted", { bytes: bytesText(submittedBytes) })}{" "}
               {isOwnLimit && text("settings.storageOwn")}
             </p>
           </div>

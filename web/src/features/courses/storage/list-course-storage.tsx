@@ -77,9 +77,9 @@ export function StoragePage() {
                   cell: ({ storage }) => bytesText(storage.bytes),
                 },
                 {
-                  title: text("storage.handedIn"),
+                  title: text("storage.submitted"),
                   align: "end",
-                  cell: ({ storage }) => bytesText(storage.handedInBytes),
+                  cell: ({ storage }) => bytesText(storage.submittedBytes),
                 },
                 {
                   title: text("storage.limit"),

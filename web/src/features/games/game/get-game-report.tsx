@@ -150,7 +150,7 @@ function Players({
       align: "end",
       cell: ({ correct }) => `${correct} / ${scoredCount}`,
     },
-    { title: text("games.column.answers"), cell: ({ marks }) => <Marks marks={marks} /> },
+    { title: text("games.column.answers"), cell: ({ outcomes }) => <Outcomes outcomes={outcomes} /> },
   ];
   return (
     <>
@@ -191,15 +191,15 @@ function PlayerName({ player: { name, accountName, kind } }: { readonly player: 
   );
 }
 
-function Marks({ marks }: Pick<ReportedPlayer, "marks">) {
+function Outcomes({ outcomes }: Pick<ReportedPlayer, "outcomes">) {
   return (
-    <ol className="game-marks">
-      {[...marks.entries()].map(([at, mark]) => {
-        const label = `${text("games.number", { number: at + 1 })}: ${text(`games.answer.${mark}`)}`;
+    <ol className="game-outcomes">
+      {[...outcomes.entries()].map(([at, outcome]) => {
+        const label = `${text("games.number", { number: at + 1 })}: ${text(`games.answer.${outcome}`)}`;
         return (
-          <li key={at} data-mark={mark} title={label}>
+          <li key={at} data-outcome={outcome} title={label}>
             <span role="img" aria-label={label}>
-              {symbols[mark]}
+              {symbols[outcome]}
             </span>
           </li>
         );

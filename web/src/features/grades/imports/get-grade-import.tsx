@@ -176,7 +176,7 @@ function Cells({ one }: { readonly one: GradeImport }) {
       title: text("status"),
       cell: ({ outcome }) => <Badge tone={tones[outcome]}>{text(`csv.outcome.${outcome}`)}</Badge>,
     },
-    { title: text("csv.inFile"), cell: ({ fileText }) => fileText || text("gradebook.noMark") },
+    { title: text("csv.inFile"), cell: ({ fileText }) => fileText || text("gradebook.noGrade") },
     { title: text("csv.here"), cell: (cell) => <Here cell={cell} /> },
     { title: text("csv.holds"), cell: (cell) => <Choice cell={cell} one={one} /> },
   ];
@@ -211,14 +211,14 @@ function Cells({ one }: { readonly one: GradeImport }) {
 }
 
 function Here({ cell }: { readonly cell: Cell }) {
-  const mark = cell.hereExcused
+  const grade = cell.hereExcused
     ? text("gradebook.excused")
     : cell.herePoints === null
-      ? text("gradebook.noMark")
+      ? text("gradebook.noGrade")
       : pointsText(cell.herePoints);
   return (
     <div>
-      <p>{mark}</p>
+      <p>{grade}</p>
       {cell.hereAt !== null && (
         <p className="faint">
           {cell.hereBy} · <DateTime at={cell.hereAt} />

@@ -126,9 +126,9 @@ function Outcome({ preview }: { readonly preview: Preview }) {
 const conflictCodes = [
   "roles_differ",
   "groups_differ",
-  "both_handed_in",
+  "both_submitted",
   "both_graded",
-  "marks_differ",
+  "grades_differ",
   "two_open_attempts",
 ];
 

@@ -50,7 +50,7 @@ function ReleaseForm({ material, materials, onClose }: ReleaseFormProps) {
     ...(activities.data?.items ?? []).map((each) => ({
       kind: "assignment" as const,
       id: each.id,
-      label: text("release.handInFirst", { title: each.title }),
+      label: text("release.submitFirst", { title: each.title }),
     })),
   ];
   const dateIn = (fields: Readonly<Record<string, string>>, name: ReleaseDate) =>

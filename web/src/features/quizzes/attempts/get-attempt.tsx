@@ -113,14 +113,14 @@ function Paper({
   clock,
   paper,
 }: OpenProps & { readonly paper: ReadOutput<"quizzes.getAttempt"> }) {
-  const { instructions, marking, questions, images } = paper;
+  const { instructions, scoring, questions, images } = paper;
   const queue = queueOf(attemptId);
   const entries = useSyncExternalStore(queue.subscribe, queue.entries);
   useLayoutEffect(() => queue.adopt(questions), [queue, questions]);
   const [uploading, setUploading] = useState(0);
   const sitting = useMemo(
-    () => ({ attemptId, clock, queue, marking, images, setUploading }),
-    [attemptId, clock, queue, marking, images],
+    () => ({ attemptId, clock, queue, scoring, images, setUploading }),
+    [attemptId, clock, queue, scoring, images],
   );
   const answered = entries.filter(({ answer }) => answer.response !== null).length;
   const waiting = entries.filter(({ state }) => state === "waiting").length;

@@ -132,7 +132,7 @@ function Receipt({ review }: { readonly review: Review }) {
 }
 
 function ReviewedQuestion({
-  review: { images, marking },
+  review: { images, scoring },
   question,
 }: {
   readonly review: Review;
@@ -151,7 +151,7 @@ function ReviewedQuestion({
   const corner = (
     <>
       {response === null && <Badge>{text("take.unanswered")}</Badge>}
-      {response !== null && marking.asksCertainty && !question.isGradedByHand && (
+      {response !== null && scoring.asksCertainty && !question.isGradedByHand && (
         <Badge>{text(`take.certainty.${(question.certainty ?? 1) as 1 | 2 | 3}`)}</Badge>
       )}
       {result !== null && result.triesUsed > 1 && (

@@ -27,7 +27,7 @@ const gatherMs: Partial<Record<ItemType, number>> = {
 
 export const OpenQuestion = memo(function OpenQuestion(props: OpenQuestionProps) {
   const {
-    sitting: { clock, queue, marking, images },
+    sitting: { clock, queue, scoring, images },
     question,
     entry: { answer, state, error },
   } = props;
@@ -75,11 +75,11 @@ export const OpenQuestion = memo(function OpenQuestion(props: OpenQuestionProps)
         onChange={isFinal ? undefined : (next) => change({ response: next }, gatherMs[item.type])}
       />
       {item.type === "file_upload" && <FilesField {...props} />}
-      {marking.asksCertainty && !isGradedByHand && (
+      {scoring.asksCertainty && !isGradedByHand && (
         <Certainty {...props} onChange={(certainty) => change({ certainty })} />
       )}
       {state === "refused" && <ErrorNotice error={error} onRetry={() => change({})} />}
-      {marking.feedback !== "deferred" && !isGradedByHand && <Check {...props} isChecked={isChecked} />}
+      {scoring.feedback !== "deferred" && !isGradedByHand && <Check {...props} isChecked={isChecked} />}
     </QuestionCard>
   );
 });
@@ -118,7 +118,7 @@ function Certainty({
 }
 
 function Check({
-  sitting: { attemptId, queue, marking, images },
+  sitting: { attemptId, queue, scoring, images },
   question,
   isChecked,
 }: OpenQuestionProps & { readonly isChecked: boolean }) {
@@ -135,8 +135,8 @@ function Check({
     feedback.current?.focus();
   }
   const tries = [
-    text("take.triesLeft", { count: result?.triesLeft ?? marking.triesMax }),
-    marking.tryPenaltyPercent > 0 ? text("take.penalty", { percent: marking.tryPenaltyPercent }) : "",
+    text("take.triesLeft", { count: result?.triesLeft ?? scoring.triesMax }),
+    scoring.tryPenaltyPercent > 0 ? text("take.penalty", { percent: scoring.tryPenaltyPercent }) : "",
   ];
   return (
     <div className="stack-tight">
@@ -152,7 +152,7 @@ function Check({
             {text("take.check")}
           </Button>
           <span className="faint">
-            {marking.feedback === "immediate" ? text("take.checkOnce") : tries.join(" ")}
+            {scoring.feedback === "immediate" ? text("take.checkOnce") : tries.join(" ")}
           </span>
         </div>
       )}

@@ -4,7 +4,7 @@ import type { AnsweredQuestion, AnswerQueue, Entry } from "./answer-queue.ts";
 import type { AttemptClock } from "./timer.tsx";
 
 /** What all questions of an open attempt share. */
-export interface Sitting extends Pick<ReadOutput<"quizzes.getAttempt">, "marking" | "images"> {
+export interface Sitting extends Pick<ReadOutput<"quizzes.getAttempt">, "scoring" | "images"> {
   readonly attemptId: string;
   readonly clock: AttemptClock;
   readonly queue: AnswerQueue;

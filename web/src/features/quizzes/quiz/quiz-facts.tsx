@@ -38,7 +38,7 @@ export function gradeText(points: number, pointsMax: number): string {
 type State = NonNullable<QuizSummary["mine"]>["state"];
 const tones: Partial<Record<State, Tone>> = {
   draft: "accent",
-  handed_in: "good",
+  submitted: "good",
   graded: "good",
   missing: "danger",
 };

@@ -11,8 +11,8 @@ import {
 } from "kysely";
 import type { Migration } from "#engines/store/port.ts";
 
-export const settingAndHandingIn: Migration = {
-  name: "assignments/0002-setting-and-handing-in",
+export const settingAndSubmitting: Migration = {
+  name: "assignments/0002-setting-and-submitting",
   up: (schema) => [
     ...settings(schema),
     ...attachments(schema),
@@ -152,7 +152,7 @@ function work(schema: SchemaModule) {
       .on("submissions")
       .columns(["assignment_id", "group_id"])
       .where(groupId, "is not", null),
-    attempt("handed_in_by", "text"),
+    attempt("submitted_by", "text"),
     attempt("text_answer", "text"),
     attempt("text_sha256", "text"),
     attempt("receipt_text", "text"),

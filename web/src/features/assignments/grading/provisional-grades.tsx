@@ -6,23 +6,23 @@ import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import "../../../shared/grading/grading-messages.ts";
 
-export function Marks({ found }: { readonly found: SubmissionToGrade }) {
-  const { marks, marksGiven, grading } = found;
-  if (grading.marking === "single") return null;
-  const [one, other] = marks;
+export function ProvisionalGrades({ found }: { readonly found: SubmissionToGrade }) {
+  const { byKey, gradesGiven, grading } = found;
+  if (grading.workflow === "single") return null;
+  const [one, other] = byKey;
   return (
-    <Notice title={text("grading.twoMarks")}>
-      <p>{text("grading.twoMarksHint")}</p>
-      <p>{text("grading.marksGiven", { count: marksGiven })}</p>
-      {marks.map((mark) => (
-        <div key={mark.place} className="grade-theirs stack-tight">
+    <Notice title={text("grading.twoGraders")}>
+      <p>{text("grading.twoGradersHint")}</p>
+      <p>{text("grading.gradesGiven", { count: gradesGiven })}</p>
+      {byKey.map((provisional) => (
+        <div key={provisional.place} className="grade-theirs stack-tight">
           <p className="row row-apart">
             <span>
-              {text(`grading.mark.${mark.place}`)}: {mark.marker.name}
+              {text(`grading.grader.${provisional.place}`)}: {provisional.grader.name}
             </span>
-            <strong className="number">{pointsText(mark.points)}</strong>
+            <strong className="number">{pointsText(provisional.points)}</strong>
           </p>
-          {mark.feedback !== "" && <Markdown source={mark.feedback} />}
+          {provisional.feedback !== "" && <Markdown source={provisional.feedback} />}
         </div>
       ))}
       {one !== undefined && other !== undefined && (

@@ -15,7 +15,7 @@ import { workOf } from "../submissions/work.ts";
 import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "../tables.ts";
 import {
   adjustedBy,
-  type GivenMark,
+  type GivenGrade,
   type GradeContext,
   type PlannedGrade,
   putGrades,
@@ -25,13 +25,13 @@ import {
   adjustmentsMax,
   ChosenLevelInput,
   criteriaMax,
-  type Marking,
+  type GradingWorkflow,
   reasonField,
 } from "./grading-schema.ts";
 import { gradingRow } from "./grading-settings.ts";
 import { type NameView, nameView } from "./pseudonyms.ts";
 
-export const MarkInput = z.strictObject({
+export const GradeInput = z.strictObject({
   submissionId: submissionIdField,
   studentId: idField("the student, to make sure that the grade goes to the right person").optional(),
   points: pointsField.optional(),
@@ -55,44 +55,44 @@ export const MarkInput = z.strictObject({
     .default([])
     .meta({ description: "For group work: members whose points differ from the group's." }),
 });
-export type MarkInput = z.output<typeof MarkInput>;
+export type GradeInput = z.output<typeof GradeInput>;
 
 /** Reasons to refuse a grade. */
-export const markRefusals = {
+export const gradeRefusals = {
   stale_version: "conflict",
   rubric_changing: "conflict",
   withdrawn: "failed_precondition",
   graded_by_rubric: "failed_precondition",
-  not_marker: "forbidden",
+  not_grader: "forbidden",
 } as const;
 
-export interface WorkToMark {
+export interface WorkToGrade {
   readonly work: SubmissionsTable;
   readonly assignment: AssignmentsTable;
   readonly names: NameView;
-  readonly marking: Marking;
+  readonly workflow: GradingWorkflow;
 }
 
 /** The submission to grade. Refuses if there is nothing to grade, or if it has changed since the grader saw it. */
-export async function workToMark(
+export async function workToGrade(
   tx: Kysely<AssignmentsTables>,
   work: SubmissionsTable,
-  { studentId, version }: Pick<MarkInput, "studentId" | "version">,
-): Promise<WorkToMark> {
+  { studentId, version }: Pick<GradeInput, "studentId" | "version">,
+): Promise<WorkToGrade> {
   const names = await nameView(tx, work.assignment_id, [work.student_id]);
   requireGradable(work, { studentId, names });
   await requireUnchanged(tx, work, { seen: version, names });
   const assignment = await assignmentRow(tx, work.assignment_id);
-  const { marking } = await gradingRow(tx, assignment);
-  return { work, assignment, names, marking };
+  const { workflow } = await gradingRow(tx, assignment);
+  return { work, assignment, names, workflow };
 }
 
 /** Makes this the grade of everyone the submission counts for. */
 export async function gradeWork(
   context: GradeContext,
-  { work, assignment, names }: WorkToMark,
-  given: Pick<MarkInput, "adjustments" | "reason" | "waivesLateness"> & {
-    readonly mark: GivenMark;
+  { work, assignment, names }: WorkToGrade,
+  given: Pick<GradeInput, "adjustments" | "reason" | "waivesLateness"> & {
+    readonly grade: GivenGrade;
     readonly kind: PlannedGrade["kind"];
   },
 ): Promise<void> {
@@ -112,19 +112,19 @@ export async function markAsChanged(
 }
 
 /** The graded submission with its new version. */
-export async function markedWork(
+export async function workAfterGrading(
   { tx, by, now }: Pick<GradeContext, "tx" | "by" | "now">,
-  { work, assignment }: WorkToMark,
+  { work, assignment }: WorkToGrade,
 ): Promise<SubmittedWork> {
   const [output] = await workOf(tx, assignment, [await markAsChanged({ tx, by, now }, work)]);
   return present(output, "one row makes one submission");
 }
 
 /** Which of the two grades exist, who gave them and for which attempt. */
-export async function marksGiven(tx: Kysely<AssignmentsTables>, submissionId: string) {
+export async function gradesGiven(tx: Kysely<AssignmentsTables>, submissionId: string) {
   return tx
-    .selectFrom("marks")
-    .select(["place", "marker_id as markerId", "attempt"])
+    .selectFrom("provisional_grades")
+    .select(["place", "grader_id as graderId", "attempt"])
     .where("submission_id", "=", submissionId)
     .orderBy("place")
     .execute();

@@ -1,6 +1,6 @@
 /** The grades of a course for the gradebook, by student and assignment. Includes group work. */
 
-import { markKey, type StudentMark, unmarked } from "#contributions/grades.ts";
+import { gradeKey, type StudentGrade, ungraded } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { joinedAt } from "#slices/courses/api.ts";
 import { missingAfter } from "../deadlines/dates.ts";
@@ -10,24 +10,24 @@ import { loadOwners } from "../submissions/group-work.ts";
 import type { AssignmentsTables } from "../tables.ts";
 
 /**
- * What we know of these students' work in the course, by `markKey`. For a few hundred students at most. Includes
+ * What we know of these students' work in the course, by `gradeKey`. For a few hundred students at most. Includes
  * anonymous work, so callers must leave that out for graders.
  */
-export async function marksOfStudents(
+export async function gradesOfStudents(
   database: Database,
   { courseId, studentIds }: { readonly courseId: string; readonly studentIds: readonly string[] },
-): Promise<ReadonlyMap<string, StudentMark>> {
-  const marks = new Map<string, StudentMark>();
-  if (studentIds.length === 0) return marks;
+): Promise<ReadonlyMap<string, StudentGrade>> {
+  const byKey = new Map<string, StudentGrade>();
+  if (studentIds.length === 0) return byKey;
   const db = tablesOf<AssignmentsTables>(database);
-  const note = (assignmentId: string, studentId: string, news: Partial<StudentMark>) => {
-    const key = markKey(assignmentId, studentId);
-    const known = marks.get(key) ?? unmarked;
-    marks.set(key, { ...known, ...news });
+  const note = (assignmentId: string, studentId: string, news: Partial<StudentGrade>) => {
+    const key = gradeKey(assignmentId, studentId);
+    const known = byKey.get(key) ?? ungraded;
+    byKey.set(key, { ...known, ...news });
   };
   const counted = await workThatCounts(db, { assignments: { courseId }, studentIds });
   for (const { assignmentId, studentId, isWithdrawn, receivedAt } of counted.values())
-    if (!isWithdrawn) note(assignmentId, studentId, { isHandedIn: true, submittedAt: receivedAt });
+    if (!isWithdrawn) note(assignmentId, studentId, { isSubmitted: true, submittedAt: receivedAt });
   const grades = await db
     .selectFrom("grades")
     .select([
@@ -43,7 +43,7 @@ export async function marksOfStudents(
     .where("student_id", "in", studentIds)
     .execute();
   const isCounted = (row: (typeof grades)[number]) =>
-    counted.get(markKey(row.assignment_id, row.student_id))?.submissionId === row.submission_id;
+    counted.get(gradeKey(row.assignment_id, row.student_id))?.submissionId === row.submission_id;
   for (const row of grades.filter(isCounted))
     note(row.assignment_id, row.student_id, {
       hundredths: row.points_hundredths,
@@ -72,5 +72,5 @@ export async function marksOfStudents(
         note(row.id, studentId, { isExpected: false });
     }
   }
-  return marks;
+  return byKey;
 }

@@ -25,11 +25,11 @@ export function gradeThatCounts<Grade extends Pick<GradesTable, "points_hundredt
 }
 
 /** Moves grades and their history to the older submission. */
-export async function mergeMarks(step: WorkStep, works: TwoWorks): Promise<void> {
+export async function mergeGrading(step: WorkStep, works: TwoWorks): Promise<void> {
   const { tx } = step;
   const { older, newer } = works;
   const attempts = await attemptsMoved(step, works);
-  await mergeTwoMarkers(step, works, attempts);
+  await mergeProvisionalGrades(step, works, attempts);
   const grades = await tx
     .selectFrom("grades")
     .selectAll()
@@ -64,41 +64,41 @@ export async function mergeMarks(step: WorkStep, works: TwoWorks): Promise<void>
 }
 
 /** Two graders' grades come from the newer submission if it has any. The older ones stay in the history. */
-async function mergeTwoMarkers(
+async function mergeProvisionalGrades(
   step: WorkStep,
   works: TwoWorks,
   attempts: ReadonlyMap<number, number>,
 ): Promise<void> {
   const { tx } = step;
   const { older, newer } = works;
-  const marks = await tx
-    .selectFrom("marks")
+  const provisionalGrades = await tx
+    .selectFrom("provisional_grades")
     .selectAll()
     .where("submission_id", "in", [older.id, newer.id])
     .execute();
-  for (const mark of marks.filter(({ submission_id }) => submission_id === newer.id)) {
-    const replaced = marks.find(
-      ({ submission_id, place }) => submission_id === older.id && place === mark.place,
+  for (const provisional of provisionalGrades.filter(({ submission_id }) => submission_id === newer.id)) {
+    const replaced = provisionalGrades.find(
+      ({ submission_id, place }) => submission_id === older.id && place === provisional.place,
     );
     if (replaced !== undefined) {
       await tx
-        .deleteFrom("marks")
+        .deleteFrom("provisional_grades")
         .where("submission_id", "=", older.id)
-        .where("place", "=", mark.place)
+        .where("place", "=", provisional.place)
         .execute();
       await note(step, works, {
         ...replaced,
         from_hundredths: null,
         raw_hundredths: null,
         late_percent: 0,
-        reason: `Two accounts of this person were merged. This is the ${mark.place === "first" ? "first" : "second"} grader's grade for the older submission.`,
+        reason: `Two accounts of this person were merged. This is the ${provisional.place === "first" ? "first" : "second"} grader's grade for the older submission.`,
       });
     }
     await tx
-      .updateTable("marks")
-      .set({ submission_id: older.id, attempt: attempts.get(mark.attempt) ?? mark.attempt })
+      .updateTable("provisional_grades")
+      .set({ submission_id: older.id, attempt: attempts.get(provisional.attempt) ?? provisional.attempt })
       .where("submission_id", "=", newer.id)
-      .where("place", "=", mark.place)
+      .where("place", "=", provisional.place)
       .execute();
   }
 }

@@ -3,41 +3,41 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { mayAppeal } from "../appeals/appeal.ts";
-import { type MarkGiven, placeFor, placesSeenBy } from "./marking.ts";
+import { type TakenPlace, placeFor, placesSeenBy } from "./two-graders.ts";
 
 const anyone = { first: [], second: [] };
 const named = { first: ["ann"], second: ["bob"] };
-const mark = (place: "first" | "second", markerId: string): MarkGiven => ({ place, markerId });
+const grade = (place: "first" | "second", graderId: string): TakenPlace => ({ place, graderId });
 
-test("markers find their place, or are told why there is none", () => {
-  for (const [who, marking, markers, given, place] of [
+test("graders find their place, or are told why there is none", () => {
+  for (const [who, workflow, graders, given, place] of [
     ["ann", "double_blind", anyone, [], "first"],
-    ["bob", "double_blind", anyone, [mark("first", "ann")], "second"],
-    ["ann", "double_blind", anyone, [mark("first", "ann")], "first"],
-    ["cat", "double_blind", anyone, [mark("first", "ann"), mark("second", "bob")], "not_marker"],
+    ["bob", "double_blind", anyone, [grade("first", "ann")], "second"],
+    ["ann", "double_blind", anyone, [grade("first", "ann")], "first"],
+    ["cat", "double_blind", anyone, [grade("first", "ann"), grade("second", "bob")], "not_grader"],
     ["bob", "double_blind", named, [], "second"],
-    ["cat", "double_blind", named, [], "not_marker"],
-    ["bob", "second_reads_first", named, [], "first_mark_missing"],
-    ["bob", "second_reads_first", named, [mark("first", "ann")], "second"],
+    ["cat", "double_blind", named, [], "not_grader"],
+    ["bob", "second_reads_first", named, [], "first_grade_missing"],
+    ["bob", "second_reads_first", named, [grade("first", "ann")], "second"],
   ] as const) {
     let found: string;
     try {
-      found = placeFor(who, { marking, markers, given });
+      found = placeFor(who, { workflow, graders, given });
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
       found = error.code;
     }
-    assert.equal(found, place, `${who}, ${marking}, ${JSON.stringify(given)}`);
+    assert.equal(found, place, `${who}, ${workflow}, ${JSON.stringify(given)}`);
   }
 });
 
-test("blind markers see their own; both, once both are there; a second reader sees the first", () => {
-  const one = [mark("first", "ann")];
-  const both = [mark("first", "ann"), mark("second", "bob")];
-  assert.deepEqual(placesSeenBy("ann", { marking: "double_blind", given: one }), ["first"]);
-  assert.deepEqual(placesSeenBy("bob", { marking: "double_blind", given: one }), []);
-  assert.deepEqual(placesSeenBy("bob", { marking: "double_blind", given: both }), ["first", "second"]);
-  assert.deepEqual(placesSeenBy("bob", { marking: "second_reads_first", given: one }), ["first"]);
+test("blind graders see their own; both, once both are there; a second reader sees the first", () => {
+  const one = [grade("first", "ann")];
+  const both = [grade("first", "ann"), grade("second", "bob")];
+  assert.deepEqual(placesSeenBy("ann", { workflow: "double_blind", given: one }), ["first"]);
+  assert.deepEqual(placesSeenBy("bob", { workflow: "double_blind", given: one }), []);
+  assert.deepEqual(placesSeenBy("bob", { workflow: "double_blind", given: both }), ["first", "second"]);
+  assert.deepEqual(placesSeenBy("bob", { workflow: "second_reads_first", given: one }), ["first"]);
 });
 
 test("one appeal a release, within its days, and once more when it is reopened", () => {
