@@ -10,6 +10,7 @@ import {
 } from "kysely";
 import { AssertionError } from "#base/assert.ts";
 import { withQueryShapes } from "./query-shapes.ts";
+import { runConverted } from "./values/conversion.ts";
 
 /** Fails. For everything that only the store may do. */
 export const byStore = async (): Promise<never> => {
@@ -26,14 +27,14 @@ export const noDriver: Driver = {
   destroy: byStore,
 };
 
-/** Compiles queries like `like`, and gives them to `run`. */
+/** Compiles queries like `like`, and gives them to `run`, which sees values as they are stored. */
 export function handleOver(
   like: QueryExecutor,
   createIntrospector: Dialect["createIntrospector"],
   run: (query: CompiledQuery) => Promise<QueryResult<unknown>>,
 ): Kysely<unknown> {
   const connection: DatabaseConnection = {
-    executeQuery: run as DatabaseConnection["executeQuery"],
+    executeQuery: (query) => runConverted(query, run),
     streamQuery() {
       throw new AssertionError("queries can't be streamed: read page by page");
     },

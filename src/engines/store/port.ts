@@ -4,7 +4,7 @@
  * SQLite on several nodes with Raft, or PostgreSQL.
  */
 
-import type { CompiledQuery, Kysely, SchemaModule } from "kysely";
+import type { CompiledQuery, Kysely, QueryResult, SchemaModule } from "kysely";
 import type { SnapshotStamp } from "./change-history.ts";
 import type { Changes } from "./changes.ts";
 import type { UnorderedEvent } from "./event-log.ts";
@@ -20,8 +20,8 @@ export const snapshotStamp = Symbol("snapshotStamp");
 /** A handle on some tables of the store. `tablesOf` gives it the types of the caller's tables. */
 export interface Database {
   readonly isTransaction: boolean;
-  /** A faster way to run a compiled query and get its rows synchronously, if the engine has one. */
-  readonly [runCompiled]?: (sql: string, parameters: readonly unknown[]) => unknown[];
+  /** A faster way to run a compiled query, if the engine has one. */
+  readonly [runCompiled]?: <Row>(query: CompiledQuery<Row>) => Promise<QueryResult<Row>>;
   /** Set if the event log is sharded. Later positions must not be read yet, because some may be missing. */
   readonly [eventLogCompleteTo]?: number | undefined;
   /** Their names. Set if the engine knows them without a query. */

@@ -70,7 +70,8 @@ const noCalls = (kind: unknown): Calls => ({
   values: [],
   replay: (target) => target,
 });
-const isValue = (value: unknown) => typeof value === "string" || typeof value === "number";
+const isValue = (value: unknown) =>
+  typeof value === "string" || typeof value === "number" || typeof value === "boolean";
 const invoke = (target: object, method: string, parts: readonly unknown[]): object =>
   Reflect.apply(Reflect.get(target, method), target, parts);
 

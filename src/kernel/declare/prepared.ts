@@ -42,10 +42,8 @@ export function prepared<Tables>() {
         compiledBy.set(engine, compiled);
       }
       const fill = (each: unknown) => (each instanceof Slot ? values[each.name] : each);
-      const parameters = compiled.parameters.map(fill);
-      const direct = database[runCompiled];
-      if (direct !== undefined) return direct(compiled.sql, parameters) as Row[];
-      return (await db.executeQuery<Row>({ ...compiled, parameters })).rows;
+      const query = { ...compiled, parameters: compiled.parameters.map(fill) };
+      return (await (database[runCompiled]?.<Row>(query) ?? db.executeQuery<Row>(query))).rows;
     };
   };
 }

@@ -1,7 +1,8 @@
 /** Reads and writes the rows of any table, the same way on every engine. */
-import { type Expression, type SqlBool, sql } from "kysely";
+import { type Compilable, type Expression, type SqlBool, sql } from "kysely";
 import type { UnorderedEvent } from "../event-log.ts";
 import { type Database, type Store, tablesOf, type WriteTransaction } from "../port.ts";
+import { asStored } from "../values/conversion.ts";
 
 export type Row = Readonly<Record<string, unknown>>;
 type Engine = Store["engine"];
@@ -48,6 +49,11 @@ export async function tablesIn(database: Database, engine: Engine): Promise<Tabl
 
 const anyTables = (database: Database) => tablesOf<Record<string, Row>>(database);
 
+/** A copy has the same bytes, so nothing is converted or checked. */
+async function runAsStored(database: Database, query: Compilable): Promise<Row[]> {
+  return (await anyTables(database).executeQuery<Row>(asStored(query.compile()))).rows;
+}
+
 /** Rows whose keys come after that of `after`, up to and including that of `upTo`. Null is no limit. */
 export interface KeyRange {
   readonly after: Row | null;
@@ -67,14 +73,17 @@ export function rowsInRange(
   if (range.after !== null) query = query.where(sql<SqlBool>`(${key}) > (${valuesOf(range.after)})`);
   if (range.upTo !== null) query = query.where(sql<SqlBool>`(${key}) <= (${valuesOf(range.upTo)})`);
   for (const column of table.key) query = query.orderBy(column);
-  return (limit === undefined ? query : query.limit(limit)).execute();
+  return runAsStored(database, limit === undefined ? query : query.limit(limit));
 }
 
 export async function rowsWithKeys(database: Database, table: Table, keys: readonly Row[]): Promise<Row[]> {
   const rows: Row[] = [];
   for (const some of batchesOf(keys))
     rows.push(
-      ...(await anyTables(database).selectFrom(table.name).selectAll().where(hasKey(table, some)).execute()),
+      ...(await runAsStored(
+        database,
+        anyTables(database).selectFrom(table.name).selectAll().where(hasKey(table, some)),
+      )),
     );
   return rows;
 }
@@ -87,11 +96,13 @@ export async function deleteRows(database: Database, table: Table, keys: readonl
 /** Leaves out rows that break a unique index. */
 export async function insertRows(database: Database, table: Table, rows: readonly Row[]): Promise<void> {
   for (const some of batchesOf(rows))
-    await anyTables(database)
-      .insertInto(table.name)
-      .values(some)
-      .onConflict((conflict) => conflict.doNothing())
-      .execute();
+    await runAsStored(
+      database,
+      anyTables(database)
+        .insertInto(table.name)
+        .values(some)
+        .onConflict((conflict) => conflict.doNothing()),
+    );
 }
 
 function hasKey({ key }: Table, rows: readonly Row[]): Expression<SqlBool> {

@@ -283,17 +283,17 @@ test("slow commands share a batch only if many are waiting", async (t) => {
   assert(many >= 25 && many <= 40, `${many} batches`);
 });
 
-test("whole numbers stay whole, large ones exact, booleans are refused", async (t) => {
+test("whole numbers stay whole, large ones exact, booleans are 0 or 1", async (t) => {
   const store = await storeFor(t);
   const { value } = await store.read((database) =>
     sql<{ kind: string; text: string; large: number }>`select typeof(${5}) as kind, 'a' || ${5} as text,
       ${Number.MAX_SAFE_INTEGER} as large`.execute(notesIn(database)),
   );
   assert.deepEqual(value.rows, [{ kind: "integer", text: "a5", large: Number.MAX_SAFE_INTEGER }]);
-  await assert.rejects(
-    store.read((database) => sql`select ${true}`.execute(notesIn(database))),
-    /stored as 0 or 1/,
+  const flags = await store.read((database) =>
+    sql`select 'a' || ${true} || ${false} as text`.execute(notesIn(database)),
   );
+  assert.deepEqual(flags.value.rows, [{ text: "a10" }]);
 });
 
 test("a listener hears of commits after the answers, and one that fails harms nobody", async (t) => {

@@ -20,6 +20,7 @@ import { noDriver } from "../handle.ts";
 import { runCompiled } from "../port.ts";
 import { withQueryShapes } from "../query-shapes.ts";
 import { queryChannel } from "../query-tree.ts";
+import { runConverted } from "../values/conversion.ts";
 import type { Connection, StatementResult } from "./connection.ts";
 
 const adapter = new SqliteAdapter();
@@ -43,7 +44,7 @@ export class Lease implements ConnectionProvider, DatabaseConnection {
     });
     withQueryShapes(this.database);
     Object.defineProperty(this.database, runCompiled, {
-      value: (sql: string, parameters: readonly unknown[]) => this.#run(sql, parameters).rows,
+      value: (query: CompiledQuery) => runConverted(query, (stored) => this.#run(stored)),
     });
   }
 
@@ -60,13 +61,15 @@ export class Lease implements ConnectionProvider, DatabaseConnection {
     return consumer(this);
   }
 
-  async executeQuery<R>(query: CompiledQuery): Promise<QueryResult<R>> {
-    queryChannel.publish(query);
-    const { rows, changes } = this.#run(query.sql, query.parameters);
-    return changes === null ? { rows: rows as R[] } : { rows: rows as R[], numAffectedRows: BigInt(changes) };
+  executeQuery<R>(query: CompiledQuery): Promise<QueryResult<R>> {
+    return runConverted(query, (stored) => {
+      queryChannel.publish(stored);
+      const { rows, changes } = this.#run(stored);
+      return changes === null ? { rows } : { rows, numAffectedRows: BigInt(changes) };
+    });
   }
 
-  #run(sql: string, parameters: readonly unknown[]): StatementResult {
+  #run({ sql, parameters }: CompiledQuery): StatementResult {
     assert(this.#open, "a query ran after the end of its command or read");
     try {
       return this.#connection.run(sql, parameters);
