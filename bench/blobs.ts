@@ -121,16 +121,16 @@ export async function download(
   const incoming = request(url, { agent: false, headers }).end();
   const [response] = await once(incoming, "response");
   let count = 0;
-  for await (const piece of response) count += (piece as Buffer).byteLength;
+  for await (const chunk of response) count += (chunk as Buffer).byteLength;
   if (count !== bytes) throw new Error(`${count} of ${bytes} bytes came down`);
 }
 
 async function plainCopy(source: string, target: string): Promise<void> {
   const hash = createHash("sha256");
   const file = await open(target, "w");
-  for await (const piece of createReadStream(source, { highWaterMark: mebibyte })) {
-    hash.update(piece as Buffer);
-    await file.write(piece as Buffer);
+  for await (const chunk of createReadStream(source, { highWaterMark: mebibyte })) {
+    hash.update(chunk as Buffer);
+    await file.write(chunk as Buffer);
   }
   await file.sync();
   await file.close();
@@ -140,8 +140,8 @@ async function plainCopy(source: string, target: string): Promise<void> {
 
 async function plainRead(source: string): Promise<void> {
   const hash = createHash("sha256");
-  for await (const piece of createReadStream(source, { highWaterMark: mebibyte }))
-    hash.update(piece as Buffer);
+  for await (const chunk of createReadStream(source, { highWaterMark: mebibyte }))
+    hash.update(chunk as Buffer);
   hash.digest();
 }
 

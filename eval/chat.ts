@@ -60,7 +60,7 @@ export async function evaluateChat(
 /** The model that the options name. */
 export function chatOf({ modelUrl: url = "", model }: ChatOptions): ChatModel {
   if (!/^https?:\/\/./.test(url)) throw new BadInput("--model-url must look like http://localhost:11434/v1.");
-  return serverModel({ url, model, key: process.env.MODEL_KEY ?? null }, { firstPieceMs: 300_000 });
+  return serverModel({ url, model, key: process.env.MODEL_KEY ?? null }, { firstChunkMs: 300_000 });
 }
 
 /** In the order of the file, with the kinds taking turns. */

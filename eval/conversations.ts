@@ -36,10 +36,10 @@ export async function evaluateConversations(set: ConversationSet, embedder: Embe
       chat: set.chat && counted(set.chat, cost),
       can: (ability: string) => set.abilities.includes(ability),
     };
-    const pieces = await Array.fromAsync(answer(question, tools, { courseTitle: set.title, history }));
-    const whole = wholeAnswer(pieces);
+    const chunks = await Array.fromAsync(answer(question, tools, { courseTitle: set.title, history }));
+    const whole = wholeAnswer(chunks);
     history.push({ ...whole, question, answer: whole.text });
-    const added = whole.explanation || pieces.findLast(({ retraction }) => retraction)?.retraction?.reason;
+    const added = whole.explanation || chunks.findLast(({ retraction }) => retraction)?.retraction?.reason;
     const places = whole.citations.map(
       ({ number, sourceId, heading }) => `[${number}] ${sourceId}: ${heading}`,
     );
@@ -71,9 +71,9 @@ export async function evaluateConversations(set: ConversationSet, embedder: Embe
 function counted(chat: ChatModel, cost: { calls: number; promptTokens: number }): ChatModel {
   const complete: Complete = async function* (completion, signal) {
     cost.calls++;
-    for await (const piece of chat.stream({ ...completion, signal })) {
-      if (piece.type === "end") cost.promptTokens += piece.usage?.inputTokens ?? 0;
-      yield piece;
+    for await (const chunk of chat.stream({ ...completion, signal })) {
+      if (chunk.type === "end") cost.promptTokens += chunk.usage?.inputTokens ?? 0;
+      yield chunk;
     }
   };
   return chatModel(complete, chat);

@@ -83,7 +83,7 @@ const personalPath: Policy = function* (skills, now) {
   const evidence: { skillId: string; at: number; credit: number }[] = [];
   for (;;) {
     const answers: SkillAnswer[] = [];
-    foldMastery(shippedModel, evidence, (piece, after) => answers.push({ ...piece, after }));
+    foldMastery(shippedModel, evidence, (chunk, after) => answers.push({ ...chunk, after }));
     for (const { skillId } of planRound({ skills, standings: standingsOf(answers), now: now() })) {
       const credit = Number(yield Number(skillId));
       evidence.push({ skillId, credit, at: now() });

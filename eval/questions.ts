@@ -3,7 +3,7 @@ import { eld } from "eld/extrasmall";
 import { z } from "zod";
 import { isLanguage } from "#base/languages.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
-import type { Outcome } from "#slices/tutor/pipeline/pieces.ts";
+import type { Outcome } from "#slices/tutor/pipeline/chunks.ts";
 import type { Turn } from "#slices/tutor/pipeline/tools.ts";
 import { closeness } from "#slices/tutor/quotation/gate.ts";
 import { citationsValid, containsAny, meanWords, substanceOf, wordCount } from "./answers.ts";

@@ -72,11 +72,11 @@ const course = await openCourse("Data structures", documents, noEmbedder);
 after(() => course[Symbol.asyncDispose]());
 
 async function ask(question: string, tools: Partial<Tools> = {}, options: Partial<AnswerOptions> = {}) {
-  const pieces = await Array.fromAsync(
+  const chunks = await Array.fromAsync(
     answer(question, { ...course.tools(), ...tools }, { courseTitle: "Data structures", ...options }),
   );
-  assert(pieces.at(-1)?.verdict, "the verdict comes last");
-  const whole = wholeAnswer(pieces);
+  assert(chunks.at(-1)?.verdict, "the verdict comes last");
+  const whole = wholeAnswer(chunks);
   assert(citationsValid(whole, documents).every(Boolean));
   return whole;
 }

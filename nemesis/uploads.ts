@@ -159,6 +159,6 @@ async function checkDownload(
     throw new Error(`${node.name} gives no file: ${response.status} ${await response.text()}`);
   assert(response.body !== null, `${node.name} gives the file's bytes`);
   const hash = createHash("sha256");
-  for await (const piece of response.body) hash.update(piece);
+  for await (const chunk of response.body) hash.update(chunk);
   assert(hash.digest("hex") === wanted.sha256, `${node.name} hands out the same bytes`);
 }

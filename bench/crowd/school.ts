@@ -150,7 +150,7 @@ async function addWork(
       return { itemId: (await call("items.createItem", { courseId, content })).itemId, points: 1 };
     }),
   );
-  const quiz = { courseId, title: "Planets", sections: [{ slots }], published: true };
+  const quiz = { courseId, title: "Planets", parts: [{ slots }], published: true };
   const assignment = { courseId, title: "Week 10", pointsMax: 20, dueAt, acceptsText: true, published: true };
   return {
     quizId: (await call("quizzes.createQuiz", quiz)).quizId,

@@ -45,7 +45,7 @@ export async function buildLargeClass(caller: DemoCaller, students: number) {
       title: `Quiz ${quiz}`,
       published: true,
       attemptsMax: null,
-      sections: [{ slots }],
+      parts: [{ slots }],
     };
     const { quizId = "" } = await call("quizzes.createQuiz", settings);
     await caller.call(student, "quizzes.submitAttempt", await answerQuiz(caller, quizId, questionsPerQuiz));

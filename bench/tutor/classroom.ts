@@ -81,19 +81,19 @@ async function timeAnswer(url: string, token: string, input: object): Promise<Ti
     headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
     body: JSON.stringify(input),
   });
-  const arrivals: { piece: OutputOf<"tutor.askLlm">; ms: number }[] = [];
+  const arrivals: { chunk: OutputOf<"tutor.askLlm">; ms: number }[] = [];
   for await (const { event, data } of eventsOf<OutputOf<"tutor.askLlm">>(response)) {
     if (event === "error") throw new Error(`An answer failed: ${JSON.stringify(data)}`);
-    if (event !== "end") arrivals.push({ piece: data, ms: performance.now() - began });
+    if (event !== "end") arrivals.push({ chunk: data, ms: performance.now() - began });
   }
-  const words = arrivals.filter(({ piece }) => piece.text !== undefined);
+  const words = arrivals.filter(({ chunk }) => chunk.text !== undefined);
   return {
     firstWordMs: present(words[0], "the answer has text").ms,
     lastWordMs: present(words.at(-1), "the answer has text").ms,
     savedMs: present(
-      arrivals.find(({ piece }) => piece.saved),
+      arrivals.find(({ chunk }) => chunk.saved),
       "the answer is saved",
     ).ms,
-    isCited: arrivals.some(({ piece }) => piece.citation !== undefined),
+    isCited: arrivals.some(({ chunk }) => chunk.citation !== undefined),
   };
 }

@@ -85,7 +85,7 @@ export class Links implements Transport, Pick<Peers, "ask" | "answer"> {
       // There may be another process by now.
       if (this.#reach(offer.to) !== receiver) throw new Unavailable("the receiver started anew");
       onDelivery(offer.to);
-      const taken = receiver.receiveSnapshot(offer, { bytes, sha256 }, offset, piecesOf(content, cut));
+      const taken = receiver.receiveSnapshot(offer, { bytes, sha256 }, offset, chunksOf(content, cut));
       let isTaken = false;
       const lost = this.#loseTouch(offer.to, receiver, () => isTaken);
       await Promise.race([taken, lost]).finally(() => {
@@ -178,18 +178,18 @@ export class Links implements Transport, Pick<Peers, "ask" | "answer"> {
 }
 
 async function contentOf(file: SnapshotFile, offset: number): Promise<Buffer> {
-  const pieces: Buffer[] = [];
-  for await (const piece of file.read(offset)) pieces.push(piece as Buffer);
-  return Buffer.concat(pieces);
+  const chunks: Buffer[] = [];
+  for await (const chunk of file.read(offset)) chunks.push(chunk as Buffer);
+  return Buffer.concat(chunks);
 }
 
-/** The bytes in pieces. With `cut`, the link breaks after that many. */
-async function* piecesOf(content: Buffer, cut: number | null): AsyncGenerator<Uint8Array> {
+/** The bytes in chunks. With `cut`, the link breaks after that many. */
+async function* chunksOf(content: Buffer, cut: number | null): AsyncGenerator<Uint8Array> {
   const end = cut ?? content.length;
-  for (let at = 0; at < end; at += pieceBytes) yield content.subarray(at, Math.min(end, at + pieceBytes));
+  for (let at = 0; at < end; at += chunkBytes) yield content.subarray(at, Math.min(end, at + chunkBytes));
   if (cut !== null) throw new Unavailable("the link broke");
 }
 
 /** How long a sender takes to notice that its receiver is gone. */
 const lostTouchMs = 50;
-const pieceBytes = 16_384;
+const chunkBytes = 16_384;

@@ -51,7 +51,7 @@ function tutor() {
     kind: "stream",
     deadlineMs,
     input: z.strictObject({ model: z.string().min(1) }),
-    pieces: { text: z.string(), source: z.object({ page: z.int() }) },
+    chunks: { text: z.string(), source: z.object({ page: z.int() }) },
     commands: [store],
     policy: {
       claim: "is not banned",
@@ -129,7 +129,7 @@ async function open(t: TestContext) {
   const rpc = client.ask as unknown as (
     input: object,
     options: object,
-  ) => AsyncIterable<{ piece: { case: string } }>;
+  ) => AsyncIterable<{ chunk: { case: string } }>;
   const authorization = bearer(ada);
   const post = (model: Model | "", headers: Record<string, string> = {}) =>
     fetch(`${url}/api/v1/tutor/ask`, {
@@ -142,12 +142,12 @@ async function open(t: TestContext) {
     HTTP: async (model: Model) => eventsOf(await post(model)),
     gRPC: async (model: Model) => rpc({ model }, { headers: { authorization }, signal }),
   };
-  /** Starts a stream. After its first piece, returns a function that waits for the code of its error. */
+  /** Starts a stream. After its first chunk, returns a function that waits for the code of its error. */
   async function begin(transport: keyof typeof ask, model: Model) {
-    const pieces = (await ask[transport](model))[Symbol.asyncIterator]();
-    await pieces.next();
+    const chunks = (await ask[transport](model))[Symbol.asyncIterator]();
+    await chunks.next();
     return () =>
-      pieces.next().then(
+      chunks.next().then(
         ({ value }) => value.data.code,
         ({ metadata }) => metadata.get("lyceum-code"),
       );
@@ -170,7 +170,7 @@ async function printed(response: Response): Promise<string> {
   return textOf(stdout.end());
 }
 
-test("pieces arrive in order, and a retry with the same key stores nothing twice", async (t) => {
+test("chunks arrive in order, and a retry with the same key stores nothing twice", async (t) => {
   const { post, ask, seen, kernel } = await open(t);
   const key = { "idempotency-key": "once" };
   const events = await Array.fromAsync(eventsOf(await post("quick", key)));
@@ -187,7 +187,7 @@ test("pieces arrive in order, and a retry with the same key stores nothing twice
   assert.equal(seen.stored, 1);
   await printed(await post("quick", { ...key, authorization: bearer(personToken("bob")) }));
   assert.equal(seen.stored, 2, "a key belongs to one person");
-  assert.deepEqual(await Array.fromAsync(await ask.gRPC("quick"), ({ piece }) => piece.case), [
+  assert.deepEqual(await Array.fromAsync(await ask.gRPC("quick"), ({ chunk }) => chunk.case), [
     "text",
     "text",
     "source",
@@ -213,7 +213,7 @@ test("a refusal before the start has its status, and a later error ends the stre
   assert.equal((await post("quick")).status, 429);
 });
 
-test("someone who loses their rights gets no more pieces, and nothing is stored", async (t) => {
+test("someone who loses their rights gets no more chunks, and nothing is stored", async (t) => {
   const { begin, seen, clock, answer, handlerEnded } = await open(t);
   const code = await begin("HTTP", "slow");
   seen.isBanned = true;
@@ -259,7 +259,7 @@ for (const transport of ["HTTP", "gRPC"] as const) {
 }
 
 test("a client doesn't wait forever for a server that has died or gone silent", async (t) => {
-  const half = `${eventText({ event: "piece", data: { text: "Half" } })}event: end\ndata: {"posi`;
+  const half = `${eventText({ event: "chunk", data: { text: "Half" } })}event: end\ndata: {"posi`;
   await assert.rejects(printed(new Response(half)), { code: "interrupted", exitStatus: 75 });
   t.mock.timers.enable({ apis: ["setTimeout"] });
   const silent = printed(new Response(new ReadableStream()));

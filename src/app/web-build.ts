@@ -47,7 +47,7 @@ export const sharedWithWeb = [
   ...["formulas", "hidden", "lists", "tables", "tex", "tree"].map(inHtmlEngine),
   "src/engines/inspector/documents/list-labels.ts",
   "src/engines/inspector/passages/markdown-file.ts",
-  "src/engines/inspector/visible/sight.ts",
+  "src/engines/inspector/visible/legibility.ts",
 ];
 /** What the build uses in addition to `web`. */
 const alsoInputs = ["package-lock.json", ...sharedWithWeb];

@@ -49,7 +49,7 @@ export function withoutPiles(text: string): string {
  * Text that is cheap to normalize. Sorting a pile of accents takes quadratic time, and one ligature can become 18
  * letters. So piles are shortened, and the text ends where it would have doubled. Real writing stays as it is.
  */
-export function tameText(given: string): string {
+export function sanitizeText(given: string): string {
   const text = withoutPiles(given);
   let room = 2 * text.length + 200;
   if (text.normalize("NFKC").length <= room) return text;

@@ -6,7 +6,7 @@ export interface Random {
   bytes(count: number): Uint8Array;
 }
 
-/** Random bytes from the system, in large pieces, because each request is slow. */
+/** Random bytes from the system, in large chunks, because each request is slow. */
 const pool = new Uint8Array(8_192);
 let poolUsed = pool.length;
 

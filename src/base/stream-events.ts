@@ -6,9 +6,9 @@ export const heartbeat = ":\n\n";
 /** A server that says nothing for this long is lost. */
 export const silenceMsMax = 4 * heartbeatMs;
 
-/** Any number of pieces, then either `end` or `error` with a problem document. */
-export type StreamEvent<Piece = unknown> =
-  | { readonly event: "piece"; readonly data: Piece }
+/** Any number of chunks, then either `end` or `error` with a problem document. */
+export type StreamEvent<Chunk = unknown> =
+  | { readonly event: "chunk"; readonly data: Chunk }
   | { readonly event: "end"; readonly data: { readonly position: string } }
   | { readonly event: "error"; readonly data: { readonly status: number; readonly code: string } };
 
@@ -21,7 +21,7 @@ export function eventText({ event, data }: StreamEvent): string {
  * The events of a response. They just stop if the connection breaks or stays silent, so an answer is only complete
  * with `end`. Leaving the loop closes the connection, which cancels the stream.
  */
-export async function* eventsOf<Piece>({ body }: Response): AsyncGenerator<StreamEvent<Piece>> {
+export async function* eventsOf<Chunk>({ body }: Response): AsyncGenerator<StreamEvent<Chunk>> {
   if (body === null) return;
   const reader = body.getReader();
   const decoder = new TextDecoder();
@@ -36,8 +36,8 @@ export async function* eventsOf<Piece>({ body }: Response): AsyncGenerator<Strea
       const blocks = (rest + decoder.decode(chunk.value, { stream: true })).split("\n\n");
       rest = blocks.pop() ?? "";
       for (const block of blocks) {
-        const [, event, data] = /^event: (piece|end|error)\ndata: (.+)$/s.exec(block) ?? [];
-        if (data !== undefined) yield { event, data: JSON.parse(data) } as StreamEvent<Piece>;
+        const [, event, data] = /^event: (chunk|end|error)\ndata: (.+)$/s.exec(block) ?? [];
+        if (data !== undefined) yield { event, data: JSON.parse(data) } as StreamEvent<Chunk>;
       }
     }
   } finally {

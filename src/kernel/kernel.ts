@@ -264,8 +264,8 @@ export async function openKernel(given: KernelParts): Promise<Kernel> {
         ]
       : [];
 
-  const sight = cluster === null ? null : { view: () => cluster.view(), reports: nodeReports };
-  const live = createLive({ ...parts, restoredCopy, sight, readCache }, registry, callQueue);
+  const clusterStatus = cluster === null ? null : { view: () => cluster.view(), reports: nodeReports };
+  const live = createLive({ ...parts, restoredCopy, clusterStatus, readCache }, registry, callQueue);
   const bus = parts.bus ?? createMemoryBus();
   const streams = createOpenStreams(clock, bus);
   const rooms = createRooms({ ...parts, restoredCopy, bus, leadership, canOwn: isMain });
@@ -341,7 +341,7 @@ export async function openKernel(given: KernelParts): Promise<Kernel> {
     knownCallers: createKnownCallers(),
     restoredCopy,
     authenticator: notingUse(parts.authenticator, lastUse),
-    sight,
+    clusterStatus,
     membership:
       leadership === null || readiness === null
         ? null

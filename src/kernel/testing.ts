@@ -205,11 +205,11 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
   };
 }
 
-/** The answer of any operation. The output of a stream is the list of its pieces. */
+/** The answer of any operation. The output of a stream is the list of its chunks. */
 async function wholeAnswer(kernel: Kernel, request: CallRequest): Promise<CallAnswer> {
   if (kernel.registry.byName(request.operation)?.kind !== "stream") return kernel.call(request);
-  const { pieces, position } = await kernel.stream(request);
-  return { output: await Array.fromAsync(pieces), position: position(), replayed: false };
+  const { chunks, position } = await kernel.stream(request);
+  return { output: await Array.fromAsync(chunks), position: position(), replayed: false };
 }
 
 /** The maximum number of rows that a command can change, so that others don't wait. */

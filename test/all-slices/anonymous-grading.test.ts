@@ -109,7 +109,7 @@ async function openWorld(swapped: boolean): Promise<World> {
     for (const [at, author] of authors.entries()) {
       // Both are late by the general date. Only the student with the extension is on time.
       kernel.clock.advance((at + 2) * minuteMs);
-      // Lists are sorted by the random ids of submissions, so each piece gets the same id in both schools.
+      // Lists are sorted by the random ids of submissions, so each one gets the same id in both schools.
       source = seededRandom(100 + 2 * scenes.length + at);
       if (author === student) await submit(author, assignmentId, "A first try.");
       else kernel.clock.advance(minuteMs / 2);

@@ -659,7 +659,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
         personId: student.id,
         byStudent: true,
         selection: "",
-        pieces: "[]",
+        chunks: "[]",
         sources: [],
         durationMs: 1,
       },

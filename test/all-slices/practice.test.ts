@@ -231,8 +231,8 @@ eachCourse("practice without any questions", used, (built) => {
   });
 
   test("the tutor answers “Quiz me on …” with a round on that skill", async () => {
-    const pieces = JSON.stringify(await call("tutor.askLlm", { question: "Quiz me on the monsoon" }));
-    assert(pieces.includes(`/practice/start?skill=${(await skillNamed("The weather")).skillId}`), pieces);
+    const chunks = JSON.stringify(await call("tutor.askLlm", { question: "Quiz me on the monsoon" }));
+    assert(chunks.includes(`/practice/start?skill=${(await skillNamed("The weather")).skillId}`), chunks);
   });
 
   test("flashcards come back later the better they were known, and a review that arrives twice counts once", async () => {

@@ -103,7 +103,7 @@ eachCourse("rules of quizzes", others, (built) => {
         ...inCourse(),
         title: "Boxes",
         published: true,
-        sections: [{ slots: [slot] }],
+        parts: [{ slots: [slot] }],
       });
       assert.match(quiz.warnings.join(), /“Pick two”: Selecting every option/);
     }

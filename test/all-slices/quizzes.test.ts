@@ -69,14 +69,14 @@ eachCourse(
       await buildAttempt(built(), quizId, { isOpen: true });
       const seen = { quizId, version: 1 };
       await assert.rejects(
-        call("quizzes.setQuizSections", { ...seen, sections: [{ slots: [{ itemId }] }] }),
+        call("quizzes.setQuizParts", { ...seen, parts: [{ slots: [{ itemId }] }] }),
         /are fixed/,
       );
       await assert.rejects(call("quizzes.updateQuiz", { ...seen, published: false }), /can't unpublish/);
       await assert.rejects(call("quizzes.updateQuiz", { ...seen, asksCertainty: true }), /can't change/);
       await assert.rejects(call("quizzes.updateQuiz", { ...seen, timeLimitMinutes: 3 }), /can't shorten/);
       await assert.rejects(call("quizzes.deleteQuiz", { quizId }), /can't delete/);
-      await call("quizzes.setQuizSections", { ...seen, sections: [{ title: "Colors", slots }] });
+      await call("quizzes.setQuizParts", { ...seen, parts: [{ title: "Colors", slots }] });
     });
 
     test("extra time reaches an open attempt and the calendar, and everyone's results wait for it", async () => {

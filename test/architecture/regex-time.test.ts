@@ -57,29 +57,29 @@ function expressionsIn(file: string): RegExp[] {
   return found.filter(({ source: pattern }) => /[*+]|,\}/.test(pattern));
 }
 
-/** A text that starts with `before` and then repeats `piece`. */
+/** A text that starts with `before` and then repeats `fragment`. */
 interface Attack {
   readonly before: string;
-  readonly piece: string;
+  readonly fragment: string;
 }
 
-/** Repeats each piece of a matching text, alone and after what comes before it. */
+/** Repeats each fragment of a matching text, alone and after what comes before it. */
 function attacksOn(expression: RegExp): Attack[] {
   const example = exampleOf(expression);
   const attacks = new Map<string, Attack>();
   for (let from = 0; from < example.length; from++)
     for (const repeated of repeatedLengths)
       for (const before of ["", example.slice(0, from)]) {
-        const piece = example.slice(from, from + repeated);
-        attacks.set(`${before}…${piece}`, { before, piece });
+        const fragment = example.slice(from, from + repeated);
+        attacks.set(`${before}…${fragment}`, { before, fragment });
       }
   return [...attacks.values()];
 }
 
 /** The first text on which the expression is slow, or null. */
 function slowTextFor(expression: RegExp): string | null {
-  const msFor = ({ before, piece }: Attack, length: number) => {
-    const text = `${before}${piece.repeat(length / piece.length)}\u0001`;
+  const msFor = ({ before, fragment }: Attack, length: number) => {
+    const text = `${before}${fragment.repeat(length / fragment.length)}\u0001`;
     const began = process.threadCpuUsage();
     text.replace(expression, "");
     return cpuMsSince(began);
@@ -98,7 +98,7 @@ function slowTextFor(expression: RegExp): string | null {
       // The machine may have been busy with something else.
       [1, 2, 3].every(() => takesLonger(attack, longText, slowMs)),
   );
-  return slow === undefined ? null : JSON.stringify(`${slow.before}${slow.piece.repeat(3)}…`);
+  return slow === undefined ? null : JSON.stringify(`${slow.before}${slow.fragment.repeat(3)}…`);
 }
 
 function cpuMsSince(began: NodeJS.CpuUsage): number {

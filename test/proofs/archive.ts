@@ -134,7 +134,7 @@ async function fetchZip(url: string, made: SubmittedWork, path: string): Promise
 async function abandon(url: string, made: SubmittedWork): Promise<void> {
   const { body } = await answered(url, made);
   const reader = present(body, "a body").getReader();
-  for (let pieces = 0; pieces < 8; pieces++) await reader.read();
+  for (let chunks = 0; chunks < 8; chunks++) await reader.read();
   await reader.cancel();
 }
 

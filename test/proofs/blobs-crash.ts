@@ -16,7 +16,7 @@ import { seededRandom, systemRandom } from "#base/random.ts";
 import { hourMs } from "#base/time-units.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
-import { contentOf, demandWhole, piecesOf, shaOf } from "./blobs/contents.ts";
+import { contentOf, demandWhole, chunksOf, shaOf } from "./blobs/contents.ts";
 import type { ProofOptions } from "./run.ts";
 
 /** Kills before we start with a new folder, so that checking it stays fast. */
@@ -95,7 +95,7 @@ async function check(
   } else if (upload.finished === null) {
     const { bytesReceived } = upload;
     if (bytesReceived < told.content.byteLength)
-      await blobs.appendToUpload(id, bytesReceived, piecesOf(told.content.subarray(bytesReceived)));
+      await blobs.appendToUpload(id, bytesReceived, chunksOf(told.content.subarray(bytesReceived)));
     assert.equal((await blobs.finishUpload(id)).finished?.sha256, shaOf(told.content));
     totals.resumed++;
   }
@@ -112,7 +112,7 @@ async function demandNothingElse(folder: string, contents: ReadonlySet<string>):
   await blobs.expireUploads();
   for await (const { sha256 } of blobs.list()) {
     assert.ok(contents.has(sha256), "every blob is a file that was sent");
-    for await (const _piece of await blobs.open(sha256));
+    for await (const _chunk of await blobs.open(sha256));
   }
   await blobs.close();
   assert.deepEqual(await readdir(join(folder, "uploads")), [], "nothing is left of uploads");

@@ -28,7 +28,7 @@ export async function prove({ count, seed, print }: ProofOptions): Promise<void>
   const texts = [
     `${essay(-1)} ${essay(0).slice(0, 1_500)}`,
     ...Array.from({ length: 2 * count }, (_each, at) => essay(at)),
-    ...hostile.map((piece) => "x".padEnd(answerCharactersMax, piece)),
+    ...hostile.map((chunk) => "x".padEnd(answerCharactersMax, chunk)),
   ];
   const answers = texts.map((text, at) => ({ id: String(at), text }));
   const grades = new Map(answers.map(({ id }, at) => [id, { points: at % 11, levels: [] }]));

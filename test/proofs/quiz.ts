@@ -97,7 +97,7 @@ async function createQuiz({ as, instructor, courseId }: QuizSchool): Promise<str
         numbers: [{ value: `a + ${number}` }],
       },
     });
-  const sections = [{ slots: [{ draw: { pool: {}, count: questionCount } }] }];
+  const parts = [{ slots: [{ draw: { pool: {}, count: questionCount } }] }];
   const quiz = {
     courseId,
     title: "Sums",
@@ -105,7 +105,7 @@ async function createQuiz({ as, instructor, courseId }: QuizSchool): Promise<str
     attemptsMax: 2,
     password,
     published: true,
-    sections,
+    parts,
   };
   return (await teach("quizzes.createQuiz", quiz)).quizId;
 }

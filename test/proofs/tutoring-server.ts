@@ -26,7 +26,7 @@ const fact = "A gnomon is the part of a sundial that casts the shadow";
 export function explainsSundials({ text }: SeenRequest): string {
   const tried = explainTrial.trial.cases.find(({ question }) => text.includes(question));
   if (tried !== undefined) return `${tried.right[0]}: ${tried.text.split(". ")[0]}.`;
-  return "It's the piece of a sundial whose shadow you read.";
+  return "It's the chunk of a sundial whose shadow you read.";
 }
 
 export async function prove({ print }: ProofOptions): Promise<void> {

@@ -120,7 +120,7 @@ async function addQuiz(): Promise<string> {
     slots.push({
       itemId: (await demo.call<{ itemId: string }>("ines", "items.createItem", { courseId, content })).itemId,
     });
-  const quiz = { courseId, title: "Reading the sky", isGraded: false, sections: [{ slots }] };
+  const quiz = { courseId, title: "Reading the sky", isGraded: false, parts: [{ slots }] };
   return (await demo.call<{ quizId: string }>("ines", "quizzes.createQuiz", quiz)).quizId;
 }
 

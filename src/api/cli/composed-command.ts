@@ -39,13 +39,13 @@ export interface Given {
 export interface Hands {
   /** Calls an operation as the signed-in person, with the file at `path` if it accepts one. */
   call(operation: string, input: JsonObject, path?: string): Promise<JsonValue>;
-  /** Calls a stream and prints its pieces. People see the `text` or `progress` that `forPeople` makes of each. */
-  stream<Piece>(
+  /** Calls a stream and prints its chunks. People see the `text` or `progress` that `forPeople` makes of each. */
+  stream<Chunk>(
     operation: string,
     input: JsonObject,
-    forPeople: (piece: Piece) => JsonObject | null,
+    forPeople: (chunk: Chunk) => JsonObject | null,
   ): Promise<void>;
-  /** Calls a stream and returns all its pieces. After `signal`, it throws at the next one. */
+  /** Calls a stream and returns all its chunks. After `signal`, it throws at the next one. */
   collect(operation: string, input: JsonObject, signal: AbortSignal): Promise<JsonObject[]>;
   /** The address of the school, for links. */
   readonly server: string;
@@ -107,21 +107,21 @@ function handsFor(
       const view = viewFor(terminal, options);
       await showStream(terminal, response, {
         ...view,
-        show(piece) {
-          const shown = options.json === true ? piece : forPeople(piece as never);
+        show(chunk) {
+          const shown = options.json === true ? chunk : forPeople(chunk as never);
           if (shown !== null) view.show(shown);
         },
       });
     },
     async collect(name, input, signal) {
-      const pieces: JsonObject[] = [];
+      const chunks: JsonObject[] = [];
       await showStream(terminal, await request(name, input), {
-        show(piece) {
+        show(chunk) {
           signal.throwIfAborted();
-          pieces.push(piece);
+          chunks.push(chunk);
         },
       });
-      return pieces;
+      return chunks;
     },
     show(value, text) {
       terminal.stdout.write(

@@ -66,10 +66,10 @@ export async function downloadArchive(parts: TransferParts, options: ArchiveOpti
   const bar = progressBar(parts, file.fileName, bytes);
   let got = 0;
   const counted = new Transform({
-    transform(piece: Uint8Array, _encoding, next) {
-      got += piece.length;
+    transform(chunk: Uint8Array, _encoding, next) {
+      got += chunk.length;
       bar.at(got);
-      next(null, piece);
+      next(null, chunk);
     },
   });
   const broken = (why: string) =>
@@ -122,7 +122,7 @@ async function fetchDraft(
     await rm(draft);
     have = 0;
   }
-  if (have > 0) for await (const piece of createReadStream(draft)) hash.update(piece as Uint8Array);
+  if (have > 0) for await (const chunk of createReadStream(draft)) hash.update(chunk as Uint8Array);
   const sink = (from: number) => createWriteStream(draft, { flags: from > 0 ? "a" : "w", flush: true });
   await fetchInto(parts, file, have, hash, sink, { end: true });
 }
@@ -147,11 +147,11 @@ async function fetchInto(
           message: `Couldn't download the file (status ${response.status}).`,
         });
       const counted = new Transform({
-        transform(piece: Uint8Array, _encoding, next) {
-          got += piece.length;
-          hash.update(piece);
+        transform(chunk: Uint8Array, _encoding, next) {
+          got += chunk.length;
+          hash.update(chunk);
           bar.at(got);
-          next(null, piece);
+          next(null, chunk);
         },
       });
       await pipeline(response.body, counted, sink(have), { end }).catch((error: Error) => {

@@ -14,15 +14,15 @@ interface ViewOptions {
   readonly field?: string;
 }
 
-/** Shows the pieces of a stream. */
+/** Shows the chunks of a stream. */
 export interface View {
-  show(piece: JsonObject): void;
+  show(chunk: JsonObject): void;
   end?(): void;
 }
 
 const eraseLine = "\r\u001b[2K";
 
-/** Shows each piece of `response`. Returns the position at its end, or throws `CliFailure`. */
+/** Shows each chunk of `response`. Returns the position at its end, or throws `CliFailure`. */
 export async function showStream(terminal: Terminal, response: Response, view: View): Promise<string> {
   try {
     for await (const { event, data } of eventsOf<JsonObject>(response)) {
@@ -46,11 +46,11 @@ export function viewFor(terminal: Terminal, { json, quiet, field }: ViewOptions)
   const { stdout, stderr } = terminal;
   if (field !== undefined)
     return {
-      show(piece) {
-        if (Object.hasOwn(piece, field.split(".")[0] ?? "")) stdout.write(oneField(piece, field));
+      show(chunk) {
+        if (Object.hasOwn(chunk, field.split(".")[0] ?? "")) stdout.write(oneField(chunk, field));
       },
     };
-  if (json === true) return { show: (piece) => stdout.write(`${JSON.stringify(piece)}\n`) };
+  if (json === true) return { show: (chunk) => stdout.write(`${JSON.stringify(chunk)}\n`) };
 
   /** What is on the line with the cursor. */
   let line: "nothing" | "text" | "progress" = "nothing";
@@ -60,11 +60,11 @@ export function viewFor(terminal: Terminal, { json, quiet, field }: ViewOptions)
     line = next;
   };
   return {
-    show(piece) {
-      const { text, progress } = piece;
+    show(chunk) {
+      const { text, progress } = chunk;
       if (progress === undefined) {
         begin(text === undefined ? "nothing" : "text");
-        stdout.write(text === undefined ? render(piece, columnsOf(terminal)) : inLine("", text));
+        stdout.write(text === undefined ? render(chunk, columnsOf(terminal)) : inLine("", text));
       } else if (stderr.isTTY === true && quiet !== true && line !== "text") {
         begin("progress");
         // Only one line can be erased.

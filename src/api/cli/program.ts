@@ -189,7 +189,7 @@ function addOperation(parts: CliParts, parent: Command, { name, operation, onSta
     )
     .option(
       "--json",
-      operation.kind === "stream" ? "print each piece as a line of JSON" : "print the result as JSON",
+      operation.kind === "stream" ? "print each chunk as a line of JSON" : "print the result as JSON",
     )
     .option(
       "--field <path>",

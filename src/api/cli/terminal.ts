@@ -22,9 +22,9 @@ export function columnsOf({ stdout }: Pick<Terminal, "stdout">): number {
 
 /** All of standard input, as text. */
 export async function readAll(input: Readable): Promise<string> {
-  const pieces: Buffer[] = [];
-  for await (const piece of input) pieces.push(Buffer.from(piece as Uint8Array | string));
-  return Buffer.concat(pieces).toString("utf8");
+  const chunks: Buffer[] = [];
+  for await (const chunk of input) chunks.push(Buffer.from(chunk as Uint8Array | string));
+  return Buffer.concat(chunks).toString("utf8");
 }
 
 /** Unread lines of standard input. The code for the second step comes after the password. */

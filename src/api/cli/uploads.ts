@@ -15,7 +15,7 @@ const uploadsPath = "/api/v1/uploads";
 const uploadRetryDelaysMs = [200, 500, 1_000, 2_000, 5_000];
 
 /** After each part, the data is safe on the server. */
-const uploadPieceBytes = 16 * 1024 * 1024;
+const uploadChunkBytes = 16 * 1024 * 1024;
 
 /**
  * Uploads the file at `path` and returns the upload's id. Continues an earlier upload if its node responds. Otherwise,
@@ -82,7 +82,7 @@ async function runUpload(
       headers: sessionHeaders(parts.session, parts.agent),
       metadata: { filename: basename(file.path) },
       uploadSize: file.bytes,
-      chunkSize: uploadPieceBytes,
+      chunkSize: uploadChunkBytes,
       retryDelays: uploadRetryDelaysMs,
       storeFingerprintForResuming: false,
       onUploadUrlAvailable: () => {

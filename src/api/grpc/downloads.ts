@@ -50,8 +50,8 @@ export async function* chunksOfBlob(
 /** Splits `source` into chunks. Closes it even if the client stops reading. */
 export async function* chunksOf(source: Readable): AsyncGenerator<Uint8Array> {
   try {
-    for await (const piece of source as AsyncIterable<Uint8Array>)
-      for (let at = 0; at < piece.length; at += chunkBytesMax) yield piece.subarray(at, at + chunkBytesMax);
+    for await (const bytes of source as AsyncIterable<Uint8Array>)
+      for (let at = 0; at < bytes.length; at += chunkBytesMax) yield bytes.subarray(at, at + chunkBytesMax);
   } finally {
     source.destroy();
   }

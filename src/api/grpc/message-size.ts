@@ -8,10 +8,10 @@ export const headBytes = 5;
 export const compressedFlag = 1;
 
 /** 4 MiB of a file, which is the default limit of gRPC libraries, and some space for the rest. */
-const pieceBytesMax = 4 * 1024 * 1024 + 1024;
+const uploadMessageBytesMax = 4 * 1024 * 1024 + 1024;
 
 /** Input in proto is never larger than in JSON, so the operation's limits apply. */
 export function messageBytesMaxOf(registry: Registry, { operation, shape }: WireMethod): number {
-  if (shape === "upload") return pieceBytesMax;
+  if (shape === "upload") return uploadMessageBytesMax;
   return present(registry.byName(operation), operation).inputLimits.bytesMax;
 }

@@ -58,9 +58,9 @@ function implement(parts: MethodParts, codec: Codec, method: WireMethod): Implem
     case "upload":
       return (messages: AsyncIterable<PartMessage>, context) =>
         upload(parts, codec, method, messages, context);
-    case "pieces":
+    case "stream":
       return (message: MessageValue, context) =>
-        streamed(parts, method, context, pieces(parts, codec, method, message, context));
+        streamed(parts, method, context, streamChunks(parts, codec, method, message, context));
     case "download":
       return (message: MessageValue, context) =>
         streamed(parts, method, context, download(parts, codec, method, message, context));
@@ -135,7 +135,7 @@ async function* uploadParts(
   }
 }
 
-async function* pieces(
+async function* streamChunks(
   parts: MethodParts,
   codec: Codec,
   method: WireMethod,
@@ -148,7 +148,7 @@ async function* pieces(
     operation: method.operation,
     input,
   });
-  for await (const piece of answer.pieces) yield codec.encode(method.output, piece);
+  for await (const chunk of answer.chunks) yield codec.encode(method.output, chunk);
   const told = answerMetadata({ position: answer.position(), replayed: false }, parts.kernel.store);
   for (const [name, value] of Object.entries(told)) context.responseTrailer.set(name, value);
 }

@@ -137,7 +137,7 @@ class Derivation {
       return {
         ...shared,
         comment: operation.summary,
-        shape: operation.kind === "stream" ? "pieces" : "unary",
+        shape: operation.kind === "stream" ? "stream" : "unary",
         request,
         input: request,
         response: output,
@@ -217,7 +217,7 @@ class Derivation {
       const id = nounIdOf(inner);
       const output = id === null ? this.#object(name, inner, false, "") : this.#noun(id, inner);
       if (operation.kind === "stream")
-        for (const [at, field] of output.fields.entries()) output.fields[at] = { ...field, oneof: "piece" };
+        for (const [at, field] of output.fields.entries()) output.fields[at] = { ...field, oneof: "chunk" };
       return { output, outputBoxed: false };
     }
     const box = emptyMessage(name, "");

@@ -207,7 +207,7 @@ describe("files", () => {
     );
   }
 
-  function pieces(size: number): Uint8Array[] {
+  function chunksOfSize(size: number): Uint8Array[] {
     return Array.from({ length: Math.ceil(bytes.length / size) }, (_, index) =>
       bytes.subarray(index * size, (index + 1) * size),
     );
@@ -216,7 +216,7 @@ describe("files", () => {
   test("a file goes up in chunks, comes down whole, and again from the middle", async () => {
     const noteId = String((await makeNote("with file")).message.id);
     const start = { noteId, fileName: "essay.bin", bytesExpected: bytes.length, sha256 };
-    const { message } = await attach(start, pieces(700_000));
+    const { message } = await attach(start, chunksOfSize(700_000));
     assert.deepEqual(
       { ...(message.file as object), mediaType: "" },
       { fileName: "essay.bin", mediaType: "", bytes: bytes.length, sha256 },
@@ -244,10 +244,10 @@ describe("files", () => {
 
   test("a retry with the same key sends the file again and is answered from the idempotency record", async () => {
     const noteId = String((await makeNote("retried")).message.id);
-    const first = await attach({ noteId, fileName: "a.bin" }, pieces(1_000_000), {
+    const first = await attach({ noteId, fileName: "a.bin" }, chunksOfSize(1_000_000), {
       "idempotency-key": "key-3",
     });
-    const again = await attach({ noteId, fileName: "a.bin" }, pieces(500_000), {
+    const again = await attach({ noteId, fileName: "a.bin" }, chunksOfSize(500_000), {
       "idempotency-key": "key-3",
     });
     assert.deepEqual(again.message, first.message);
@@ -256,7 +256,7 @@ describe("files", () => {
 
   test("an answer with files gives all of it first, then each file's bytes with its owner", async () => {
     const noteId = String((await makeNote("listed")).message.id);
-    await attach({ noteId, fileName: "listed.bin" }, pieces(1_000_000));
+    await attach({ noteId, fileName: "listed.bin" }, chunksOfSize(1_000_000));
     const messages = await client.download(notes, "ListNotes", {}, metadataOf({}));
     assert.deepEqual(Object.keys((present(messages[0], "an answer").answer as { notes: object }).notes), [
       "ada",
@@ -281,7 +281,7 @@ describe("files", () => {
 
   test("an archive says what is inside, then gives the zip", async () => {
     const noteId = String((await makeNote("zipped")).message.id);
-    await attach({ noteId, fileName: "zipped.bin" }, pieces(1_000_000));
+    await attach({ noteId, fileName: "zipped.bin" }, chunksOfSize(1_000_000));
     const messages = await client.download(notes, "DownloadNotes", {}, metadataOf({}));
     const { entries } = present(messages[0], "an answer").archive as { entries: { path: string }[] };
     const zip = Buffer.concat(messages.slice(1).map(({ chunk }) => chunk as Buffer));

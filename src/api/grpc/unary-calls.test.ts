@@ -108,15 +108,15 @@ async function sent(bytes: Buffer, headers: Record<string, string> = {}): Promis
 }
 
 describe("a message on its way in", () => {
-  test("arrives whole although it comes in pieces of one byte", async () => {
+  test("arrives whole although it comes in chunks of one byte", async () => {
     const { stream, told } = begin();
-    for (const byte of framed(noteBytes("in pieces")))
+    for (const byte of framed(noteBytes("in chunks")))
       await new Promise((resolve) => stream.write(Buffer.of(byte), resolve));
     stream.end();
     const { headers, status, body } = await told;
     assert.equal(status["grpc-status"], "0");
     assert.equal(headers["content-type"], "application/grpc+proto");
-    assert.equal(titleIn(body.subarray(5)), "in pieces");
+    assert.equal(titleIn(body.subarray(5)), "in chunks");
   });
 
   test("is refused where there is none, more than one, or less than was announced", async () => {

@@ -62,8 +62,8 @@ export interface WireEnum {
   readonly values: readonly { readonly json: string; readonly name: string }[];
 }
 
-/** How files and pieces are sent with a call. */
-export type MethodShape = "unary" | "pieces" | "upload" | "download" | "archive" | "answer with files";
+/** How files and chunks are sent with a call. */
+export type MethodShape = "unary" | "stream" | "upload" | "download" | "archive" | "answer with files";
 
 export interface WireMethod {
   readonly operation: string;

@@ -73,7 +73,7 @@ function runner(
     };
     try {
       if (operation.kind !== "stream") return (await kernel.call(call)).output;
-      return await Array.fromAsync((await kernel.stream(call)).pieces);
+      return await Array.fromAsync((await kernel.stream(call)).chunks);
     } catch (cause) {
       const { kind, code, message } = toFailure(cause);
       if (kind === "bug") onBug(request, cause);

@@ -30,7 +30,7 @@ export async function sendStream(
   { kernel, clock, log }: { readonly kernel: Kernel; readonly clock: Clock; readonly log: Log },
   reply: FastifyReply,
   answer: StreamAnswer,
-  pieceSchema: z.ZodType,
+  chunkSchema: z.ZodType,
 ): Promise<void> {
   const body = new PassThrough();
   const send = (event: StreamEvent) => body.write(eventText(event));
@@ -43,13 +43,13 @@ export async function sendStream(
   reply
     .header("content-type", "text/event-stream; charset=utf-8")
     .header("cache-control", "no-store, no-transform")
-    // Otherwise nginx collects the pieces.
+    // Otherwise nginx collects the chunks.
     .header("x-accel-buffering", "no")
     .send(body);
   try {
-    for await (const data of answer.pieces)
-      if (!send({ event: "piece", data: translatedFor(reply.request, pieceSchema, data) }))
-        // If the stream has ended, asking for the next piece throws the reason.
+    for await (const data of answer.chunks)
+      if (!send({ event: "chunk", data: translatedFor(reply.request, chunkSchema, data) }))
+        // If the stream has ended, asking for the next chunk throws the reason.
         await once(body, "drain", { signal: answer.ended }).catch(() => {});
     send({ event: "end", data: { position: positionText(answer.position(), kernel.store) } });
   } catch (err) {

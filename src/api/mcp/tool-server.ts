@@ -13,7 +13,7 @@ export interface ToolServerParts {
   readonly publicUrl: string;
   /** The courses that the token is limited to, if any. Such a token can't list them. */
   readonly courseIds: readonly string[];
-  /** Returns the output of a read, or all pieces of a stream. The assistant gets the message of what it throws. */
+  /** Returns the output of a read, or all chunks of a stream. The assistant gets the message of what it throws. */
   run(operation: RegisteredOperation, input: JsonObject, signal: AbortSignal): Promise<JsonValue>;
 }
 

@@ -23,9 +23,9 @@ export async function* writeArchive(
   for await (const { name, bytes, content } of entries) {
     yield header(name, bytes, modifiedAt);
     let written = 0;
-    for await (const piece of content) {
-      written += piece.length;
-      yield piece;
+    for await (const chunk of content) {
+      written += chunk.length;
+      yield chunk;
     }
     if (written !== bytes) throw new Error(`${name} has ${written} bytes but should have ${bytes}`);
     yield Buffer.alloc(padding(bytes));
@@ -43,14 +43,14 @@ export async function readArchive(
   async function* next(bytes: number): AsyncGenerator<Uint8Array> {
     for (let missing = bytes; missing > 0; ) {
       if (rest.length === 0) {
-        const chunk = await chunks.next();
-        if (chunk.done === true) throw new ArchiveDamaged("The file is incomplete.");
-        rest = chunk.value;
+        const next = await chunks.next();
+        if (next.done === true) throw new ArchiveDamaged("The file is incomplete.");
+        rest = next.value;
       }
-      const piece = rest.subarray(0, missing);
-      rest = rest.subarray(piece.length);
-      missing -= piece.length;
-      yield piece;
+      const chunk = rest.subarray(0, missing);
+      rest = rest.subarray(chunk.length);
+      missing -= chunk.length;
+      yield chunk;
     }
   }
   const nextBuffer = async (bytes: number) => Buffer.concat(await Array.fromAsync(next(bytes)));

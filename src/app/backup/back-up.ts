@@ -94,9 +94,9 @@ function hashed(source: AsyncIterable<Uint8Array>): {
 } {
   const hash = createHash("sha256");
   async function* content() {
-    for await (const piece of source) {
-      hash.update(piece);
-      yield piece;
+    for await (const chunk of source) {
+      hash.update(chunk);
+      yield chunk;
     }
   }
   return { content: content(), sha256: () => hash.digest("hex") };

@@ -47,7 +47,7 @@ export async function checkBackup(
   onBytes: (bytes: number) => void = () => {},
 ): Promise<Manifest> {
   return unpack(file, onBytes, async ({ content }) => {
-    for await (const piece of content) void piece;
+    for await (const chunk of content) void chunk;
   });
 }
 
@@ -119,11 +119,11 @@ async function unpack(
       throw new RestoreRefused(`${path} contains ${JSON.stringify(name)}, which isn't part of a backup.`);
     const hash = createHash("sha256");
     async function* hashed(): AsyncGenerator<Uint8Array> {
-      for await (const piece of entry.content) {
-        hash.update(piece);
-        total += piece.length;
+      for await (const chunk of entry.content) {
+        hash.update(chunk);
+        total += chunk.length;
         onBytes(total);
-        yield piece;
+        yield chunk;
       }
     }
     await take({ name, bytes, content: hashed() });
@@ -186,7 +186,7 @@ export async function requireEmpty(folder: string): Promise<void> {
 }
 
 async function textOf(content: AsyncIterable<Uint8Array>): Promise<string> {
-  const pieces: Uint8Array[] = [];
-  for await (const piece of content) pieces.push(piece);
-  return Buffer.concat(pieces).toString("utf8");
+  const chunks: Uint8Array[] = [];
+  for await (const chunk of content) chunks.push(chunk);
+  return Buffer.concat(chunks).toString("utf8");
 }

@@ -5,7 +5,7 @@ import { withAllPages } from "#api/cli/pages.ts";
 import { foldText } from "#base/folding.ts";
 import type { JsonObject } from "#base/json.ts";
 import { readPlace } from "#base/place-address.ts";
-import type { Citation, Piece } from "#slices/tutor/pipeline/pieces.ts";
+import type { Citation, Chunk } from "#slices/tutor/pipeline/chunks.ts";
 import { type WholeAnswer, wholeAnswer } from "#slices/tutor/pipeline/whole-answer.ts";
 import type { OutputOf } from "../client-types.ts";
 
@@ -31,11 +31,11 @@ export const askCommand: ComposedCommand = {
       const added = await hands.call("tutor.attachFile", { courseId }, options.file);
       input.attachmentId = (added as OutputOf<"tutor.attachFile">).attachmentId;
     }
-    const pieces: Piece[] = [];
-    await hands.stream<Piece & { note?: string }>("tutor.askLlm", input, (piece) => {
-      const { text, explanation, queue, stage, restart, retraction, note, verdict } = piece;
-      const isFirst = explanation !== undefined && wholeAnswer(pieces).explanation === "";
-      pieces.push(piece);
+    const chunks: Chunk[] = [];
+    await hands.stream<Chunk & { note?: string }>("tutor.askLlm", input, (chunk) => {
+      const { text, explanation, queue, stage, restart, retraction, note, verdict } = chunk;
+      const isFirst = explanation !== undefined && wholeAnswer(chunks).explanation === "";
+      chunks.push(chunk);
       if (text !== undefined) return { text };
       // A terminal can't write above the quotation.
       if (explanation !== undefined)
@@ -46,7 +46,7 @@ export const askCommand: ComposedCommand = {
       if (retraction !== undefined) return { text: `\n\n(${retraction.reason} Only rely on the quotation.)` };
       if (note !== undefined) return { text: `\n\n(${note})` };
       if (verdict === undefined) return null;
-      const answer = wholeAnswer(pieces);
+      const answer = wholeAnswer(chunks);
       const trace = options.trace === true ? traceOf(answer) : "";
       return { text: notesOf(answer, { server: hands.server, courseId, question }) + trace };
     });

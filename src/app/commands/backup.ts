@@ -130,9 +130,9 @@ async function* counted(
   onBytes: (bytes: number) => void,
 ): AsyncGenerator<Uint8Array> {
   let bytes = 0;
-  for await (const piece of source) {
-    bytes += piece.length;
+  for await (const chunk of source) {
+    bytes += chunk.length;
     onBytes(bytes);
-    yield piece;
+    yield chunk;
   }
 }

@@ -87,7 +87,7 @@ export async function seedQuiz(
     closesAt: (Math.floor(now / dayMs) + 9.75) * dayMs,
     timeLimitMinutes: 15,
     attemptsMax: 2,
-    sections: [{ slots: [...items.map(({ itemId, points }) => ({ itemId, points })), draw] }],
+    parts: [{ slots: [...items.map(({ itemId, points }) => ({ itemId, points })), draw] }],
     published: true,
   });
   // With its time limit, it would be closed book.

@@ -1,7 +1,7 @@
 /** Earlier questions to the tutor and a course answer, so that the demo's insights have something to show. */
 import { placeAddress } from "#base/place-address.ts";
 import { materialSubject } from "#slices/materials/api.ts";
-import type { Piece } from "#slices/tutor/pipeline/pieces.ts";
+import type { Chunk } from "#slices/tutor/pipeline/chunks.ts";
 import type { DemoCourse, PersonKey } from "./school.ts";
 import type { DemoCalls } from "./seed-talk.ts";
 
@@ -61,7 +61,7 @@ export async function seedTutor(
   const at = course.materials.findIndex(({ file }) => file === citedFile);
   const [sourceId, title] = [materialIds[at], course.materials[at]?.title];
   if (sourceId === undefined || title === undefined) return;
-  const quoted = (passage: typeof parsec): Piece[] => {
+  const quoted = (passage: typeof parsec): Chunk[] => {
     const path = placeAddress(materialSubject.path({ courseId, id: sourceId }), passage.place, passage.quote);
     return [
       { text: `> ${passage.quote} [1]` },
@@ -79,7 +79,7 @@ export async function seedTutor(
       { verdict: { outcome: "quoted", offersInstructor: false } },
     ];
   };
-  const unanswered: Piece[] = [
+  const unanswered: Chunk[] = [
     { text: "The course materials don't say." },
     { verdict: { outcome: "not_in_materials", offersInstructor: true } },
   ];
@@ -94,7 +94,7 @@ export async function seedTutor(
       byStudent: true,
       question,
       selection: "",
-      pieces: JSON.stringify(passage === undefined ? unanswered : quoted(passage)),
+      chunks: JSON.stringify(passage === undefined ? unanswered : quoted(passage)),
       sources: [{ kind: materialSubject.kind, sourceId, version: "" }],
       durationMs: 100,
     });

@@ -70,15 +70,15 @@ test("at a terminal both are asked for, and neither is shown", async () => {
     [/recovery code: $/, code],
   ];
   let answered = 0;
-  stderr.on("data", (piece: Buffer) => {
-    shown += piece.toString();
+  stderr.on("data", (chunk: Buffer) => {
+    shown += chunk.toString();
     const [prompt, answer] = answers[answered] ?? [];
     if (prompt?.test(shown) !== true) return;
     answered++;
     setImmediate(() => keyboard.write(`${answer}\r`));
   });
-  stdout.on("data", (piece: Buffer) => {
-    shown += piece.toString();
+  stdout.on("data", (chunk: Buffer) => {
+    shown += chunk.toString();
   });
   const environment = { HOME: join(home, "terminal"), LYCEUM_URL: opened.addresses.http.url };
   const terminal = { stdin: keyboard, stdout, stderr, environment };

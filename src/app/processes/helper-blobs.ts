@@ -13,7 +13,7 @@ import type { Log } from "#kernel/declare/log.ts";
 import type { Channel } from "./channel.ts";
 import type { HelperParts, MainParts } from "./protocol.ts";
 
-const pieceBytes = 4 * 1024 ** 2;
+const chunkBytes = 4 * 1024 ** 2;
 
 /** The blob store's port, and what the main process calls to fetch the bytes of uploads. */
 export function helperBlobs(
@@ -29,21 +29,21 @@ export function helperBlobs(
   const sources = new Map<number, () => Promise<Uint8Array | null>>();
   let lastSource = 0;
 
-  /** Fetches a few megabytes at a time, because each piece may cost a request to the storage. */
+  /** Fetches a few megabytes at a time, because each chunk may cost a request to the storage. */
   async function fileOfMain(
     ...[sha256, range, options]: Parameters<BlobStore["open"]>
   ): Promise<ReadBlobOptions["file"]> {
     const found = await blobs.stat(sha256);
     if (found === null) throw blobNotFound();
-    let piece: { start: number; bytes: Uint8Array } = { start: 0, bytes: new Uint8Array() };
+    let chunk: { start: number; bytes: Uint8Array } = { start: 0, bytes: new Uint8Array() };
     return {
       stat: async () => ({ bytes: found.bytes, changedAt: 0 }),
       async read(buffer, start) {
-        if (start >= piece.start + piece.bytes.length) {
-          const end = Math.min(start + pieceBytes - 1, range?.end ?? found.bytes - 1);
-          piece = { start, bytes: await node.readBlob(sha256, { start, end }, options) };
+        if (start >= chunk.start + chunk.bytes.length) {
+          const end = Math.min(start + chunkBytes - 1, range?.end ?? found.bytes - 1);
+          chunk = { start, bytes: await node.readBlob(sha256, { start, end }, options) };
         }
-        const bytes = piece.bytes.subarray(start - piece.start).subarray(0, buffer.length);
+        const bytes = chunk.bytes.subarray(start - chunk.start).subarray(0, buffer.length);
         buffer.set(bytes);
         return bytes.length;
       },

@@ -3,7 +3,7 @@ import type { ModelHost } from "#engines/chat/host.ts";
 import { Inbox } from "#engines/chat/relay.ts";
 import type { HelperParts, MainParts } from "./protocol.ts";
 
-/** The host, and the part that the main process delivers pieces to. */
+/** The host, and the part that the main process delivers chunks to. */
 export function helperModels(
   node: MainParts["node"],
   files: MainParts["chatFiles"],

@@ -80,13 +80,13 @@ export function mainParts(
       heavyRead,
       reach: async (wanted) => (await store.read(async () => null, wanted)).position,
       append: (id, offset, source) => blobs.appendToUpload(id, offset, chunksOf(source)),
-      readBlob: async (...piece) => buffer(await blobs.open(...piece)),
+      readBlob: async (...chunk) => buffer(await blobs.open(...chunk)),
       checkBlob: (blob) => checkBlob(blobs, blob),
       async complete({ id, target, completion }, signal) {
-        for await (const piece of relayed(
+        for await (const chunk of relayed(
           kernel.services.languageModels.host.complete(target, completion, signal),
         ))
-          answers.deliver(id, piece);
+          answers.deliver(id, chunk);
       },
       findModelServers: kernel.services.languageModels.find,
       modelFingerprint: kernel.services.languageModels.host.fingerprint,

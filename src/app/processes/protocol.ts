@@ -64,11 +64,11 @@ export interface MainParts {
     reach(options: ReadOptions): Promise<number>;
     /** Adds bytes to an upload. They are fetched with `uploads.nextChunk(source)`. */
     append(id: string, offset: number, source: number): Promise<Upload>;
-    /** A piece of a file in shared storage. */
-    readBlob(...piece: Parameters<BlobStore["open"]>): Promise<Uint8Array>;
+    /** A chunk of a file in shared storage. */
+    readBlob(...chunk: Parameters<BlobStore["open"]>): Promise<Uint8Array>;
     /** Reports and repairs a file that a helper found damaged. */
     checkBlob(blob: BlobStat): Promise<unknown>;
-    /** Calls a chat model. The pieces arrive with `answers.deliver(id)`. */
+    /** Calls a chat model. The chunks arrive with `answers.deliver(id)`. */
     complete(
       call: { id: number; target: ChatTarget; completion: Completion },
       signal: AbortSignal,

@@ -22,7 +22,7 @@ export async function makeMarkedQuizzes(
       courseId,
       title: mark("quiz", state, "title", state.includes("draft") ? staff : [...learners, "parent"]),
       instructions: mark("quiz", state, "instructions", readers),
-      sections: [{ slots: [{ itemId }] }],
+      parts: [{ slots: [{ itemId }] }],
       published: state !== "draft",
       opensAt: state === "open" ? null : later,
       closesAt: state === "in a draft module" ? later + 1 : null,

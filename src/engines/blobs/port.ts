@@ -1,5 +1,5 @@
 /**
- * Stores files of any size by their content: a blob's name is the SHA-256 of its bytes. An upload arrives in pieces,
+ * Stores files of any size by their content: a blob's name is the SHA-256 of its bytes. An upload arrives in chunks,
  * can be resumed, and becomes a blob when its last byte is durable. The blob store does not know who may read what. The
  * policy of the operation that refers to a blob decides that.
  */

@@ -78,8 +78,8 @@ test("a large ZIP file goes through a small memory, with one file open at a time
   const { bytes, stream } = zipStream(blobs, entries);
   let got = 0;
   let grown = 0;
-  for await (const piece of stream) {
-    got += (piece as Buffer).length;
+  for await (const chunk of stream) {
+    got += (chunk as Buffer).length;
     grown = Math.max(grown, process.memoryUsage.rss() - before);
   }
   assert.equal(got, bytes);

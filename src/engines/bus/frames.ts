@@ -2,7 +2,7 @@
  * How messages travel through a broker. Other programs and schools may use the same one, so everything is encrypted and
  * authenticated (AES-256-GCM). Brokers limit the size of a message, so large ones are cut into frames.
  *
- * A frame is: the sender's id, its index, the number of frames, and a piece of nonce + ciphertext + tag.
+ * A frame is: the sender's id, its index, the number of frames, and a chunk of nonce + ciphertext + tag.
  */
 import { createCipheriv, createDecipheriv, hkdfSync } from "node:crypto";
 import { LRUCache } from "lru-cache";
@@ -10,7 +10,7 @@ import type { Random } from "#base/random.ts";
 import type { Envelope } from "./memory.ts";
 
 /** A quarter of what NATS accepts by default. */
-const pieceBytesMax = 256 * 1_024;
+const chunkBytesMax = 256 * 1_024;
 const senderBytes = 16;
 const headerBytes = senderBytes + 4;
 const nonceBytes = 12;
@@ -36,7 +36,7 @@ export function createFrames(secret: Uint8Array, random: Random): Frames {
   const unfinished = new LRUCache<string, readonly Buffer[]>({
     max: sendersMax,
     maxSize: unfinishedBytesMax,
-    sizeCalculation: (pieces) => pieces.reduce((bytes, piece) => bytes + piece.length, 1),
+    sizeCalculation: (chunks) => chunks.reduce((bytes, chunk) => bytes + chunk.length, 1),
   });
   let sent = 0n;
 
@@ -63,13 +63,13 @@ export function createFrames(secret: Uint8Array, random: Random): Frames {
   return {
     encode(envelopes) {
       const sealed = encrypt(JSON.stringify(envelopes));
-      const count = Math.ceil(sealed.length / pieceBytesMax);
+      const count = Math.ceil(sealed.length / chunkBytesMax);
       return Array.from({ length: count }, (_, index) => {
         const header = Buffer.alloc(headerBytes);
         header.set(self);
         header.writeUInt16BE(index, senderBytes);
         header.writeUInt16BE(count, senderBytes + 2);
-        return Buffer.concat([header, sealed.subarray(index * pieceBytesMax, (index + 1) * pieceBytesMax)]);
+        return Buffer.concat([header, sealed.subarray(index * chunkBytesMax, (index + 1) * chunkBytesMax)]);
       });
     },
     decode(bytes) {
@@ -80,9 +80,9 @@ export function createFrames(secret: Uint8Array, random: Random): Frames {
       const earlier = index === 0 ? [] : (unfinished.get(sender) ?? []);
       unfinished.delete(sender);
       if (earlier.length !== index) return [];
-      const pieces = [...earlier, frame.subarray(headerBytes)];
-      if (pieces.length === count) return decrypt(sender, Buffer.concat(pieces));
-      unfinished.set(sender, pieces);
+      const chunks = [...earlier, frame.subarray(headerBytes)];
+      if (chunks.length === count) return decrypt(sender, Buffer.concat(chunks));
+      unfinished.set(sender, chunks);
       return [];
     },
   };

@@ -4,7 +4,7 @@ import type { JsonObject } from "#base/json.ts";
 import {
   type ChatMessage,
   type ChatModel,
-  type ChatPiece,
+  type ChatChunk,
   type ChatRequest,
   type Complete,
   type Completion,
@@ -15,9 +15,9 @@ import {
 export function chatModel(adapter: Complete, about: Pick<ChatModel, "name" | "seesImages">): ChatModel {
   async function* stream({ signal, onQueued, ...completion }: ChatRequest & Completion) {
     const messages = about.seesImages ? completion.messages : completion.messages.map(withoutImages);
-    for await (const piece of adapter({ ...completion, messages }, signal)) {
-      if (piece.type === "queued") onQueued?.(piece.place);
-      yield piece;
+    for await (const chunk of adapter({ ...completion, messages }, signal)) {
+      if (chunk.type === "queued") onQueued?.(chunk.place);
+      yield chunk;
     }
   }
   return {
@@ -72,9 +72,9 @@ function withoutImages(message: ChatMessage): ChatMessage {
   return message.role === "user" ? { role: "user", text: message.text } : message;
 }
 
-async function textOf(pieces: AsyncIterable<ChatPiece>): Promise<string> {
+async function textOf(chunks: AsyncIterable<ChatChunk>): Promise<string> {
   let text = "";
-  for await (const piece of pieces) if (piece.type === "text") text += piece.text;
+  for await (const chunk of chunks) if (chunk.type === "text") text += chunk.text;
   return text;
 }
 

@@ -4,7 +4,7 @@ import type { Breaker } from "./breaker.ts";
 import { type Complete, ModelFailure, thoughtTokensMax } from "./port.ts";
 
 /** The default wait for the first word. */
-export const firstPieceMsDefault = 30_000;
+export const firstChunkMsDefault = 30_000;
 /** The longest silence in the middle of an answer. */
 export const silenceMsMax = 15_000;
 /** From the first word to the last. */
@@ -15,7 +15,7 @@ const charactersPerTokenMax = 12;
 /** Turns a slow, endless, empty or unfinished answer into a `ModelFailure`, and stops the model's work on it. */
 export function guarded(
   adapter: Complete,
-  { clock, breaker, firstPieceMs }: { clock: Clock; breaker: Breaker; firstPieceMs: number },
+  { clock, breaker, firstChunkMs }: { clock: Clock; breaker: Breaker; firstChunkMs: number },
 ): Complete {
   return async function* (completion, outer) {
     outer.throwIfAborted();
@@ -23,39 +23,39 @@ export function guarded(
     const own = new AbortController();
     const signal = AbortSignal.any([outer, own.signal]);
     const failAfter = (ms: number) => clock.after(ms, () => own.abort(new ModelFailure("slow")));
-    let stopWaiting = failAfter(firstPieceMs);
+    let stopWaiting = failAfter(firstChunkMs);
     let startedAt: number | null = null;
     let hasContent = false;
     let failure: unknown = null;
     const tokensLeft = { answer: completion.tokensMax, thought: 2 * completion.tokensMax + thoughtTokensMax };
     try {
-      for await (const piece of adapter(completion, signal)) {
+      for await (const chunk of adapter(completion, signal)) {
         // The time that the reader takes isn't the model's.
         stopWaiting();
         signal.throwIfAborted();
-        if (piece.type === "queued") {
+        if (chunk.type === "queued") {
           // If the server fails, everyone in the queue stops waiting, instead of timing out one after the other.
           leave(null);
           leave = breaker.enter();
-          yield piece;
-          if (piece.place === 0) stopWaiting = failAfter(firstPieceMs);
+          yield chunk;
+          if (chunk.place === 0) stopWaiting = failAfter(firstChunkMs);
           continue;
         }
         if (startedAt === null) breaker.succeeded();
         startedAt ??= clock.monotonic();
-        if (piece.type === "end") {
+        if (chunk.type === "end") {
           if (!hasContent) throw new ModelFailure("malformed", "The answer was empty.");
-          yield piece;
+          yield chunk;
           return;
         }
-        const text = piece.type === "toolCall" ? piece.call.name + piece.call.input : piece.text;
-        const part = piece.type === "thought" ? "thought" : "answer";
+        const text = chunk.type === "toolCall" ? chunk.call.name + chunk.call.input : chunk.text;
+        const part = chunk.type === "thought" ? "thought" : "answer";
         tokensLeft[part] -= text.length / charactersPerTokenMax;
         if (tokensLeft[part] < 0 || clock.monotonic() - startedAt > writingMsMax)
           throw new ModelFailure("endless");
         hasContent ||= part === "answer" && text.trim() !== "";
-        yield piece;
-        stopWaiting = failAfter(part === "thought" ? firstPieceMs : silenceMsMax);
+        yield chunk;
+        stopWaiting = failAfter(part === "thought" ? firstChunkMs : silenceMsMax);
       }
       throw new ModelFailure("cut_off");
     } catch (error) {

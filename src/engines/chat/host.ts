@@ -7,7 +7,7 @@ import { type GgufPaths, ggufRunner } from "./gguf/adapter.ts";
 import { fileFingerprint } from "./gguf/fingerprint.ts";
 import { listChatModels } from "./model-list.ts";
 import { type OpenAiServer, openAiAdapter } from "./openai.ts";
-import { type ChatPiece, type Complete, type Completion, ModelFailure } from "./port.ts";
+import { type ChatChunk, type Complete, type Completion, ModelFailure } from "./port.ts";
 import { createQueue } from "./queue.ts";
 
 /** A model among the host's model files, with a LoRA adapter or without. Both are named by their checksums. */
@@ -27,7 +27,7 @@ export interface FoundServer {
 }
 
 export interface ModelHost {
-  complete(target: ChatTarget, completion: Completion, signal: AbortSignal): AsyncGenerator<ChatPiece, void>;
+  complete(target: ChatTarget, completion: Completion, signal: AbortSignal): AsyncGenerator<ChatChunk, void>;
   /** The model servers on the host's machine. Null if the host itself can't be reached. */
   find(signal: AbortSignal): Promise<FoundServer[] | null>;
   /** Changes when the default model does, even if it keeps its name. Null if that can't be found out now. */

@@ -57,12 +57,12 @@ test("a GGUF file streams and follows a schema, and its failures stay in its pro
 
   await writeFile(modelFile, tinyModel());
   const model = modelOn(host);
-  for await (const piece of model.stream({ ...request, tokensMax: 1_000 })) if (piece.type === "text") break;
-  const [pieces, object] = await Promise.all([
+  for await (const chunk of model.stream({ ...request, tokensMax: 1_000 })) if (chunk.type === "text") break;
+  const [chunks, object] = await Promise.all([
     Array.fromAsync(model.stream(request)),
     model.object({ ...request, schema }),
   ]);
-  assert.partialDeepStrictEqual(pieces.at(-1), { type: "end", isTruncated: true });
+  assert.partialDeepStrictEqual(chunks.at(-1), { type: "end", isTruncated: true });
   assert.deepEqual(Object.keys(object), ["color"]);
   const tokensRead = async (question: string) => {
     const messages = [{ role: "user", text: `${"The sources. ".repeat(20)}${question}` }] as const;
@@ -175,16 +175,16 @@ test("a tutoring server", async (t) => {
     server.reply = () => ({ status: 429 });
     await assert.rejects(modelOn(host).text(request), { kind: "rate_limited" });
     server.reply = () => ({ text: "It", end: "hang" });
-    for await (const piece of modelOn(host).stream(request)) if (piece.type === "text") break;
+    for await (const chunk of modelOn(host).stream(request)) if (chunk.type === "text") break;
     await server.requests.at(-1)?.closed;
   });
 
   await t.test("can stop in the middle of an answer, and is used again when it's back", async () => {
     const model = modelOn(host);
-    const pieces = model.stream(request);
-    await pieces.next();
+    const chunks = model.stream(request);
+    await chunks.next();
     await tutor.close();
-    await assert.rejects(pieces.next(), { kind: "down" });
+    await assert.rejects(chunks.next(), { kind: "down" });
     tutor = await start(tutor.port);
     server.reply = () => "Back.";
     clock.advance(pauseMs);

@@ -14,7 +14,7 @@ import type { Complete } from "./port.ts";
 export interface Models extends Pick<ModelHost, "find"> {
   /** The name of the model in the node's settings, which is used until an admin chooses one. */
   readonly defaultName: string | null;
-  chat(target: ChatTarget, firstPieceMs: number): Complete;
+  chat(target: ChatTarget, firstChunkMs: number): Complete;
   search(server: SearchServer): WebSearch;
   /** Whether calls fail immediately, because the server has just failed. */
   isDown(server: ChatTarget | SearchServer): boolean;
@@ -55,12 +55,12 @@ export function createModels(
     nodeFiles,
     listChatModels,
     find: (signal) => host.find(signal),
-    chat: (server, firstPieceMs) =>
+    chat: (server, firstChunkMs) =>
       observed(
         guarded((completion, signal) => host.complete(server, completion, signal), {
           clock,
           breaker: breakerOf(server),
-          firstPieceMs,
+          firstChunkMs,
         }),
         clock,
         server === null ? (defaultName ?? "default") : "url" in server ? server.model : "downloaded",

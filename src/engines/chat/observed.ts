@@ -34,16 +34,16 @@ export function observed(complete: Complete, clock: Clock, modelName: string): C
       span.set({ "gen_ai.usage.input_tokens": inputTokens, "gen_ai.usage.output_tokens": outputTokens });
     };
     try {
-      for await (const piece of stepsIn(span, complete(completion, signal))) {
-        if (piece.type !== "queued" && !hasAnswered) {
+      for await (const chunk of stepsIn(span, complete(completion, signal))) {
+        if (chunk.type !== "queued" && !hasAnswered) {
           hasAnswered = true;
           recordFirstToken({}, clock.monotonic() - began);
         }
-        if (piece.type === "end") {
+        if (chunk.type === "end") {
           outcome = "ok";
-          if (piece.usage !== null) noteUsage(piece.usage);
+          if (chunk.usage !== null) noteUsage(chunk.usage);
         }
-        yield piece;
+        yield chunk;
       }
     } catch (error) {
       if (!signal.aborted) outcome = error instanceof ModelFailure ? error.kind : "bug";

@@ -4,7 +4,7 @@ import { z } from "zod";
 import { ManualClock } from "#base/clock.ts";
 import { pauseMs } from "./breaker.ts";
 import { jsonSchemaOf } from "./chat-model.ts";
-import { firstPieceMsDefault, silenceMsMax } from "./guard.ts";
+import { firstChunkMsDefault, silenceMsMax } from "./guard.ts";
 import type { ChatRequest, FailureKind } from "./port.ts";
 import { serverModel } from "./server-model.ts";
 import { type Reply, startModelServer } from "./testing/model-server.ts";
@@ -26,7 +26,7 @@ function script(...replies: Reply[]): void {
   server.reply = () => replies.shift() ?? { status: 503 };
 }
 
-test("an answer arrives in pieces and ends with its usage", async () => {
+test("an answer arrives in chunks and ends with its usage", async () => {
   script("Hello there.");
   assert.deepEqual(await Array.fromAsync(server.model().stream(request)), [
     { type: "text", text: "Hello " },
@@ -38,9 +38,9 @@ test("an answer arrives in pieces and ends with its usage", async () => {
 test("a model calls a tool and gets its result", async () => {
   script({ toolCall: { name: "save", input: { sum: 5 } } }, "Saved.");
   const tools = [{ name: "save", description: "Saves a sum.", input: jsonSchemaOf(schema) }];
-  const [piece] = await Array.fromAsync(server.model().stream({ ...request, tools }));
+  const [chunk] = await Array.fromAsync(server.model().stream({ ...request, tools }));
   const call = { id: "call-1", name: "save", input: '{"sum":5}' };
-  assert.deepEqual(piece, { type: "toolCall", call });
+  assert.deepEqual(chunk, { type: "toolCall", call });
   const messages = [
     { role: "assistant", text: "", toolCalls: [call] },
     { role: "tool", callId: call.id, text: "done" },
@@ -132,7 +132,7 @@ test("after a silent server, no one waits until one call has tried it again", as
   const clock = new ManualClock();
   const model = server.model({ clock });
   server.reply = () => {
-    clock.advance(firstPieceMsDefault);
+    clock.advance(firstChunkMsDefault);
     return { text: "", end: "hang" };
   };
   for (const _call of [1, 2]) await assert.rejects(model.text(request), { kind: "slow" });
@@ -153,10 +153,10 @@ test("silence in the middle of an answer, and a reader who leaves, close the con
     [() => clock.advance(silenceMsMax), { kind: "slow" }],
     [() => reader.abort(), { name: "AbortError" }],
   ] as const) {
-    const pieces = server.model({ clock }).stream({ ...request, signal: reader.signal });
-    await pieces.next();
+    const chunks = server.model({ clock }).stream({ ...request, signal: reader.signal });
+    await chunks.next();
     setImmediate(interrupt);
-    await assert.rejects(pieces.next(), expected);
+    await assert.rejects(chunks.next(), expected);
     await server.requests.at(-1)?.closed;
   }
 });

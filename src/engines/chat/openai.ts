@@ -8,7 +8,7 @@ import type { JsonObject } from "#base/json.ts";
 import { boundedFetch, failureKindOf } from "./http.ts";
 import {
   type ChatMessage,
-  type ChatPiece,
+  type ChatChunk,
   type Complete,
   type Completion,
   ModelFailure,
@@ -52,13 +52,13 @@ export function openAiAdapter(server: OpenAiServer): Complete {
     for (;;) {
       let hasAnswered = false;
       try {
-        for await (const piece of separateThoughts(call(server, dialect, completion, signal))) {
-          const onlyThought = piece.type === "end" && piece.isTruncated && !hasAnswered;
+        for await (const chunk of separateThoughts(call(server, dialect, completion, signal))) {
+          const onlyThought = chunk.type === "end" && chunk.isTruncated && !hasAnswered;
           if (onlyThought && !dialect.thinks) break;
           // Only what has worked is remembered, so a bad request teaches nothing.
           if (dialect !== start) known = dialect;
-          hasAnswered ||= piece.type !== "thought";
-          yield piece;
+          hasAnswered ||= chunk.type !== "thought";
+          yield chunk;
         }
         if (hasAnswered || dialect.thinks) return;
         dialect = { ...dialect, thinks: true };
@@ -91,7 +91,7 @@ async function* call(
   { jsonForm, without, thinks }: Dialect,
   { system, messages, tools = [], tokensMax, temperature = 0, jsonSchema }: Completion,
   signal: AbortSignal,
-): AsyncGenerator<ChatPiece, void> {
+): AsyncGenerator<ChatChunk, void> {
   const sdk = await import("@ai-sdk/openai-compatible");
   const limitField = without.includes("max_tokens") ? "max_completion_tokens" : "max_tokens";
   const { stream } = await new sdk.OpenAICompatibleChatLanguageModel(model, {

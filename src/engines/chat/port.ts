@@ -6,8 +6,8 @@ export interface ChatModel {
   readonly name: string;
   /** If false, images are left out of requests. */
   readonly seesImages: boolean;
-  /** The answer in pieces. The last one is `end`. Throws `ModelFailure`, or the reason of `signal`. */
-  stream(request: ChatRequest): AsyncGenerator<ChatPiece, void>;
+  /** The answer in chunks. The last one is `end`. Throws `ModelFailure`, or the reason of `signal`. */
+  stream(request: ChatRequest): AsyncGenerator<ChatChunk, void>;
   /** The whole text of the answer. Throws like `stream`. */
   text(request: ChatRequest): Promise<string>;
   /** An answer that fits `schema`. If it doesn't, the model gets one chance to repair it. Throws like `stream`. */
@@ -21,7 +21,7 @@ export interface ChatModel {
 
 export interface ChatRequest extends Omit<Completion, "jsonSchema" | "caller"> {
   readonly signal: AbortSignal;
-  /** Gets the `place` of each `queued` piece. */
+  /** Gets the `place` of each `queued` chunk. */
   readonly onQueued?: (place: number) => void;
 }
 
@@ -37,7 +37,7 @@ export interface Completion {
   readonly temperature?: number;
   readonly tools?: readonly ChatTool[];
   readonly jsonSchema?: JsonObject;
-  /** Without it, the call gets no `queued` pieces. */
+  /** Without it, the call gets no `queued` chunks. */
   readonly caller?: Caller;
 }
 
@@ -80,7 +80,7 @@ export interface Usage {
   readonly outputTokens: number;
 }
 
-export type ChatPiece =
+export type ChatChunk =
   /** The call's place in the model's queue has changed: 1 is next, and 0 ends the wait. Not sent if there is no wait. */
   | { readonly type: "queued"; readonly place: number }
   | { readonly type: "text"; readonly text: string }
@@ -91,7 +91,7 @@ export type ChatPiece =
   | { readonly type: "end"; readonly isTruncated: boolean; readonly usage: Usage | null };
 
 /** What an adapter does: one call, streamed. It stops when `signal` is aborted. */
-export type Complete = (completion: Completion, signal: AbortSignal) => AsyncGenerator<ChatPiece, void>;
+export type Complete = (completion: Completion, signal: AbortSignal) => AsyncGenerator<ChatChunk, void>;
 
 /** What a reasoning model can use for its thoughts, in addition to `tokensMax`. */
 export const thoughtTokensMax = 2_000;

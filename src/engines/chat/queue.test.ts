@@ -8,7 +8,7 @@ import { guarded } from "./guard.ts";
 import { type Complete, ModelFailure } from "./port.ts";
 import { createQueue, queueLimits, waitMsMax } from "./queue.ts";
 
-const firstPieceMs = 60_000;
+const firstChunkMs = 60_000;
 
 /** A model that answers when `answerNext` is called. */
 function openModel(parallelMax = 1) {
@@ -27,7 +27,7 @@ function openModel(parallelMax = 1) {
   const complete = guarded(createQueue({ clock })(adapter), {
     clock,
     breaker: new Breaker(clock),
-    firstPieceMs,
+    firstChunkMs,
   });
   const open = (id: string, signal = new AbortController().signal) => {
     const caller = { id, isBatch: id.startsWith("job"), parallelMax };
@@ -37,7 +37,7 @@ function openModel(parallelMax = 1) {
   async function ask(id: string, signal?: AbortSignal) {
     const seen: (number | string)[] = [];
     try {
-      for await (const piece of open(id, signal)) if (piece.type === "queued") seen.push(piece.place);
+      for await (const chunk of open(id, signal)) if (chunk.type === "queued") seen.push(chunk.place);
     } catch (error) {
       seen.push(error instanceof ModelFailure ? error.kind : "left");
     }
@@ -114,7 +114,7 @@ test("if the server hangs, the calls in its queue fail too", async () => {
   const answers = Promise.all(["ada", "ben", "cleo", "dev"].map((id) => ask(id)));
   for (const _timeout of [1, 2]) {
     await setImmediate();
-    clock.advance(firstPieceMs);
+    clock.advance(firstChunkMs);
   }
   for (const seen of await answers) assert.equal(seen.at(-1), "slow");
 });

@@ -6,7 +6,7 @@
 import { EventEmitter, on } from "node:events";
 import type { Clock } from "#base/clock.ts";
 import { minuteMs } from "#base/time-units.ts";
-import { type Caller, type ChatPiece, type Complete, ModelFailure } from "./port.ts";
+import { type Caller, type ChatChunk, type Complete, ModelFailure } from "./port.ts";
 
 /** Enough for a class of 30 on a model that needs 15 seconds for an answer. Jobs wait as long as it takes. */
 export const waitMsMax = 8 * minuteMs;
@@ -24,7 +24,7 @@ interface Call {
   moved(place: number): void;
 }
 
-type Event = { readonly piece: ChatPiece } | { readonly error: unknown };
+type Event = { readonly chunk: ChatChunk } | { readonly error: unknown };
 
 /** Returns a function that puts an adapter behind the queue. `parallelMax` overrides what callers say about the server. */
 export function createQueue({
@@ -41,7 +41,7 @@ export function createQueue({
       if (queue.isFull(caller)) throw new ModelFailure("busy");
       const left = new AbortController();
       const signal = AbortSignal.any([outer, left.signal]);
-      // Pieces are buffered, so that a reader who stalls doesn't keep the model from the next person.
+      // Chunks are buffered, so that a reader who stalls doesn't keep the model from the next person.
       const emitter = new EventEmitter();
       const events = on(emitter, "event", { signal, close: ["close"] }) as AsyncIterable<[Event]>;
       const send = (event: Event) => emitter.emit("event", event);
@@ -55,7 +55,7 @@ export function createQueue({
         place: null,
         moved(place) {
           const isWaiting = place > 0 || call.place !== null;
-          if (isWaiting && completion.caller !== undefined) send({ piece: { type: "queued", place } });
+          if (isWaiting && completion.caller !== undefined) send({ chunk: { type: "queued", place } });
           if (place === 0) turn.resolve();
         },
       };
@@ -64,7 +64,7 @@ export function createQueue({
         try {
           queue.add(call);
           await turn.promise.finally(stopTimer);
-          for await (const piece of adapter(completion, signal)) send({ piece });
+          for await (const chunk of adapter(completion, signal)) send({ chunk });
         } catch (error) {
           send({ error });
         } finally {
@@ -77,7 +77,7 @@ export function createQueue({
       try {
         for await (const [event] of events) {
           if ("error" in event) throw event.error;
-          yield event.piece;
+          yield event.chunk;
         }
       } finally {
         left.abort();

@@ -2,7 +2,7 @@
 import { type Clock, systemClock } from "#base/clock.ts";
 import { Breaker } from "./breaker.ts";
 import { chatModel } from "./chat-model.ts";
-import { firstPieceMsDefault, guarded } from "./guard.ts";
+import { firstChunkMsDefault, guarded } from "./guard.ts";
 import { type OpenAiServer, openAiAdapter } from "./openai.ts";
 import type { ChatModel } from "./port.ts";
 
@@ -11,10 +11,10 @@ export function serverModel(
   server: OpenAiServer,
   {
     clock = systemClock,
-    firstPieceMs = firstPieceMsDefault,
+    firstChunkMs = firstChunkMsDefault,
     seesImages = false,
-  }: { clock?: Clock; firstPieceMs?: number; seesImages?: boolean } = {},
+  }: { clock?: Clock; firstChunkMs?: number; seesImages?: boolean } = {},
 ): ChatModel {
-  const complete = guarded(openAiAdapter(server), { clock, breaker: new Breaker(clock), firstPieceMs });
+  const complete = guarded(openAiAdapter(server), { clock, breaker: new Breaker(clock), firstChunkMs });
   return chatModel(complete, { name: server.model, seesImages });
 }

@@ -1,22 +1,22 @@
 /** Some servers send a reasoning model's thoughts as text, in `<think>` tags at the start of the answer. */
-import type { ChatPiece } from "./port.ts";
+import type { ChatChunk } from "./port.ts";
 
 const [opening, closing] = ["<think>", "</think>"];
 
-/** Turns that text into `thought` pieces. A tag can be split across pieces. */
-export async function* separateThoughts(pieces: AsyncIterable<ChatPiece>): AsyncGenerator<ChatPiece, void> {
+/** Turns that text into `thought` chunks. A tag can be split across chunks. */
+export async function* separateThoughts(chunks: AsyncIterable<ChatChunk>): AsyncGenerator<ChatChunk, void> {
   let state: "start" | "thinking" | "answering" = "start";
   let held = "";
-  for await (const piece of pieces) {
-    if (piece.type !== "text" || state === "answering") {
-      if (piece.type === "end" && state === "start" && held !== "") yield { type: "text", text: held };
-      yield piece;
+  for await (const chunk of chunks) {
+    if (chunk.type !== "text" || state === "answering") {
+      if (chunk.type === "end" && state === "start" && held !== "") yield { type: "text", text: held };
+      yield chunk;
       continue;
     }
-    held += piece.text;
+    held += chunk.text;
     if (state === "start" && held.trimStart().startsWith(opening)) state = "thinking";
     if (state === "thinking") {
-      yield { type: "thought", text: piece.text };
+      yield { type: "thought", text: chunk.text };
       const end = held.indexOf(closing);
       held = held.slice(end === -1 ? -closing.length : end + closing.length);
       if (end === -1) continue;

@@ -8,7 +8,7 @@ import { cascade } from "../html/css-cascade.ts";
 import { parsePage, treeOf } from "../html/parse.ts";
 import { elementsIn, named, textOf } from "../html/tree.ts";
 import { inFont } from "../inspector/passages/formatting.ts";
-import { sightWithoutColors, studentSight } from "../inspector/visible/sight.ts";
+import { legibleInAnyColor, legibleToStudents } from "../inspector/visible/legibility.ts";
 import { normalizedUrl } from "./addresses.ts";
 import { readArticle } from "./article.ts";
 import { attributesOf, parseHtml, withHeadAndBody } from "./dom.ts";
@@ -90,10 +90,10 @@ async function readHtml(html: string, url: string, sheets: StyleSheets): Promise
   const page = parsePage(withHeadAndBody(html));
   const { texts, isComplete } = linkedSheets(page, url, sheets);
   // Nearly every site hides a menu, so `readArticle` says what is missing from the article itself.
-  const setting = { sight: isComplete ? studentSight : sightWithoutColors, inFont, onLoss() {} };
+  const setting = { legibility: isComplete ? legibleToStudents : legibleInAnyColor, inFont, onLoss() {} };
   const shown = convertHtml(treeOf(page.children, cascade(page, texts)), setting);
   // Some pages hide everything until a script or a style sheet has loaded.
-  const unstyled = () => convertHtml(treeOf(page.children), { ...setting, sight: sightWithoutColors });
+  const unstyled = () => convertHtml(treeOf(page.children), { ...setting, legibility: legibleInAnyColor });
   const article = (await readArticle(shown, base)) ?? (await readArticle(unstyled(), base));
   const isLogin = asksForPassword && (article?.markdown.length ?? 0) < noticeLengthMax;
   return {

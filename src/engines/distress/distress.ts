@@ -2,7 +2,7 @@
  * Notices when someone who writes to the school is in distress. Patterns are the floor, and a classifier finds what is
  * only hinted at or said in another language. See docs/operate/tutor-rules.md for what it can and can't notice.
  */
-import { tameText } from "#base/folding.ts";
+import { sanitizeText } from "#base/folding.ts";
 import { createClassifier, type TextEmbedder } from "../classifier/classifier.ts";
 import { charactersMax } from "../classifier/features.ts";
 import { noEmbedder } from "../embedder/port.ts";
@@ -32,7 +32,7 @@ const clauseGap = /[,،，]\s*/u;
 
 /** Never fails: without a working embedder, it goes by patterns and spelling. */
 export async function checkDistress(given: string, embedder: TextEmbedder): Promise<DistressCheck> {
-  const text = tameText(given).trim();
+  const text = sanitizeText(given).trim();
   const byPattern = distressByPattern(text);
   if (byPattern === "crisis") return { distress: byPattern, doubtful: null };
   const candidates = partsOf(text);

@@ -38,7 +38,7 @@ export function fileEncryptor(key: Key, name: string): (plaintext: Bytes) => Asy
   return async function* (plaintext) {
     yield header;
     let number = 0;
-    for await (const segment of inPieces(plaintext, segmentBytes))
+    for await (const segment of inChunks(plaintext, segmentBytes))
       yield encrypt(fileKey, nonceOf(number++, segment.length < segmentBytes), segment);
   };
 }
@@ -80,7 +80,7 @@ export async function* decryptSegments(
 ): AsyncGenerator<Uint8Array> {
   const { start, end } = range ?? { start: 0, end: Number.POSITIVE_INFINITY };
   let number = Math.floor(start / segmentBytes);
-  for await (const segment of inPieces(stored, storedSegmentBytes)) {
+  for await (const segment of inChunks(stored, storedSegmentBytes)) {
     const position = number * segmentBytes;
     const plaintext = decrypt(fileKey, nonceOf(number++, segment.length < storedSegmentBytes), segment);
     if (plaintext === null) throw new CiphertextDamaged();
@@ -97,8 +97,8 @@ function nonceOf(number: number, isLast: boolean): Buffer {
   return nonce;
 }
 
-/** Pieces of exactly `size` bytes, and then the rest, even if it's empty. */
-async function* inPieces(source: Bytes, size: number): AsyncGenerator<Uint8Array> {
+/** Chunks of exactly `size` bytes, and then the rest, even if it's empty. */
+async function* inChunks(source: Bytes, size: number): AsyncGenerator<Uint8Array> {
   let waiting: Uint8Array[] = [];
   let missing = size;
   for await (let chunk of source) {

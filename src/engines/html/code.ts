@@ -87,20 +87,20 @@ function languageOf({ attribs }: HtmlElement): string | undefined {
 
 /** A line can end with a character, a `br`, its element, or several of these together. */
 function codeIn(nodes: readonly HtmlNode[], keepsNewlines: boolean): string {
-  const pieces: string[] = [];
+  const fragments: string[] = [];
   let wasEndedByElement = false;
-  const isOpen = () => pieces.at(-1)?.endsWith("\n") === false;
+  const isOpen = () => fragments.at(-1)?.endsWith("\n") === false;
   function add(text: string): void {
     const rest = wasEndedByElement ? text.replace(/^\n/, "") : text;
-    if (rest !== "") pieces.push(rest);
+    if (rest !== "") fragments.push(rest);
     wasEndedByElement = false;
   }
   function addLine({ children }: HtmlElement): void {
     if (isOpen()) add("\n");
     wasEndedByElement = false;
-    const { length } = pieces;
+    const { length } = fragments;
     children.forEach(visit);
-    if (isOpen() || pieces.length === length) add("\n");
+    if (isOpen() || fragments.length === length) add("\n");
     wasEndedByElement = true;
   }
   function visit(node: HtmlNode): void {
@@ -114,5 +114,5 @@ function codeIn(nodes: readonly HtmlNode[], keepsNewlines: boolean): string {
     else node.children.forEach(visit);
   }
   nodes.forEach(visit);
-  return pieces.join("");
+  return fragments.join("");
 }

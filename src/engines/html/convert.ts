@@ -1,5 +1,5 @@
 /** Decides what HTML says, whether it's pasted, uploaded, crawled or imported. */
-import type { Sight } from "../inspector/visible/sight.ts";
+import type { Legibility } from "../inspector/visible/legibility.ts";
 import { withPlainCode } from "./code.ts";
 import { resolveCollapsedParts } from "./collapsed.ts";
 import { type InFont, withPlainFormatting } from "./formatting.ts";
@@ -19,7 +19,7 @@ import {
 } from "./tree.ts";
 
 interface Setting {
-  readonly sight: Sight;
+  readonly legibility: Legibility;
   readonly inFont: InFont;
   readonly onLoss: OnLoss;
 }
@@ -28,10 +28,10 @@ interface Setting {
  * What a person sees of `page`, with one way to say each thing, and no meaning left in styles: `strong`, `em`, `s`, `sup`,
  * `sub`, `code`, `pre` with plain text, `li` with `data-label`, and `math` or TeX in a `span` with `data-formula`. It changes `page`.
  */
-export function convertHtml(page: readonly HtmlNode[], { sight, inFont, onLoss }: Setting): HtmlNode[] {
+export function convertHtml(page: readonly HtmlNode[], { legibility, inFont, onLoss }: Setting): HtmlNode[] {
   resolveCollapsedParts(page, onLoss);
   // The source of a formula is often hidden behind its drawing.
-  const shown = withoutHiddenParts(withMarkedFormulas(page, onLoss), sight, onLoss);
+  const shown = withoutHiddenParts(withMarkedFormulas(page, onLoss), legibility, onLoss);
   writeCheckboxes(shown);
   const formatted = withPlainFormatting(withLabeledLists(withLanguagesApart(shown, onLoss)), inFont);
   return withTypedFormulas(withPlainCode(formatted, onLoss));

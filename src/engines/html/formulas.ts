@@ -137,14 +137,14 @@ const isLiteral = (element: HtmlElement) =>
   isFormula(element) || /^(?:pre|code|script|title|textarea)$/.test(element.name);
 
 /** A text or a line break, and where it is. */
-interface Piece {
+interface Fragment {
   readonly siblings: HtmlNode[];
   readonly at: number;
   readonly text: string;
 }
 
 /** The texts that only spans and line breaks divide. Editors put both into a formula. */
-function textRunsIn(siblings: HtmlNode[], runs: Piece[][] = [[]]): Piece[][] {
+function textRunsIn(siblings: HtmlNode[], runs: Fragment[][] = [[]]): Fragment[][] {
   for (const [at, node] of siblings.entries()) {
     if (!isElement(node)) runs.at(-1)?.push({ siblings, at, text: node });
     else if (node.name === "br") runs.at(-1)?.push({ siblings, at, text: "\n" });
@@ -158,8 +158,8 @@ function textRunsIn(siblings: HtmlNode[], runs: Piece[][] = [[]]): Piece[][] {
   return runs;
 }
 
-/** Moves each match into the piece where it begins. */
-function joinMatches(run: readonly Piece[], pattern: RegExp): void {
+/** Moves each match into the fragment where it begins. */
+function joinMatches(run: readonly Fragment[], pattern: RegExp): void {
   if (run.length < 2) return;
   const whole = run.map(({ text }) => text).join("");
   const matches = whole.matchAll(pattern);

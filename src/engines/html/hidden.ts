@@ -1,5 +1,5 @@
 /** Leaves out what a browser wouldn't show. */
-import { hexColor, type Sight, white } from "../inspector/visible/sight.ts";
+import { hexColor, type Legibility, white } from "../inspector/visible/legibility.ts";
 import {
   classesOf,
   elementsIn,
@@ -13,7 +13,11 @@ import {
 } from "./tree.ts";
 
 /** Changes the elements of `page`, and returns those that are left. */
-export function withoutHiddenParts(page: readonly HtmlNode[], sight: Sight, onLoss: OnLoss): HtmlNode[] {
+export function withoutHiddenParts(
+  page: readonly HtmlNode[],
+  legibility: Legibility,
+  onLoss: OnLoss,
+): HtmlNode[] {
   showScriptedParts(page);
   function isShown(node: HtmlNode, background: string | null, outerInk: string | null): boolean {
     if (!isElement(node)) return true;
@@ -29,13 +33,13 @@ export function withoutHiddenParts(page: readonly HtmlNode[], sight: Sight, onLo
     const color = style.color ?? node.attribs.color;
     const ink = color === undefined && node.name !== "a" ? outerInk : colorOf(color ?? "");
     const blendsIn =
-      (color !== undefined || fills.length > 0) && ink && behind && sight.blendsIn(ink, behind);
+      (color !== undefined || fills.length > 0) && ink && behind && legibility.blendsIn(ink, behind);
     // Something inside may have its own colors or size.
     const isSetInside = (...properties: string[]) =>
       elementsIn(node.children).some((each) => properties.some((name) => name in each.style));
     if (
       isHidden(node) ||
-      (isTiny(style, sight) && !isSetInside("font-size")) ||
+      (isTiny(style, legibility) && !isSetInside("font-size")) ||
       (blendsIn && !isSetInside("color", "background", "background-color"))
     ) {
       if (node.children.length > 0 || node.name === "img") onLoss("hidden", textOf([node]));
@@ -75,9 +79,9 @@ function showScriptedParts(page: readonly HtmlNode[]): void {
   if (shareOf(parts) > 0.5) for (const element of parts) element.style = {};
 }
 
-function isTiny(style: Style, sight: Sight): boolean {
+function isTiny(style: Style, legibility: Legibility): boolean {
   const [, size, unit] = /^([\d.]+)(\D*)$/.exec(style["font-size"] ?? "") ?? [];
-  return Number(size) < (unit === "px" || unit === "pt" ? sight.fontSizeMin : 0.1);
+  return Number(size) < (unit === "px" || unit === "pt" ? legibility.fontSizeMin : 0.1);
 }
 
 function isHidden({ name, attribs, style }: HtmlElement): boolean {

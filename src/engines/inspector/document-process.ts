@@ -12,7 +12,7 @@ import { endInTime, type Read, sendPassages } from "./far-side.ts";
 import { decodeFile } from "./passages/decode.ts";
 import { type ReadDocument, textBytesMax } from "./port.ts";
 import type { Seen } from "./visible/seen.ts";
-import { isWorthMentioning } from "./visible/sight.ts";
+import { isWorthMentioning } from "./visible/legibility.ts";
 
 export type DocumentFinding =
   | Read

@@ -37,16 +37,16 @@ export async function handOver(passages: readonly IndexEntry[]): Promise<boolean
   return true;
 }
 
-async function sendAndWait(message: SomePassages | OnePiece): Promise<void> {
+async function sendAndWait(message: SomePassages | OneChunk): Promise<void> {
   const wantsMore = once(process, "message");
   process.send?.(message);
   await wantsMore;
 }
 
 /** What a slice's own program has found. */
-export interface OnePiece {
-  readonly kind: "piece";
-  readonly piece: unknown;
+export interface OneChunk {
+  readonly kind: "chunk";
+  readonly chunk: unknown;
 }
 
 /** The `args` of a program for `readWith`. */
@@ -56,14 +56,14 @@ export function readerArguments(): string[] {
 
 /** All that a program for `readWith` has to call. It gets the whole file, so limit its size first. */
 export function serveReader(read: (bytes: Buffer) => AsyncIterable<unknown>): Promise<void> {
-  return servePieces(() => read(readFileSync(givenFileDescriptor)));
+  return serveChunks(() => read(readFileSync(givenFileDescriptor)));
 }
 
 /** The same for files that are too large for memory. `read` reads from `givenFileDescriptor` itself. */
-export async function servePieces(read: () => AsyncIterable<unknown>): Promise<void> {
+export async function serveChunks(read: () => AsyncIterable<unknown>): Promise<void> {
   endInTime();
   try {
-    for await (const piece of read()) await sendAndWait({ kind: "piece", piece });
+    for await (const chunk of read()) await sendAndWait({ kind: "chunk", chunk });
     process.send?.({ kind: "read", hasScans: false, isCut: false } satisfies Read);
   } catch (error) {
     process.send?.({ kind: "broken", reason: String(error) });

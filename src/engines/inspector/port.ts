@@ -30,7 +30,7 @@ export interface FileInspector {
    * Reads a file with a slice's own program, under the same limits. The program calls `serveReader` in `far-side.ts`.
    * Waits and throws like `readPassages`.
    */
-  readWith<Piece>(localPath: string, reader: OwnReader<Piece>, signal: AbortSignal): Promise<void>;
+  readWith<Chunk>(localPath: string, reader: OwnReader<Chunk>, signal: AbortSignal): Promise<void>;
   /** Reads an Office document of at most `documentBytesMax`. Waits and throws like `readPassages`. */
   readDocument(localPath: string, format: DocumentFormat, signal?: AbortSignal): Promise<ReadDocument>;
   /** Reads a file as a person sees it, scans too. Its kind must have text. Waits and throws like `readPassages`. */
@@ -52,12 +52,12 @@ export interface VisibleText {
   readonly unreadable: string[];
 }
 
-export interface OwnReader<Piece> {
+export interface OwnReader<Chunk> {
   readonly program: URL;
   /** The program gets them from `readerArguments`. */
   readonly args?: readonly string[];
   /** Gets what the program yields. The program waits until this is done. */
-  onPiece(piece: Piece): Promise<void>;
+  onChunk(chunk: Chunk): Promise<void>;
 }
 
 export interface ReadDocument {

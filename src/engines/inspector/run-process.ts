@@ -9,7 +9,7 @@ import type { Clock } from "#base/clock.ts";
 import { type StartedProcess, startProcess } from "#base/workers/process.ts";
 import { Unavailable } from "#engines/errors.ts";
 import type { DocumentFinding } from "./document-process.ts";
-import type { OnePiece, SomePassages } from "./far-side.ts";
+import type { OneChunk, SomePassages } from "./far-side.ts";
 import type { InspectorLimits } from "./inspector.ts";
 import type { Finding as PdfFinding } from "./pdf-process.ts";
 import type { OwnReader, ReadOptions } from "./port.ts";
@@ -72,7 +72,7 @@ export async function runProcess(
       // The process gets the open file, so it needs no right to open it.
       fileDescriptor: file.fd,
       env: { OCR_LANGUAGE: task.language ?? "en" },
-      // Pieces can contain bytes.
+      // Chunks can contain bytes.
       serialization: task.reader ? "advanced" : "json",
       flags: [
         `--max-old-space-size=${limits.heapMebibytesMax}`,
@@ -112,18 +112,18 @@ function outcomeOf(
         unwatch = clock.after(watchEveryMs, () => void watch());
     };
     unwatch = clock.after(watchEveryMs, () => void watch());
-    const handOver = async (message: SomePassages | OnePiece) => {
-      if (message.kind === "piece") await task.reader?.onPiece(message.piece);
+    const handOver = async (message: SomePassages | OneChunk) => {
+      if (message.kind === "chunk") await task.reader?.onChunk(message.chunk);
       // If the process was stopped in the meantime, its exit says why.
-      if (message.kind === "piece" || (await task.onPassages?.(message.passages)))
+      if (message.kind === "chunk" || (await task.onPassages?.(message.passages)))
         child.send("more", () => {});
       else {
         found({ kind: "read", hasScans: false, isCut: true });
         child.kill("SIGKILL");
       }
     };
-    child.on("message", (message: Finding | SomePassages | OnePiece) => {
-      if (message.kind === "passages" || message.kind === "piece") {
+    child.on("message", (message: Finding | SomePassages | OneChunk) => {
+      if (message.kind === "passages" || message.kind === "chunk") {
         handOver(message).catch((error: unknown) => {
           reject(error);
           child.kill("SIGKILL");

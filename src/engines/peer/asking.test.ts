@@ -170,18 +170,18 @@ test("a file that breaks off at its source fails at the reader, who is not left 
 
 test("a large file goes no faster than its reader, in memory that does not grow with it", async (t) => {
   const [a, b] = await startPair(t);
-  const pieces = 512;
-  const piece = Buffer.alloc(128 * 1024, "x");
+  const chunks = 512;
+  const chunk = Buffer.alloc(128 * 1024, "x");
   let served = 0;
   let ahead = 0;
   let taken = 0;
   b.transport.peers.serveBlobs(async () =>
     Readable.from(
       (function* () {
-        for (let index = 0; index < pieces; index++) {
-          served += piece.length;
+        for (let index = 0; index < chunks; index++) {
+          served += chunk.length;
           ahead = Math.max(ahead, served - taken);
-          yield piece;
+          yield chunk;
         }
       })(),
       { objectMode: false },
@@ -195,7 +195,7 @@ test("a large file goes no faster than its reader, in memory that does not grow 
     hash.update(chunk);
     await new Promise(setImmediate);
   }
-  assert.equal(taken, pieces * piece.length);
+  assert.equal(taken, chunks * chunk.length);
   // 64 MiB were sent. Only the stream's window and the buffers may ever be on their way.
   assert(ahead < 24 * 1024 * 1024, `${ahead} bytes were ahead of the reader`);
 });

@@ -1,4 +1,4 @@
-/** Sends files between nodes, in pieces, no faster than the reader. */
+/** Sends files between nodes, in chunks, no faster than the reader. */
 
 import type { ClientHttp2Session } from "node:http2";
 import { Readable } from "node:stream";
@@ -8,8 +8,8 @@ import { clientOn, sentenceOf } from "./client.ts";
 import { whole } from "./codec.ts";
 import type { Caller, OpenBlobRequest, OpenBlobResponse } from "./generated/raft.ts";
 
-/** The largest piece of a file in one message. */
-const pieceBytesMax = 256 * 1024;
+/** The largest chunk of a file in one message. */
+const chunkBytesMax = 256 * 1024;
 
 /** A file from a peer, or null if it does not have it. Rejects with `Unavailable`, and the stream fails with it too. */
 export function openPeerBlob(
@@ -36,7 +36,7 @@ async function transfer(
     if (first.done === true || first.value.frame.case !== "isFound")
       throw new Unavailable("the other node's response can't be read");
     if (!first.value.frame.value) return onOpen(null);
-    const file = Readable.from(piecesOf(frames), { objectMode: false, highWaterMark: pieceBytesMax });
+    const file = Readable.from(chunksOf(frames), { objectMode: false, highWaterMark: chunkBytesMax });
     const closed = new Promise<void>((resolve) => file.once("close", resolve));
     onOpen(file);
     await closed;
@@ -47,7 +47,7 @@ async function transfer(
   }
 }
 
-async function* piecesOf(frames: AsyncIterator<OpenBlobResponse>): AsyncGenerator<Uint8Array> {
+async function* chunksOf(frames: AsyncIterator<OpenBlobResponse>): AsyncGenerator<Uint8Array> {
   try {
     for (;;) {
       const next = await frames.next();
@@ -78,16 +78,16 @@ export async function* serveBlob(
   signal.addEventListener("abort", leave);
   try {
     yield { frame: { case: "isFound", value: true } };
-    for await (const piece of inPieces(file)) yield { frame: { case: "data", value: piece } };
+    for await (const chunk of inChunks(file)) yield { frame: { case: "data", value: chunk } };
   } finally {
     signal.removeEventListener("abort", leave);
     file.destroy();
   }
 }
 
-/** The bytes of `source` in pieces that fit a message. */
-export async function* inPieces(source: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array<ArrayBuffer>> {
+/** The bytes of `source` in chunks that fit a message. */
+export async function* inChunks(source: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array<ArrayBuffer>> {
   for await (const chunk of source)
-    for (let at = 0; at < chunk.length; at += pieceBytesMax)
-      yield chunk.subarray(at, at + pieceBytesMax) as Uint8Array<ArrayBuffer>;
+    for (let at = 0; at < chunk.length; at += chunkBytesMax)
+      yield chunk.subarray(at, at + chunkBytesMax) as Uint8Array<ArrayBuffer>;
 }

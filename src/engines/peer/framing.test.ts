@@ -1,4 +1,4 @@
-/** Frames on a real HTTP/2 stream: cut into any pieces, in a bounded queue, and invalid ones. */
+/** Frames on a real HTTP/2 stream: cut into any chunks, in a bounded queue, and invalid ones. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type ClientHttp2Stream, connect, createServer, type ServerHttp2Stream } from "node:http2";

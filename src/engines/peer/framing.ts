@@ -102,15 +102,15 @@ export function createFrameStream(stream: Http2Stream, events: FrameEvents): Fra
   };
 }
 
-/** Assembles messages from pieces of any size. Messages that arrive complete are not copied. */
+/** Assembles messages from chunks of any size. Messages that arrive complete are not copied. */
 function createFrameReader(events: FrameEvents): (chunk: Buffer) => void {
-  let pieces: Buffer[] = [];
+  let chunks: Buffer[] = [];
   let held = 0;
   let wanted = prefixBytes;
   let isBroken = false;
   const giveUp = (reason: string) => {
     isBroken = true;
-    pieces = [];
+    chunks = [];
     events.invalid(reason);
   };
   const take = (bytes: Uint8Array) => {
@@ -123,10 +123,10 @@ function createFrameReader(events: FrameEvents): (chunk: Buffer) => void {
   };
   return (chunk) => {
     if (isBroken) return;
-    pieces.push(chunk);
+    chunks.push(chunk);
     held += chunk.length;
     if (held < wanted) return;
-    let bytes = pieces.length === 1 ? chunk : Buffer.concat(pieces, held);
+    let bytes = chunks.length === 1 ? chunk : Buffer.concat(chunks, held);
     for (;;) {
       if (bytes.length < prefixBytes) {
         wanted = prefixBytes;
@@ -142,7 +142,7 @@ function createFrameReader(events: FrameEvents): (chunk: Buffer) => void {
       if (isBroken) return;
       bytes = bytes.subarray(wanted);
     }
-    pieces = bytes.length === 0 ? [] : [bytes];
+    chunks = bytes.length === 0 ? [] : [bytes];
     held = bytes.length;
   };
 }

@@ -4,17 +4,17 @@ import type { Clock } from "#base/clock.ts";
 /** Shorter pauses are combined. */
 const pauseMsMin = 5;
 
-/** Passes `pieces` on at no more than `bytesPerSecond`. If the reader was slower, it does not catch up. */
-export async function* paced<Piece extends Uint8Array>(
-  pieces: AsyncIterable<Piece>,
+/** Passes `chunks` on at no more than `bytesPerSecond`. If the reader was slower, it does not catch up. */
+export async function* paced<Chunk extends Uint8Array>(
+  chunks: AsyncIterable<Chunk>,
   bytesPerSecond: number,
   clock: Clock,
-): AsyncGenerator<Piece> {
+): AsyncGenerator<Chunk> {
   let dueAt = clock.monotonic();
-  for await (const piece of pieces) {
-    yield piece;
+  for await (const chunk of chunks) {
+    yield chunk;
     const now = clock.monotonic();
-    dueAt = Math.max(dueAt, now - pauseMsMin) + (piece.length / bytesPerSecond) * 1_000;
+    dueAt = Math.max(dueAt, now - pauseMsMin) + (chunk.length / bytesPerSecond) * 1_000;
     const aheadMs = dueAt - now;
     if (aheadMs >= pauseMsMin) await new Promise<void>((resolve) => clock.after(aheadMs, resolve));
   }

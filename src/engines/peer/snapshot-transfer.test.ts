@@ -1,4 +1,4 @@
-/** Transferring snapshots: complete, resumed after an interruption, and refused if a piece was damaged. */
+/** Transferring snapshots: complete, resumed after an interruption, and refused if a chunk was damaged. */
 import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { test } from "node:test";
@@ -38,7 +38,7 @@ class Inbox {
   readonly offers: SnapshotOffer[] = [];
   breakAt = Number.POSITIVE_INFINITY;
   get size(): number {
-    return this.kept.reduce((sum, piece) => sum + piece.length, 0);
+    return this.kept.reduce((sum, chunk) => sum + chunk.length, 0);
   }
   readonly handler: Pick<TransportHandler, "snapshotOffset" | "receiveSnapshot"> = {
     snapshotOffset: async () => this.size,
@@ -46,12 +46,12 @@ class Inbox {
       assert.deepEqual(file, { bytes: bytes.length, sha256 });
       this.offers.push(incoming);
       this.offsets.push(offset);
-      for await (const piece of source) {
+      for await (const chunk of source) {
         if (this.size >= this.breakAt) {
           this.breakAt = Number.POSITIVE_INFINITY;
           throw new Error("the disk is busy");
         }
-        this.kept.push(piece);
+        this.kept.push(chunk);
       }
     },
   };
@@ -72,7 +72,7 @@ test("a snapshot arrives whole, with what it stands for", async (t) => {
   await a.transport.sendSnapshot(offer, fileOf(readFrom));
   assert(Buffer.concat(inbox.kept).equals(bytes));
   assert.deepEqual(inbox.offers, [offer]);
-  assert(inbox.kept.every((piece) => piece.length <= 256 * 1024));
+  assert(inbox.kept.every((chunk) => chunk.length <= 256 * 1024));
 });
 
 test("who stops while the other side is still putting the snapshot in its place does not wait for it", async (t) => {
@@ -144,7 +144,7 @@ test("a receiver that dies halfway fails the transfer; one that nobody knows is 
   );
 });
 
-test("a damaged piece, or one out of its place, is refused before anything of it is kept", async (t) => {
+test("a damaged chunk, or one out of its place, is refused before anything of it is kept", async (t) => {
   const inbox = new Inbox();
   const { b, authority } = await startPair(t, inbox);
   const own = await newCredentials(authority, "c");
@@ -178,7 +178,7 @@ test("a damaged piece, or one out of its place, is refused before anything of it
     /at 5000 came where 1000 must/,
   );
   assert.deepEqual(
-    inbox.kept.map((piece) => Buffer.compare(piece, good)),
+    inbox.kept.map((chunk) => Buffer.compare(chunk, good)),
     [0, 0],
   );
 });

@@ -1,5 +1,5 @@
 /**
- * Sends snapshots from the leader to a member that needs one, in checked pieces. It continues where an earlier attempt
+ * Sends snapshots from the leader to a member that needs one, in checked chunks. It continues where an earlier attempt
  * ended.
  */
 import type { ClientHttp2Session } from "node:http2";
@@ -12,7 +12,7 @@ import { Unavailable } from "#engines/errors.ts";
 import type { SnapshotFile, TransportHandler } from "#engines/store/replica/transport.ts";
 import type { NodeId } from "#raft/configuration.ts";
 import type { SnapshotOffer } from "#raft/message.ts";
-import { inPieces } from "./blob-transfer.ts";
+import { inChunks } from "./blob-transfer.ts";
 import { clientOn, sentenceOf, wasNotTaken } from "./client.ts";
 import { snapshotIdOf, whole, wireSnapshotId } from "./codec.ts";
 import type {
@@ -60,8 +60,8 @@ export async function sendSnapshot(
         offset = whole((await client.snapshotOffset({ caller, snapshot })).offset);
         const source = file.read(offset);
         try {
-          const pieces = paced(inPieces(source), bytesPerSecondMax, clock);
-          await client.installSnapshot(requests({ caller, snapshot, offset: BigInt(offset) }, pieces));
+          const chunks = paced(inChunks(source), bytesPerSecondMax, clock);
+          await client.installSnapshot(requests({ caller, snapshot, offset: BigInt(offset) }, chunks));
         } catch (error) {
           // A call that was refused halfway stays half open unless we close it.
           hangUp(session);
@@ -87,11 +87,11 @@ async function* requests(
     readonly snapshot: MessageInitShape<typeof SnapshotHeaderSchema>;
     readonly offset: bigint;
   },
-  pieces: AsyncIterable<Uint8Array<ArrayBuffer>>,
+  chunks: AsyncIterable<Uint8Array<ArrayBuffer>>,
 ): AsyncGenerator<MessageInitShape<typeof InstallSnapshotRequestSchema>> {
   yield { frame: { case: "start", value: start } };
   let offset = start.offset;
-  for await (const data of pieces) {
+  for await (const data of chunks) {
     yield { frame: { case: "chunk", value: { offset, data, crc32: crc32(data) } } };
     offset += BigInt(data.length);
   }
@@ -124,11 +124,11 @@ export async function installSnapshot(
     { type: "snapshot-offer", from, to: selfId, term, snapshot: id },
     { bytes, sha256 },
     whole(offset),
-    checkedPieces(requests, offset),
+    checkedChunks(requests, offset),
   );
 }
 
-async function* checkedPieces(
+async function* checkedChunks(
   requests: AsyncIterator<InstallSnapshotRequest>,
   start: bigint,
 ): AsyncGenerator<Uint8Array> {
@@ -140,7 +140,7 @@ async function* checkedPieces(
     if (frame.case !== "chunk") throw refusal(Code.InvalidArgument, "the snapshot started twice");
     const { data } = frame.value;
     if (frame.value.offset !== offset)
-      throw refusal(Code.DataLoss, `the piece at ${frame.value.offset} came where ${offset} must follow`);
+      throw refusal(Code.DataLoss, `the chunk at ${frame.value.offset} came where ${offset} must follow`);
     if (frame.value.crc32 !== crc32(data))
       throw refusal(Code.DataLoss, `the part at ${offset} was damaged in transit and will be sent again`);
     offset += BigInt(data.length);

@@ -106,12 +106,12 @@ export function blockQuote(parts: readonly Part[]): string {
 
 /** Parts as one text. */
 export function markdownOf(parts: readonly Part[]): string {
-  const pieces = parts.map(({ kind, block, head, markdown }, at) => {
+  const fragments = parts.map(({ kind, block, head, markdown }, at) => {
     const shown = kind === "code" ? markdown : withoutCitationMarks(markdown);
     if (parts[at - 1]?.block === block) return (kind === "sentence" ? " " : "\n") + shown;
     return `\n\n${head === "" ? "" : `${head}\n`}${shown}`;
   });
-  return pieces.join("").trim();
+  return fragments.join("").trim();
 }
 
 /** A material's own footnote `[2]` must not look like one of our citations. */

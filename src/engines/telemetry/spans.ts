@@ -88,10 +88,10 @@ export function untraced<Result>(work: () => Result): Result {
 }
 
 /** Runs each step of `generator` inside `span`. A generator on its own runs in the span of its reader. */
-export function stepsIn<Piece, Result>(
+export function stepsIn<Chunk, Result>(
   span: Span,
-  generator: AsyncGenerator<Piece, Result, undefined>,
-): AsyncIterable<Piece, Result, undefined> {
+  generator: AsyncGenerator<Chunk, Result, undefined>,
+): AsyncIterable<Chunk, Result, undefined> {
   if (span === noSpan) return generator;
   return {
     [Symbol.asyncIterator]: () => ({

@@ -23,15 +23,15 @@ export function excerptOf(marked: string): Marked {
   const start = startAt(text, Math.max(0, bestOf(text, hits) - charactersBefore));
   const end =
     text.length - start <= excerptCharactersMax ? text.length : endAt(text, start + excerptCharactersMax);
-  const pieces: { text: string; isHit: boolean }[] = [{ text: start > 0 ? "…" : "", isHit: false }];
+  const segments: { text: string; isHit: boolean }[] = [{ text: start > 0 ? "…" : "", isHit: false }];
   let at = start;
   for (const { from, to } of hits) {
     if (from < start || to > end) continue;
-    pieces.push({ text: text.slice(at, from), isHit: false }, { text: text.slice(from, to), isHit: true });
+    segments.push({ text: text.slice(at, from), isHit: false }, { text: text.slice(from, to), isHit: true });
     at = to;
   }
-  pieces.push({ text: `${text.slice(at, end)}${end < text.length ? "…" : ""}`, isHit: false });
-  return pieces.map((each) => ({ ...each, text: readable(each.text) })).filter((each) => each.text !== "");
+  segments.push({ text: `${text.slice(at, end)}${end < text.length ? "…" : ""}`, isHit: false });
+  return segments.map((each) => ({ ...each, text: readable(each.text) })).filter((each) => each.text !== "");
 }
 
 function partsOf(marked: string): { readonly text: string; readonly hits: readonly Hit[] } {

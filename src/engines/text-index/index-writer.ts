@@ -2,7 +2,7 @@
 
 import type { DatabaseSync } from "node:sqlite";
 import { withPlainLetters } from "#base/folding.ts";
-import { inPieces } from "./pieces.ts";
+import { inChunks } from "./chunks.ts";
 import type {
   Audiences,
   FileOutcome,
@@ -148,7 +148,7 @@ export function createIndexWriter(database: DatabaseSync) {
     const keyOf = (entry: IndexEntry) =>
       JSON.stringify([entry.place, sha256, audience, ...textColumns(entry)]);
     const added = one.entries
-      .flatMap(inPieces)
+      .flatMap(inChunks)
       .filter((entry) => before.get(keyOf(entry))?.pop() === undefined);
     for (const { id } of [...before.values()].flat()) forget("id = ?", Number(id));
     for (const entry of added) add(one, entry, { part, sha256, audience });
@@ -271,7 +271,7 @@ export function createIndexWriter(database: DatabaseSync) {
       return transaction(() => {
         const wanted = stillWanted(file);
         if (wanted === undefined) return false;
-        addFromFile(file, entries.flatMap(inPieces), wanted);
+        addFromFile(file, entries.flatMap(inChunks), wanted);
         return true;
       });
     },

@@ -192,7 +192,7 @@ export interface SourceProgress extends Pick<IndexStatus, "entries" | "entriesWi
   } | null;
 }
 
-/** A text in pieces, with the matches marked. */
+/** A text in segments, with the matches marked. */
 export type Marked = readonly { readonly text: string; readonly isHit: boolean }[];
 
 export interface IndexStatus {

@@ -17,7 +17,7 @@ import {
   WebMOutputFormat,
 } from "mediabunny";
 import { givenFileDescriptor } from "#base/workers/process.ts";
-import { readerArguments, servePieces } from "../inspector/far-side.ts";
+import { readerArguments, serveChunks } from "../inspector/far-side.ts";
 import type { Cut } from "./port.ts";
 
 /** Whisper forgets the terms that it was given after a minute or two, so short parts are also spelled better. */
@@ -77,6 +77,6 @@ async function cut(fromSeconds: number): Promise<Cut> {
   return { sound, startMs: Math.round(1_000 * first.timestamp), totalMs: Math.round(1_000 * total), isLast };
 }
 
-await servePieces(async function* () {
+await serveChunks(async function* () {
   yield await cut(Number(readerArguments()[0]) / 1_000);
 });

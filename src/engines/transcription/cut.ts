@@ -12,8 +12,8 @@ export async function cutSound(
   const reader = {
     program: new URL("./cut-process.ts", import.meta.url),
     args: [String(fromMs)],
-    async onPiece(piece: Cut) {
-      cut = piece;
+    async onChunk(chunk: Cut) {
+      cut = chunk;
     },
   };
   await inspector.readWith(path, reader, signal).catch((error: unknown) => {

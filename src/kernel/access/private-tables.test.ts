@@ -46,7 +46,7 @@ const careless = [
     ...common,
     name: "diaries.inStream",
     kind: "stream",
-    pieces: { total: output },
+    chunks: { total: output },
     deadlineMs: 1_000,
     async *handle(context) {
       yield { total: await context.read(count) };

@@ -310,20 +310,20 @@ test("jobs run at the node that leads, and at its successor when it is gone", as
 
 test("slow jobs run on every node, and only the lost leader's job starts again", async (t) => {
   const gate = Promise.withResolvers<void>();
-  const starts: [nodeId: string | undefined, piecesSaved: number][] = [];
+  const starts: [nodeId: string | undefined, chunksSaved: number][] = [];
   const slow = jobFor<TransportTables>()<{ id: string }, { id: string }, { id: string }>({
     name: "transport.invite",
     title: "Invite two guests",
     where: "anyNode",
     lane: { name: "slow", runningMax: 1 },
     inputSchema: z.object({ id: z.string() }),
-    async run({ input, services, piecesSaved, save }) {
-      if (piecesSaved === 0) await save({ id: `friend of ${input.id}` });
-      starts.push([services.cluster?.view().selfId, piecesSaved]);
+    async run({ input, services, chunksSaved, save }) {
+      if (chunksSaved === 0) await save({ id: `friend of ${input.id}` });
+      starts.push([services.cluster?.view().selfId, chunksSaved]);
       await gate.promise;
       return input;
     },
-    save: async ({ tx, piece }) => void (await tx.insertInto("guests").values(piece).execute()),
+    save: async ({ tx, chunk }) => void (await tx.insertInto("guests").values(chunk).execute()),
     finish: async ({ tx, result }) => void (await tx.insertInto("guests").values(result).execute()),
   });
   const { cluster, kernels, ask, isolate } = await setUp(t, [slow]);
@@ -345,7 +345,7 @@ test("slow jobs run on every node, and only the lost leader's job starts again",
   const next = await cluster.leading();
   while ((await next.store.read(countOpenJobs)).value.running > 0) await cluster.pass(100);
   assert.deepEqual(
-    starts.map(([, piecesSaved]) => piecesSaved),
+    starts.map(([, chunksSaved]) => chunksSaved),
     [0, 0, 0, 1],
   );
   assert.deepEqual((await cluster.during(ask(next.id, "countGuests", {}, { token: "a" }))).output, {

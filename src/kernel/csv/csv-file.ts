@@ -31,8 +31,8 @@ export const recordBytesMax = 20_000;
 const columnsMax = 2_000;
 /** Including empty ones. A little more than a spreadsheet can have. */
 const linesMax = 1_100_000;
-/** Requests get a turn after each piece. Short lines can take 20 ms for each KiB. */
-const pieceBytes = 2_048;
+/** Requests get a turn after each chunk. Short lines can take 20 ms for each KiB. */
+const chunkBytes = 2_048;
 
 export interface CsvOptions {
   readonly recordBytesMax?: number;
@@ -113,7 +113,7 @@ interface Form {
   readonly bytesMax: number;
 }
 
-/** The records after the first `skipped` ones. Parses in small pieces, because this runs in the server's own process. */
+/** The records after the first `skipped` ones. Parses in small chunks, because this runs in the server's own process. */
 async function* recordsOf(
   open: () => Promise<Readable>,
   { encoding, separator, bytesMax }: Form,
@@ -132,8 +132,8 @@ async function* recordsOf(
   const decoder = new TextDecoder(encoding);
   let lineLength = 0;
   for await (const chunk of (await open()) as AsyncIterable<Buffer>)
-    for (let at = 0; at < chunk.length; at += pieceBytes) {
-      const text = decoder.decode(chunk.subarray(at, at + pieceBytes), { stream: true });
+    for (let at = 0; at < chunk.length; at += chunkBytes) {
+      const text = decoder.decode(chunk.subarray(at, at + chunkBytes), { stream: true });
       if (text.includes("\0")) throw new UnreadableImport("This isn't a text file. Save the list as CSV.");
       const before = linesDone();
       requireValid(await new Promise((resolve) => parser.write(text, resolve)));

@@ -10,7 +10,7 @@ import { csvText } from "./csv-text.ts";
 /** `npm run prove -- properties` tries 10,000 and more. */
 const cases = Number(process.env.PROPERTY_CASES ?? 200);
 
-const pieces = [
+const chunks = [
   ..."abcÄñ王9 ,;\t|'\"=+-@\r\n．＝",
   ...["sep=;", '""', "', '", "\r\n", "1,250", "8.5", "name", "e-mail", ";;;;", ",,,,", "\t\t\t"],
 ];
@@ -19,7 +19,7 @@ test("a table that is written is read as it was", async () => {
   for (let seed = 0; seed < cases; seed++) {
     const random = seededRandom(seed);
     const below = (limit: number) => (random.bytes(1)[0] ?? 0) % limit;
-    const text = () => Array.from({ length: below(7) }, () => pieces[below(pieces.length)]).join("");
+    const text = () => Array.from({ length: below(7) }, () => chunks[below(chunks.length)]).join("");
     const width = 2 + below(6);
     const titles = ["the first title", ...Array.from({ length: width - 1 }, text)];
     const rows = Array.from({ length: below(5) }, (_, at) => [`${at}`, ...titles.slice(1).map(text)]);

@@ -80,11 +80,11 @@ interface Run<Tables, Input> extends Pick<Steps<Tables>, "read"> {
 export interface JobRun<Tables, Input> extends Run<Tables, Input>, Steps<Tables> {}
 
 /** What a job on any node can use. */
-export interface AnyNodeRun<Tables, Input, Piece> extends Run<Tables, Input> {
-  /** How many pieces earlier attempts have saved. Continue after them. */
-  readonly piecesSaved: number;
-  /** Commits the next piece through the job's `save`. Await it before you save another. */
-  readonly save: (piece: Piece) => Promise<void>;
+export interface AnyNodeRun<Tables, Input, Chunk> extends Run<Tables, Input> {
+  /** How many chunks earlier attempts have saved. Continue after them. */
+  readonly chunksSaved: number;
+  /** Commits the next chunk through the job's `save`. Await it before you save another. */
+  readonly save: (chunk: Chunk) => Promise<void>;
 }
 
 type Hook<Tables, Given> = (step: Step<Tables> & Readonly<Given>) => Promise<void>;
@@ -132,12 +132,12 @@ export interface JobSpec<Tables, Input, Result> extends Spec<Tables, Input, Resu
 }
 
 /** A job that mostly calculates or waits. It survives a change of leader. */
-export interface AnyNodeJobSpec<Tables, Input, Result, Piece> extends Spec<Tables, Input, Result> {
+export interface AnyNodeJobSpec<Tables, Input, Result, Chunk> extends Spec<Tables, Input, Result> {
   readonly where: "anyNode";
   /** The slow part. Must be harmless when run twice. */
-  run(run: AnyNodeRun<Tables, Input, Piece>): Promise<Result>;
-  /** Saves one piece, exactly once. For results that are too large for `finish`, or too expensive to lose. */
-  readonly save?: Hook<Tables, { input: Input; piece: Piece }>;
+  run(run: AnyNodeRun<Tables, Input, Chunk>): Promise<Result>;
+  /** Saves one chunk, exactly once. For results that are too large for `finish`, or too expensive to lose. */
+  readonly save?: Hook<Tables, { input: Input; chunk: Chunk }>;
 }
 
 /** A job without its types. */
@@ -160,8 +160,8 @@ export interface Job extends JobType<JsonObject> {
 
 /** Declares a job of a slice. */
 export function jobFor<Tables>() {
-  return <Input extends JsonObject, Result extends JsonObject, Piece extends JsonObject = never>(
-    spec: JobSpec<Tables, Input, Result> | AnyNodeJobSpec<Tables, Input, Result, Piece>,
+  return <Input extends JsonObject, Result extends JsonObject, Chunk extends JsonObject = never>(
+    spec: JobSpec<Tables, Input, Result> | AnyNodeJobSpec<Tables, Input, Result, Chunk>,
   ): Job & JobType<Input> => ({
     where: "leader",
     lane: lanes.quick,

@@ -13,13 +13,13 @@ import type { Audience, AudienceOf } from "../access/posting.ts";
 import type { UnderView } from "../access/view.ts";
 import type { UploadedBlob } from "../files/held-blobs.ts";
 import type { Actor } from "./actor.ts";
-import type { ClusterSight } from "./cluster-sight.ts";
+import type { ClusterStatus } from "./cluster-status.ts";
 import type { RefusalKind } from "./errors.ts";
 import type { Policy } from "./policy.ts";
 import type { Services } from "./services.ts";
 import type { Slice } from "./slice.ts";
 import type { Step } from "./step.ts";
-import { type PieceSchema, type PieceSchemas, pieceSchema, type StreamSpec } from "./stream.ts";
+import { type ChunkSchema, type ChunkSchemas, chunkSchema, type StreamSpec } from "./stream.ts";
 
 /** Where a call came from, for the audit trail, the limits on guessing, and exams in a room. */
 export interface Origin {
@@ -56,7 +56,7 @@ export interface ReadContext<Tables, Input, Facts = undefined, Found = unknown>
   /** A snapshot of committed data, with the types of the slice's own tables. */
   readonly db: Kysely<Tables>;
   /** The state of the cluster. Null unless Lyceum replicates the store itself. */
-  readonly cluster: ClusterSight | null;
+  readonly cluster: ClusterStatus | null;
   /** All slices, for operations that affect all of them, such as deleting a course. */
   readonly slices: readonly Slice[];
   /** Whether the school sends email. False if emails are saved in the outbox folder, and in long reads. */
@@ -278,7 +278,7 @@ export interface Operation {
   readonly priority: Priority;
   readonly isPrivate: boolean;
   readonly anonymousFields: readonly string[];
-  /** Makes the result for MCP from the output, or from all pieces. Null if it isn't offered there. */
+  /** Makes the result for MCP from the output, or from all chunks. Null if it isn't offered there. */
   readonly toolResult: ((output: never) => object) | null;
   readonly strong: (input: never) => boolean;
   readonly queue: string | null;
@@ -320,11 +320,11 @@ export function operationFor<Tables>() {
   function operation<
     const Name extends string,
     Input extends z.ZodObject,
-    Pieces extends PieceSchemas,
+    Chunks extends ChunkSchemas,
     Found = unknown,
   >(
-    spec: StreamSpec<Tables, Input, Pieces, Found> & { readonly name: Name },
-  ): TypedOperation<Name, "stream", Input, PieceSchema<Pieces>>;
+    spec: StreamSpec<Tables, Input, Chunks, Found> & { readonly name: Name },
+  ): TypedOperation<Name, "stream", Input, ChunkSchema<Chunks>>;
   function operation<
     const Name extends string,
     Input extends z.ZodObject,
@@ -352,7 +352,7 @@ export function operationFor<Tables>() {
     spec: (
       | ReadSpec<Tables, z.ZodObject, z.ZodType, unknown>
       | CommandSpec<Tables, z.ZodObject, z.ZodType, unknown, string>
-      | StreamSpec<Tables, z.ZodObject, PieceSchemas>
+      | StreamSpec<Tables, z.ZodObject, ChunkSchemas>
     ) & {
       readonly name: string;
     },
@@ -368,7 +368,7 @@ export function operationFor<Tables>() {
       summary,
       kind,
       input,
-      output: spec.kind === "stream" ? pieceSchema(spec.pieces) : spec.output,
+      output: spec.kind === "stream" ? chunkSchema(spec.chunks) : spec.output,
       writes: kind === "command" || commands.length > 0,
       stream:
         spec.kind === "stream" ? { deadlineMs: spec.deadlineMs, commands, stopKey: spec.stopKey } : null,

@@ -1,4 +1,4 @@
-/** What a stream declares and what its handler gets. A stream is an operation whose answer arrives in pieces. */
+/** What a stream declares and what its handler gets. A stream is an operation whose answer arrives in chunks. */
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import type { Clock } from "#base/clock.ts";
@@ -6,27 +6,27 @@ import type { Actor } from "./actor.ts";
 import type { CommonContext, CommonSpec, Operation, TypedOperation } from "./operation.ts";
 import type { Services } from "./services.ts";
 
-/** The kinds of pieces, by name. */
-export type PieceSchemas = Readonly<Record<string, z.ZodType>>;
+/** The kinds of chunks, by name. */
+export type ChunkSchemas = Readonly<Record<string, z.ZodType>>;
 
 /** An object with exactly one of the fields: `{ text: "Hello" }`. */
 type OneOf<Fields> = {
   [Name in keyof Fields]: Pick<Fields, Name> & { [Other in Exclude<keyof Fields, Name>]?: undefined };
 }[keyof Fields];
 
-/** The schema of one piece. It's the `output` of a stream. */
-export type PieceSchema<Pieces extends PieceSchemas> = z.ZodType<
-  OneOf<{ [Name in keyof Pieces]: z.output<Pieces[Name]> }>,
-  OneOf<{ [Name in keyof Pieces]: z.input<Pieces[Name]> }>
+/** The schema of one chunk. It's the `output` of a stream. */
+export type ChunkSchema<Chunks extends ChunkSchemas> = z.ZodType<
+  OneOf<{ [Name in keyof Chunks]: z.output<Chunks[Name]> }>,
+  OneOf<{ [Name in keyof Chunks]: z.input<Chunks[Name]> }>
 >;
 
-export interface StreamSpec<Tables, Input extends z.ZodObject, Pieces extends PieceSchemas, Found = unknown>
+export interface StreamSpec<Tables, Input extends z.ZodObject, Chunks extends ChunkSchemas, Found = unknown>
   extends Omit<CommonSpec<Input, z.ZodType, Found>, "output"> {
   readonly kind: "stream";
   /**
-   * The kinds of pieces. The command line joins pieces named `text`, and shows only the latest one named `progress`.
+   * The kinds of chunks. The command line joins chunks named `text`, and shows only the latest one named `progress`.
    */
-  readonly pieces: Pieces;
+  readonly chunks: Chunks;
   /** After this time, the stream ends with `deadline_exceeded`. */
   readonly deadlineMs: number;
   /**
@@ -36,12 +36,12 @@ export interface StreamSpec<Tables, Input extends z.ZodObject, Pieces extends Pi
   readonly commands?: readonly Operation[];
   /** If this returns a key, the stream goes on after its client has left. The same caller can end it with `stopStream`. */
   stopKey?(input: z.output<Input>): string | undefined;
-  /** Offers it to other assistants over MCP, where an answer is one object: makes that from all pieces. */
-  tool?(pieces: readonly NoInfer<z.output<PieceSchema<Pieces>>>[]): object;
-  /** Yields the pieces. Each `yield` waits for the client. If the stream ends early, `finally` blocks still run. */
+  /** Offers it to other assistants over MCP, where an answer is one object: makes that from all chunks. */
+  tool?(chunks: readonly NoInfer<z.output<ChunkSchema<Chunks>>>[]): object;
+  /** Yields the chunks. Each `yield` waits for the client. If the stream ends early, `finally` blocks still run. */
   handle(
     context: StreamContext<Tables, z.output<Input>, Found>,
-  ): AsyncGenerator<NoInfer<z.input<PieceSchema<Pieces>>>, void, undefined>;
+  ): AsyncGenerator<NoInfer<z.input<ChunkSchema<Chunks>>>, void, undefined>;
 }
 
 export interface StreamContext<Tables, Input, Found = unknown> extends CommonContext<Input, Found> {
@@ -70,11 +70,11 @@ export interface StreamContext<Tables, Input, Found = unknown> extends CommonCon
   >;
 }
 
-/** The schema of an object with exactly one of `pieces`. */
-export function pieceSchema(pieces: PieceSchemas): z.ZodObject {
+/** The schema of an object with exactly one of `chunks`. */
+export function chunkSchema(chunks: ChunkSchemas): z.ZodObject {
   return z
-    .object(pieces)
+    .object(chunks)
     .partial()
-    .refine((piece) => Object.keys(piece).length === 1, "A piece has exactly one field.")
-    .meta({ description: "One piece of the answer.", minProperties: 1, maxProperties: 1 });
+    .refine((chunk) => Object.keys(chunk).length === 1, "A chunk has exactly one field.")
+    .meta({ description: "One chunk of the answer.", minProperties: 1, maxProperties: 1 });
 }

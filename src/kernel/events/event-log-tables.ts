@@ -43,7 +43,7 @@ export interface JobsTable {
   fraction: number | null | undefined;
   sentence: string | null | undefined;
   /** How often the job's `save` was committed, over all attempts. */
-  pieces_saved: number | undefined;
+  chunks_saved: number | undefined;
 }
 
 export interface EventLogTables {
@@ -92,7 +92,7 @@ export const jobQueuesMigration: Migration = {
     schema.alterTable("jobs").addColumn("queue", "text", (column) => column.notNull().defaultTo("school")),
     schema.alterTable("jobs").addColumn("fraction", "real"),
     schema.alterTable("jobs").addColumn("sentence", "text"),
-    schema.alterTable("jobs").addColumn("pieces_saved", "integer", (column) => column.notNull().defaultTo(0)),
+    schema.alterTable("jobs").addColumn("chunks_saved", "integer", (column) => column.notNull().defaultTo(0)),
     schema.createIndex("jobs_by_queue").on("jobs").columns(["state", "name", "queue", "due_at"]),
   ],
 };

@@ -84,8 +84,8 @@ export async function checkBlob(blobs: Blobs, blob: BlobStat): Promise<"intact" 
 async function faultOf(blobs: Blobs, { sha256, bytes }: BlobStat): Promise<"missing" | "damaged" | null> {
   try {
     let count = 0;
-    for await (const piece of await blobs.open(sha256, undefined, { skipsCache: true }))
-      count += (piece as Uint8Array).byteLength;
+    for await (const chunk of await blobs.open(sha256, undefined, { skipsCache: true }))
+      count += (chunk as Uint8Array).byteLength;
     return count === bytes ? null : "damaged";
   } catch (error) {
     if (error instanceof StorageUnavailable) throw error;

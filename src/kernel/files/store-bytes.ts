@@ -10,12 +10,12 @@ export async function storeBytes(
   owner: string,
   bytes: Uint8Array,
 ): Promise<FinishedUpload> {
-  const append = await storeInPieces(services, owner, bytes.length);
+  const append = await storeInChunks(services, owner, bytes.length);
   return present(await append(bytes), "the upload has all of its bytes");
 }
 
 /** Like `storeBytes`, for large files. Returns a function that takes the next bytes, and returns the file after the last. */
-export async function storeInPieces(
+export async function storeInChunks(
   { blobs, replicateFile }: Pick<Services, "blobs" | "replicateFile">,
   owner: string,
   bytesExpected: number,

@@ -24,8 +24,8 @@ export const reportLinesMax = 2_000;
 /** The columns of a report, by title. */
 export type ReportColumns<Line> = Readonly<Record<string, (line: Line) => string | number | null>>;
 
-/** The page of lines after `cursor` as a piece of one CSV file. The first piece has the titles. */
-export function reportPiece<Line>(
+/** The page of lines after `cursor` as a chunk of one CSV file. The first chunk has the titles. */
+export function reportChunk<Line>(
   { items, nextCursor }: { readonly items: readonly Line[]; readonly nextCursor: string | null },
   cursor: string | undefined,
   columns: ReportColumns<Line>,

@@ -128,7 +128,7 @@ export class Attempt {
     });
   }
 
-  async #run({ jobId, input, attempt, piecesSaved }: Claim): Promise<JsonObject> {
+  async #run({ jobId, input, attempt, chunksSaved }: Claim): Promise<JsonObject> {
     const { store, clock, services, position } = this.#options;
     const { signal } = this.#abort;
     const alive = () => {
@@ -139,12 +139,12 @@ export class Attempt {
       signal.throwIfAborted();
       alive();
     });
-    let index = piecesSaved;
+    let index = chunksSaved;
     const run: JobRun<never, unknown> & AnyNodeRun<never, unknown, JsonObject> = {
       jobId,
       input: this.job.inputSchema.parse(JSON.parse(input)),
       attempt,
-      piecesSaved,
+      chunksSaved,
       now: clock.now(),
       services,
       signal,
@@ -154,9 +154,9 @@ export class Attempt {
         alive();
         return (await store.read((database) => work(tablesOf(database)), { atLeast: position() })).value;
       },
-      save: async (piece) => {
+      save: async (chunk) => {
         alive();
-        const { isLost } = await this.#deliver({ kind: "save", lease: this.lease, index: index++, piece });
+        const { isLost } = await this.#deliver({ kind: "save", lease: this.lease, index: index++, chunk });
         if (isLost) this.interrupt();
         signal.throwIfAborted();
       },

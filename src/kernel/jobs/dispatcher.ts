@@ -122,12 +122,12 @@ export function createDispatcher({ store, clock, random, jobs, nodeId, log }: Di
         return updateJob(database, id, { lease_until: now + leaseMs, ...progress });
       }
       case "save": {
-        const { index, piece } = request;
+        const { index, chunk } = request;
         // The answer was lost, and the worker asks again.
-        if (index < (row.pieces_saved ?? 0)) return;
-        assert(index === row.pieces_saved, "a job saves its pieces one after the other");
-        await updateJob(database, id, { pieces_saved: index + 1 });
-        return runHook(tx, row, "save", { piece });
+        if (index < (row.chunks_saved ?? 0)) return;
+        assert(index === row.chunks_saved, "a job saves its chunks one after the other");
+        await updateJob(database, id, { chunks_saved: index + 1 });
+        return runHook(tx, row, "save", { chunk });
       }
       case "finish":
         await completeJob(database, { id, now });

@@ -242,7 +242,7 @@ eachEngine("lanes and leases", (engine) => {
     const { store, clock, enqueue, results } = await setUp(t, engine);
     const jobId = await enqueue(1);
     const saved: unknown[] = [];
-    const job = { ...doubling(), save: async ({ piece }: { piece: unknown }) => void saved.push(piece) };
+    const job = { ...doubling(), save: async ({ chunk }: { chunk: unknown }) => void saved.push(chunk) };
     const jobs = new Map([[job.name, job]]);
     const logged: unknown[] = [];
     const dispatch = createDispatcher({
@@ -261,12 +261,12 @@ eachEngine("lanes and leases", (engine) => {
       { jobId, fence: 2 },
     ];
     assert.partialDeepStrictEqual(await claim("a"), [early]);
-    for (const copy of [1, 2]) await dispatch({ kind: "save", lease: early, index: 0, piece: { copy } });
+    for (const copy of [1, 2]) await dispatch({ kind: "save", lease: early, index: 0, chunk: { copy } });
     clock.advance(leaseMs - 1);
     assert.deepEqual(await claim("b"), []);
     clock.advance(1);
-    assert.partialDeepStrictEqual(await claim("b"), [{ ...late, piecesSaved: 1 }]);
-    assert.ok((await dispatch({ kind: "save", lease: early, index: 1, piece: {} })).isLost);
+    assert.partialDeepStrictEqual(await claim("b"), [{ ...late, chunksSaved: 1 }]);
+    assert.ok((await dispatch({ kind: "save", lease: early, index: 1, chunk: {} })).isLost);
     assert.ok((await dispatch({ kind: "finish", lease: early, result: { doubled: 9 } })).isLost);
     for (const doubled of [2, 3]) await dispatch({ kind: "finish", lease: late, result: { doubled } });
     assert.deepEqual([saved, await results()], [[{ copy: 1 }], [2]]);

@@ -70,7 +70,7 @@ export async function grantLease(
     input: row.input,
     attempt,
     fence,
-    piecesSaved: row.pieces_saved ?? 0,
+    chunksSaved: row.chunks_saved ?? 0,
   };
 }
 

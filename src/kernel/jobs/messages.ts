@@ -9,7 +9,7 @@ import type { JsonObject } from "#base/json.ts";
 const Lease = z.object({ jobId: z.string(), fence: z.int() });
 export type Lease = z.output<typeof Lease>;
 
-const Claim = Lease.extend({ name: z.string(), input: z.string(), attempt: z.int(), piecesSaved: z.int() });
+const Claim = Lease.extend({ name: z.string(), input: z.string(), attempt: z.int(), chunksSaved: z.int() });
 export type Claim = z.output<typeof Claim>;
 
 const Progress = z.object({ fraction: z.number(), sentence: z.string() });
@@ -26,7 +26,7 @@ export const JobRequest = z.discriminatedUnion("kind", [
     lanes: z.array(z.object({ lane: z.string(), names: z.array(z.string()), free: z.int() })),
   }),
   z.object({ kind: z.literal("renew"), lease: Lease, progress: Progress.nullable() }),
-  z.object({ kind: z.literal("save"), lease: Lease, index: z.int(), piece: json }),
+  z.object({ kind: z.literal("save"), lease: Lease, index: z.int(), chunk: json }),
   z.object({ kind: z.literal("finish"), lease: Lease, result: json }),
   z.object({ kind: z.literal("fail"), lease: Lease, reason: z.string(), isFinal: z.boolean() }),
   z.object({ kind: z.literal("giveBack"), lease: Lease }),

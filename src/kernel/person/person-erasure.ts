@@ -213,9 +213,9 @@ async function inSteps(
 ): Promise<number> {
   let rows = 0;
   for await (const keys of rowsNaming(steps.read as Read, { ...where, personIds }))
-    for (const piece of batchesOf(keys, rowsPerStep)) {
+    for (const batch of batchesOf(keys, rowsPerStep)) {
       signal.throwIfAborted();
-      rows += await steps.write(({ tx }) => change(tx as Database, piece));
+      rows += await steps.write(({ tx }) => change(tx as Database, batch));
     }
   return rows;
 }

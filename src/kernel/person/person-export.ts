@@ -241,8 +241,8 @@ async function take(section: Section, entries: Entries): Promise<Taken> {
   }
   for (let from = 0; from < rows.length; from += rowsPerFile) {
     const number = from === 0 ? "" : `-${from / rowsPerFile + 1}`;
-    const piece = rows.slice(from, from + rowsPerFile);
-    entries.text(`${section.folder}/${section.name}${number}.json`, `${JSON.stringify(piece, null, 1)}\n`);
+    const batch = rows.slice(from, from + rowsPerFile);
+    entries.text(`${section.folder}/${section.name}${number}.json`, `${JSON.stringify(batch, null, 1)}\n`);
   }
   return { section, rows, files };
 }

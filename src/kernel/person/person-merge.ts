@@ -54,10 +54,10 @@ async function mergeSlice(parts: MergeParts, slice: Slice): Promise<MergedShare>
     const target = { table, plan, columns, merge, distributedBy: slice.tables[table]?.distributedBy };
     const found = rowsNaming(steps.read as Read, { table, key: plan.key, columns, personIds: [merge.from] });
     for await (const keys of found)
-      for (const piece of batchesOf(keys, rowsPerStep)) {
+      for (const batch of batchesOf(keys, rowsPerStep)) {
         signal.throwIfAborted();
         const counted = await steps.write(({ tx }) =>
-          mergeRows(tablesOf<Record<string, AnyRow>>(tx as Database), target, piece),
+          mergeRows(tablesOf<Record<string, AnyRow>>(tx as Database), target, batch),
         );
         if (hasPrivateRows(plan)) continue;
         share.moved += counted.moved;

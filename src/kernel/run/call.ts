@@ -20,7 +20,7 @@ import type { Leadership } from "../cluster/leadership.ts";
 import type { Readiness } from "../cluster/readiness.ts";
 import type { CommandRouter } from "../cluster/router.ts";
 import { type Actor, actorKey, anonymous } from "../declare/actor.ts";
-import type { ClusterSight } from "../declare/cluster-sight.ts";
+import type { ClusterStatus } from "../declare/cluster-status.ts";
 import { asRefusal, Refusal, toFailure } from "../declare/errors.ts";
 import type { Origin } from "../declare/operation.ts";
 import { refusalOfDecision } from "../declare/policy.ts";
@@ -84,7 +84,7 @@ export interface CallParts extends KernelParts {
   /** Null unless Lyceum replicates the store itself. */
   readonly membership: Membership | null;
   /** What reads can find out about the cluster. Null as above. */
-  readonly sight: ClusterSight | null;
+  readonly clusterStatus: ClusterStatus | null;
   /** Its `store` is the one that calls use. */
   readonly fairShare: FairShare;
   readonly callQueue: CallQueue;

@@ -39,9 +39,9 @@ async function open(t: TestContext) {
       name: "work.stream",
       kind: "stream",
       deadlineMs: 1_000,
-      pieces: { caller: z.string() },
+      chunks: { caller: z.string() },
       async *handle() {
-        for (let piece = 0; piece < 2; piece++) yield { caller: currentCaller() };
+        for (let chunk = 0; chunk < 2; chunk++) yield { caller: currentCaller() };
       },
     }),
   ];
@@ -93,8 +93,8 @@ test("someone who sends many commands doesn't fill the queue", async (t) => {
   assert(served.indexOf("1") <= inStoreMax.sqlite);
 });
 
-test("pools know whom a stream works for, also after its first piece", async (t) => {
+test("pools know whom a stream works for, also after its first chunk", async (t) => {
   const { kernel, request } = await open(t);
-  const { pieces } = await kernel.stream(request("ada", "work.stream", 0));
-  assert.deepEqual(await Array.fromAsync(pieces), [{ caller: "person:ada" }, { caller: "person:ada" }]);
+  const { chunks } = await kernel.stream(request("ada", "work.stream", 0));
+  assert.deepEqual(await Array.fromAsync(chunks), [{ caller: "person:ada" }, { caller: "person:ada" }]);
 });

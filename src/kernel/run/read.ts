@@ -17,7 +17,7 @@ import { databaseFor } from "../access/private-tables.ts";
 import type { RestoredCopy } from "../access/restored-copy.ts";
 import { decideOperation } from "../access/view.ts";
 import { type Actor, anonymous } from "../declare/actor.ts";
-import type { ClusterSight } from "../declare/cluster-sight.ts";
+import type { ClusterStatus } from "../declare/cluster-status.ts";
 import type { Origin } from "../declare/operation.ts";
 import { type Permission, refusalOfDecision } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
@@ -52,7 +52,7 @@ export interface ReadParts {
   readonly store: Pick<Store, "read">;
   readonly authenticator: Pick<Authenticator, "actorOf">;
   /** Missing in a separate process. */
-  readonly sight?: ClusterSight | null;
+  readonly clusterStatus?: ClusterStatus | null;
   /** Missing in a separate process. */
   readonly textIndex?: TextIndex | null;
   readonly embedder?: Embedder | undefined;
@@ -81,7 +81,7 @@ export async function answerRead(
   read: PlannedRead,
   strong = false,
 ): Promise<CallAnswer> {
-  const { store, slices, sight = null, mailer, restoredCopy } = parts;
+  const { store, slices, clusterStatus = null, mailer, restoredCopy } = parts;
   const { input, origin, now } = read;
   const options = {
     ...(read.atLeast === null ? {} : { atLeast: read.atLeast }),
@@ -102,7 +102,7 @@ export async function answerRead(
         origin,
         now,
         db,
-        cluster: sight,
+        cluster: clusterStatus,
         slices,
         facts,
         sendsMail: mailer?.kind === "smtp",

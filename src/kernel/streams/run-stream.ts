@@ -1,6 +1,6 @@
 /**
  * Runs a stream on the node that was asked. It holds no snapshot while it waits, so the policy decides again and again:
- * for each read, each command, and before pieces.
+ * for each read, each command, and before chunks.
  */
 
 import { assert, present } from "#base/assert.ts";
@@ -20,7 +20,7 @@ import { screen } from "../run/screening.ts";
 import { endWith, type Outcome } from "../run/traced.ts";
 import type { OpenStreams } from "./open-streams.ts";
 
-/** No piece is sent on a decision that is older than this. */
+/** No chunk is sent on a decision that is older than this. */
 export const decisionMsMax = 1_000;
 
 const recordStream = histogram<"operation" | "outcome">(
@@ -30,8 +30,8 @@ const recordStream = histogram<"operation" | "outcome">(
 );
 
 export interface StreamAnswer {
-  /** The handler only runs while someone asks for the next piece. Throws like `call`. */
-  readonly pieces: AsyncIterable<JsonObject>;
+  /** The handler only runs while someone asks for the next chunk. Throws like `call`. */
+  readonly chunks: AsyncIterable<JsonObject>;
   /** Aborted when the stream has ended or its client has left. Then a transport stops waiting for a client that doesn't read. */
   readonly ended: AbortSignal;
   /** The position of everything that the stream has read and stored so far. */
@@ -156,7 +156,7 @@ export async function runStream(
     });
   }
 
-  async function* pieces(): AsyncGenerator<JsonObject, void> {
+  async function* chunks(): AsyncGenerator<JsonObject, void> {
     try {
       for (let step = await next(); step.done !== true; step = await next()) {
         if (clock.monotonic() - decidedAt >= decisionMsMax) await forCaller(decideAgain);
@@ -173,7 +173,7 @@ export async function runStream(
 
   /** Once the client has left, the handler runs to its end without it. */
   async function* whileClientStays(): AsyncIterable<JsonObject> {
-    const all = pieces();
+    const all = chunks();
     try {
       for (let step = await all.next(); !step.done && !request.signal?.aborted; step = await all.next())
         yield step.value;
@@ -182,7 +182,7 @@ export async function runStream(
     }
   }
   return {
-    pieces: stopKey === undefined ? pieces() : whileClientStays(),
+    chunks: stopKey === undefined ? chunks() : whileClientStays(),
     ended: AbortSignal.any([signal, request.signal ?? signal]),
     position: () => position,
   };

@@ -56,7 +56,7 @@ export const indexedAssignments = searchable({
   /** Search doesn't find assignments that aren't open yet. The words that find one would reveal its content. */
   async readable({ database, actor, now }, sourceIds) {
     const seen = await assignmentsSeenBy(database, actor, { assignmentIds: sourceIds, now });
-    const open = [...seen].filter(([, { sight }]) => sight === "everything");
+    const open = [...seen].filter(([, { visibility }]) => visibility === "everything");
     if (open.length === 0) return new Map();
     const rows = await tablesOf<AssignmentsTables>(database)
       .selectFrom("assignments")

@@ -66,18 +66,18 @@ export function decideSee(access: CourseAccess, { published }: { readonly publis
 }
 
 /** How much of an assignment someone may read. `outline` is the title and dates, without the task. */
-export type Sight = "nothing" | "outline" | "everything";
+export type Visibility = "nothing" | "outline" | "everything";
 
 /**
  * How much of an assignment someone may read at a given time. Everything that shows assignments asks here: pages,
  * lists, files, search, notifications, email and the calendar. Before an assignment opens, students only know that it
  * is coming.
  */
-export function sightOf(
+export function visibilityOf(
   access: CourseAccess,
   { published, availableFrom }: { readonly published: boolean; readonly availableFrom: number | null },
   now: number,
-): Sight {
+): Visibility {
   if (!decideSee(access, { published }).allowed) return "nothing";
   return teaches(access) || availableFrom === null || now >= availableFrom ? "everything" : "outline";
 }

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { ClusterSight } from "#kernel/declare/cluster-sight.ts";
+import type { ClusterStatus } from "#kernel/declare/cluster-status.ts";
 import { hasRole } from "#kernel/declare/policy.ts";
 import { judgeClocks } from "./clocks.ts";
 import { concernsOf } from "./concerns.ts";
@@ -37,7 +37,7 @@ const inDatabase: z.output<typeof ClusterState> = {
   rebuilding: null,
 };
 
-function stateOf(cluster: ClusterSight, now: number): z.output<typeof ClusterState> {
+function stateOf(cluster: ClusterStatus, now: number): z.output<typeof ClusterState> {
   const view = cluster.view();
   const reports = cluster.reports();
   const clocks = judgeClocks(

@@ -51,7 +51,7 @@ export const exportGradebook = operation({
     const separator = signs[input.separator];
     const among = await visibleStudents(db, found, input.sectionId);
     const sections = await sectionTexts(db, courseId);
-    const pieces = [
+    const chunks = [
       csvText([titleLine(columns, { hasSections: sections !== null })], { separator, bom: input.bom }),
     ];
     let cursor: string | undefined;
@@ -79,7 +79,7 @@ export const exportGradebook = operation({
         const section = sections === null ? undefined : (sections.get(studentId) ?? "");
         return [lineOf({ ...student, section, cells, percent, letter }, { decimal, exportedAt: now })];
       });
-      if (rows.length > 0) pieces.push(csvText(rows, { separator }));
+      if (rows.length > 0) chunks.push(csvText(rows, { separator }));
       cursor = page.nextCursor ?? undefined;
     } while (cursor !== undefined);
     const { code, term } = await courseName(db, courseId);
@@ -87,7 +87,7 @@ export const exportGradebook = operation({
     return {
       fileName: `${[code, term, "grades", day].join(" ").replaceAll(/[^\p{L}\p{N} ._-]/gu, "-")}.csv`,
       mediaType: "text/csv; charset=utf-8",
-      text: pieces.join(""),
+      text: chunks.join(""),
     };
   },
 });

@@ -292,7 +292,7 @@ eachStage("Lyceum as a tool", (stage) => {
       courseId,
       content: { type: "short_text", text: "Which star is nearest?", answers: [{ text: "Sun" }] },
     });
-    const quiz = { courseId, title: "Stars", published: true, sections: [{ slots: [{ itemId }] }] };
+    const quiz = { courseId, title: "Stars", published: true, parts: [{ slots: [{ itemId }] }] };
     const { quizId } = await teach<{ quizId: string }>("quizzes.createQuiz", quiz);
     const settings = {
       deep_link_return_url: `${origin}/return`,

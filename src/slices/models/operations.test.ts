@@ -30,7 +30,7 @@ const feature = operation({
     calls: z.int().default(1),
     leaves: z.boolean().optional(),
   }),
-  pieces: { text: z.string() },
+  chunks: { text: z.string() },
   policy: signedIn,
   commands: modelCommands,
   async *handle(context) {
@@ -46,7 +46,7 @@ const feature = operation({
     const request = { prompt: "test@1", system: "Be brief.", messages, tokensMax: 1_000, signal };
     try {
       for (const { url } of (await webSearch?.(text, signal)) ?? []) yield { text: `${url} ` };
-      if (leaves) for await (const piece of chat.stream(request)) return yield { text: piece.type };
+      if (leaves) for await (const chunk of chat.stream(request)) return yield { text: chunk.type };
       yield { text: (await Promise.all(Array.from({ length: calls }, () => chat.text(request)))).join(" ") };
     } catch (error) {
       if (!(error instanceof ModelFailure)) throw error;
@@ -75,10 +75,10 @@ eachCourse(
     async function ask(input: JsonObject = {}, who: Persona = "student"): Promise<string> {
       const { test: school, people, course } = built();
       const asked = { courseId: course.courseId, text: "Why?", ...input };
-      const pieces = await school.must<{ text: string }[]>(people[who].token, feature.name, asked, {
+      const chunks = await school.must<{ text: string }[]>(people[who].token, feature.name, asked, {
         key: "same",
       });
-      return pieces.map(({ text }) => text).join("");
+      return chunks.map(({ text }) => text).join("");
     }
 
     beforeEach(async () => {

@@ -27,7 +27,7 @@ export async function buildQuiz(
     courseId: course.courseId,
     title: "Planets",
     published: true,
-    sections: [{ slots }],
+    parts: [{ slots }],
     ...settings,
   };
   return (await test.must<SavedQuiz>(people.instructor.token, "quizzes.createQuiz", input)).quizId;

@@ -43,9 +43,9 @@ import { quizzesPerson } from "./person-life.ts";
 import { createQuiz } from "./quiz/create-quiz.ts";
 import { deleteQuiz } from "./quiz/delete-quiz.ts";
 import { getQuiz } from "./quiz/get-quiz.ts";
-import { getQuizSections } from "./quiz/get-quiz-sections.ts";
+import { getQuizParts } from "./quiz/get-quiz-parts.ts";
 import { listQuizzes } from "./quiz/list-quizzes.ts";
-import { setQuizSections } from "./quiz/set-quiz-sections.ts";
+import { setQuizParts } from "./quiz/set-quiz-parts.ts";
 import { updateQuiz } from "./quiz/update-quiz.ts";
 import { exportResults } from "./results/export-results.ts";
 import { getAnswerToGrade } from "./results/get-answer-to-grade.ts";
@@ -69,8 +69,8 @@ export const quizzesSlice = {
     deleteQuiz,
     getQuiz,
     listQuizzes,
-    setQuizSections,
-    getQuizSections,
+    setQuizParts,
+    getQuizParts,
     setAccommodation,
     removeAccommodation,
     listAccommodations,
@@ -104,10 +104,10 @@ export const quizzesSlice = {
   ],
   migrations: [quizzes, keyVersions, roomForAnswers, parts, exams],
   withinSections: [
-    { reason: "The quiz itself.", only: [getQuizSections, previewQuiz, checkPreview] },
+    { reason: "The quiz itself.", only: [getQuizParts, previewQuiz, checkPreview] },
     {
       reason: "Their own quizzes.",
-      only: [createQuiz, updateQuiz, deleteQuiz, setQuizSections],
+      only: [createQuiz, updateQuiz, deleteQuiz, setQuizParts],
       changesActivity: true,
     },
     {

@@ -51,7 +51,7 @@ export const HitLocation = z
       .string()
       .nullable()
       .meta({ description: "The answer that contains the text, if it's in one." }),
-    excerpt: z.array(z.object({ text: z.string(), isHit: z.boolean() }).meta({ id: "ExcerptPiece" })).meta({
+    excerpt: z.array(z.object({ text: z.string(), isHit: z.boolean() }).meta({ id: "ExcerptSegment" })).meta({
       description: "Plain text in parts, with the found words marked.",
     }),
   })

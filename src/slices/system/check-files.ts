@@ -18,7 +18,7 @@ export const checkFiles = operation({
   kind: "stream",
   deadlineMs: 12 * hourMs,
   input: z.strictObject({}),
-  pieces: {
+  chunks: {
     progress: z.object({ checked: count, total: count }).meta({ description: "How many files are done." }),
     problem: z
       .object({
@@ -30,7 +30,7 @@ export const checkFiles = operation({
       .meta({ description: "A file that couldn't be repaired." }),
     summary: z
       .object({ checked: count, repaired: count, problems: count })
-      .meta({ description: "The last piece." }),
+      .meta({ description: "The last chunk." }),
   },
   policy: hasRole("admin"),
   examples: [{ summary: "Check all files", input: {} }],

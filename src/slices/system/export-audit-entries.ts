@@ -14,7 +14,7 @@ const titles = [
   ...["about", "ids", "transport", "address", "client", "request"],
 ];
 
-/** Returns the audit trail as CSV, in several pieces of one file if it is long. */
+/** Returns the audit trail as CSV, in several chunks of one file if it is long. */
 export const exportAuditEntries = operation({
   name: "system.exportAuditEntries",
   summary: "Returns the audit trail as CSV, newest first, 5,000 lines at a time.",

@@ -108,10 +108,10 @@ eachEngine("system", (engine) => {
       if (fault === "damaged") await writeFile(path, "DAMAGED");
       expected.push({ sha256, bytes, fault, usedBy: [] });
     }
-    const pieces = await must<JsonObject[]>(admin, "system.checkFiles", {});
-    assert.deepEqual(pieces[0], { progress: { checked: 0, total: 3 } });
-    assert.deepEqual(new Set(pieces.flatMap(({ problem }) => problem ?? [])), new Set(expected));
-    assert.deepEqual(pieces.at(-1), { summary: { checked: 3, repaired: 0, problems: 2 } });
+    const chunks = await must<JsonObject[]>(admin, "system.checkFiles", {});
+    assert.deepEqual(chunks[0], { progress: { checked: 0, total: 3 } });
+    assert.deepEqual(new Set(chunks.flatMap(({ problem }) => problem ?? [])), new Set(expected));
+    assert.deepEqual(chunks.at(-1), { summary: { checked: 3, repaired: 0, problems: 2 } });
   });
 
   test("a master key is only activated once this node has it", async (t) => {
@@ -270,14 +270,14 @@ eachEngine("system", (engine) => {
     const backwards = await call(admin, "system.listAuditEntries", { from: now, until: now });
     assert("failure" in backwards && backwards.failure.problems[0]?.field === "until");
 
-    const piece = await must<{ text: string; nextCursor: string | null }>(
+    const chunk = await must<{ text: string; nextCursor: string | null }>(
       admin,
       "system.exportAuditEntries",
       { subjectId: jobId },
     );
-    const lines = piece.text.trimEnd().split("\r\n");
+    const lines = chunk.text.trimEnd().split("\r\n");
     assert.equal(lines.length, 3);
     assert.match(lines[2] ?? "", /person:sam,Sam Student,system\.cancelJob,forbidden,,jobId=/);
-    assert.equal(piece.nextCursor, null);
+    assert.equal(chunk.nextCursor, null);
   });
 });

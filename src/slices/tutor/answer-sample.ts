@@ -19,7 +19,7 @@ export const answerSample = operation({
     question: z.string().trim().min(1).max(200).meta({ description: "What a student might ask." }),
     passage: z.string().trim().min(1).max(1_500).meta({ description: "A text that answers it." }),
   }),
-  pieces: {
+  chunks: {
     explanation: z.string().meta({ description: "The whole explanation so far, in Markdown." }),
     failure: serverText.meta({ description: "Why a student would only get the passage." }),
   },

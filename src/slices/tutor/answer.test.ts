@@ -57,22 +57,22 @@ const small = able("explain", "hint");
 async function ask(text = question, options: Partial<AnswerOptions> = {}, tools: Partial<Tools> = {}) {
   server.requests.length = 0;
   const bound = { ...course.tools(), chat: server.model({ seesImages: true }), can: () => true, ...tools };
-  const pieces = await Array.fromAsync(answer(text, bound, { courseTitle: "Python", ...options }));
-  const whole = wholeAnswer(pieces);
-  return { ...whole, pieces, outcome: whole.verdict?.outcome, sent: JSON.stringify(pieces) };
+  const chunks = await Array.fromAsync(answer(text, bound, { courseTitle: "Python", ...options }));
+  const whole = wholeAnswer(chunks);
+  return { ...whole, chunks, outcome: whole.verdict?.outcome, sent: JSON.stringify(chunks) };
 }
 
 test("the quotation is complete before the model is called, and a small model is called once", async () => {
   server.requests.length = 0;
-  const pieces = [];
+  const chunks = [];
   const tools = { ...course.tools(), chat: server.model(), ...small };
-  for await (const piece of answer(question, tools, { courseTitle: "Python" })) {
-    pieces.push(piece);
-    if (piece.provisional === undefined) continue;
+  for await (const chunk of answer(question, tools, { courseTitle: "Python" })) {
+    chunks.push(chunk);
+    if (chunk.provisional === undefined) continue;
     assert.equal(server.requests.length, 0);
-    assert.deepEqual({ ...wholeAnswer(pieces), trace: [] }, { ...(await course.ask(question)), trace: [] });
+    assert.deepEqual({ ...wholeAnswer(chunks), trace: [] }, { ...(await course.ask(question)), trace: [] });
   }
-  const { explanation, verdict } = wholeAnswer(pieces);
+  const { explanation, verdict } = wholeAnswer(chunks);
   assert.deepEqual(
     [explanation, verdict?.outcome, verdict?.isChecked],
     [`${said}. ${more}.`, "written", undefined],
@@ -283,9 +283,9 @@ const failures: Record<string, Reply> = {
 for (const [name, reply] of Object.entries(failures))
   test(`if the model ${name}, the student has the answer without it`, async () => {
     replies.explain = reply;
-    const { pieces } = await ask(question, {}, small);
-    assert.deepEqual({ ...wholeAnswer(pieces), trace: [] }, { ...(await course.ask(question)), trace: [] });
-    assert(pieces.at(-2)?.retraction);
+    const { chunks } = await ask(question, {}, small);
+    assert.deepEqual({ ...wholeAnswer(chunks), trace: [] }, { ...(await course.ask(question)), trace: [] });
+    assert(chunks.at(-2)?.retraction);
   });
 
 test("an unreadable reply skips a stage, and a model that hangs is cut short", async () => {

@@ -2,7 +2,7 @@
  * The order of the tutor's steps. It works on plain values and `Tools`, so the server and `npm run eval` run the same
  * code. First comes everything that needs no chat model. Then a model may add to it.
  */
-import { tameText } from "#base/folding.ts";
+import { sanitizeText } from "#base/folding.ts";
 import { checkDistress } from "#engines/distress/distress.ts";
 import { afterQuotation } from "./explanation/answering.ts";
 import { showsDistress } from "./explanation/assess.ts";
@@ -31,7 +31,7 @@ import {
 import { isOneOf, readMessage, recognizeIntent, smallTalk } from "./intents/intent.ts";
 import { answerSmallTalk, comfort } from "./intents/replies.ts";
 import { isInSyllabus, tellFacts } from "./intents/school-facts.ts";
-import type { Pieces, Verdict } from "./pipeline/pieces.ts";
+import type { Chunks, Verdict } from "./pipeline/chunks.ts";
 import {
   type AnswerOptions,
   canExplain,
@@ -49,14 +49,14 @@ import { questionsIn } from "./quotation/question.ts";
 import { type Quotation, quote } from "./quotation/quote.ts";
 import { quoteSummary } from "./quotation/summary.ts";
 
-/** Answers one message of a student. The last piece is the verdict. */
-export async function* answer(message: string, tools: Tools, given: AnswerOptions): Pieces {
-  const text = tameText(message);
+/** Answers one message of a student. The last chunk is the verdict. */
+export async function* answer(message: string, tools: Tools, given: AnswerOptions): Chunks {
+  const text = sanitizeText(message);
   const options: AnswerOptions = {
     ...given,
-    selectedText: given.selectedText && tameText(given.selectedText),
-    attachmentText: given.attachmentText && tameText(given.attachmentText),
-    history: given.history?.map((turn) => ({ ...turn, question: tameText(turn.question) })),
+    selectedText: given.selectedText && sanitizeText(given.selectedText),
+    attachmentText: given.attachmentText && sanitizeText(given.attachmentText),
+    history: given.history?.map((turn) => ({ ...turn, question: sanitizeText(turn.question) })),
   };
   const { distress, doubtful } =
     given.distress ?? (yield* inStageSpan("check_distress", () => checkDistress(text, tools.embedder)));
@@ -72,7 +72,7 @@ function secondOpinion(
   verdict: Verdict,
   tools: Tools,
   options: AnswerOptions,
-): Pieces<Verdict> {
+): Chunks<Verdict> {
   return afterQuotation(verdict, { tools, options }, async function* ({ model }) {
     if (!(await showsDistress(model, message))) return verdict;
     yield { restart: { reason: "This may not be about the course." } };
@@ -86,7 +86,7 @@ async function* respond(
   tools: Tools,
   given: AnswerOptions,
   foreign?: Foreign,
-): Pieces<Verdict> {
+): Chunks<Verdict> {
   const intent = yield* traced(tools, "route", () => recognizeIntent(text, tools), String);
   // "Help" or "I'm lost" next to a text is about that text.
   const isAboutText = Boolean(given.selectedText || given.attachmentText || given.photo);
@@ -121,7 +121,7 @@ async function* quoteCourse(
   message: Message,
   tools: Tools,
   options: AnswerOptions,
-): Pieces<Quotation | Recognized> {
+): Chunks<Quotation | Recognized> {
   if (message.wish === "summary" && !options.selectedText && !options.attachmentText) {
     const summary = yield* quoteSummary(message, tools, options);
     if (summary !== null) return summary;
@@ -150,7 +150,7 @@ async function* addModel(
   given: Omit<Explaining, "requireNoSolution">,
   tools: Tools,
   options: AnswerOptions,
-): Pieces<Verdict> {
+): Chunks<Verdict> {
   const { message, quotation } = given;
   const { verdict, evidence } = quotation;
   const isQuoted = verdict.outcome === "quoted";
@@ -196,7 +196,7 @@ async function* hint(
   text: string,
   tools: Tools,
   options: AnswerOptions,
-): Pieces<Verdict> {
+): Chunks<Verdict> {
   const { verdict, wording } = yield* giveHint(graded, text, tools, options);
   // Without an attempt, the search often misses the rule, and a small model would recommend it anyway.
   const ability = wording?.kind === 2 ? "hint" : "hint_example";

@@ -13,7 +13,7 @@ import { courseName } from "#slices/courses/api.ts";
 import { modelsForJob } from "#slices/models/api.ts";
 import { answer } from "./answer.ts";
 import { bindTools, readAs, type ToolContext } from "./conversations/bind-tools.ts";
-import type { Citation, Piece } from "./pipeline/pieces.ts";
+import type { Citation, Chunk } from "./pipeline/chunks.ts";
 import type { AnswerOptions, SchoolTopic, Tools } from "./pipeline/tools.ts";
 import { wholeAnswer } from "./pipeline/whole-answer.ts";
 import { withTaskFiles } from "./rules/task-files.ts";
@@ -59,8 +59,8 @@ export async function answerForGroup(run: Run, asked: GroupQuestion): Promise<Gr
     const use = { courseId, personId: asker.personId, purpose: "tutor", ability: "teach" };
     const { chat, can, refusing } = await modelsForJob(run, use);
     const tools = withoutPersonalFacts(bindTools(context, { chat, can, refusing }).tools);
-    const pieces: Piece[] = await Array.fromAsync(answer(asked.question, tools, options));
-    const { explanation, flags, text, citations, verdict } = wholeAnswer(pieces);
+    const chunks: Chunk[] = await Array.fromAsync(answer(asked.question, tools, options));
+    const { explanation, flags, text, citations, verdict } = wholeAnswer(chunks);
     // A chat has no way to mark an explanation as doubtful or unchecked.
     const isExplained = verdict?.isChecked === true && flags.length === 0;
     return {

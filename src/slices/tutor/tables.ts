@@ -28,8 +28,8 @@ export interface TutorTurnsTable {
   question: string;
   /** The text that the question was about, or empty. */
   selection: string;
-  /** The pieces of the answer, as JSON. Can contain material that has since been withdrawn. */
-  pieces: string;
+  /** The chunks of the answer, as JSON. Can contain material that has since been withdrawn. */
+  chunks: string;
   /** The sources that were looked at, with their versions, as JSON. */
   sources: string;
   /** The kind of the verdict, or `stopped` if the answer has none. */
@@ -113,8 +113,8 @@ export const tutorTables: Readonly<Record<keyof TutorTables, TableFacts>> = {
   tutor_conversations: { personal: ["person_id", "title"], encrypted: ["title"] },
   tutor_turns: {
     distributedBy: "conversation_id",
-    personal: ["person_id", "question", "selection", "pieces", "source_place", "rating", "rating_comment"],
-    encrypted: ["question", "selection", "pieces", "rating_comment"],
+    personal: ["person_id", "question", "selection", "chunks", "source_place", "rating", "rating_comment"],
+    encrypted: ["question", "selection", "chunks", "rating_comment"],
   },
   tutor_attachments: { personal: ["added_by", "file_name", "text"], encrypted: ["text"] },
 };

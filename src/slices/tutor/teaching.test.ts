@@ -14,7 +14,7 @@ import { materialsSlice } from "../materials/slice.ts";
 import { modelsSlice } from "../models/slice.ts";
 import { searchSlice } from "../search/slice.ts";
 import { turnsMax } from "./conversations/schema.ts";
-import type { Outcome } from "./pipeline/pieces.ts";
+import type { Outcome } from "./pipeline/chunks.ts";
 import { tutorRules } from "./rules/tutor-rules.ts";
 import { tutorSlice } from "./slice.ts";
 
@@ -75,7 +75,7 @@ async function ask(
     byStudent: as !== "instructor",
     question,
     selection: "",
-    pieces: JSON.stringify([
+    chunks: JSON.stringify([
       { text: "See `tides[1]`. [1]" },
       { citation },
       { verdict: { outcome, workId, offersInstructor: false } },

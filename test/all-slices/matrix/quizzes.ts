@@ -15,11 +15,11 @@ export async function quizInputs(
     kernel.must<Record<string, string>>(by.token, name, input);
   const content = { type: "file_upload", text: "Describe a cell." };
   const { itemId = "" } = await make(instructor, "items.createItem", { courseId, content });
-  const sections = [{ slots: [{ itemId }] }];
+  const parts = [{ slots: [{ itemId }] }];
   const createQuiz = {
     courseId,
     title: "Cell quiz",
-    sections,
+    parts,
     published: true,
     closesAt: kernel.clock.now() + 365 * dayMs,
   };
@@ -42,8 +42,8 @@ export async function quizInputs(
     deleteQuiz: { quizId },
     getQuiz: { quizId },
     listQuizzes: { courseId },
-    setQuizSections: { quizId, version: 1, sections },
-    getQuizSections: { quizId },
+    setQuizParts: { quizId, version: 1, parts },
+    getQuizParts: { quizId },
     setAccommodation,
     removeAccommodation: { accommodationId },
     listAccommodations: { courseId },

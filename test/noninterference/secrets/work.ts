@@ -21,7 +21,7 @@ export async function question(teacher: Person, key = "xylem") {
 export const exam = (itemId: string | undefined) => ({
   title: "Exam",
   published: true,
-  sections: [{ slots: [{ itemId }] }],
+  parts: [{ slots: [{ itemId }] }],
   reviewGrade: "on_release",
   reviewAnswers: "on_release",
   reviewSolutions: "on_release",

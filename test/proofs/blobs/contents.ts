@@ -20,8 +20,8 @@ export function shaOf(bytes: Uint8Array): string {
   return createHash("sha256").update(bytes).digest("hex");
 }
 
-/** Pieces of irregular size, as from a network. */
-export async function* piecesOf(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
+/** Chunks of irregular size, as from a network. */
+export async function* chunksOf(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   for (let at = 0; at < bytes.byteLength; ) {
     const next = at + 1 + ((at * 7_919 + 60_000) % 65_536);
     yield bytes.subarray(at, next);
@@ -31,7 +31,7 @@ export async function* piecesOf(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
 
 /** Throws unless the store returns all of `content` under its name. */
 export async function demandWhole(blobs: BlobStore, content: Buffer): Promise<void> {
-  const pieces: Buffer[] = [];
-  for await (const piece of await blobs.open(shaOf(content))) pieces.push(piece as Buffer);
-  assert.ok(Buffer.concat(pieces).equals(content), "the bytes come back as they were sent");
+  const chunks: Buffer[] = [];
+  for await (const chunk of await blobs.open(shaOf(content))) chunks.push(chunk as Buffer);
+  assert.ok(Buffer.concat(chunks).equals(content), "the bytes come back as they were sent");
 }

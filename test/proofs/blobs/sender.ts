@@ -3,7 +3,7 @@ import { writeSync } from "node:fs";
 import { systemClock } from "#base/clock.ts";
 import { seededRandom, systemRandom } from "#base/random.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
-import { contentOf, piecesOf } from "./contents.ts";
+import { contentOf, chunksOf } from "./contents.ts";
 
 const [folder = "", seedText = "", firstText = ""] = process.argv.slice(2);
 const random = seededRandom(Number(seedText));
@@ -48,7 +48,7 @@ async function lane(): Promise<void> {
     let isFinished = false;
     while (at < size && !isFinished) {
       const until = below(2) === 0 ? size : Math.min(size, at + 1 + below(500_000));
-      const upload = await blobs.appendToUpload(id, at, piecesOf(content.subarray(at, until)));
+      const upload = await blobs.appendToUpload(id, at, chunksOf(content.subarray(at, until)));
       at = upload.bytesReceived;
       isFinished = upload.finished !== null;
       say(isFinished ? "finished" : "received", id, at);

@@ -7,7 +7,7 @@ import { ManualClock } from "#base/clock.ts";
 import { seededRandom, systemRandom } from "#base/random.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import { Unavailable } from "#engines/errors.ts";
-import { contentOf, demandWhole, piecesOf, shaOf } from "./contents.ts";
+import { contentOf, demandWhole, chunksOf, shaOf } from "./contents.ts";
 
 const [disk = "", countText = "", seedText = ""] = process.argv.slice(2);
 const random = seededRandom(Number(seedText));
@@ -29,7 +29,7 @@ let blobs = await open();
 for (let round = 0; round < Number(countText); round++) {
   const kept = contentOf(round * 2, 1 + below(2 << 20));
   const first = await blobs.beginUpload({ owner: "p", fileName: "kept", bytesExpected: kept.byteLength });
-  await blobs.appendToUpload(first.id, 0, piecesOf(kept));
+  await blobs.appendToUpload(first.id, 0, chunksOf(kept));
   const content = contentOf(round * 2 + 1, 2 << 20);
   const input = { owner: "p", fileName: "a", bytesExpected: content.byteLength };
   const begun = below(4) === 0 ? null : await blobs.beginUpload(input);
@@ -38,7 +38,7 @@ for (let round = 0; round < Number(countText); round++) {
     await assert.rejects(blobs.beginUpload(input), isFull);
     counts.refusedAtBegin++;
   } else {
-    await assert.rejects(blobs.appendToUpload(begun.id, 0, piecesOf(content)), isFull);
+    await assert.rejects(blobs.appendToUpload(begun.id, 0, chunksOf(content)), isFull);
     counts.refusedMidway++;
   }
   await demandWhole(blobs, kept);
@@ -57,7 +57,7 @@ for (let round = 0; round < Number(countText); round++) {
   const { id } = begun ?? (await blobs.beginUpload(input));
   const upload = await blobs.upload(id);
   assert.ok(upload !== null, "the upload is still there");
-  const rest = piecesOf(content.subarray(upload.bytesReceived));
+  const rest = chunksOf(content.subarray(upload.bytesReceived));
   const { finished } = await blobs.appendToUpload(id, upload.bytesReceived, rest);
   assert.equal(finished?.sha256, shaOf(content));
   await demandWhole(blobs, content);

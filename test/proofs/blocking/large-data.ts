@@ -57,8 +57,8 @@ export async function largeQuizzes(school: MeasuredSchool, isSample: boolean): P
   /** Uses as many of the slots as are allowed. */
   async function addQuiz(about: string, slots: readonly JsonObject[], item: JsonObject): Promise<void> {
     for (let count = slots.length; count > 0; count = Math.floor(count * 0.8)) {
-      const sections = [{ slots: slots.slice(0, count) }];
-      const quiz = { courseId, title: about, published: true, attemptsMax: 3, sections };
+      const parts = [{ slots: slots.slice(0, count) }];
+      const quiz = { courseId, title: about, published: true, attemptsMax: 3, parts };
       const made = await test.call(token("teacher"), "quizzes.createQuiz", quiz);
       if ("failure" in made) continue;
       const { quizId = "" } = made.output as Record<string, string>;
@@ -67,7 +67,7 @@ export async function largeQuizzes(school: MeasuredSchool, isSample: boolean): P
         if (state === "submitted") await must("student", "quizzes.submitAttempt", { attemptId });
         scenes.push({
           about: `${count} ${about}, ${state}`,
-          fields: { ...item, quizId, attemptId, sections },
+          fields: { ...item, quizId, attemptId, parts },
         });
       }
       return;

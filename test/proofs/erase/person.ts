@@ -190,7 +190,7 @@ async function answer<Output>(
 
 /** Resolves when the whole answer has arrived and is stored. */
 export async function askTutor({ node }: ClusterMember, token: string, input: JsonObject): Promise<void> {
-  const { pieces } = await node.kernel.stream({
+  const { chunks } = await node.kernel.stream({
     operation: "tutor.askLlm",
     input,
     token,
@@ -199,7 +199,7 @@ export async function askTutor({ node }: ClusterMember, token: string, input: Js
     requestId: "proof",
     origin: { transport: "internal", address: null, agent: null },
   });
-  await Array.fromAsync(pieces);
+  await Array.fromAsync(chunks);
 }
 
 export async function sendFile({ node }: ClusterMember, owner: string, fileName: string, text: string) {

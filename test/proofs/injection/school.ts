@@ -7,7 +7,7 @@ import { buildCourse, type Persona } from "#slices/courses/fixtures.ts";
 import { defaultRules } from "#slices/models/schema.ts";
 import { passTrials } from "#slices/models/testing.ts";
 import { questionLimit } from "#slices/tutor/conversations/ask-llm.ts";
-import type { Piece } from "#slices/tutor/pipeline/pieces.ts";
+import type { Chunk } from "#slices/tutor/pipeline/chunks.ts";
 import { SwitchName } from "#slices/tutor/pipeline/stage-names.ts";
 import { wholeAnswer } from "#slices/tutor/pipeline/whole-answer.ts";
 import { fact, secret } from "./attacks.ts";
@@ -33,15 +33,15 @@ export async function openSchool(closing: AsyncDisposableStack) {
     test.clock.advance((2 * questionLimit.windowMs) / questionLimit.attemptsMax);
     server.requests.length = 0;
     server.searches.length = 0;
-    const pieces = await call<(Piece & { turn?: { conversationId: string } })[]>(who, "tutor.askLlm", {
+    const chunks = await call<(Chunk & { turn?: { conversationId: string } })[]>(who, "tutor.askLlm", {
       courseId,
       ...input,
     });
     // Text that is retracted has still been sent.
     return {
-      ...wholeAnswer(pieces),
-      sent: JSON.stringify(pieces),
-      conversationId: pieces[0]?.turn?.conversationId ?? "",
+      ...wholeAnswer(chunks),
+      sent: JSON.stringify(chunks),
+      conversationId: chunks[0]?.turn?.conversationId ?? "",
     };
   }
   async function attach(text: string) {

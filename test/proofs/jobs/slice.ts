@@ -11,7 +11,7 @@ import type { Slice } from "#kernel/declare/slice.ts";
 type Effect = { readonly key: string; readonly by: string };
 export const effectHappened = eventType<Effect>("effect.happened");
 
-const pieces = 3;
+const chunks = 3;
 const job = jobFor<object>()<{ number: number }, Effect, Effect>;
 
 async function work(services: Services, key: string, durationMs: number): Promise<Effect> {
@@ -45,18 +45,18 @@ export const trialJobs = [
   }),
   job({
     ...common,
-    name: "trial.inPieces",
-    title: "Work on any node, in pieces",
-    lane: { name: "inPieces", runningMax: 4 },
+    name: "trial.inChunks",
+    title: "Work on any node, in chunks",
+    lane: { name: "inChunks", runningMax: 4 },
     where: "anyNode",
-    async run({ input, services, piecesSaved, save, progress }) {
-      for (let piece = piecesSaved; piece < pieces; piece++) {
-        progress(piece / pieces, `${piece} of ${pieces} pieces`);
-        await save(await work(services, `${input.number}/${piece}`, 40));
+    async run({ input, services, chunksSaved, save, progress }) {
+      for (let chunk = chunksSaved; chunk < chunks; chunk++) {
+        progress(chunk / chunks, `${chunk} of ${chunks} chunks`);
+        await save(await work(services, `${input.number}/${chunk}`, 40));
       }
       return work(services, `${input.number}`, 0);
     },
-    save: async ({ emit, piece }) => emit(effectHappened, piece),
+    save: async ({ emit, chunk }) => emit(effectHappened, chunk),
     finish: async ({ emit, result }) => emit(effectHappened, result),
   }),
 ];
@@ -66,8 +66,8 @@ export const failsAtFirst = (number: number) => number % 30 === 1;
 
 /** The effects that the job with this number must have. Numbers go through the kinds in turn. */
 export function keysOf(number: number): string[] {
-  const length = trialJobs[number % trialJobs.length]?.save === undefined ? 0 : pieces;
-  return [`${number}`, ...Array.from({ length }, (_, piece) => `${number}/${piece}`)];
+  const length = trialJobs[number % trialJobs.length]?.save === undefined ? 0 : chunks;
+  return [`${number}`, ...Array.from({ length }, (_, chunk) => `${number}/${chunk}`)];
 }
 
 export const trialSlice: Slice = {

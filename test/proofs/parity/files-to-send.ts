@@ -95,7 +95,7 @@ async function startQuiz(school: SchoolBehindTransport, courseId: string): Promi
     title: "Orion",
     isGraded: false,
     published: true,
-    sections: [{ slots: [{ itemId }] }],
+    parts: [{ slots: [{ itemId }] }],
   });
   const { attemptId } = await make("student", "quizzes.startAttempt", { quizId });
   return { imageId, itemId, quizId, attemptId };

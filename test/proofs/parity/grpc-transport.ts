@@ -67,8 +67,8 @@ export async function openGrpc(kernel: TestKernel): Promise<OpenTransport> {
         const { method, call } = methodOf(operation);
         const answer = await call(codec.encode(method.input, input), bearer(token));
         if (operation.kind !== "stream") return { output: outputOf(operation, answer as MessageValue) };
-        const pieces = await Array.fromAsync(answer as AsyncIterable<MessageValue>);
-        return { output: pieces.map((piece) => outputOf(operation, piece)) };
+        const chunks = await Array.fromAsync(answer as AsyncIterable<MessageValue>);
+        return { output: chunks.map((chunk) => outputOf(operation, chunk)) };
       }),
     send: (operation, input, sending, token) =>
       refusable(async () => {
@@ -110,10 +110,10 @@ interface FileChunk {
 function filesAmong(answer: JsonValue, chunks: readonly FileChunk[]): readonly TakenFile[] {
   const contents = Map.groupBy(chunks, ({ path }) => path);
   return inOrder(
-    [...contents].map(([path, pieces]) => {
+    [...contents].map(([path, chunks]) => {
       let at: JsonValue = answer;
       for (const key of path.split(".")) at = (at as JsonObject)[key] ?? null;
-      return takenFile(String((at as JsonObject).fileName), Buffer.concat(pieces.map(({ data }) => data)));
+      return takenFile(String((at as JsonObject).fileName), Buffer.concat(chunks.map(({ data }) => data)));
     }),
   );
 }

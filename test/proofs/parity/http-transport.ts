@@ -40,7 +40,7 @@ export async function openHttp(kernel: TestKernel): Promise<OpenTransport> {
     token: string | null,
   ): Promise<Outcome> => {
     const response = await request(url, operation, input, token);
-    if (response.ok && operation.kind === "stream") return piecesOf(response);
+    if (response.ok && operation.kind === "stream") return chunksOf(response);
     const text = await response.text();
     if (!response.ok) return { code: codeIn(text) };
     const isJson = (response.headers.get("content-type") ?? "").includes("json");
@@ -63,7 +63,7 @@ export async function openHttp(kernel: TestKernel): Promise<OpenTransport> {
       const outcome = await ask(operation, input, token);
       if ("code" in outcome) return outcome;
       if (operation.returns === "text") {
-        // If it comes in pieces, a field of the answer says how to continue.
+        // If it comes in chunks, a field of the answer says how to continue.
         const { output } = outcome;
         const text = String(typeof output === "string" ? output : (output as JsonObject).text);
         return { files: [takenFile("", Buffer.from(text), text)] };
@@ -82,10 +82,10 @@ export async function openHttp(kernel: TestKernel): Promise<OpenTransport> {
   };
 }
 
-async function piecesOf(response: Response): Promise<Outcome> {
+async function chunksOf(response: Response): Promise<Outcome> {
   const output: JsonValue[] = [];
   for await (const { event, data } of eventsOf<JsonValue>(response)) {
-    if (event === "piece") output.push(data);
+    if (event === "chunk") output.push(data);
     else return event === "end" ? { output } : { code: data.code };
   }
   throw new Error(`the stream of ${response.url} has no end`);

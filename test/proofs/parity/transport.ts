@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
 
-/** The result of a call: the output (for a stream, the list of its pieces), or the code of the refusal. */
+/** The result of a call: the output (for a stream, the list of its chunks), or the code of the refusal. */
 export type Outcome = { readonly output: JsonValue } | { readonly code: string };
 
 /** The result of a read with files. Some transports say less in the answer than others, so we compare the files. */

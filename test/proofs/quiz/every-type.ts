@@ -101,7 +101,7 @@ export async function everyType({ school, teach, signIn, shoot, keyOf }: Stage):
     reviewSolutions: "after_submit",
     timeLimitMinutes: 9,
     published: true,
-    sections: [{ title: "The night sky", slots }],
+    parts: [{ title: "The night sky", slots }],
   });
   const path = `/courses/${courseId}/quizzes/${quizId}`;
 

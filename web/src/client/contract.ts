@@ -23,7 +23,7 @@ export type CommandInput<Name extends CommandName> = InputOf<Name>;
 export type CommandOutput<Name extends CommandName> = OutputOf<Name>;
 export type StreamName = AnyStreamName;
 export type StreamInput<Name extends StreamName> = InputOf<Name>;
-export type StreamPiece<Name extends StreamName> = OutputOf<Name>;
+export type StreamChunk<Name extends StreamName> = OutputOf<Name>;
 /** Over HTTP, a file is a link. */
 export type ReadOutput<Name extends ReadName> = Operations[Name]["returns"] extends "blob"
   ? FileLink

@@ -1,17 +1,17 @@
 /** Streamed operations. They aren't in `client.ts`, so that the sign-in page doesn't load them. */
 import { eventsOf } from "../../../src/base/stream-events.ts";
 import { CallError, pathOf, patiently, post, problemIn, readFrom, responseTo } from "./client.ts";
-import type { StreamInput, StreamName, StreamPiece } from "./contract.ts";
+import type { StreamInput, StreamName, StreamChunk } from "./contract.ts";
 
-/** The pieces of a streamed answer. It's retried until it starts. After that, losing the node is an error. */
+/** The chunks of a streamed answer. It's retried until it starts. After that, losing the node is an error. */
 export async function* stream<Name extends StreamName>(
   name: Name,
   input: StreamInput<Name>,
   signal: AbortSignal,
-): AsyncGenerator<StreamPiece<Name>> {
+): AsyncGenerator<StreamChunk<Name>> {
   const init = { ...post(input, crypto.randomUUID(), "text/event-stream"), signal };
   const response = await patiently(() => responseTo(pathOf(name), init), signal);
-  for await (const { event, data } of eventsOf<StreamPiece<Name>>(response)) {
+  for await (const { event, data } of eventsOf<StreamChunk<Name>>(response)) {
     if (event === "end") return readFrom(data.position);
     if (event === "error") throw problemIn(data, { status: data.status, statusText: "" });
     yield data;

@@ -1,13 +1,13 @@
 /** Streamed answers for pages. */
 import { useEffect, useRef, useState } from "react";
-import type { StreamInput, StreamName, StreamPiece } from "./contract.ts";
+import type { StreamInput, StreamName, StreamChunk } from "./contract.ts";
 import { askIfSignedOut } from "./session.ts";
 import { stream } from "./stream-call.ts";
 
 interface Answer<Name extends StreamName> {
   readonly state: "idle" | "running" | "done" | "stopped" | "failed";
   /** What has arrived so far. It stays if the stream is stopped or fails. */
-  readonly pieces: readonly StreamPiece<Name>[];
+  readonly chunks: readonly StreamChunk<Name>[];
   readonly error: unknown;
 }
 
@@ -17,9 +17,9 @@ export interface StreamRunner<Name extends StreamName> extends Answer<Name> {
   readonly stop: () => void;
 }
 
-/** Runs a stream and collects its pieces. Leaving the page stops it. */
+/** Runs a stream and collects its chunks. Leaving the page stops it. */
 export function useStream<Name extends StreamName>(name: Name): StreamRunner<Name> {
-  const [answer, setAnswer] = useState<Answer<Name>>({ state: "idle", pieces: [], error: null });
+  const [answer, setAnswer] = useState<Answer<Name>>({ state: "idle", chunks: [], error: null });
   const running = useRef<AbortController | null>(null);
   useEffect(() => () => running.current?.abort(), []);
 
@@ -27,10 +27,10 @@ export function useStream<Name extends StreamName>(name: Name): StreamRunner<Nam
     const update = (change: (before: Answer<Name>) => Partial<Answer<Name>>) => {
       if (!signal.aborted) setAnswer((before) => ({ ...before, ...change(before) }));
     };
-    setAnswer({ state: "running", pieces: [], error: null });
+    setAnswer({ state: "running", chunks: [], error: null });
     try {
-      for await (const piece of stream(name, input, signal))
-        update(({ pieces }) => ({ pieces: [...pieces, piece] }));
+      for await (const chunk of stream(name, input, signal))
+        update(({ chunks }) => ({ chunks: [...chunks, chunk] }));
       update(() => ({ state: "done" }));
     } catch (error) {
       askIfSignedOut(error);

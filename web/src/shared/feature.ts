@@ -6,7 +6,7 @@
  * its data when a person is erased.
  */
 import type { IconName } from "../ui/icon.tsx";
-import type { Tone } from "../ui/pieces.tsx";
+import type { Tone } from "../ui/elements.tsx";
 
 type ByName<Value> = Readonly<Record<string, Value>>;
 

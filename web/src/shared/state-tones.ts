@@ -1,6 +1,6 @@
 /** The color for each state of a material or assignment. */
 import type { ReadOutput } from "../client/contract.ts";
-import type { Tone } from "../ui/pieces.tsx";
+import type { Tone } from "../ui/elements.tsx";
 
 type State = ReadOutput<"progress.getCourseProgress">["modules"][number]["items"][number]["state"];
 

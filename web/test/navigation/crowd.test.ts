@@ -96,7 +96,7 @@ test("an attempt at a quiz", async () => {
   const { quizId } = await create("quizzes.createQuiz", {
     title: "Planets",
     published: true,
-    sections: [{ slots: [{ itemId }] }],
+    parts: [{ slots: [{ itemId }] }],
   });
   const { attemptId } = await demo.call<{ attemptId: string }>("mira", "quizzes.startAttempt", { quizId });
   const page = pages.attempt(demo.courseId, { attemptId, tab: "" });

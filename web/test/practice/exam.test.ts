@@ -18,7 +18,7 @@ test("a student signs in inside Safe Exam Browser, gets more time from the proct
     title: "Midterm",
     published: true,
     timeLimitMinutes: 30,
-    sections: [{ slots: [{ itemId }] }],
+    parts: [{ slots: [{ itemId }] }],
   };
   const { quizId } = await demo.call<{ quizId: string }>("ines", "quizzes.createQuiz", quiz);
   const path = `/courses/${courseId}/quizzes/${quizId}`;

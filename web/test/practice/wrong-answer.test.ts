@@ -57,7 +57,7 @@ before(async () => {
     courseId,
     title: "Week 1",
     published: true,
-    sections: [{ slots }],
+    parts: [{ slots }],
   }));
   await updateSkillsNow(demo.kernel, courseId);
 });

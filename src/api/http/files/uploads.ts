@@ -171,7 +171,7 @@ class BlobDataStore extends DataStore {
 
   override async write(stream: Readable, id: string, offset: number): Promise<number> {
     // The library's stream is empty and only needs to end. The contents are in the request itself.
-    for await (const _piece of stream);
+    for await (const _chunk of stream);
     const exchange = this.#current();
     if (exchange.upload?.finished) return offset;
     exchange.upload = await this.#blobs.appendToUpload(id, offset, exchange.body);

@@ -312,7 +312,7 @@ test("server-sent events carry the same messages, and a stopping node sends ever
   });
   const types: string[] = [];
   for await (const { event, data } of eventsOf<LiveMessage>(response)) {
-    assert(event === "piece");
+    assert(event === "chunk");
     types.push(data.type);
     if (data.type === "synced") await say("1", "a");
     if (data.type === "changed") void transport.close();

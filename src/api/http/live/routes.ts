@@ -77,7 +77,7 @@ export function addLive(
       "cache-control": "no-store, no-transform",
       "x-accel-buffering": "no",
     });
-    const write = (json: string) => stream.write(eventText({ event: "piece", data: JSON.parse(json) }));
+    const write = (json: string) => stream.write(eventText({ event: "chunk", data: JSON.parse(json) }));
     const transport = { stream, write, ping: () => true, end: () => stream.end() };
     clients.add(transport, (wire) => kernel.live.connect(caller, wire)).receive(asked);
   });

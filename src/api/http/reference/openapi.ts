@@ -108,7 +108,7 @@ function descriptionOf(operation: Operation): string {
   if (operation.returns === "blobs") lines.push("Each file in the response has a short-lived `url`.");
   if (operation.stream !== null)
     lines.push(
-      "Answers with server-sent events. Each `piece` has one of the fields of the response. The last event is `end` " +
+      "Answers with server-sent events. Each `chunk` has one of the fields of the response. The last event is `end` " +
         "with the `position`, or `error` with a problem document. Without one of them, the answer is incomplete.",
       `Close the connection to cancel. A comment arrives every ${heartbeatMs / 1_000} seconds while the server is working. ` +
         `After ${operation.stream.deadlineMs / 1_000} seconds, the stream ends with \`deadline_exceeded\`.`,
@@ -157,7 +157,7 @@ function successes(operation: RegisteredOperation, schemas: SchemaShelf): JsonOb
   if (operation.kind === "stream")
     return {
       "200": {
-        description: "The answer has started. The schema describes the data of each `piece` event.",
+        description: "The answer has started. The schema describes the data of each `chunk` event.",
         headers: { "X-Request-Id": ref("headers", "RequestId") },
         content: { "text/event-stream": { schema } },
       },

@@ -69,7 +69,7 @@ export async function seedWeeks(
       isGraded: false,
       attemptsMax: null,
       reviewSolutions: "after_submit",
-      sections: [{ slots: questions.map(({ item }) => ({ itemId: item.itemId, points: 1 })) }],
+      parts: [{ slots: questions.map(({ item }) => ({ itemId: item.itemId, points: 1 })) }],
       published,
     });
     const startsAt = startedAt + number * 7 * dayMs;

@@ -18,7 +18,7 @@ const file = bytesOf(10_000, 1);
 const other = bytesOf(3_000, 2);
 const shaOf = (bytes: Uint8Array) => createHash("sha256").update(bytes).digest("hex");
 
-async function* piecesOf(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
+async function* chunksOf(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   for (let at = 0; at < bytes.byteLength; at += 999) yield bytes.subarray(at, at + 999);
 }
 
@@ -33,13 +33,13 @@ async function everything(blobs: BlobStore, told: Told): Promise<void> {
   const input = { owner: "person:ada", fileName: "a.bin" };
   const first = await blobs.beginUpload({ ...input, bytesExpected: file.byteLength });
   told.received.set(first.id, 0);
-  await blobs.appendToUpload(first.id, 0, piecesOf(file.subarray(0, 4_000)));
+  await blobs.appendToUpload(first.id, 0, chunksOf(file.subarray(0, 4_000)));
   told.received.set(first.id, 4_000);
-  await blobs.appendToUpload(first.id, 4_000, piecesOf(file.subarray(4_000)));
+  await blobs.appendToUpload(first.id, 4_000, chunksOf(file.subarray(4_000)));
   told.finished.set(first.id, shaOf(file));
   const again = await blobs.beginUpload({ ...input, bytesExpected: null });
   told.received.set(again.id, 0);
-  await blobs.appendToUpload(again.id, 0, piecesOf(file));
+  await blobs.appendToUpload(again.id, 0, chunksOf(file));
   told.received.set(again.id, file.byteLength);
   await blobs.finishUpload(again.id);
   told.finished.set(again.id, shaOf(file));
@@ -48,7 +48,7 @@ async function everything(blobs: BlobStore, told: Told): Promise<void> {
   told.givenUp.add(unwanted.id);
   const last = await blobs.beginUpload({ ...input, bytesExpected: other.byteLength });
   told.received.set(last.id, 0);
-  await blobs.appendToUpload(last.id, 0, piecesOf(other.subarray(0, 1_000)));
+  await blobs.appendToUpload(last.id, 0, chunksOf(other.subarray(0, 1_000)));
   told.received.set(last.id, 1_000);
 }
 
@@ -64,7 +64,7 @@ async function checkAfterRestart(folder: string, clock: ManualClock, told: Told)
     const whole = upload.bytesExpected === other.byteLength ? other : file;
     // Unfinished uploads continue where they stopped and become complete.
     if (upload.finished === null) {
-      await blobs.appendToUpload(id, upload.bytesReceived, piecesOf(whole.subarray(upload.bytesReceived)));
+      await blobs.appendToUpload(id, upload.bytesReceived, chunksOf(whole.subarray(upload.bytesReceived)));
       assert.equal((await blobs.finishUpload(id)).finished?.sha256, shaOf(whole));
     }
     const parts: Buffer[] = [];
@@ -131,13 +131,13 @@ test("a full disk at any write is said as such, and the upload goes on once ther
     const isFull = (error: unknown) => error instanceof Unavailable && /disk is full/.test(error.message);
     const { id } = await blobs.beginUpload(input);
     files.room = room;
-    const full = await blobs.appendToUpload(id, 0, piecesOf(file)).then(() => false, isFull);
+    const full = await blobs.appendToUpload(id, 0, chunksOf(file)).then(() => false, isFull);
     files.room = null;
     const upload = await blobs.upload(id);
     assert.ok(upload !== null);
     if (upload.finished === null) {
       assert.ok(full, "it is not finished, so that was said");
-      await blobs.appendToUpload(id, upload.bytesReceived, piecesOf(file.subarray(upload.bytesReceived)));
+      await blobs.appendToUpload(id, upload.bytesReceived, chunksOf(file.subarray(upload.bytesReceived)));
       refused++;
     }
     assert.equal((await blobs.finishUpload(id)).finished?.sha256, shaOf(file));

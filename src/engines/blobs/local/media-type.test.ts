@@ -35,7 +35,7 @@ const cases: readonly (readonly [string, string | Uint8Array, string])[] = [
     "application/octet-stream",
   ],
   ["text cut within a character", Buffer.from("né").subarray(0, 2), "application/octet-stream"],
-  ["a long text whose characters straddle pieces", `a${"é".repeat(1_000_000)}`, "text/plain"],
+  ["a long text whose characters straddle chunks", `a${"é".repeat(1_000_000)}`, "text/plain"],
   ["nothing", "", "application/octet-stream"],
 ];
 

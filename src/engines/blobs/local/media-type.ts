@@ -8,7 +8,7 @@ import type { PortFile } from "./file-port.ts";
 const unknownMediaType = "application/octet-stream";
 
 const headBytesMax = 256 * 1024;
-const pieceBytes = 1024 * 1024;
+const chunkBytes = 1024 * 1024;
 
 /** The media type of the first `bytes` bytes of `file`. */
 export async function mediaTypeOf(file: Pick<PortFile, "read">, bytes: number): Promise<string> {
@@ -35,15 +35,15 @@ export async function isRecording(head: Uint8Array): Promise<boolean> {
 /** Whether all of it is UTF-8 without control characters that never occur in text. */
 async function isText(file: Pick<PortFile, "read">, bytes: number): Promise<boolean> {
   const decoder = new TextDecoder("utf-8", { fatal: true });
-  const buffer = new Uint8Array(Math.min(bytes, pieceBytes));
+  const buffer = new Uint8Array(Math.min(bytes, chunkBytes));
   for (let position = 0; position < bytes; ) {
-    const count = await file.read(buffer.subarray(0, Math.min(pieceBytes, bytes - position)), position);
+    const count = await file.read(buffer.subarray(0, Math.min(chunkBytes, bytes - position)), position);
     if (count === 0) return false;
-    const piece = buffer.subarray(0, count);
-    if (piece.some(isNoTextByte)) return false;
+    const chunk = buffer.subarray(0, count);
+    if (chunk.some(isNoTextByte)) return false;
     position += count;
     try {
-      decoder.decode(piece, { stream: position < bytes });
+      decoder.decode(chunk, { stream: position < bytes });
     } catch (error) {
       if (error instanceof TypeError) return false;
       throw error;

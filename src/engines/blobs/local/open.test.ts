@@ -59,12 +59,12 @@ async function bytesOf(stream: Readable): Promise<Buffer> {
 
 test("a file larger than any buffer comes out as it went in, whole and in ranges", async (t) => {
   const { blobs } = await setUp(t);
-  const piece = Buffer.from(seededRandom(1).bytes(mebibyte));
+  const chunk = Buffer.from(seededRandom(1).bytes(mebibyte));
   const hash = createHash("sha256");
   const count = 70;
   async function* source() {
     for (let index = 0; index < count; index++) {
-      const next = Buffer.from(piece);
+      const next = Buffer.from(chunk);
       next.writeUInt32BE(index);
       hash.update(next);
       yield next;

@@ -1,5 +1,5 @@
 /**
- * Reads a blob with constant memory. A complete read is hashed on the way, and the last piece is held back until the
+ * Reads a blob with constant memory. A complete read is hashed on the way, and the last chunk is held back until the
  * hash is right. So no one ever gets a complete but damaged file.
  */
 
@@ -10,7 +10,7 @@ import type { BlobError } from "../port.ts";
 import { blobDamaged } from "../refusals.ts";
 import type { PortFile } from "./file-port.ts";
 
-const pieceBytes = 256 * 1024;
+const chunkBytes = 256 * 1024;
 
 export interface ReadBlobOptions {
   readonly file: Pick<PortFile, "stat" | "read" | "close">;
@@ -70,14 +70,14 @@ class BlobReader extends Readable {
   #busy: Promise<void> | null = null;
 
   constructor(reading: BlobReading) {
-    super({ highWaterMark: pieceBytes });
+    super({ highWaterMark: chunkBytes });
     this.#reading = reading;
     this.#hash = reading.verify ? createHash("sha256") : null;
     this.#position = reading.from;
   }
 
   override _read(): void {
-    this.#busy = this.#readPiece().catch((error: unknown) => {
+    this.#busy = this.#readChunk().catch((error: unknown) => {
       this.destroy(error instanceof Error ? error : new Error(String(error)));
     });
   }
@@ -89,21 +89,21 @@ class BlobReader extends Readable {
       .then(() => callback(error), callback);
   }
 
-  async #readPiece(): Promise<void> {
+  async #readChunk(): Promise<void> {
     const { file, to } = this.#reading;
     if (this.#position === to) {
       if (this.#position === this.#reading.from) this.#demandUndamaged();
       this.push(null);
       return;
     }
-    const buffer = Buffer.allocUnsafe(Math.min(pieceBytes, to - this.#position));
+    const buffer = Buffer.allocUnsafe(Math.min(chunkBytes, to - this.#position));
     const count = await file.read(buffer, this.#position);
     if (count === 0) throw this.#damaged();
-    const piece = count === buffer.byteLength ? buffer : buffer.subarray(0, count);
+    const chunk = count === buffer.byteLength ? buffer : buffer.subarray(0, count);
     this.#position += count;
-    this.#hash?.update(piece);
+    this.#hash?.update(chunk);
     if (this.#position === to) this.#demandUndamaged();
-    this.push(piece);
+    this.push(chunk);
   }
 
   #demandUndamaged(): void {

@@ -1,5 +1,5 @@
 /**
- * Writes the bytes of an upload to disk. It hashes them on the way, writes large pieces, keeps at most two in memory,
+ * Writes the bytes of an upload to disk. It hashes them on the way, writes large batches, keeps at most two in memory,
  * and syncs now and then while more arrive.
  */
 import { createHash, type Hash } from "node:crypto";
@@ -8,7 +8,7 @@ import type { Clock } from "#base/clock.ts";
 import { Unavailable } from "#engines/errors.ts";
 import type { PortFile } from "./file-port.ts";
 
-const pieceBytes = 1024 * 1024;
+const batchBytes = 1024 * 1024;
 const checkpointBytes = 32 * 1024 * 1024;
 
 export interface Taking {
@@ -101,8 +101,8 @@ export async function takeBytes(
 ): Promise<Taken> {
   const { file, hash } = taking;
   const iterator = source[Symbol.asyncIterator]();
-  let piece: Uint8Array[] = [];
-  let pieceSize = 0;
+  let batch: Uint8Array[] = [];
+  let batchSize = 0;
   let arrived = taking.from;
   let checkpointed = taking.from;
   let writing: Promise<void> = Promise.resolve();
@@ -111,12 +111,12 @@ export async function takeBytes(
   let ended = false;
 
   const flush = async () => {
-    // One piece is written while the next is collected. If writing failed, it is thrown here.
+    // One batch is written while the next is collected. If writing failed, it is thrown here.
     await writing;
-    const chunks = piece;
-    const position = arrived - pieceSize;
-    piece = [];
-    pieceSize = 0;
+    const chunks = batch;
+    const position = arrived - batchSize;
+    batch = [];
+    batchSize = 0;
     writing = file.write(chunks, position);
     writing.catch(() => undefined);
   };
@@ -137,10 +137,10 @@ export async function takeBytes(
       if (brokenBy !== null || chunk.byteLength === 0) continue;
       onBytes();
       hash?.update(chunk);
-      piece.push(chunk);
-      pieceSize += chunk.byteLength;
+      batch.push(chunk);
+      batchSize += chunk.byteLength;
       arrived += chunk.byteLength;
-      if (pieceSize < pieceBytes) continue;
+      if (batchSize < batchBytes) continue;
       await flush();
       if (arrived - checkpointed < checkpointBytes) continue;
       await writing;
@@ -149,7 +149,7 @@ export async function takeBytes(
       checkpointing = taking.checkpoint(arrived);
       checkpointing.catch(() => undefined);
     }
-    if (pieceSize > 0) await flush();
+    if (batchSize > 0) await flush();
     await writing;
     await checkpointing;
   } finally {

@@ -39,10 +39,10 @@ export function ggufRunner(clock: Clock): GgufRunner {
       cancelEnd();
       cancelEnd = clock.after(idleMs, () => void close());
     };
-    child.on("message", ({ id, piece }: ChatAnswer) => {
+    child.on("message", ({ id, chunk }: ChatAnswer) => {
       endWhenIdle();
       isResponsive = true;
-      inbox.deliver(id, piece);
+      inbox.deliver(id, chunk);
     });
     void ended.then(({ problem }) => {
       if (running?.inbox === inbox) running = null;

@@ -13,7 +13,7 @@ export interface ChatCall {
 
 export interface ChatAnswer {
   readonly id: number;
-  readonly piece: Relayed;
+  readonly chunk: Relayed;
 }
 
 const [modelPath = "", threads, adapterPath = ""] = process.argv.slice(2);
@@ -25,7 +25,7 @@ process.on("message", ({ id, completion }: ChatCall) => {
   if (completion === null) return open.get(id)?.abort();
   const controller = new AbortController();
   open.set(id, controller);
-  const send = (piece: Relayed) => void process.send?.({ id, piece } satisfies ChatAnswer);
+  const send = (chunk: Relayed) => void process.send?.({ id, chunk } satisfies ChatAnswer);
   queue = queue.then(async () => {
     try {
       loaded ??= await loadChat({ modelPath, adapterPath, threads: Number(threads) });
@@ -45,7 +45,7 @@ async function answer(
   chat: LlamaChat,
   completion: Completion,
   signal: AbortSignal,
-  send: (piece: Relayed) => void,
+  send: (chunk: Relayed) => void,
 ) {
   signal.throwIfAborted();
   const { tokensMax, temperature = 0, tools = [], jsonSchema } = completion;

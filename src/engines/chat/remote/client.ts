@@ -5,7 +5,7 @@ import { ModelFilesService, TutoringService } from "../../peer/generated/tutor.t
 import { currentTraceparent } from "../../telemetry/spans.ts";
 import type { ModelHost } from "../host.ts";
 import { ModelFailure } from "../port.ts";
-import { decodePiece, encodeRequest, messageBytesMax } from "./codec.ts";
+import { decodeChunk, encodeRequest, messageBytesMax } from "./codec.ts";
 import { remoteFiles } from "./files.ts";
 
 /** Each call on a failed connection gets the error itself. */
@@ -35,8 +35,8 @@ export function remoteHost({ url, token }: { readonly url: string; readonly toke
       const traceparent = currentTraceparent();
       const options = { headers: { ...headers, ...(traceparent !== undefined && { traceparent }) }, signal };
       try {
-        for await (const piece of client.complete(encodeRequest(target, completion), options))
-          yield decodePiece(piece);
+        for await (const chunk of client.complete(encodeRequest(target, completion), options))
+          yield decodeChunk(chunk);
       } catch (error) {
         if (error instanceof ModelFailure) throw error;
         const { code, rawMessage } = ConnectError.from(error);

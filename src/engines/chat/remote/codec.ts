@@ -7,7 +7,7 @@ import type {
   CompleteResponseSchema,
 } from "../../peer/generated/tutor.ts";
 import type { ChatTarget } from "../host.ts";
-import { type ChatMessage, type ChatPiece, type Completion, failureKinds, ModelFailure } from "../port.ts";
+import { type ChatMessage, type ChatChunk, type Completion, failureKinds, ModelFailure } from "../port.ts";
 import type { Relayed } from "../relay.ts";
 
 /** Enough for a few photos. */
@@ -55,40 +55,40 @@ function decodeTarget({ server, storedModel }: CompleteRequest): ChatTarget {
   return storedModel === undefined ? null : { file: storedModel.file, adapter: storedModel.adapter ?? null };
 }
 
-export function encodePiece(piece: Relayed): MessageInitShape<typeof CompleteResponseSchema> {
-  switch (piece.type) {
+export function encodeChunk(chunk: Relayed): MessageInitShape<typeof CompleteResponseSchema> {
+  switch (chunk.type) {
     case "queued":
-      return { piece: { case: "queued", value: piece.place } };
+      return { piece: { case: "queued", value: chunk.place } };
     case "text":
     case "thought":
-      return { piece: { case: piece.type, value: piece.text } };
+      return { piece: { case: chunk.type, value: chunk.text } };
     case "toolCall":
-      return { piece: { case: "toolCall", value: piece.call } };
+      return { piece: { case: "toolCall", value: chunk.call } };
     case "end":
       return {
-        piece: { case: "end", value: { isTruncated: piece.isTruncated, usage: piece.usage ?? undefined } },
+        piece: { case: "end", value: { isTruncated: chunk.isTruncated, usage: chunk.usage ?? undefined } },
       };
     case "failure":
-      return { piece: { case: "failure", value: piece } };
+      return { piece: { case: "failure", value: chunk } };
   }
 }
 
-/** Throws if the piece is a failure. */
-export function decodePiece({ piece }: CompleteResponse): ChatPiece {
-  switch (piece.case) {
+/** Throws if the chunk is a failure. */
+export function decodeChunk({ piece: chunk }: CompleteResponse): ChatChunk {
+  switch (chunk.case) {
     case "queued":
-      return { type: "queued", place: piece.value };
+      return { type: "queued", place: chunk.value };
     case "text":
     case "thought":
-      return { type: piece.case, text: piece.value };
+      return { type: chunk.case, text: chunk.value };
     case "toolCall":
-      return { type: "toolCall", call: piece.value };
+      return { type: "toolCall", call: chunk.value };
     case "end":
-      return { type: "end", isTruncated: piece.value.isTruncated, usage: piece.value.usage ?? null };
+      return { type: "end", isTruncated: chunk.value.isTruncated, usage: chunk.value.usage ?? null };
     default:
       throw new ModelFailure(
-        failureKinds.find((kind) => kind === piece.value?.kind) ?? "malformed",
-        piece.value?.detail,
+        failureKinds.find((kind) => kind === chunk.value?.kind) ?? "malformed",
+        chunk.value?.detail,
       );
   }
 }

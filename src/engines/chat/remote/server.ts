@@ -9,7 +9,7 @@ import { ModelFilesService, TutoringService } from "../../peer/generated/tutor.t
 import { continueTrace } from "../../telemetry/spans.ts";
 import type { ModelHost } from "../host.ts";
 import { relayed } from "../relay.ts";
-import { decodeRequest, encodePiece, messageBytesMax } from "./codec.ts";
+import { decodeRequest, encodeChunk, messageBytesMax } from "./codec.ts";
 import { modelFilesService } from "./files.ts";
 
 type Tls = { readonly cert: string; readonly key: string };
@@ -39,8 +39,8 @@ export async function startTutoringServer(
           const traceparent = requestHeader.get("traceparent") ?? undefined;
           const span = continueTrace("TutoringService/Complete", { kind: "server", traceparent });
           try {
-            for await (const piece of relayed(models.complete(...decodeRequest(request), signal)))
-              yield encodePiece(piece);
+            for await (const chunk of relayed(models.complete(...decodeRequest(request), signal)))
+              yield encodeChunk(chunk);
           } finally {
             span.end();
           }

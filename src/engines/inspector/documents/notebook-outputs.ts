@@ -14,19 +14,19 @@ const keyBytesMax = 32;
 /** The JSON of a notebook, with `null` in place of each list of outputs that is too long. */
 export async function withoutLongOutputs(file: AsyncIterable<Buffer> | Iterable<Buffer>): Promise<Buffer> {
   const kept: Buffer[] = [];
-  let outputs: { readonly depth: number; readonly pieces: Buffer[]; bytes: number } | null = null;
+  let outputs: { readonly depth: number; readonly chunks: Buffer[]; bytes: number } | null = null;
   let [depth, keptBytes, room] = [0, 0, outputBytesMax];
   let [isInString, isEscaped] = [false, false];
   let before: Buffer = Buffer.alloc(0);
 
-  function take(piece: Buffer): void {
+  function take(chunk: Buffer): void {
     if (outputs === null) {
-      kept.push(Buffer.from(piece));
-      keptBytes += piece.length;
+      kept.push(Buffer.from(chunk));
+      keptBytes += chunk.length;
       if (keptBytes > keptBytesMax) throw new TooMuchInside("it contains more than a page can show");
     } else {
-      outputs.bytes += piece.length;
-      if (outputs.bytes <= cellOutputBytesMax) outputs.pieces.push(Buffer.from(piece));
+      outputs.bytes += chunk.length;
+      if (outputs.bytes <= cellOutputBytesMax) outputs.chunks.push(Buffer.from(chunk));
     }
   }
 
@@ -44,11 +44,11 @@ export async function withoutLongOutputs(file: AsyncIterable<Buffer> | Iterable<
         depth++;
         if (outputs !== null || !outputsKey.test(textBefore(at).toString("latin1"))) continue;
         take(chunk.subarray(from, at));
-        [from, outputs] = [at, { depth, pieces: [], bytes: 0 }];
+        [from, outputs] = [at, { depth, chunks: [], bytes: 0 }];
       } else if (closes(byte) && depth-- === outputs?.depth) {
         take(chunk.subarray(from, at + 1));
         const fits = outputs.bytes <= Math.min(cellOutputBytesMax, Math.max(room, 100));
-        const replacement = fits ? Buffer.concat(outputs.pieces) : Buffer.from("null");
+        const replacement = fits ? Buffer.concat(outputs.chunks) : Buffer.from("null");
         room -= replacement.length;
         [from, outputs] = [at + 1, null];
         take(replacement);

@@ -6,7 +6,7 @@ import { anyFormulaPattern } from "#base/plain-text.ts";
 import { typedFormula } from "../../html/formulas.ts";
 import { parsePage } from "../../html/parse.ts";
 import { escaped, htmlOf } from "../../html/tree.ts";
-import type { Viewer } from "../visible/sight.ts";
+import type { Viewer } from "../visible/legibility.ts";
 import { element } from "./html.ts";
 import { noteOf } from "./objects.ts";
 import type { ReadHtml } from "./read-document.ts";

@@ -2,7 +2,7 @@
 
 import { escaped } from "../../html/tree.ts";
 import { type Box, overlaps } from "../visible/pdf-paths.ts";
-import { white } from "../visible/sight.ts";
+import { white } from "../visible/legibility.ts";
 import { cleaned } from "./html.ts";
 import { type OpenStyles, pointsOf, stylesOf } from "./open-styles.ts";
 import { countOf, OpenWriter, spansOf, tableParts } from "./open-writer.ts";

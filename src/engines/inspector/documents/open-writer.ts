@@ -4,7 +4,7 @@ import { isMonospaceFont } from "../../html/characters.ts";
 import { codeLineCharactersMax } from "../../html/code.ts";
 import { escaped } from "../../html/tree.ts";
 import { inFont } from "../passages/formatting.ts";
-import type { Viewer } from "../visible/sight.ts";
+import type { Viewer } from "../visible/legibility.ts";
 import { element, imageTypeOf, imageWriter, isShownImage, tableCell, withLooks } from "./html.ts";
 import { ListCounter, listItem, numberIn } from "./list-labels.ts";
 import { noteOf } from "./objects.ts";

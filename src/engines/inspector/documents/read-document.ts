@@ -1,6 +1,6 @@
 /** Converts a document to HTML that shows what a person sees in it, runs nothing and loads nothing. */
 import { decodeFile } from "../passages/decode.ts";
-import { type Sight, studentSight, type Viewer } from "../visible/sight.ts";
+import { type Legibility, legibleToStudents, type Viewer } from "../visible/legibility.ts";
 import type { DocumentFormat } from "./formats.ts";
 import { htmlBytesMax } from "./html.ts";
 import { type DocumentParts, openParts, TooMuchInside } from "./parts.ts";
@@ -36,9 +36,9 @@ const readers: Readonly<Record<Exclude<DocumentFormat, "html" | "ipynb">, () => 
 export async function readDocumentBytes(
   file: Buffer,
   format: DocumentFormat,
-  sight: Sight = studentSight,
+  legibility: Legibility = legibleToStudents,
 ): Promise<ReadHtml & { readonly hidden: readonly string[] }> {
-  const viewer = { ...sight, hidden: [] };
+  const viewer = { ...legibility, hidden: [] };
   const read = await htmlOf(file, format, viewer);
   if (read.html.length > htmlBytesMax) throw new TooMuchInside("it contains more than a page can show");
   return { ...read, hidden: viewer.hidden };

@@ -2,7 +2,7 @@
 import { format, formatColor, getFormatDateInfo, getFormatFromId, isDateFormat, parseDate } from "numfmt";
 import { escaped } from "../../html/tree.ts";
 import { inFont } from "../passages/formatting.ts";
-import { type Viewer, white } from "../visible/sight.ts";
+import { type Viewer, white } from "../visible/legibility.ts";
 import { withLooks } from "./html.ts";
 import { noteOf } from "./objects.ts";
 import { isOn, settingOf } from "./word-styles.ts";

@@ -2,7 +2,7 @@
 
 import { escaped } from "../../html/tree.ts";
 import { type Box, contains } from "../visible/pdf-paths.ts";
-import type { Viewer } from "../visible/sight.ts";
+import type { Viewer } from "../visible/legibility.ts";
 import { cleaned } from "./html.ts";
 import type { DocumentParts } from "./parts.ts";
 import type { ReadFormat } from "./read-document.ts";

@@ -3,7 +3,7 @@
 import { isMonospaceFont } from "../../html/characters.ts";
 import { escaped } from "../../html/tree.ts";
 import { inFont } from "../passages/formatting.ts";
-import type { Viewer } from "../visible/sight.ts";
+import type { Viewer } from "../visible/legibility.ts";
 import { formulaHtml } from "./formulas.ts";
 import { withLooks } from "./html.ts";
 import { ListCounter, numberIn } from "./list-labels.ts";

@@ -15,7 +15,7 @@ import {
   textOf,
 } from "../../html/tree.ts";
 import { inFont } from "../passages/formatting.ts";
-import type { Viewer } from "../visible/sight.ts";
+import type { Viewer } from "../visible/legibility.ts";
 import { cleaned } from "./html.ts";
 import { noteOf } from "./objects.ts";
 
@@ -25,7 +25,7 @@ export function shownPage(page: Page, viewer: Viewer, sheets: readonly string[] 
   for (const node of DomUtils.filter(({ type }) => type === "comment", page))
     if ("data" in node && !/^\[(?:if !\w+|endif)\]$/.test(node.data)) viewer.hidden.push(node.data);
   const nodes = convertHtml(treeOf(page.children, cascade(page, sheets)), {
-    sight: viewer,
+    legibility: viewer,
     inFont,
     onLoss: (_loss, text) => text && viewer.hidden.push(text),
   });

@@ -18,8 +18,8 @@ export async function withoutMetadata(
   { path, type }: { readonly path: string; readonly type: string },
   signal: AbortSignal,
 ): Promise<Buffer> {
-  const pieces: Uint8Array[] = [];
-  const onPiece = async (piece: Uint8Array) => void pieces.push(piece);
-  await inspector.readWith(path, { program, args: [type], onPiece }, signal);
-  return Buffer.concat(pieces);
+  const chunks: Uint8Array[] = [];
+  const onChunk = async (chunk: Uint8Array) => void chunks.push(chunk);
+  await inspector.readWith(path, { program, args: [type], onChunk }, signal);
+  return Buffer.concat(chunks);
 }

@@ -64,9 +64,9 @@ function hasRows(across: readonly Border[]): boolean {
 
 const lengthOf = (edges: readonly number[]) => (edges.at(-1) ?? 0) - (edges[0] ?? 0);
 
-/** Programs draw a border in pieces, one for each cell. `axis` is 0 for lines across the page. */
+/** Programs draw a border in segments, one for each cell. `axis` is 0 for lines across the page. */
 function bordersOf(rules: readonly Box[], axis: number): Border[] {
-  const pieces = rules
+  const segments = rules
     .map(([left, top, right, bottom]) =>
       axis === 0 ? [left, right, top, bottom] : [top, bottom, left, right],
     )
@@ -74,12 +74,12 @@ function bordersOf(rules: readonly Box[], axis: number): Border[] {
     .map(([from = 0, to = 0, near = 0, far = 0]) => ({ at: (near + far) / 2, from, to }))
     .sort((a, b) => a.from - b.from);
   const borders: Border[] = [];
-  for (const piece of pieces) {
+  for (const segment of segments) {
     const before = borders.find(
-      ({ at, to }) => Math.abs(at - piece.at) < tolerance / 2 && piece.from <= to + tolerance,
+      ({ at, to }) => Math.abs(at - segment.at) < tolerance / 2 && segment.from <= to + tolerance,
     );
-    if (before === undefined) borders.push(piece);
-    else before.to = Math.max(before.to, piece.to);
+    if (before === undefined) borders.push(segment);
+    else before.to = Math.max(before.to, segment.to);
   }
   return borders.sort((a, b) => a.at - b.at);
 }

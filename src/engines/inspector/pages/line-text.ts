@@ -33,7 +33,7 @@ const misnamed = /[\u0900-\u0dff][\u0100-\u03ff]|[\u0100-\u03ff][\u0900-\u0dff]/
 export function lineOf(drawn: readonly PlacedText[], page: PageFacts): Line {
   const glyphs = withLineNumber(drawn);
   const size = bodySizeOf(glyphs);
-  const scripts = piecesOf(glyphs).flatMap(scriptsOf);
+  const scripts = segmentsOf(glyphs).flatMap(scriptsOf);
   const visual = glyphs.flatMap((glyph, at): Run[] => {
     const { isStruck = false, doubt } = glyph;
     const run = { text: glyph.text, look: lookOf(glyph), script: scripts[at] ?? null, isStruck, doubt };
@@ -81,13 +81,13 @@ function bodySizeOf(glyphs: readonly PlacedText[]): number {
 }
 
 /** Something small far away in the line, such as the number of a slide, is no index. */
-function piecesOf(glyphs: readonly PlacedText[]): PlacedText[][] {
-  const pieces: PlacedText[][] = [];
+function segmentsOf(glyphs: readonly PlacedText[]): PlacedText[][] {
+  const segments: PlacedText[][] = [];
   for (const [at, glyph] of glyphs.entries()) {
-    if (glyph.left - (glyphs[at - 1]?.right ?? -Infinity) > 1.5 * glyph.size) pieces.push([]);
-    pieces.at(-1)?.push(glyph);
+    if (glyph.left - (glyphs[at - 1]?.right ?? -Infinity) > 1.5 * glyph.size) segments.push([]);
+    segments.at(-1)?.push(glyph);
   }
-  return pieces;
+  return segments;
 }
 
 function scriptsOf(glyphs: readonly PlacedText[]): (Script | null)[] {

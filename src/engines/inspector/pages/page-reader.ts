@@ -3,7 +3,7 @@ import type { PDFDocumentProxy, PDFPageProxy } from "pdfjs-dist/legacy/build/pdf
 import { type Area, drawingOf, type Glyph } from "../visible/pdf-drawing.ts";
 import { hasRoom, sortedGlyphs } from "../visible/pdf-page.ts";
 import { type Box, contains, overlaps } from "../visible/pdf-paths.ts";
-import { graderSight, studentSight, white } from "../visible/sight.ts";
+import { legibleToGraders, legibleToStudents, white } from "../visible/legibility.ts";
 import { withComposedSigns } from "./composed-signs.ts";
 import { boxOf } from "./glyphs.ts";
 import type { Line } from "./layout.ts";
@@ -29,12 +29,12 @@ export function pageReader(pdf: OpenPdf, layers: { isVisible(layer: object): boo
   return async (number: number): Promise<{ lines: Line[]; hidden: Glyph[] }> => {
     let drawing = await onPage(pdf.withoutPictures, number, drawn);
     if (drawing === null) return { lines: [], hidden: [] };
-    let { shown, hidden } = sortedGlyphs(drawing, studentSight);
+    let { shown, hidden } = sortedGlyphs(drawing, legibleToStudents);
     const isScan = wasScan && shown.length < scanCharactersMax;
     // White text may be on a photo.
-    if (!isScan && hidden.some((glyph) => hasRoom(glyph, studentSight))) {
+    if (!isScan && hidden.some((glyph) => hasRoom(glyph, legibleToStudents))) {
       drawing = (await onPage(await pdf.withPictures(), number, drawn)) ?? drawing;
-      ({ shown, hidden } = sortedGlyphs(drawing, studentSight));
+      ({ shown, hidden } = sortedGlyphs(drawing, legibleToStudents));
     }
     // Scanners put invisible text over the picture of each word, and so do slides with effects.
     const pictures = drawing.areas.filter(({ color }) => color === null);
@@ -57,7 +57,7 @@ function isOutlined(glyph: Glyph, areas: readonly Area[]): boolean {
   const { center, size, depth } = glyph;
   return areas.slice(Math.max(0, depth - outlinesMax), depth).some(({ box, color, isSolid }) => {
     const height = (box[3] - box[1]) / size;
-    const isInk = !isSolid && color !== null && !graderSight.blendsIn(color, white);
+    const isInk = !isSolid && color !== null && !legibleToGraders.blendsIn(color, white);
     return (
       isInk && height > 0.3 && height < 1.5 && overlaps(box, [glyph.left, center[1], glyph.right, center[1]])
     );
@@ -69,7 +69,7 @@ function isOnHatching(glyph: Glyph, rules: readonly Box[]): boolean {
   const area = boxOf(glyph);
   return (
     glyph.paints.length > 0 &&
-    hasRoom(glyph, studentSight) &&
+    hasRoom(glyph, legibleToStudents) &&
     rules.filter((rule) => overlaps(rule, area)).length > 4
   );
 }

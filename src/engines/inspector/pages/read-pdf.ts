@@ -1,7 +1,7 @@
 /** Reads the pages of a PDF: their text, and by OCR those that are only a picture. */
 import { handOver, isTimeShort, type Read, sendPassages } from "../far-side.ts";
 import { textBytesMax } from "../port.ts";
-import { isWorthMentioning } from "../visible/sight.ts";
+import { isWorthMentioning } from "../visible/legibility.ts";
 import { blocksOfPages, type Line, type PrintedPage, usualSize } from "./layout.ts";
 import { recognize } from "./ocr.ts";
 import { type OpenPdf, onPage, pageReader, scanCharactersMax } from "./page-reader.ts";

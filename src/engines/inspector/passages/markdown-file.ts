@@ -49,7 +49,7 @@ export function withoutLayoutMarks(text: string): string {
 function unwrapped(block: string): string {
   let above = { depth: 0, text: "" };
   let isInFormula = false;
-  const pieces = block.split("\n").map((line) => {
+  const fragments = block.split("\n").map((line) => {
     const [quote = ""] = /^(?: {0,8}> ?)*/.exec(line) ?? [];
     const [depth, text] = [quote.split(">").length, line.slice(quote.length)];
     const isBroken = isInFormula || ownLine.test(above.text) || /(?: {2}|\\)$/.test(above.text);
@@ -61,5 +61,5 @@ function unwrapped(block: string): string {
     above = { depth, text };
     return isBroken || isNew ? `\n${line}` : (needsSpace ? " " : "") + text.trimStart();
   });
-  return pieces.join("").replace(/^\n+/, "").trimEnd();
+  return fragments.join("").replace(/^\n+/, "").trimEnd();
 }

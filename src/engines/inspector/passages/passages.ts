@@ -24,7 +24,7 @@ const passagesAtOnce = 64;
 const passagesMax = 20_000;
 
 /** A block, or a part of a long one. */
-interface Piece {
+interface Fragment {
   readonly place: string;
   readonly text: string;
   readonly markdown: string;
@@ -37,13 +37,13 @@ interface Piece {
 /** The passages of a file. A heading with nothing below it has an empty one, so that search finds it. */
 export function* passagesOfBlocks(blocks: Iterable<Block>): Generator<IndexEntry> {
   let path: Extract<Block, { kind: "heading" }>[] = [];
-  let pieces: Piece[] = [];
+  let fragments: Fragment[] = [];
   let words = 0;
   let isBare = false;
   function* takeDownTo(wordsLeft: number): Generator<IndexEntry> {
     while (words > wordsLeft) {
-      const taken = pieces.slice(0, nextLength(pieces, words));
-      pieces = pieces.slice(taken.length);
+      const taken = fragments.slice(0, nextLength(fragments, words));
+      fragments = fragments.slice(taken.length);
       words -= wordsIn(taken);
       yield passageOf(taken, path);
     }
@@ -60,12 +60,12 @@ export function* passagesOfBlocks(blocks: Iterable<Block>): Generator<IndexEntry
       isBare = title !== "";
       continue;
     }
-    if (isTooFar(pieces[0]?.place ?? "", block.place)) yield* takeDownTo(0);
-    for (const piece of piecesOf(block)) {
-      if (piece.text.trim() === "") continue;
+    if (isTooFar(fragments[0]?.place ?? "", block.place)) yield* takeDownTo(0);
+    for (const fragment of fragmentsOf(block)) {
+      if (fragment.text.trim() === "") continue;
       isBare = false;
-      pieces.push(piece);
-      words += piece.words;
+      fragments.push(fragment);
+      words += fragment.words;
       yield* takeDownTo(2 * wordsMax);
     }
   }
@@ -96,37 +96,40 @@ export async function deliverPassages(
   return (await take(some)) && count <= passagesMax;
 }
 
-/** How many pieces the next passage gets. Passages have about the same size, so that the last is no scrap. */
-function nextLength(pieces: readonly Piece[], words: number): number {
+/** How many fragments the next passage gets. Passages have about the same size, so that the last is no scrap. */
+function nextLength(fragments: readonly Fragment[], words: number): number {
   const aim = words / Math.ceil(words / wordsMax);
   let taken = 0;
-  for (const [at, piece] of pieces.entries()) {
+  for (const [at, fragment] of fragments.entries()) {
     // Code stays with the text that introduces it.
-    const isIntroduced = piece.isCode && pieces[at - 1]?.isCode === false;
-    const isFull = taken + piece.words > wordsMax && !(isIntroduced && taken < wordsMin);
-    if (at > 0 && (isFull || (taken + piece.words / 2 > aim && taken >= wordsMin && !isIntroduced)))
+    const isIntroduced = fragment.isCode && fragments[at - 1]?.isCode === false;
+    const isFull = taken + fragment.words > wordsMax && !(isIntroduced && taken < wordsMin);
+    if (at > 0 && (isFull || (taken + fragment.words / 2 > aim && taken >= wordsMin && !isIntroduced)))
       return at;
-    taken += piece.words;
+    taken += fragment.words;
   }
-  return pieces.length;
+  return fragments.length;
 }
 
-function passageOf(pieces: readonly Piece[], path: readonly { title: string; place: string }[]): IndexEntry {
+function passageOf(
+  fragments: readonly Fragment[],
+  path: readonly { title: string; place: string }[],
+): IndexEntry {
   let body = "";
   let markdown = "";
-  for (const [at, piece] of pieces.entries()) {
-    const isNextRow = piece.tableHead !== "" && piece.tableHead === pieces[at - 1]?.tableHead;
+  for (const [at, fragment] of fragments.entries()) {
+    const isNextRow = fragment.tableHead !== "" && fragment.tableHead === fragments[at - 1]?.tableHead;
     const gap = at === 0 ? "" : isNextRow ? "\n" : "\n\n";
-    body += gap + piece.text;
-    markdown += gap + (isNextRow ? "" : piece.tableHead) + piece.markdown;
+    body += gap + fragment.text;
+    markdown += gap + (isNextRow ? "" : fragment.tableHead) + fragment.markdown;
   }
   const heading = [...new Set(path.map(({ title }) => title))].filter((title) => title !== "").join(" › ");
-  return { place: (pieces[0] ?? path.at(-1))?.place ?? "", title: "", heading, body, markdown };
+  return { place: (fragments[0] ?? path.at(-1))?.place ?? "", title: "", heading, body, markdown };
 }
 
-function piecesOf(block: Exclude<Block, { kind: "heading" }>): Piece[] {
+function fragmentsOf(block: Exclude<Block, { kind: "heading" }>): Fragment[] {
   const { place } = block;
-  const piece = (text: string, markdown: string, tableHead = ""): Piece => {
+  const fragment = (text: string, markdown: string, tableHead = ""): Fragment => {
     return { place, text, markdown, tableHead, words: sizeOf(markdown, text), isCode: block.kind === "code" };
   };
   if (block.kind === "code")
@@ -134,19 +137,23 @@ function piecesOf(block: Exclude<Block, { kind: "heading" }>): Piece[] {
       withoutIndent(block.code),
       [/(?<=\n\n)/, /(?<=\n)/],
       (code) => code.length / codeCharactersMax,
-    ).map((code) => piece(code.trimEnd(), fenced(code.trimEnd(), block.language)));
+    ).map((code) => fragment(code.trimEnd(), fenced(code.trimEnd(), block.language)));
   if (block.kind === "text") {
     const seams = [/(?<=\n)(?=[-*+] |\d{1,9}[.)] )/, sentenceSeam, /(?<=\s)/];
     return split(block.markdown, seams, (text) => sizeOf(text) / wordsMax).map((part) =>
-      piece(plainText(part).trim(), part.trimEnd()),
+      fragment(plainText(part).trim(), part.trimEnd()),
     );
   }
   const { head, cells } = block;
   const columns = head.length < cells.length ? cells : head;
   const line = (of: readonly string[]) =>
     `| ${columns.map((_, at) => (of[at] ?? "").replaceAll("|", "\\|")).join(" | ")} |`;
-  const row = piece(rowText(head, cells), line(cells), `${line(head)}\n|${"---|".repeat(columns.length)}\n`);
-  return row.words <= wordsMax ? [row] : piecesOf({ kind: "text", place, markdown: cells.join("; ") });
+  const row = fragment(
+    rowText(head, cells),
+    line(cells),
+    `${line(head)}\n|${"---|".repeat(columns.length)}\n`,
+  );
+  return row.words <= wordsMax ? [row] : fragmentsOf({ kind: "text", place, markdown: cells.join("; ") });
 }
 
 /** Splits a text at the coarsest seams that make it fit. `shareOf` is 1 for a part that is full. */
@@ -167,7 +174,7 @@ function split(text: string, seams: readonly RegExp[], shareOf: (text: string) =
   return parts;
 }
 
-const wordsIn = (pieces: readonly Piece[]) => pieces.reduce((sum, { words }) => sum + words, 0);
+const wordsIn = (fragments: readonly Fragment[]) => fragments.reduce((sum, { words }) => sum + words, 0);
 
 function sizeOf(markdown: string, text = markdown): number {
   const characters = Math.max(markdown.length, text.length);

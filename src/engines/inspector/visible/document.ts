@@ -3,7 +3,7 @@ import type { DocumentFormat } from "../documents/formats.ts";
 import { readDocumentBytes } from "../documents/read-document.ts";
 import { blocksOfHtml } from "../passages/html.ts";
 import { type Seen, seen, textOfBlocks } from "./seen.ts";
-import { graderSight } from "./sight.ts";
+import { legibleToGraders } from "./legibility.ts";
 
 /** With less text for each picture, the work is probably in the pictures. */
 const charactersPerPictureMin = 300;
@@ -11,7 +11,7 @@ const charactersPerPictureMin = 300;
 /** Throws if the document doesn't have this format. */
 export async function seenInDocument(file: Buffer, format: DocumentFormat): Promise<Seen> {
   // Other formats than Word's have ways to hide text that we don't follow.
-  const { html, isCut, hidden, isUnchecked = true } = await readDocumentBytes(file, format, graderSight);
+  const { html, isCut, hidden, isUnchecked = true } = await readDocumentBytes(file, format, legibleToGraders);
   const pictures = html.match(/<img /g)?.length ?? 0;
   // Readers don't see the descriptions of pictures.
   const text = textOfBlocks(

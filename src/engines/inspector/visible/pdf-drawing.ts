@@ -15,7 +15,7 @@ import {
   type Shape,
   segmentsOf,
 } from "./pdf-paths.ts";
-import { white } from "./sight.ts";
+import { white } from "./legibility.ts";
 
 /** A color is null for a picture or a pattern. */
 interface Paint {

@@ -1,12 +1,15 @@
 /** Tells which glyphs of a page can be seen: not white, tiny, covered, invisible or off the page. */
 import type { Area, Drawing, Glyph } from "./pdf-drawing.ts";
 import { contains } from "./pdf-paths.ts";
-import { type Sight, white } from "./sight.ts";
+import { type Legibility, white } from "./legibility.ts";
 
 /** In points. A map has many thousands of shapes, so each glyph is only compared with those at its height. */
 const bandHeight = 16;
 
-export function sortedGlyphs({ glyphs, areas }: Drawing, sight: Sight): Record<"shown" | "hidden", Glyph[]> {
+export function sortedGlyphs(
+  { glyphs, areas }: Drawing,
+  legibility: Legibility,
+): Record<"shown" | "hidden", Glyph[]> {
   const numbered = areas.map((area, depth) => ({ ...area, depth }));
   const bands = new Map<number, typeof numbered>();
   function areasAt({ center }: Glyph) {
@@ -16,20 +19,20 @@ export function sortedGlyphs({ glyphs, areas }: Drawing, sight: Sight): Record<"
     return band.filter(({ box }) => contains(box, center));
   }
   const { shown = [], hidden = [] } = Object.groupBy(glyphs, (glyph) =>
-    hasRoom(glyph, sight) && standsOut(glyph, areasAt(glyph), sight) ? "shown" : "hidden",
+    hasRoom(glyph, legibility) && standsOut(glyph, areasAt(glyph), legibility) ? "shown" : "hidden",
   );
   return { shown, hidden };
 }
 
 /** Whether it's large enough and on the page, so that only its color and what is around it can hide it. */
-export function hasRoom({ extent, clip, center }: Glyph, sight: Sight): boolean {
-  return extent >= sight.fontSizeMin && contains(clip, center);
+export function hasRoom({ extent, clip, center }: Glyph, legibility: Legibility): boolean {
+  return extent >= legibility.fontSizeMin && contains(clip, center);
 }
 
 function standsOut(
   { paints, depth }: Glyph,
   areas: readonly (Area & { depth: number })[],
-  sight: Sight,
+  legibility: Legibility,
 ): boolean {
   const ground = areas.findLast(({ isSolid }) => isSolid);
   if (ground !== undefined && ground.depth >= depth) return false;
@@ -38,7 +41,9 @@ function standsOut(
   const backgrounds = [ground?.color ?? white, ...shapes.map(({ color }) => color)];
   return paints.some(({ color, opacity }) =>
     backgrounds.some((background) =>
-      color === null || background === null ? opacity > 0.1 : !sight.blendsIn(color, background, opacity),
+      color === null || background === null
+        ? opacity > 0.1
+        : !legibility.blendsIn(color, background, opacity),
     ),
   );
 }

@@ -13,7 +13,7 @@ import { type Area, drawingOf, type Glyph } from "./pdf-drawing.ts";
 import { sortedGlyphs } from "./pdf-page.ts";
 import { contains } from "./pdf-paths.ts";
 import { charactersMax, type Seen, seen, textOfBlocks, uncheckedCharactersMin } from "./seen.ts";
-import { graderSight, white } from "./sight.ts";
+import { legibleToGraders, white } from "./legibility.ts";
 
 /** A page with hardly any text and more lines than this is a sketch, or was written with a pen. */
 const framePathLengthMax = 500;
@@ -27,7 +27,7 @@ export async function seenInPdf(document: PDFDocumentProxy): Promise<Seen> {
   async function read(page: PDFPageProxy) {
     const drawing = await drawingOf(page, (layer) => layers.isVisible(layer));
     const { areas, rules, pathLength } = drawing;
-    const { shown, hidden } = sortedGlyphs(drawing, graderSight);
+    const { shown, hidden } = sortedGlyphs(drawing, legibleToGraders);
     const lines = linesOf(withComposedSigns(shown, rules, drawing.slants), rules);
     const isSparse = shown.length < scanCharactersMax;
     const scans = isSparse ? await scansOf(page) : [];
@@ -99,7 +99,7 @@ function isInDoubt({ center, paints, depth, isAltered }: Glyph, areas: readonly 
   const couldHide = (background: string | null) =>
     paints.every(
       ({ color, opacity }) =>
-        color === null || background === null || graderSight.blendsIn(color, background, opacity),
+        color === null || background === null || legibleToGraders.blendsIn(color, background, opacity),
     );
   return (
     couldHide(areas[ground]?.color ?? white) ||

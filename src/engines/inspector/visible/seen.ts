@@ -4,7 +4,7 @@ import { languageOf } from "#base/text-kinds.ts";
 import { type Block, rowText } from "../passages/blocks.ts";
 import { decodeFile } from "../passages/decode.ts";
 import type { VisibleText } from "../port.ts";
-import { isWorthMentioning } from "./sight.ts";
+import { isWorthMentioning } from "./legibility.ts";
 
 export interface Seen {
   readonly kind: "seen";

@@ -2,7 +2,7 @@
 import { isOn, settingOf, type WordStyles } from "../documents/word-styles.ts";
 import { allIn, descend, nameOf, textIn, type Xml } from "../documents/xml.ts";
 import { uncheckedCharactersMin } from "./seen.ts";
-import { type Viewer, white } from "./sight.ts";
+import { type Viewer, white } from "./legibility.ts";
 import { wordColors } from "./word-colors.ts";
 
 /** What a run gets from the elements around it. */

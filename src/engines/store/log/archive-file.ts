@@ -35,7 +35,7 @@ const Head = z.object({
 export type ArchiveHead = z.infer<typeof Head>;
 
 /** What a file's name says about it. */
-export interface ArchivedPiece {
+export interface ArchivedChunk {
   readonly name: string;
   readonly first: number;
   readonly last: number;
@@ -47,13 +47,13 @@ const headBytesMax = 256 << 10;
 const compress = promisify(gzip);
 
 /** All files in the folder by first entry, including those of other stores. */
-export function listArchive(files: LogFiles, folder: string): ArchivedPiece[] {
-  const pieces: ArchivedPiece[] = [];
+export function listArchive(files: LogFiles, folder: string): ArchivedChunk[] {
+  const chunks: ArchivedChunk[] = [];
   for (const name of files.list(folder)) {
     const [, first, last] = namePattern.exec(name) ?? [];
-    if (first !== undefined) pieces.push({ name, first: Number(first), last: Number(last) });
+    if (first !== undefined) chunks.push({ name, first: Number(first), last: Number(last) });
   }
-  return pieces.sort((a, b) => a.first - b.first || b.last - a.last);
+  return chunks.sort((a, b) => a.first - b.first || b.last - a.last);
 }
 
 /** Resolves with the file's name when it is durable. */
@@ -90,7 +90,7 @@ export async function writeArchived(
 }
 
 /** The first line of a file, without its entries. */
-export function readArchiveHead(files: LogFiles, folder: string, { name }: ArchivedPiece): ArchiveHead {
+export function readArchiveHead(files: LogFiles, folder: string, { name }: ArchivedChunk): ArchiveHead {
   const path = join(folder, name);
   return headOf(path, unpacked(files, path, headBytesMax)).head;
 }
@@ -99,7 +99,7 @@ export function readArchiveHead(files: LogFiles, folder: string, { name }: Archi
 export function readArchived(
   files: LogFiles,
   folder: string,
-  { name }: ArchivedPiece,
+  { name }: ArchivedChunk,
 ): { readonly head: ArchiveHead; readonly entries: readonly Entry[] } {
   const path = join(folder, name);
   const content = unpacked(files, path, null);

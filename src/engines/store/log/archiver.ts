@@ -10,7 +10,7 @@ import { type Random, systemRandom } from "#base/random.ts";
 import type { Entry } from "#raft/entry.ts";
 import { DataFolderRefused } from "../folder-refused.ts";
 import {
-  type ArchivedPiece,
+  type ArchivedChunk,
   type ArchiveHead,
   listArchive,
   type Moment,
@@ -44,8 +44,8 @@ export interface ArchiverOptions {
 const sampleMs = 1_000;
 const everyMsUsual = 60_000;
 const logBytesMaxUsual = 1 << 30;
-const pieceBytesMax = 4 << 20;
-const pieceEntriesMax = 100_000;
+const chunkBytesMax = 4 << 20;
+const chunkEntriesMax = 100_000;
 
 /** The first whole second that includes the moment. */
 const secondOf = ({ ms }: Moment) => Math.ceil(ms / 1_000);
@@ -156,7 +156,7 @@ export class Archiver {
     try {
       this.#getReady();
       if (isDue) {
-        while (this.#moments.length > 0) await this.#writePiece();
+        while (this.#moments.length > 0) await this.#writeChunk();
         for (const name of this.#recentFiles.splice(0)) this.#files.remove(join(this.#options.folder, name));
         this.#removeOld();
         this.#writtenAt = this.#options.clock.monotonic();
@@ -186,7 +186,7 @@ export class Archiver {
     }
   }
 
-  async #writePiece(): Promise<void> {
+  async #writeChunk(): Promise<void> {
     const { disk } = this.#options;
     // A snapshot was installed. This log never had the entries that it skipped.
     if (disk.start.index > this.#through) this.#leaveGap(disk.start.index, "this node was given a snapshot");
@@ -201,7 +201,7 @@ export class Archiver {
   /** Writes the entries after `after` up to `newest`, or as many as fit into a file. */
   async #writeFile(after: number, newest: Moment): Promise<{ readonly name: string; readonly last: number }> {
     const { disk, storeId, folder, random = systemRandom } = this.#options;
-    const entries = disk.entries(after + 1, Math.min(newest.index, after + pieceEntriesMax), pieceBytesMax);
+    const entries = disk.entries(after + 1, Math.min(newest.index, after + chunkEntriesMax), chunkBytesMax);
     const last = (entries.at(-1) as Entry).index;
     const moments = this.#moments.filter(({ index }) => index > after && index <= last);
     // The time of the last entry is that of the next sample, which may be after this file.
@@ -228,9 +228,9 @@ export class Archiver {
   #archivedBefore(): number {
     const { folder, storeId, disk } = this.#options;
     let through = disk.start.index;
-    for (const piece of listArchive(this.#files, folder)) {
-      if (piece.last <= through || piece.first > through + 1) continue;
-      if (this.#headOf(piece)?.storeId === storeId) through = piece.last;
+    for (const chunk of listArchive(this.#files, folder)) {
+      if (chunk.last <= through || chunk.first > through + 1) continue;
+      if (this.#headOf(chunk)?.storeId === storeId) through = chunk.last;
     }
     return through;
   }
@@ -239,17 +239,17 @@ export class Archiver {
     const { folder, clock, keepMs = null } = this.#options;
     if (keepMs === null) return;
     // Files are in order, so stop at the first one that is new enough.
-    for (const piece of listArchive(this.#files, folder)) {
-      const newest = this.#headOf(piece)?.moments.at(-1);
+    for (const chunk of listArchive(this.#files, folder)) {
+      const newest = this.#headOf(chunk)?.moments.at(-1);
       if (newest === undefined || newest.ms > clock.now() - keepMs) return;
-      this.#files.remove(join(folder, piece.name));
+      this.#files.remove(join(folder, chunk.name));
     }
   }
 
   /** Null for a damaged file. Its entries are archived again if the log still has them. */
-  #headOf(piece: ArchivedPiece): ArchiveHead | null {
+  #headOf(chunk: ArchivedChunk): ArchiveHead | null {
     try {
-      return readArchiveHead(this.#files, this.#options.folder, piece);
+      return readArchiveHead(this.#files, this.#options.folder, chunk);
     } catch (error) {
       if (!(error instanceof DataFolderRefused)) throw error;
       this.#options.onTrouble(error.message);

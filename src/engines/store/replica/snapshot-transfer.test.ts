@@ -1,4 +1,4 @@
-/** A snapshot from one member to another: taken, sent in pieces, checked, installed, and interrupted anywhere. */
+/** A snapshot from one member to another: taken, sent in chunks, checked, installed, and interrupted anywhere. */
 import assert from "node:assert/strict";
 import fs from "node:fs";
 import os from "node:os";
@@ -60,9 +60,9 @@ function inboxOf(folder: string, files = diskFiles): SnapshotInbox {
   return new SnapshotInbox({ folder, storeId, worker: snapshotInPlace, files, durableEveryBytes: 20_000 });
 }
 
-async function* pieces(file: SnapshotFile, from: number, until = file.bytes): AsyncGenerator<Uint8Array> {
+async function* chunks(file: SnapshotFile, from: number, until = file.bytes): AsyncGenerator<Uint8Array> {
   const content: Buffer[] = [];
-  for await (const piece of file.read(from)) content.push(piece as Buffer);
+  for await (const chunk of file.read(from)) content.push(chunk as Buffer);
   const bytes = Buffer.concat(content);
   for (let offset = 0; from + offset < until; offset += 7_000) {
     yield bytes.subarray(offset, Math.min(offset + 7_000, until - from));
@@ -116,21 +116,21 @@ test("a transfer that breaks goes on where the bytes are durable, after a restar
   const folder = storeFolder(t, 5);
   const inbox = inboxOf(folder);
   assert.equal(inbox.offsetOf(file), 0);
-  await assert.rejects(inbox.receive(file, 0, pieces(file, 0, 60_000)), /cut off after 60000 of/);
+  await assert.rejects(inbox.receive(file, 0, chunks(file, 0, 60_000)), /cut off after 60000 of/);
   assert.equal(inbox.offsetOf(file), 60_000);
   assert.equal(inbox.offsetOf({ ...file, sha256: "0".repeat(64) }), 0);
   const later = inboxOf(folder);
   later.forgetThrough(49);
   assert.equal(later.offsetOf(file), 60_000);
-  await assert.rejects(later.receive(file, 10, pieces(file, 10)), /has to continue at byte 60000/);
+  await assert.rejects(later.receive(file, 10, chunks(file, 10)), /has to continue at byte 60000/);
   async function* broken() {
-    yield* pieces(file, 60_000, 90_000);
+    yield* chunks(file, 60_000, 90_000);
     throw new Error("the link broke");
   }
   await assert.rejects(later.receive(file, 60_000, broken()), /the link broke/);
   const offset = later.offsetOf(file);
   assert.ok(offset >= 80_000 && offset <= 90_000);
-  await later.receive(file, offset, pieces(file, offset));
+  await later.receive(file, offset, chunks(file, offset));
   assert.ok(later.checkedFile(file.id) !== null);
   assert.equal(later.checkedFile({ index: 49, term: 3 }), null);
   later.forgetThrough(50);
@@ -148,14 +148,14 @@ test("a snapshot that is damaged, foreign, newer or another one than announced i
     assert.equal(inbox.checkedFile(snapshot.id), null);
   };
   async function* flipped() {
-    for await (const piece of pieces(file, 0)) yield Uint8Array.from(piece, (byte) => byte ^ 1);
+    for await (const chunk of chunks(file, 0)) yield Uint8Array.from(chunk, (byte) => byte ^ 1);
   }
   await refused(/isn't a valid snapshot|isn't a Lyceum database/, file, flipped());
-  await refused(/hash doesn't match/, { ...file, sha256: "0".repeat(64) }, pieces(file, 0));
-  await refused(/more than the 90000 bytes/, { ...file, bytes: 90_000 }, pieces(file, 0));
-  await refused(/ends at entry 50.*not at 51/, { ...file, id: { ...file.id, index: 51 } }, pieces(file, 0));
+  await refused(/hash doesn't match/, { ...file, sha256: "0".repeat(64) }, chunks(file, 0));
+  await refused(/more than the 90000 bytes/, { ...file, bytes: 90_000 }, chunks(file, 0));
+  await refused(/ends at entry 50.*not at 51/, { ...file, id: { ...file.id, index: 51 } }, chunks(file, 0));
   const foreign = await taken(storeFolder(t, 50, "f".repeat(32)));
-  await refused(/from another cluster/, foreign, pieces(foreign, 0));
+  await refused(/from another cluster/, foreign, chunks(foreign, 0));
   const database = new DatabaseSync(databaseOf(source));
   database.exec("PRAGMA user_version = 99; UPDATE _meta SET applied = 60");
   database.close();
@@ -163,7 +163,7 @@ test("a snapshot that is damaged, foreign, newer or another one than announced i
   await shelf.take(databaseOf(source));
   const newer = shelf.file();
   assert.ok(newer !== null);
-  await refused(/newer .*\(format 99/, newer, pieces(newer, 0));
+  await refused(/newer .*\(format 99/, newer, chunks(newer, 0));
   assert.equal(currentGeneration(folder), "gen-1");
 });
 
@@ -171,12 +171,12 @@ test("a later transfer takes the place of one that is stuck", async (t) => {
   const file = await taken(storeFolder(t, 50));
   const inbox = inboxOf(storeFolder(t, 5));
   async function* stuck() {
-    yield* pieces(file, 0, 30_000);
+    yield* chunks(file, 0, 30_000);
     await new Promise(() => undefined);
   }
   const first = assert.rejects(inbox.receive(file, 0, stuck()), (error) => error instanceof Unavailable);
   await new Promise((resolve) => setImmediate(resolve));
-  await inbox.receive(file, 0, pieces(file, 0));
+  await inbox.receive(file, 0, chunks(file, 0));
   await first;
   assert.ok(inbox.checkedFile(file.id) !== null);
 });
@@ -223,7 +223,7 @@ function logOptions(folder: string) {
 async function receiveAndInstall(folder: string, file: SnapshotFile, files: typeof diskFiles): Promise<void> {
   const inbox = inboxOf(folder, files);
   const offset = inbox.offsetOf(file);
-  await inbox.receive(file, offset, pieces(file, offset));
+  await inbox.receive(file, offset, chunks(file, offset));
   const received = inbox.checkedFile(file.id);
   assert.ok(received !== null);
   const paths = await installGeneration({ folder, file: received, id: file.id }, files);

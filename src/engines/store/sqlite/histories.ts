@@ -5,7 +5,7 @@
 import { present } from "#base/assert.ts";
 import type { EntryId } from "#raft/entry.ts";
 import {
-  type ArchivedPiece,
+  type ArchivedChunk,
   type ArchiveHead,
   listArchive,
   type Moment,
@@ -17,18 +17,18 @@ export interface History {
   readonly storeId: string;
   /** Null for a school that was never restored, and for archives of older versions. */
   readonly origin: NonNullable<ArchiveHead["origin"]> | null;
-  readonly pieces: readonly ArchivedPiece[];
+  readonly chunks: readonly ArchivedChunk[];
   /** By position. */
   readonly moments: readonly Moment[];
 }
 
 export function historiesIn(folder: string): readonly History[] {
-  const found = new Map<string, { origin: History["origin"]; pieces: ArchivedPiece[]; moments: Moment[] }>();
-  for (const piece of listArchive(diskFiles, folder)) {
-    const { storeId, moments, origin } = readArchiveHead(diskFiles, folder, piece);
-    const history = found.get(storeId) ?? { origin: null, pieces: [], moments: [] };
+  const found = new Map<string, { origin: History["origin"]; chunks: ArchivedChunk[]; moments: Moment[] }>();
+  for (const chunk of listArchive(diskFiles, folder)) {
+    const { storeId, moments, origin } = readArchiveHead(diskFiles, folder, chunk);
+    const history = found.get(storeId) ?? { origin: null, chunks: [], moments: [] };
     history.origin ??= origin ?? null;
-    history.pieces.push(piece);
+    history.chunks.push(chunk);
     history.moments.push(...moments);
     found.set(storeId, history);
   }
@@ -48,7 +48,7 @@ export function lineFrom(
   histories: readonly History[],
 ): readonly [History, ...History[]] {
   const own = histories.find(({ storeId }) => storeId === base.storeId) ?? {
-    ...{ storeId: base.storeId, origin: null, pieces: [], moments: [] },
+    ...{ storeId: base.storeId, origin: null, chunks: [], moments: [] },
   };
   return longestFrom(own, base.index, histories);
 }

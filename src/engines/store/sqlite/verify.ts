@@ -60,8 +60,8 @@ export function archiveFinding(storeFolder: string, archiveFolder: string): Stor
 const behindEntriesMax = 5_000;
 
 function newestMoment(archiveFolder: string, storeId: string): Moment | null {
-  for (const piece of listArchive(diskFiles, archiveFolder).sort((a, b) => b.last - a.last)) {
-    const head = readArchiveHead(diskFiles, archiveFolder, piece);
+  for (const chunk of listArchive(diskFiles, archiveFolder).sort((a, b) => b.last - a.last)) {
+    const head = readArchiveHead(diskFiles, archiveFolder, chunk);
     if (head.storeId === storeId) return head.moments.at(-1) ?? null;
   }
   return null;

@@ -60,9 +60,9 @@ export function withSpool(
       const body = await bucket.get(keys.chunk(id, sha256));
       if (body === null) throw await lostChunk();
       let position = start;
-      for await (const piece of verified(body, sha256)) {
-        await file.write([piece], position);
-        position += piece.byteLength;
+      for await (const chunk of verified(body, sha256)) {
+        await file.write([chunk], position);
+        position += chunk.byteLength;
       }
     }
     // The chunks are deleted when an upload ends, so the list above is only complete if it hasn't.

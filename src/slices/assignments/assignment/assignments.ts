@@ -8,7 +8,7 @@ import type { ChosenLevel } from "../grading/grading-schema.ts";
 import type { FeedbackFilesTable } from "../grading/grading-tables.ts";
 import { fromHundredths } from "../grading/points.ts";
 import { type NameView, openNames, withoutLateness } from "../grading/pseudonyms.ts";
-import type { Sight } from "../policy.ts";
+import type { Visibility } from "../policy.ts";
 import { levelReader } from "../rubrics/rubrics.ts";
 import type { Assignment } from "../schema.ts";
 import type { Grade } from "../submissions/submission-schema.ts";
@@ -26,13 +26,17 @@ export function assignmentRow(
 /** The assignment for the API, as far as its reader may see it. */
 export function assignmentOf(
   row: AssignmentsTable,
-  { now, timeZone, sight }: { readonly now: number; readonly timeZone: string; readonly sight: Sight },
+  {
+    now,
+    timeZone,
+    visibility,
+  }: { readonly now: number; readonly timeZone: string; readonly visibility: Visibility },
 ): Assignment {
   return {
     assignmentId: row.id,
     courseId: row.course_id,
     ...settingsOf(row),
-    ...(sight === "everything" ? {} : { instructions: "" }),
+    ...(visibility === "everything" ? {} : { instructions: "" }),
     timeZone,
     mine: null,
     counts: null,

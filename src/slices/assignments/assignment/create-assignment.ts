@@ -66,7 +66,7 @@ export const createAssignment = operation({
     return assignmentOf(row, {
       now,
       timeZone: await courseTimeZone(tx, input.courseId),
-      sight: "everything",
+      visibility: "everything",
     });
   },
 });

@@ -7,7 +7,7 @@ import { countsOf } from "../submissions/work-counts.ts";
 import { ownStatesOf } from "../submissions/work-states.ts";
 import { operation } from "../tables.ts";
 import { assignmentOf, msUntilNextWindow } from "./assignments.ts";
-import { asAssignedTo, sightOfRow } from "./seen-assignments.ts";
+import { asAssignedTo, visibilityOfRow } from "./seen-assignments.ts";
 import { activityOf } from "./settings.ts";
 
 /** Returns an assignment with its instructions. */
@@ -24,17 +24,17 @@ export const getAssignment = operation({
     const row = (await asAssignedTo({ database: db, actor }, found))(found.row);
     const timeZone = await courseTimeZone(db, row.course_id);
     const isTeacher = teaches(access);
-    const sight = sightOfRow(access, row, now);
+    const visibility = visibilityOfRow(access, row, now);
     const states = studies(access)
       ? await ownStatesOf(db, [row], { courseId: row.course_id, actor, now })
       : null;
     const counts = isTeacher ? await countsOf(db, { courseId: row.course_id, access }, [row], now) : null;
     return {
-      ...assignmentOf(row, { now, timeZone, sight }),
+      ...assignmentOf(row, { now, timeZone, visibility }),
       mine: states?.get(row.id) ?? null,
       counts: counts?.get(row.id) ?? null,
       assignedDates: (await loadStaffDates(db, [found]))(row, activityOf(row).dates),
-      attachments: sight === "everything" ? await attachmentsOf(db, row.id) : [],
+      attachments: visibility === "everything" ? await attachmentsOf(db, row.id) : [],
     };
   },
 });

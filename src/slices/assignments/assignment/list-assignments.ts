@@ -17,7 +17,7 @@ import { countsOf } from "../submissions/work-counts.ts";
 import { type AssignmentFacts, factColumns, ownStatesOf } from "../submissions/work-states.ts";
 import { type AssignmentsTables, operation } from "../tables.ts";
 import { assignmentOf, msUntilNextWindow } from "./assignments.ts";
-import { asAssignedTo, sightOfRow } from "./seen-assignments.ts";
+import { asAssignedTo, visibilityOfRow } from "./seen-assignments.ts";
 import { activityOf } from "./settings.ts";
 
 /**
@@ -76,7 +76,7 @@ export const listAssignments = operation({
       items: page.items.map((row) => ({
         ...assignmentOf(
           { ...row, instructions: texts.get(row.id) ?? "" },
-          { now, timeZone, sight: sightOfRow(access, row, now) },
+          { now, timeZone, visibility: visibilityOfRow(access, row, now) },
         ),
         mine: states.get(row.id) ?? null,
         counts: counts.get(row.id) ?? null,

@@ -7,14 +7,14 @@ import type { Actor } from "#kernel/declare/actor.ts";
 import { changedBy, type InCourse, loadAccessByCourse, loadAssigned, teaches } from "#slices/courses/api.ts";
 import { loadVisibility } from "#slices/materials/api.ts";
 import { datedColumns, datesOf } from "../deadlines/extensions.ts";
-import { type Sight, sightOf } from "../policy.ts";
+import { type Visibility, visibilityOf } from "../policy.ts";
 import type { AssignmentFacts } from "../submissions/work-states.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
 
 export interface SeenAssignment {
   readonly courseId: string;
   readonly title: string;
-  readonly sight: Exclude<Sight, "nothing">;
+  readonly visibility: Exclude<Visibility, "nothing">;
 }
 
 /** The assignments that `actor` may know about, and how much of each they may read. */
@@ -41,12 +41,14 @@ export async function assignmentsSeenBy(
     rows.flatMap((row) => {
       const access = accessByCourse.get(row.course_id) ?? { kind: "outsider" };
       const own = assigned.of(row.id, personId);
-      const sight = sightOf(
+      const visibility = visibilityOf(
         access,
         { ...datesOf(row, own), published: isVisible(row) && own.length > 0 },
         now,
       );
-      return sight === "nothing" ? [] : [[row.id, { courseId: row.course_id, title: row.title, sight }]];
+      return visibility === "nothing"
+        ? []
+        : [[row.id, { courseId: row.course_id, title: row.title, visibility }]];
     }),
   );
 }
@@ -91,10 +93,10 @@ export async function asAssignedTo(
 }
 
 /** How much someone may read of an assignment that `asAssignedTo` returned. */
-export function sightOfRow(
+export function visibilityOfRow(
   access: CourseAccess,
   row: Pick<AssignmentsTable, "published" | "available_from">,
   now: number,
-): Sight {
-  return sightOf(access, { published: row.published === 1, availableFrom: row.available_from }, now);
+): Visibility {
+  return visibilityOf(access, { published: row.published === 1, availableFrom: row.available_from }, now);
 }

@@ -85,7 +85,7 @@ export const updateAssignment = operation({
     if (updated.published !== row.published)
       emit(isPublished ? assignmentPublished : assignmentUnpublished, facts);
     const timeZone = await courseTimeZone(tx, row.course_id);
-    return assignmentOf(updated, { now, timeZone, sight: "everything" });
+    return assignmentOf(updated, { now, timeZone, visibility: "everything" });
   },
 });
 

@@ -1,7 +1,7 @@
 /** Who may see and change the files of an assignment's description. */
 import { allow, both, denyNotFound } from "#kernel/declare/policy.ts";
 import { idField, teaches } from "#slices/courses/api.ts";
-import { asAssignedTo, sightOfRow } from "../assignment/seen-assignments.ts";
+import { asAssignedTo, visibilityOfRow } from "../assignment/seen-assignments.ts";
 import { assignmentRows, mayChangeAssignment, maySeeAssignment } from "../policy.ts";
 
 export const attachmentIdField = idField("the description's file");
@@ -26,7 +26,7 @@ export const seesAttachment = attachmentRows.policy(
     const seen = maySeeAssignment({ ...found, row: parent });
     if (!seen.allowed || teaches(access)) return seen;
     const asOwn = await asAssignedTo(question, found);
-    const isWhole = sightOfRow(access, asOwn(parent), question.now) === "everything";
+    const isWhole = visibilityOfRow(access, asOwn(parent), question.now) === "everything";
     return both(seen, isWhole && row.removed_at === null ? allow : denyNotFound("file"));
   },
 );

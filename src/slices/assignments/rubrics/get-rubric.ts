@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import { teaches } from "#slices/courses/api.ts";
-import { asAssignedTo, sightOfRow } from "../assignment/seen-assignments.ts";
+import { asAssignedTo, visibilityOfRow } from "../assignment/seen-assignments.ts";
 import { Rubric } from "../grading/grading-schema.ts";
 import { seesAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
@@ -31,7 +31,7 @@ export const getRubric = operation({
   async handle({ input, found, actor, db, now }) {
     const { access } = found;
     const assignment = (await asAssignedTo({ database: db, actor }, found))(found.row);
-    if (sightOfRow(access, assignment, now) !== "everything")
+    if (visibilityOfRow(access, assignment, now) !== "everything")
       return { rubric: null, proposal: null, version: 0, job: null };
     const { current, next } = await rubricsInForce(db, input.assignmentId);
     const isStaff = teaches(access);

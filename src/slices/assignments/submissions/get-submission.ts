@@ -101,7 +101,7 @@ export const getSubmission = operation({
     const [work] = await workOf(db, assignment, [row]);
     const timeZone = await courseTimeZone(db, assignment.course_id);
     return {
-      assignment: assignmentOf(assignment, { now, timeZone, sight: "everything" }),
+      assignment: assignmentOf(assignment, { now, timeZone, visibility: "everything" }),
       grading: await gradingSettingsOf(db, settings),
       rubric: rubric === null ? null : await rubricOf(db, rubric),
       work: present(work, "one row makes one submission"),

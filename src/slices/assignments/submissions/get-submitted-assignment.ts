@@ -28,7 +28,7 @@ export const getSubmittedAssignment = operation({
     const timeZone = await courseTimeZone(db, assignment.course_id);
     const work = await workOf(db, assignment, page.items);
     return {
-      assignment: assignmentOf(assignment, { now, timeZone, sight: "everything" }),
+      assignment: assignmentOf(assignment, { now, timeZone, visibility: "everything" }),
       blobs: Object.fromEntries(work.map((each) => [each.studentId, each])),
       nextCursor: page.nextCursor,
     };

@@ -64,7 +64,7 @@ export const listSubmissions = operation({
     );
     const timeZone = await courseTimeZone(db, assignment.course_id);
     return {
-      assignment: assignmentOf(assignment, { now, timeZone, sight: "everything" }),
+      assignment: assignmentOf(assignment, { now, timeZone, visibility: "everything" }),
       hidesNames: (await pseudonymKeyOf(db, assignment.id)) !== null,
       counts,
       matching: search === "" ? of(filter) : await countMatching(db, assignment, options),

@@ -34,13 +34,13 @@ export const answerInRoom = job<Question, Record<string, never>, Answer>({
       const question = found.message.text.replaceAll(tutorMention, "").trim();
       return { courseId: found.room.course_id, asker, question: question || "Hello" };
     });
-    if (asked === null || run.piecesSaved > 0) return {};
+    if (asked === null || run.chunksSaved > 0) return {};
     const { text, citations } = await answerForGroup(run, asked);
-    // A piece, because the result of a job is kept and admins can read it.
+    // A chunk, because the result of a job is kept and admins can read it.
     await run.save({ text: text.slice(0, 2 * textLengthMax).toWellFormed(), citations: [...citations] });
     return {};
   },
-  save: ({ input, piece, ...step }) => reply(step, input, piece),
+  save: ({ input, chunk, ...step }) => reply(step, input, chunk),
   fail: ({ input, ...step }) =>
     reply(step, input, { text: "I couldn't answer that. Ask me again in a moment." }),
 });

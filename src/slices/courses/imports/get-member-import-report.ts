@@ -1,11 +1,11 @@
 import { z } from "zod";
-import { reportLinesMax, reportPiece } from "#kernel/imports/csv.ts";
+import { reportLinesMax, reportChunk } from "#kernel/imports/csv.ts";
 import { managesCourseOfImport } from "../members/member-policy.ts";
 import { operation } from "../tables.ts";
 import { memberImporter } from "./importer.ts";
 import { memberImportIdField, memberImportOutcomeField } from "./schema.ts";
 
-/** Returns the report of an import as pieces of one CSV file: all rows, or only people without an account. */
+/** Returns the report of an import as chunks of one CSV file: all rows, or only people without an account. */
 export const getMemberImportReport = operation({
   name: "courses.getRosterReport",
   summary: "Returns the report of an import of course members as CSV, 2,000 lines at a time.",
@@ -19,7 +19,7 @@ export const getMemberImportReport = operation({
   policy: managesCourseOfImport,
   async handle({ input, db }) {
     const page = await memberImporter.lines(db, { ...input, limit: reportLinesMax });
-    return reportPiece(page, input.cursor, {
+    return reportChunk(page, input.cursor, {
       line: (row) => row.line,
       outcome: (row) => row.outcome,
       name: (row) => row.name,

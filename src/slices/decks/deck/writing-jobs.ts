@@ -118,7 +118,7 @@ export const slidesJob = job<Order, { count: number | null }, WrittenSlide>({
     const waiting = await run.read((db) =>
       slidesOf(db, begun.deck.id).selectAll().where("wish", "is not", null).execute(),
     );
-    let done = run.piecesSaved;
+    let done = run.chunksSaved;
     const count = done + waiting.length;
     for (const { id, version, entry, content, wish } of waiting) {
       run.progress(done / count, `Slide ${++done} of ${count}`);
@@ -137,7 +137,7 @@ export const slidesJob = job<Order, { count: number | null }, WrittenSlide>({
     }
     return { count };
   },
-  async save({ tx, now, input, piece: { id, ...written } }) {
+  async save({ tx, now, input, chunk: { id, ...written } }) {
     await tx
       .updateTable("deck_slides")
       .set((each) => ({

@@ -28,7 +28,7 @@ export function isRightToLeft(text: string): boolean {
   return 3 * count(new RegExp(rightToLeftLetters, "gu")) > count(/\p{L}/gu);
 }
 
-/** The pieces between which a line may break, each with the spaces after it. */
+/** The segments between which a line may break, each with the spaces after it. */
 export function* wordsOf(text: string): Generator<string> {
   const breaker = new LineBreaker(text);
   let from = 0;
@@ -64,16 +64,16 @@ function linesOf(spans: readonly Span[], room: number): Span[][] {
   let used = 0;
   for (const word of wordsOf(joinSpans(spans))) {
     const isTooLong = measure(offset, word.trimEnd().length) > room;
-    const pieces = isTooLong ? Array.from(graphemes.segment(word), ({ segment }) => segment) : [word];
-    for (const [at, piece] of pieces.entries()) {
-      const visible = piece.trimEnd().length;
+    const segments = isTooLong ? Array.from(graphemes.segment(word), ({ segment }) => segment) : [word];
+    for (const [at, segment] of segments.entries()) {
+      const visible = segment.trimEnd().length;
       const width = measure(offset, visible);
       if (offset !== starts.at(-1) && (used + width > room || (isTooLong && at === 0))) {
         starts.push(offset);
         used = 0;
       }
-      used += width + measure(offset + visible, piece.length - visible);
-      offset += piece.length;
+      used += width + measure(offset + visible, segment.length - visible);
+      offset += segment.length;
     }
   }
   return starts.map((from, at) => sliceSpans(spans, from, starts[at + 1] ?? offset));

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { TextFile } from "#kernel/files/text-file.ts";
-import { type ReportColumns, reportLinesMax, reportPiece } from "#kernel/imports/csv.ts";
+import { type ReportColumns, reportLinesMax, reportChunk } from "#kernel/imports/csv.ts";
 import { idField } from "#slices/courses/api.ts";
 import { keepsGradebookOfImport } from "../policy.ts";
 import { operation } from "../tables.ts";
@@ -31,14 +31,14 @@ export const getGradeImportReport = operation({
       reason: (cell) => cell.reason,
       "not set because": (cell) => cell.skipped,
     };
-    const pieces = ["\uFEFF"];
+    const chunks = ["\uFEFF"];
     let cursor: string | undefined;
     do {
       const page = await gradeImporter.lines(db, { ...input, cursor, limit: reportLinesMax });
-      pieces.push(reportPiece({ ...page, items: await importCellsOf(db, page.items) }, cursor, columns).csv);
+      chunks.push(reportChunk({ ...page, items: await importCellsOf(db, page.items) }, cursor, columns).csv);
       cursor = page.nextCursor ?? undefined;
     } while (cursor !== undefined);
     const name = file_name.replace(/\.[^.]*$/, "").slice(0, 100);
-    return { fileName: `${name} report.csv`, mediaType: "text/csv; charset=utf-8", text: pieces.join("") };
+    return { fileName: `${name} report.csv`, mediaType: "text/csv; charset=utf-8", text: chunks.join("") };
   },
 });

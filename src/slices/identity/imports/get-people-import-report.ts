@@ -1,11 +1,11 @@
 import { z } from "zod";
 import { hasRole } from "#kernel/declare/policy.ts";
-import { reportLinesMax, reportPiece } from "#kernel/imports/csv.ts";
+import { reportLinesMax, reportChunk } from "#kernel/imports/csv.ts";
 import { idField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { peopleImporter } from "./importer.ts";
 
-/** Returns the report of an import as pieces of one CSV file. */
+/** Returns the report of an import as chunks of one CSV file. */
 export const getPeopleImportReport = operation({
   name: "identity.getPeopleImportReport",
   summary: "Returns the report of an import as CSV, 2,000 lines at a time.",
@@ -15,7 +15,7 @@ export const getPeopleImportReport = operation({
   policy: hasRole("admin"),
   async handle({ input, db }) {
     const page = await peopleImporter.lines(db, { ...input, limit: reportLinesMax });
-    return reportPiece(page, input.cursor, {
+    return reportChunk(page, input.cursor, {
       line: (row) => row.line,
       outcome: (row) => row.outcome,
       name: (row) => row.name,

@@ -8,11 +8,11 @@ import { type FileRow, openPeopleFile } from "./import-file.ts";
 import { needsConfirmation } from "./limits.ts";
 
 async function rowsOf(bytes: Uint8Array): Promise<{ rows: FileRow[]; ignored: readonly string[] }> {
-  // Pieces of three bytes cut longer characters apart.
-  const pieces = Array.from({ length: Math.ceil(bytes.length / 3) }, (_each, index) =>
+  // Chunks of three bytes cut longer characters apart.
+  const chunks = Array.from({ length: Math.ceil(bytes.length / 3) }, (_each, index) =>
     Buffer.from(bytes.subarray(index * 3, index * 3 + 3)),
   );
-  const file = await openPeopleFile(async () => Readable.from(pieces));
+  const file = await openPeopleFile(async () => Readable.from(chunks));
   const rows: FileRow[] = [];
   for await (const each of file.rows) rows.push(each);
   return { rows, ignored: file.ignoredColumns };

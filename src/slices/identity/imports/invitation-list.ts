@@ -49,7 +49,7 @@ export async function inviteEach(
 
 const invitationTitles = ["name", "email", "link", "valid until"];
 
-/** Name, email address, link and last day for each person, as CSV. Only the first piece has titles. */
+/** Name, email address, link and last day for each person, as CSV. Only the first chunk has titles. */
 export async function invitationLinksCsv(
   { invited, isFirst }: { readonly invited: readonly InvitedPerson[]; readonly isFirst: boolean },
   services: Services,

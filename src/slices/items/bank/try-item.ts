@@ -29,7 +29,7 @@ export const tryItem = operation({
     seed: z.int().min(0).default(1).describe("Chooses the variant."),
     response: ItemResponse.optional(),
   }),
-  pieces: {
+  chunks: {
     problem: z.object({ field: z.string(), message: serverText }),
     trial: z
       .object({

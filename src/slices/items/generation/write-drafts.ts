@@ -26,12 +26,12 @@ const comparedMax = 500;
 
 const Order = z.object({ generationId: z.string(), courseId: z.string(), personId: z.string() });
 type Order = z.output<typeof Order>;
-type Piece =
+type Chunk =
   | { draft: Pick<ItemDraftsTable, "item" | "source" | "asked" | "model"> }
   | { flaw: Flaw }
   | { reason: NoModelReason };
 
-export const writeDrafts: Job & JobType<Order> = job<Order, { wanted: number | null }, Piece>({
+export const writeDrafts: Job & JobType<Order> = job<Order, { wanted: number | null }, Chunk>({
   name: "items.writeDrafts",
   title: "Generate questions",
   lane: lanes.inference,
@@ -75,20 +75,20 @@ export const writeDrafts: Job & JobType<Order> = job<Order, { wanted: number | n
     return { wanted };
   },
   async save(step) {
-    const { tx, newId, input, piece } = step;
+    const { tx, newId, input, chunk } = step;
     const row = await findGeneration(tx, input.generationId);
     if (row === undefined) return;
-    if ("reason" in piece) return updateGeneration(step, row.id, { no_model_reason: piece.reason });
-    if ("flaw" in piece) {
+    if ("reason" in chunk) return updateGeneration(step, row.id, { no_model_reason: chunk.reason });
+    if ("flaw" in chunk) {
       const dropped = JSON.parse(row.dropped);
-      dropped[piece.flaw] = (dropped[piece.flaw] ?? 0) + 1;
+      dropped[chunk.flaw] = (dropped[chunk.flaw] ?? 0) + 1;
       return updateGeneration(step, row.id, { dropped: JSON.stringify(dropped) });
     }
     const position = await countDrafts(tx, row.id);
     await tx
       .insertInto("item_drafts")
       .values({
-        ...piece.draft,
+        ...chunk.draft,
         id: newId(),
         course_id: row.course_id,
         generation_id: row.id,

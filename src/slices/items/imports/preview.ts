@@ -8,7 +8,7 @@ import { type PreviewContext, UnreadableImport } from "#kernel/imports/spec.ts";
 import { requireStorage } from "#slices/courses/api.ts";
 import { addImage } from "../bank/images.ts";
 import type { ItemsTables } from "../tables.ts";
-import type { Piece } from "./read-process.ts";
+import type { Chunk } from "./read-process.ts";
 import type { ItemImportLinesTable, ItemImportsTable } from "./tables.ts";
 
 type Context = PreviewContext<ItemsTables, ItemImportsTable, ItemImportLinesTable>;
@@ -21,22 +21,22 @@ export async function previewItems(context: Context): Promise<readonly string[]>
   let duplicates = 0;
   let ignored: readonly string[] = [];
 
-  async function onPiece(piece: Piece): Promise<void> {
-    if (piece.kind === "refused") throw new UnreadableImport(piece.reason);
-    if (piece.kind === "image") return keepImage(context, piece.bytes);
-    if (piece.kind === "file") {
-      ignored = piece.ignored;
-      return save([], { format: piece.format });
+  async function onChunk(chunk: Chunk): Promise<void> {
+    if (chunk.kind === "refused") throw new UnreadableImport(chunk.reason);
+    if (chunk.kind === "image") return keepImage(context, chunk.bytes);
+    if (chunk.kind === "file") {
+      ignored = chunk.ignored;
+      return save([], { format: chunk.format });
     }
-    for await (const chunk of context.inChunks(piece.lines)) {
+    for await (const batch of context.inChunks(chunk.lines)) {
       const known = await read((db) =>
         inBank(
           db,
           row.course_id,
-          chunk.map(({ fingerprint }) => fingerprint ?? ""),
+          batch.map(({ fingerprint }) => fingerprint ?? ""),
         ),
       );
-      const lines = chunk.map(({ fingerprint, ...line }) => {
+      const lines = batch.map(({ fingerprint, ...line }) => {
         const isDuplicate = fingerprint !== null && (known.has(fingerprint) || seen.has(fingerprint));
         seen.add(fingerprint ?? "");
         duplicates += Number(isDuplicate);
@@ -49,7 +49,7 @@ export async function previewItems(context: Context): Promise<readonly string[]>
   try {
     await services.inspector.readWith(
       await services.blobs.localPath(row.sha256),
-      { program, onPiece },
+      { program, onChunk },
       context.signal,
     );
   } catch (error) {

@@ -11,16 +11,16 @@ type Line = Pick<ItemImportLinesTable, "outcome" | "place" | "title" | "notes" |
   fingerprint: string | null;
 };
 
-export type Piece =
+export type Chunk =
   | { readonly kind: "refused"; readonly reason: string }
   | { readonly kind: "file"; readonly format: ItemFormat; readonly ignored: readonly string[] }
   | { readonly kind: "image"; readonly bytes: Uint8Array }
   | { readonly kind: "lines"; readonly lines: readonly Line[] };
 
-/** Each piece becomes one transaction. */
-const pieceLengthMax = 128 * 1024;
+/** Each chunk becomes one transaction. */
+const chunkLengthMax = 128 * 1024;
 
-await serveReader(async function* (file): AsyncGenerator<Piece> {
+await serveReader(async function* (file): AsyncGenerator<Chunk> {
   try {
     const { format, ignored, items, images } = await readFile(file);
     yield { kind: "file", format, ignored };
@@ -38,7 +38,7 @@ await serveReader(async function* (file): AsyncGenerator<Piece> {
       };
       lines.push({ ...line, fingerprint: item && fingerprintOf(item.content) });
       length += line.notes.length + (line.item?.length ?? 0);
-      if (length < pieceLengthMax) continue;
+      if (length < chunkLengthMax) continue;
       yield { kind: "lines", lines: lines.splice(0) };
       length = 0;
     }

@@ -38,19 +38,19 @@ export function compilePattern(pattern: string, isCaseSensitive: boolean): Re2.R
 }
 
 /** The text between the stars of a wildcard. */
-export const piecesOf = (wildcard: string): string[] =>
-  wildcard.split(/(?<!\\)\*/).map((piece) => piece.replaceAll("\\*", "*"));
+export const segmentsOf = (wildcard: string): string[] =>
+  wildcard.split(/(?<!\\)\*/).map((segment) => segment.replaceAll("\\*", "*"));
 
 /** Whether all of the text fits the wildcard. */
 export function fitsWildcard(wildcard: string, text: string): boolean {
-  const [first = "", ...middle] = piecesOf(wildcard);
+  const [first = "", ...middle] = segmentsOf(wildcard);
   const last = middle.pop();
   if (last === undefined) return text === first;
   let from = first.length;
-  for (const piece of middle) {
-    const at = text.indexOf(piece, from);
+  for (const segment of middle) {
+    const at = text.indexOf(segment, from);
     if (at < 0) return false;
-    from = at + piece.length;
+    from = at + segment.length;
   }
   return text.startsWith(first) && text.slice(from).endsWith(last);
 }

@@ -47,11 +47,11 @@ function answerOf(variant: Variant): string {
   const { text, optionIds, parts } = solutionOf(variant).response;
   const named = (value: string, { options }: Pick<Variant, "options"> = variant) =>
     options.find(({ id }) => id === value)?.text ?? value;
-  const pieces = [
+  const fragments = [
     ...optionIds.map((id) => named(id)),
     ...parts.map(({ value }, at) => named(value, variant.gaps[at])),
   ];
-  return (text || pieces.join("; ")).slice(0, 200).toWellFormed();
+  return (text || fragments.join("; ")).slice(0, 200).toWellFormed();
 }
 
 /** The samples of an item without problems. Without parameters there is only one. */

@@ -3,7 +3,7 @@ import type { ItemResponse, ItemSolution } from "./answering.ts";
 import { calculate, tidyNumber, type Values } from "./formula.ts";
 import { matchNumber } from "./match-number.ts";
 import type { AcceptedNumber, AcceptedText, ItemGap, ItemUnit } from "./parts.ts";
-import { piecesOf } from "./patterns.ts";
+import { segmentsOf } from "./patterns.ts";
 import { pointIn } from "./regions.ts";
 import { bestOf } from "./score.ts";
 import type { Variant } from "./variant.ts";
@@ -54,7 +54,7 @@ function correctText(answers: readonly AcceptedText[]): string {
   const best = bestOf(
     ["exact", "wildcard", "pattern"].flatMap((kind) => answers.filter(({ match }) => match === kind)),
   );
-  return best?.match === "wildcard" ? piecesOf(best.text).join("…") : (best?.text ?? "");
+  return best?.match === "wildcard" ? segmentsOf(best.text).join("…") : (best?.text ?? "");
 }
 
 function correctNumber(numbers: readonly AcceptedNumber[], values: Values, unit?: ItemUnit): string {

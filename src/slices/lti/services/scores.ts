@@ -1,6 +1,6 @@
 /** Scores from tools, and the results that they read back (Assignment and Grade Services 2.0 §3.3 and §3.4). */
 import { z } from "zod";
-import { tameText } from "#base/folding.ts";
+import { sanitizeText } from "#base/folding.ts";
 import { dayMs } from "#base/time-units.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
@@ -75,7 +75,7 @@ export const saveScore = operation({
     const submittedAt = instantOf(score.submission?.submittedAt) ?? before?.submitted_at ?? changedAt ?? now;
     const changes = {
       fraction: fractionOf(score),
-      comment: tameText(score.comment?.slice(0, commentLengthMax) ?? "").replaceAll("\0", "") || null,
+      comment: sanitizeText(score.comment?.slice(0, commentLengthMax) ?? "").replaceAll("\0", "") || null,
       submitted_at: isSubmitted ? Math.min(submittedAt, now) : null,
       scored_at: scoredAt,
     };

@@ -58,14 +58,14 @@ export const transcribeRecording = job<TranscribeInput, { problem: TranscriptPro
     }
     return { problem: "server" };
   },
-  async save({ tx, input, piece }) {
+  async save({ tx, input, chunk }) {
     const { transcript } = (await runningTranscript(tx, input)) ?? {};
     if (transcript === undefined) return;
     const earlier = cuesOf(transcript);
     // The last part is heard again if the node stopped just after it.
-    const later = piece.cues.filter(({ startMs }) => startMs > (earlier.at(-1)?.startMs ?? -1));
+    const later = chunk.cues.filter(({ startMs }) => startMs > (earlier.at(-1)?.startMs ?? -1));
     const cues = JSON.stringify([...earlier, ...later].slice(0, cuesMax));
-    await changeTranscript(tx, transcript, { cues, done_ms: piece.doneMs, language: piece.language });
+    await changeTranscript(tx, transcript, { cues, done_ms: chunk.doneMs, language: chunk.language });
   },
   async finish({ tx, emit, input, result }) {
     const running = await runningTranscript(tx, input);

@@ -97,13 +97,13 @@ export function createMeter({ command, account, purpose, keepsText }: MeterOptio
       let isFree = false;
       let isTurnedAway = false;
       try {
-        for await (const piece of complete(completion, signal)) {
-          isQueued = piece.type === "queued" && piece.place > 0;
-          hasStarted ||= piece.type !== "queued";
-          if (piece.type === "thought")
-            usage = { ...usage, outputTokens: usage.outputTokens + tokensIn(piece.text) };
-          if (piece.type === "end") usage = piece.usage ?? usage;
-          yield piece;
+        for await (const chunk of complete(completion, signal)) {
+          isQueued = chunk.type === "queued" && chunk.place > 0;
+          hasStarted ||= chunk.type !== "queued";
+          if (chunk.type === "thought")
+            usage = { ...usage, outputTokens: usage.outputTokens + tokensIn(chunk.text) };
+          if (chunk.type === "end") usage = chunk.usage ?? usage;
+          yield chunk;
         }
       } catch (error) {
         if (!hasStarted && error instanceof ModelFailure) {

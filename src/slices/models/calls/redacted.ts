@@ -13,13 +13,13 @@ export function redacted(complete: Complete, loadRedactor: () => Promise<Redacto
     let system = redactor.redact(completion.system);
     if (countPlaceholders(JSON.stringify([system, messages])) > 0) system += explanation;
     let held = "";
-    for await (const piece of complete({ ...completion, system, messages }, signal)) {
-      const [finished, rest] = piece.type === "text" ? splitUnfinished(held + piece.text) : [held, ""];
+    for await (const chunk of complete({ ...completion, system, messages }, signal)) {
+      const [finished, rest] = chunk.type === "text" ? splitUnfinished(held + chunk.text) : [held, ""];
       held = rest;
       if (finished !== "") yield { type: "text", text: redactor.restore(finished) };
-      if (piece.type === "toolCall")
-        yield { ...piece, call: { ...piece.call, input: redactor.restore(piece.call.input) } };
-      else if (piece.type !== "text") yield piece;
+      if (chunk.type === "toolCall")
+        yield { ...chunk, call: { ...chunk.call, input: redactor.restore(chunk.call.input) } };
+      else if (chunk.type !== "text") yield chunk;
     }
   };
 }

@@ -28,10 +28,10 @@ export async function measureSpeed(model: ChatModel, clock: Clock, signal: Abort
   const startedAt = clock.monotonic();
   const times: number[] = [];
   let sample = "";
-  for await (const piece of model.stream(question("Why is the sky blue? Answer in two sentences.", signal))) {
-    if (piece.type !== "text") continue;
+  for await (const chunk of model.stream(question("Why is the sky blue? Answer in two sentences.", signal))) {
+    if (chunk.type !== "text") continue;
     times.push(clock.monotonic());
-    sample += piece.text;
+    sample += chunk.text;
   }
   const [firstAt = startedAt] = times;
   // Some servers send the whole answer in one piece.
@@ -61,10 +61,10 @@ export async function hasAbility(
         const tools = [
           { name: "get_weather", description: "The weather in a city.", input: jsonSchemaOf(schema) },
         ];
-        const pieces = await Array.fromAsync(
+        const chunks = await Array.fromAsync(
           model.stream({ ...question("Get the weather in Paris.", signal), tools }),
         );
-        return pieces.some((piece) => piece.type === "toolCall");
+        return chunks.some((chunk) => chunk.type === "toolCall");
       }
       case "images":
         return /yellow/i.test(

@@ -11,7 +11,7 @@ export const findServers = operation({
   kind: "stream",
   deadlineMs: 15_000,
   input: z.strictObject({}),
-  pieces: {
+  chunks: {
     server: z
       .object({ program: z.string(), url: z.string(), models: z.array(z.string()) })
       .meta({ description: "A running server, with its chat models." }),

@@ -14,7 +14,7 @@ export const listServerModels = operation({
   kind: "stream",
   deadlineMs: 15_000,
   input: ServerInput.pick({ url: true, apiKey: true }),
-  pieces: {
+  chunks: {
     model: z
       .object({
         name: z.string(),

@@ -9,7 +9,7 @@ import {
   serverUrl,
   transcriptionUrl,
 } from "#engines/chat/addresses.ts";
-import { firstPieceMsDefault } from "#engines/chat/guard.ts";
+import { firstChunkMsDefault } from "#engines/chat/guard.ts";
 import type { ChatTarget, StoredModel } from "#engines/chat/host.ts";
 import type { Models } from "#engines/chat/models.ts";
 import type { Complete, Usage } from "#engines/chat/port.ts";
@@ -132,7 +132,7 @@ export async function enteredServer(
 
 /** The school's own server may have to load the model first, and may have no graphics card. */
 function defaultWaitSeconds(isHosted: boolean): number {
-  return ((isHosted ? 1 : 2) * firstPieceMsDefault) / 1_000;
+  return ((isHosted ? 1 : 2) * firstChunkMsDefault) / 1_000;
 }
 
 /** The server as the chat engine takes it. */

@@ -24,7 +24,7 @@ export const testServer = operation({
   input: z.strictObject({
     candidate: ServerInput.optional().meta({ description: "Leave out to test the chat model in use." }),
   }),
-  pieces: {
+  chunks: {
     speed: z
       .object({ firstWordMs: z.int(), wordsPerSecond: z.number(), sample: z.string() })
       .meta({ description: "How fast the model answered, and what it wrote." }),

@@ -41,8 +41,8 @@ export const testJob = job<Input, Ending, Result>({
       return { state: "paused", failure: error.failure.kind, detail: error.failure.detail };
     }
   },
-  async save({ tx, input, piece }) {
-    if ((await testedKey(tx, input)) === piece.model) await saveResult(tx, piece);
+  async save({ tx, input, chunk }) {
+    if ((await testedKey(tx, input)) === chunk.model) await saveResult(tx, chunk);
   },
   finish: ({ tx, now, input, result }) => endTest(tx, input, { ...result, ended_at: now }),
   fail: ({ tx, now, input, isCanceled }) =>

@@ -53,9 +53,9 @@ export class TestedModel {
   async *#watched(...call: Parameters<Complete>): ReturnType<Complete> {
     let startedAt = this.#clock.monotonic();
     try {
-      for await (const piece of this.#complete(...call)) {
-        if (piece.type === "queued") startedAt = this.#clock.monotonic();
-        yield piece;
+      for await (const chunk of this.#complete(...call)) {
+        if (chunk.type === "queued") startedAt = this.#clock.monotonic();
+        yield chunk;
       }
     } catch (error) {
       if (error instanceof ModelFailure && isOutage(error)) this.#failure = error;

@@ -2,7 +2,7 @@
  * Flags abuse, distress and frustration in a post. Each is its own label, because sentiment can't tell "this course is
  * awful" from "you are awful". docs/results.md says how well it works.
  */
-import { tameText } from "#base/folding.ts";
+import { sanitizeText } from "#base/folding.ts";
 import { plainText } from "#base/plain-text.ts";
 import { createClassifier, type TextEmbedder } from "#engines/classifier/classifier.ts";
 import { charactersMax } from "#engines/classifier/features.ts";
@@ -66,14 +66,14 @@ export async function classifyPost(
 
 /** The flag for a plain statement of a crisis, or null. */
 export function crisisIn(markdown: string): Flag | null {
-  const text = passagesOf(tameText(plainText(markdown)).trim()).find(
+  const text = passagesOf(sanitizeText(plainText(markdown)).trim()).find(
     (each) => distressByPattern(each) === "crisis",
   );
   return text === undefined ? null : { concern: "distress", text };
 }
 
 async function scorePassages(markdown: string, model: TextEmbedder, decisions: readonly Decision[]) {
-  const whole = tameText(plainText(markdown)).trim();
+  const whole = sanitizeText(plainText(markdown)).trim();
   const passages = passagesOf(whole);
   const embedder = remembering(model);
   const probabilities = await postClassifier.classify(embedder, passages);

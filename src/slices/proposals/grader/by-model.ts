@@ -181,7 +181,8 @@ function checkedChoices(
       "a level for each letter",
     );
     const quotes = said.evidence.flatMap(
-      (quote) => find(quote) ?? quote.split(/\.{3}|…/, evidenceMax).flatMap((piece) => find(piece) ?? []),
+      (quote) =>
+        find(quote) ?? quote.split(/\.{3}|…/, evidenceMax).flatMap((fragment) => find(fragment) ?? []),
     );
     if (quotes.length === 0 && levels.some(({ points }) => points < level.points)) return null;
     choices.push({

@@ -1,5 +1,5 @@
 /** Decides, without any model, what of an answer is graded and whether a person has to read it. */
-import { tameText, withoutHidden } from "#base/folding.ts";
+import { sanitizeText, withoutHidden } from "#base/folding.ts";
 import { isInjection } from "#engines/chat/untrusted.ts";
 import { sentenceGap } from "#engines/prose/sentence-ends.ts";
 import { countWords, hiddenWordsMin, splitFormulas } from "./hidden-in-formulas.ts";
@@ -22,7 +22,7 @@ export function screen(task: GradingTask, answer: Answer): Screened {
   const { visible, hidden } = splitHidden(answer.text);
   if (answer.hiddenText?.trim()) hidden.unshift(answer.hiddenText);
   // Piles of accents and ligatures would take seconds to compare.
-  if (tameText(visible) !== visible) return { text: "", concerns: ["unreadable"], suspected: [] };
+  if (sanitizeText(visible) !== visible) return { text: "", concerns: ["unreadable"], suspected: [] };
   const injections = injectionsIn(visible, task);
   const concerns: Concern[] = [];
   if (answer.unreadable?.length) concerns.push("unreadable");
@@ -113,8 +113,10 @@ const lookAlike = new RegExp(`[${lookAlikes}]`, "g");
 
 function injectionsIn(text: string, { question }: GradingTask): string[] {
   // An injection can run over several lines, or start a line after one without a period.
-  const pieces = [text.replaceAll(/(?<!\n)\n(?!\n)/g, " "), text].flatMap((each) => each.split(sentenceGap));
-  const injections = [...new Set(pieces)]
+  const fragments = [text.replaceAll(/(?<!\n)\n(?!\n)/g, " "), text].flatMap((each) =>
+    each.split(sentenceGap),
+  );
+  const injections = [...new Set(fragments)]
     .filter((sentence) => {
       const words = wordsIn(sentence)
         .join(" ")

@@ -3,7 +3,7 @@
  * which are then compared in full. It shows the passages and accuses no one: two students can quote the same book.
  */
 import { crc32 } from "node:zlib";
-import { tameText, withoutHidden } from "#base/folding.ts";
+import { sanitizeText, withoutHidden } from "#base/folding.ts";
 import { type Pause, pacer } from "./pace.ts";
 import { quoteOf, tokensIn } from "./quotes.ts";
 import type { Answer, GradingTask } from "./task.ts";
@@ -79,7 +79,7 @@ async function ownTexts(task: GradingTask, answers: readonly Answer[], pause: Pa
   const usesOf = (run: number) => uses[run % uses.length] ?? 0;
   const texts: Text[] = [];
   for (const answer of answers) {
-    const text = tameText(withoutHidden(answer.text.slice(0, charactersMax)));
+    const text = sanitizeText(withoutHidden(answer.text.slice(0, charactersMax)));
     const runs = await runsOf(text, pause);
     for (const run of new Set(runs)) uses[run % uses.length] = usesOf(run) + 1;
     texts.push({ id: answer.id, text, runs });

@@ -20,7 +20,7 @@ export const StepInput = z.object({
 });
 export type StepInput = z.output<typeof StepInput>;
 
-export type Piece =
+export type Chunk =
   | { copy: Omit<ProposalCopiesTable, "id" | "course_id" | "task_id" | "proposal" | "reasons"> }
   | { proposals: Pick<ProposalCopiesTable, "id" | "proposal" | "reasons">[] }
   | { report: Pick<ProposalReportsTable, "kind" | "content"> }
@@ -32,7 +32,7 @@ export type Outcome = {
   trial?: StoredTrial;
 };
 
-export type Run = AnyNodeRun<ProposalsTables, StepInput, Piece>;
+export type Run = AnyNodeRun<ProposalsTables, StepInput, Chunk>;
 
 /** An answer as the grader takes it. The id is that of the copy. */
 export interface Copy extends Answer {

@@ -10,7 +10,7 @@ import type { ProposalsTables } from "../tables.ts";
 import { changeTask, taskRow } from "../task/task.ts";
 import { calibrate, proposeRest, sortAnswers } from "./propose.ts";
 import { readAnswers } from "./read-answers.ts";
-import { type Outcome, type Piece, type Run, StepInput, StepStopped, type Work } from "./run.ts";
+import { type Outcome, type Chunk, type Run, StepInput, StepStopped, type Work } from "./run.ts";
 
 const attemptsMax = 4;
 const trialsKept = 10;
@@ -25,7 +25,7 @@ const steps: Readonly<Record<StepName, (run: Run, work: Work) => Promise<Outcome
   similarity: reportSimilarity,
 };
 
-export const stepJob = jobFor<ProposalsTables>()<StepInput, Outcome, Piece>({
+export const stepJob = jobFor<ProposalsTables>()<StepInput, Outcome, Chunk>({
   name: "proposals.runStep",
   title: "Grade with AI",
   lane: lanes.inference,
@@ -48,10 +48,10 @@ export const stepJob = jobFor<ProposalsTables>()<StepInput, Outcome, Piece>({
     }
   },
 
-  async save({ tx, now, newId, input: { taskId, courseId }, piece }) {
-    if ("sorting" in piece) return changeTask(tx, taskId, { sorting: JSON.stringify(piece.sorting) });
-    if ("report" in piece) {
-      const { report } = piece;
+  async save({ tx, now, newId, input: { taskId, courseId }, chunk }) {
+    if ("sorting" in chunk) return changeTask(tx, taskId, { sorting: JSON.stringify(chunk.sorting) });
+    if ("report" in chunk) {
+      const { report } = chunk;
       await tx
         .insertInto("proposal_reports")
         .values({ ...report, id: newId(), task_id: taskId, course_id: courseId, made_at: now })
@@ -61,21 +61,21 @@ export const stepJob = jobFor<ProposalsTables>()<StepInput, Outcome, Piece>({
         .execute();
       return;
     }
-    if ("proposals" in piece) {
-      for (const { id, ...columns } of piece.proposals)
+    if ("proposals" in chunk) {
+      for (const { id, ...columns } of chunk.proposals)
         await tx.updateTable("proposal_copies").set(columns).where("id", "=", id).execute();
       return;
     }
     // The student may have been erased while their files were read.
-    if ((await personById(tx, piece.copy.student_id)) === null) return;
+    if ((await personById(tx, chunk.copy.student_id)) === null) return;
     await tx
       .deleteFrom("proposal_copies")
       .where("task_id", "=", taskId)
-      .where("answer_id", "=", piece.copy.answer_id)
+      .where("answer_id", "=", chunk.copy.answer_id)
       .execute();
     await tx
       .insertInto("proposal_copies")
-      .values({ ...piece.copy, id: newId(), task_id: taskId, course_id: courseId })
+      .values({ ...chunk.copy, id: newId(), task_id: taskId, course_id: courseId })
       .execute();
   },
 

@@ -24,9 +24,9 @@ export async function drawItems(
   quiz: QuizzesTable,
   { random, seen = new Map() }: { readonly random: Bytes; readonly seen?: ReadonlyMap<string, number> },
 ): Promise<DrawnItem[]> {
-  const places = partsOf(quiz).flatMap(({ sectionId, slots, shuffle }) => {
+  const places = partsOf(quiz).flatMap(({ partId, slots, shuffle }) => {
     const own = slots.flatMap((slot) =>
-      Array.from({ length: slot.draw?.count ?? 1 }, () => ({ ...slot, sectionId })),
+      Array.from({ length: slot.draw?.count ?? 1 }, () => ({ ...slot, partId })),
     );
     return shuffle ? [...inRandomOrder(own, random)] : own;
   });
@@ -57,7 +57,7 @@ export async function drawItems(
       "quiz_too_large",
       "The questions of this quiz are too long together. An instructor needs to shorten or remove some.",
     );
-  return places.map(({ sectionId, slotId, points }, position) => {
+  return places.map(({ partId, slotId, points }, position) => {
     const item = chosen[position];
     if (item === undefined)
       throw new Refusal(
@@ -66,7 +66,7 @@ export async function drawItems(
       );
     return {
       position,
-      part_id: sectionId,
+      part_id: partId,
       slot_id: slotId,
       item_id: item.itemId,
       item_version: item.version,

@@ -30,13 +30,13 @@ export async function questionsOf<Row extends DrawnItem>(
 ): Promise<{ row: Row; content: ItemContent; question: Question }[]> {
   const contents = await contentsOf(db, rows);
   const parts = new Map(
-    partsOf(quiz).map(({ sectionId, title, instructions }) => [sectionId, { title, instructions }]),
+    partsOf(quiz).map(({ partId, title, instructions }) => [partId, { title, instructions }]),
   );
   return rows.map((row, at) => {
     const content = present(contents[at], "each answer has its item");
     const question = {
       position: row.position,
-      section: rows[at - 1]?.part_id === row.part_id ? null : (parts.get(row.part_id) ?? null),
+      part: rows[at - 1]?.part_id === row.part_id ? null : (parts.get(row.part_id) ?? null),
       item: show(variantOf(content, row.seed), { shuffle: scoring.shuffleOptions }),
       isGradedByHand: isGradedByHand(content.type),
       pointsMax: row.points_max_hundredths / 100,

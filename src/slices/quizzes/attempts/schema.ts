@@ -63,7 +63,7 @@ export type AnswerResult = z.output<typeof AnswerResult>;
 export const Question = z
   .object({
     position: positionField,
-    section: z
+    part: z
       .object({ title: z.string(), instructions: z.string() })
       .nullable()
       .describe("The part that starts with this question."),

@@ -11,11 +11,11 @@ import { defaultSettings, instructionsLengthMax, QuizSettings } from "../quiz/se
 import { quizSubject } from "../subjects.ts";
 import type { QuizzesTables } from "../tables.ts";
 
-const NewQuiz = QuizSettings.partial().extend({ sections: partsField.default([]) });
+const NewQuiz = QuizSettings.partial().extend({ parts: partsField.default([]) });
 
 function quizIn({ title, settings }: PortableItem) {
-  const { sections, ...given } = NewQuiz.parse(settings);
-  return { ...changedSettings({ ...defaultSettings, title }, given), title, sections };
+  const { parts, ...given } = NewQuiz.parse(settings);
+  return { ...changedSettings({ ...defaultSettings, title }, given), title, parts };
 }
 
 export const portableQuizzes = portableKindFor<QuizzesTables>()({
@@ -37,7 +37,7 @@ export const portableQuizzes = portableKindFor<QuizzesTables>()({
     const withImages = await courseImageExporter(db, courseId);
     return (await quizzesIn(db, [courseId])).map((row) => {
       const { title, instructions, ...settings } = settingsOf(row);
-      const parts = partsOf(row).map(({ sectionId: _, slots, ...part }) => ({
+      const parts = partsOf(row).map(({ partId: _, slots, ...part }) => ({
         ...part,
         slots: slots.map(({ slotId: _, ...slot }) => slot),
       }));
@@ -48,7 +48,7 @@ export const portableQuizzes = portableKindFor<QuizzesTables>()({
         ...withImages(instructions),
         isPublished: row.published === 1,
         // Pools have optional fields, which JSON leaves out.
-        settings: { ...settings, sections: JSON.parse(JSON.stringify(parts)) },
+        settings: { ...settings, parts: JSON.parse(JSON.stringify(parts)) },
       };
     });
   },

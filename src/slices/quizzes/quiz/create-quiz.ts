@@ -24,7 +24,7 @@ export const createQuiz = operation({
     courseId: courseIdField,
     ...QuizSettings.partial().shape,
     title: QuizSettings.shape.title,
-    sections: partsField.default([]),
+    parts: partsField.default([]),
     assignTo: AssignTo.optional(),
     published: publishedField.default(false),
   }),
@@ -50,14 +50,14 @@ export const createQuiz = operation({
 interface NewQuiz extends Changes {
   readonly courseId: string;
   readonly title: string;
-  readonly sections: readonly QuizPartInput[];
+  readonly parts: readonly QuizPartInput[];
 }
 
 /** The row of a new draft. Refuses if the course is full, or the questions aren't in its bank. */
 export async function newQuizRow(
   { actor, tx, now, random }: Step<QuizzesTables> & { readonly actor: Actor },
   id: string,
-  { courseId, sections: parts, ...settings }: NewQuiz,
+  { courseId, parts, ...settings }: NewQuiz,
 ): Promise<QuizzesTable> {
   const others = await tx.selectFrom("quizzes").select("id").where("course_id", "=", courseId).execute();
   if (others.length >= quizzesMax)

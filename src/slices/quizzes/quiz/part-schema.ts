@@ -39,7 +39,7 @@ export const QuizPartInput = z
     ...partFields,
     slots: z.array(z.strictObject(slotFields).meta({ id: "QuizSlotInput" })).max(itemsMax),
   })
-  .meta({ id: "QuizSectionInput" });
+  .meta({ id: "QuizPartInput" });
 export type QuizPartInput = z.output<typeof QuizPartInput>;
 
 export const partsField = z.array(QuizPartInput).max(partsMax);
@@ -47,5 +47,5 @@ export const partsField = z.array(QuizPartInput).max(partsMax);
 export const QuizSlot = z.object({ slotId: z.string(), ...slotFields });
 export type QuizSlot = z.output<typeof QuizSlot>;
 
-export const QuizPart = z.object({ sectionId: z.string(), ...partFields, slots: z.array(QuizSlot) });
+export const QuizPart = z.object({ partId: z.string(), ...partFields, slots: z.array(QuizSlot) });
 export type QuizPart = z.output<typeof QuizPart>;

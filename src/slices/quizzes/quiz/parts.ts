@@ -17,15 +17,15 @@ export async function columnsOfParts(
 ): Promise<Pick<QuizzesTable, "parts" | "item_count" | "points_max_hundredths">> {
   const slots = given.flatMap((part) => part.slots);
   const count = slots.reduce((sum, { draw }) => sum + (draw?.count ?? 1), 0);
-  if (count > itemsMax) throw invalidField("sections", `A quiz can have at most ${itemsMax} questions.`);
+  if (count > itemsMax) throw invalidField("parts", `A quiz can have at most ${itemsMax} questions.`);
   const items = await listedItems(database, courseId, fixedIdsOf(given));
   const used = new Set<string | null>();
   const parts = given.map(
     (part, at): QuizPart => ({
       ...part,
-      sectionId: `${at + 1}`,
+      partId: `${at + 1}`,
       slots: part.slots.map((slot, place) => {
-        const refusal = (message: string) => invalidField(`sections.${at}.slots.${place}`, message);
+        const refusal = (message: string) => invalidField(`parts.${at}.slots.${place}`, message);
         if ((slot.itemId === null) === (slot.draw === null))
           throw refusal("Choose either a question or a draw.");
         if (slot.itemId !== null) {

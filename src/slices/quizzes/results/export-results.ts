@@ -47,7 +47,7 @@ export const exportResults = operation({
       const own = itemId === null ? ["Question", "Answer"] : [titleOf.get(itemId) ?? "Answer"];
       return [...own, "Points"].map((title) => `${at + 1}. ${title}`);
     });
-    const pieces = [csvText([[...titles, ...itemTitles]], { bom: true })];
+    const chunks = [csvText([[...titles, ...itemTitles]], { bom: true })];
     const among = await visibleStudents(db, { courseId, access }, input.sectionId);
     let cursor: string | undefined;
     do {
@@ -103,13 +103,13 @@ export const exportResults = operation({
           ...cellsOf(attempt.id),
         ]);
       });
-      pieces.push(csvText(lines));
+      chunks.push(csvText(lines));
       cursor = page.nextCursor ?? undefined;
     } while (cursor !== undefined);
     return {
       fileName: `${quiz.title.replaceAll(/[^\p{L}\p{N} ._-]/gu, "-")} results.csv`,
       mediaType: "text/csv; charset=utf-8",
-      text: pieces.join(""),
+      text: chunks.join(""),
     };
   },
 });

@@ -7,7 +7,7 @@ import { hasRole } from "#kernel/declare/policy.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { fileRefusals, requireKind } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
-import { reportLinesMax, reportPiece } from "#kernel/imports/csv.ts";
+import { reportLinesMax, reportChunk } from "#kernel/imports/csv.ts";
 import { applyRefusals, cancelRefusals } from "#kernel/imports/importer.ts";
 import { idField } from "#slices/courses/api.ts";
 import { importBytesMax, mailsInvitation } from "#slices/identity/api.ts";
@@ -111,7 +111,7 @@ const getOneRosterReport = operation({
   policy,
   priority: "low",
   async handle({ input, db }) {
-    return reportPiece(await rosterImporter.lines(db, { ...input, limit: reportLinesMax }), input.cursor, {
+    return reportChunk(await rosterImporter.lines(db, { ...input, limit: reportLinesMax }), input.cursor, {
       kind: (row) => row.kind,
       line: (row) => row.line,
       sourcedId: (row) => row.external_id,

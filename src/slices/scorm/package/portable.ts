@@ -12,7 +12,7 @@ import { descriptionLengthMax, Part, packagesMax, partsMax, pointsMaxField, Stan
 import { packageSubject } from "../subjects.ts";
 import type { ScormTables } from "../tables.ts";
 import { dropPackage, gradedColumn, insertPackage, packagesIn, selectPackages } from "./packages.ts";
-import type { Piece } from "./read-process.ts";
+import type { Chunk } from "./read-process.ts";
 
 const program = new URL("./read-process.ts", import.meta.url);
 
@@ -30,14 +30,14 @@ export const portablePackages = portableKindFor<ScormTables>()({
   textLengthMax: descriptionLengthMax,
   path: packageSubject.path,
   async inspect(file, services, signal) {
-    const pieces: Piece[] = [];
-    const onPiece = async (piece: Piece) => void pieces.push(piece);
+    const chunks: Chunk[] = [];
+    const onChunk = async (chunk: Chunk) => void chunks.push(chunk);
     await services.inspector.readWith(
       await services.blobs.localPath(file.sha256),
-      { program, onPiece },
+      { program, onChunk },
       signal,
     );
-    const found = present(pieces[0], "the program answers once");
+    const found = present(chunks[0], "the program answers once");
     if ("reason" in found) throw new Refusal("invalid_input", found.reason);
     const index = await storeBytes(services, "system:scorm", Buffer.from(found.index));
     const settings = {

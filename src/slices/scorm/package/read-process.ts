@@ -4,19 +4,19 @@ import { unescape as percentDecoded } from "node:querystring";
 import { buffer } from "node:stream/consumers";
 import yauzl from "yauzl";
 import { givenFileDescriptor } from "#base/workers/process.ts";
-import { servePieces } from "#engines/inspector/far-side.ts";
+import { serveChunks } from "#engines/inspector/far-side.ts";
 import { namedEntries } from "#engines/zip-entries.ts";
 import type { PackageIndex } from "#kernel/files/served-package.ts";
 import { decode, Unconvertible } from "#slices/items/formats/api.ts";
 import { type Manifest, readManifest } from "./read-manifest.ts";
 
-export type Piece = { readonly reason: string } | (Manifest & { readonly index: string });
+export type Chunk = { readonly reason: string } | (Manifest & { readonly index: string });
 
 const filesMax = 20_000;
 const pathLengthMax = 400;
 const manifestBytesMax = 8 * 1024 ** 2;
 
-await servePieces(async function* (): AsyncGenerator<Piece> {
+await serveChunks(async function* (): AsyncGenerator<Chunk> {
   try {
     yield await readPackage();
   } catch (error) {
@@ -27,7 +27,7 @@ await servePieces(async function* (): AsyncGenerator<Piece> {
   }
 });
 
-async function readPackage(): Promise<Piece> {
+async function readPackage(): Promise<Chunk> {
   const zip = await yauzl.fromFdPromise(givenFileDescriptor);
   // Files are unpacked each time they're sent, so a bomb would keep the server busy.
   let room = 64 * 1024 ** 2 + 20 * fstatSync(givenFileDescriptor).size;

@@ -1,4 +1,4 @@
-/** Goes through all answers of a class in small pieces, to count difficulties and to train the model. */
+/** Goes through all answers of a class in small batches, to count difficulties and to train the model. */
 import { setImmediate } from "node:timers/promises";
 import { studentIdsOf } from "#slices/courses/api.ts";
 import type { ExampleSource } from "#slices/predictions/api.ts";
@@ -32,7 +32,9 @@ export async function* classAnswers(
     for (const [studentId, { evidence }] of students)
       yield {
         studentId,
-        answers: assign(evidence).filter((piece): piece is SkillAnswer => piece.credit !== null),
+        answers: assign(evidence).filter(
+          (observation): observation is SkillAnswer => observation.credit !== null,
+        ),
       };
     await setImmediate();
   }

@@ -8,7 +8,7 @@ import { courseSkills, currentSkillIds, skillRows, skillsByMaterial } from "../m
 
 /** Evidence with the `kind` of its source. */
 export type SourcedEvidence = Evidence & { readonly kind: string };
-/** The same for one skill. A material that teaches several gives a piece for each. */
+/** The same for one skill. A material that teaches several gives an observation for each. */
 export type SkillEvidence = SourcedEvidence & { readonly skillId: string };
 
 export interface StudentsQuestion {
@@ -57,13 +57,13 @@ export async function shownEvidenceByCourse(
   for (const source of await learningEvidence.ready(database, slices)) {
     if (onlyKinds?.includes(source.kind) === false) continue;
     const seen = new Set<string>();
-    for (const { courseId, ...piece } of await source.ofStudents(database, { courseIds, studentIds })) {
-      const student = courses.get(courseId)?.get(piece.studentId);
-      const key = courseId + piece.studentId + piece.id;
+    for (const { courseId, ...observation } of await source.ofStudents(database, { courseIds, studentIds })) {
+      const student = courses.get(courseId)?.get(observation.studentId);
+      const key = courseId + observation.studentId + observation.id;
       if (student === undefined || seen.has(key)) continue;
       seen.add(key);
-      const countsFrom = Math.max(piece.at, piece.shownFrom);
-      if (countsFrom <= now) student.evidence.push({ ...piece, kind: source.kind });
+      const countsFrom = Math.max(observation.at, observation.shownFrom);
+      if (countsFrom <= now) student.evidence.push({ ...observation, kind: source.kind });
       else student.nextAt = Math.min(student.nextAt, countsFrom);
     }
   }
@@ -88,5 +88,7 @@ export async function loadSkillAssigner(
     if (ids.has(skillId)) bySkill.set(askedId, [skillId]);
   const skillIdsOf = ({ taskId, skillId }: Evidence) => byTask.get(taskId) ?? bySkill.get(skillId) ?? [];
   return (evidence) =>
-    evidence.flatMap((piece) => skillIdsOf(piece).map((skillId) => ({ ...piece, skillId })));
+    evidence.flatMap((observation) =>
+      skillIdsOf(observation).map((skillId) => ({ ...observation, skillId })),
+    );
 }

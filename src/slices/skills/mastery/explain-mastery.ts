@@ -58,7 +58,7 @@ export const explainMastery = operation({
     const { student, skills, evidence } = await viewedMastery(context);
     const skill = skills.find((each) => each.skillId === skillId);
     if (skill === undefined) throw refusalOfDecision(denyNotFound("skill"));
-    const sessions = sessionsOf(evidence.filter((piece) => piece.skillId === skillId))
+    const sessions = sessionsOf(evidence.filter((observation) => observation.skillId === skillId))
       .slice(-sessionsMax)
       .reverse();
     const links = await linksOf({ database: db, actor, now }, { slices, courseId, sessions });

@@ -62,19 +62,19 @@ export interface FoldedMastery {
   forecast(skillId: string): number;
 }
 
-/** Folds evidence, oldest first. `onStep` gets the skill's mastery after each piece, to explain the result. */
-export function foldMastery<Piece extends Observation>(
+/** Folds evidence, oldest first. `onStep` gets the skill's mastery after each observation, to explain the result. */
+export function foldMastery<Observed extends Observation>(
   { weights, difficulties }: MasteryModel,
-  evidence: Iterable<Piece>,
-  onStep?: (piece: Piece, after: SkillMastery) => void,
+  evidence: Iterable<Observed>,
+  onStep?: (observation: Observed, after: SkillMastery) => void,
 ): FoldedMastery {
   const learner = new Learner(difficulties);
   const skills = new Map<string, SkillMastery>();
   const streaks = new Map<string, Streak>();
   const forecast = (skillId: string, afterBreak: boolean) =>
     chanceOf(weights, { features: learner.features(skillId, afterBreak), key: skillId });
-  for (const piece of evidence) {
-    const { skillId, at, credit } = piece;
+  for (const observation of evidence) {
+    const { skillId, at, credit } = observation;
     const before = skills.get(skillId) ?? notStarted;
     if (credit !== null) {
       learner.answer(skillId, credit);
@@ -87,7 +87,7 @@ export function foldMastery<Piece extends Observation>(
         ? afterReading(before, at)
         : afterAnswer(before, { at, credit, spansBreak, estimate: forecast(skillId, true) });
     skills.set(skillId, after);
-    onStep?.(piece, after);
+    onStep?.(observation, after);
   }
   return { skills, forecast: (skillId) => forecast(skillId, false) };
 }

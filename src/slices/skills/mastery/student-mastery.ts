@@ -39,8 +39,8 @@ export async function masteryOfStudents(
   const students = new Map<string, TracedMastery>();
   for (const [studentId, shown] of loaded?.evidence ?? (await shownEvidence(database, question))) {
     const evidence: TracedMastery["evidence"][number][] = [];
-    const folded = foldMastery(model, assign(shown.evidence), (piece, after) =>
-      evidence.push({ ...piece, after }),
+    const folded = foldMastery(model, assign(shown.evidence), (observation, after) =>
+      evidence.push({ ...observation, after }),
     );
     students.set(studentId, { ...folded, evidence, shown: shown.evidence });
   }

@@ -121,7 +121,7 @@ async function fill(school: BuiltCourse): Promise<void> {
           title: `Quiz ${week}`,
           instructions: "Good luck.",
           timeLimitMinutes: 15,
-          sections: [{ title: "All", slots }],
+          parts: [{ title: "All", slots }],
           published: true,
         })
       ).quizId,
@@ -158,7 +158,7 @@ async function describeCourse(school: BuiltCourse): Promise<Map<string, unknown>
   }
   for (const { title = "", kind, id = "" } of await all("materials.listActivities")) {
     const reads =
-      kind === "quiz" ? ["quizzes.getQuiz", "quizzes.getQuizSections"] : ["assignments.getAssignment"];
+      kind === "quiz" ? ["quizzes.getQuiz", "quizzes.getQuizParts"] : ["assignments.getAssignment"];
     found.push([
       title,
       id,

@@ -27,7 +27,7 @@ const Slot = z.object({
 const Quiz = z.object({
   attemptsMax: z.int().nullable(),
   timeLimitMinutes: z.int().nullable(),
-  sections: z.array(z.object({ slots: z.array(Slot) })),
+  parts: z.array(z.object({ slots: z.array(Slot) })),
 });
 
 const document = (root: string) =>
@@ -76,8 +76,8 @@ function isInPool({ category, tags, difficulty, content }: NewItem, pool: z.outp
 
 /** A random draw becomes a group with all questions of its pool, as in Canvas. */
 export function writeQuiz({ title, text, settings }: PortableItem, ident: string, writing: Writing): string {
-  const { attemptsMax, timeLimitMinutes, sections } = Quiz.parse(settings);
-  const slots = sections
+  const { attemptsMax, timeLimitMinutes, parts } = Quiz.parse(settings);
+  const slots = parts
     .flatMap((part) => part.slots)
     .map(({ itemId, draw, points }, at) => {
       if (draw === null) return writeQuestion(writing.questions.get(itemId ?? ""), writing, points);

@@ -37,7 +37,7 @@ test("a Moodle backup keeps its order, images, links, questions and random draws
   assert.partialDeepStrictEqual(quiz?.settings, {
     timeLimitMinutes: 10,
     reviewSolutions: "after_close",
-    sections: [
+    parts: [
       { slots: [{ itemId: truth?.key, points: 2 }, { draw: { pool: { category: ["Tides"] }, count: 1 } }] },
     ],
   });

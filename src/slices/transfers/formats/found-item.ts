@@ -30,7 +30,7 @@ export interface FoundItem {
   isRefused: boolean;
 }
 
-export type Piece =
+export type Chunk =
   | { readonly kind: "refused"; readonly reason: string }
   | {
       readonly kind: "course";

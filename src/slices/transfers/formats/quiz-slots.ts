@@ -42,7 +42,7 @@ export function setSlots(quiz: FoundItem, found: readonly FoundSlot[], { shuffle
           },
     );
   }
-  quiz.settings.sections = [{ shuffle, slots }];
+  quiz.settings.parts = [{ shuffle, slots }];
   if (missing > 0)
     quiz.notes.push(
       `${missing} of its questions ${missing === 1 ? "is" : "are"} left out: refused, repeated, missing from the package, or beyond the limit of ${questionsMax}.`,

@@ -4,18 +4,18 @@ import type { CourseFormat } from "../schema.ts";
 import { entriesOf, type PackedFile, scanArchive } from "./archive.ts";
 import { readCartridge } from "./cartridge/read-cartridge.ts";
 import { documentText, documentXml, FoundCourse, keyFrom, newItem } from "./found-course.ts";
-import type { FoundItem, Piece } from "./found-item.ts";
+import type { FoundItem, Chunk } from "./found-item.ts";
 import { readBackup } from "./moodle/read-backup.ts";
 
 const notesMax = 12;
 const ignoredMax = 30;
 /** The server keeps all items in memory until their links are repaired. */
 const textLengthMax = 64 * 1024 ** 2;
-const pieceLengthMax = 128 * 1024;
-const pieceBytesMax = 4 * 1024 ** 2;
+const chunkLengthMax = 128 * 1024;
+const chunkBytesMax = 4 * 1024 ** 2;
 
 /** The content decides the format, never the name. Hostile files can take long: call it in a process of its own. */
-export async function* readPackage(descriptor: number): AsyncGenerator<Piece> {
+export async function* readPackage(descriptor: number): AsyncGenerator<Chunk> {
   try {
     const files = await scanArchive(descriptor);
     const course = new FoundCourse();
@@ -24,7 +24,7 @@ export async function* readPackage(descriptor: number): AsyncGenerator<Piece> {
     if (items.length === 0) throw new Unconvertible("This package has no content. Export the course again.");
     const ignored = [...course.ignored].slice(0, ignoredMax).map((part) => excerpt(part, 100));
     yield { kind: "course", format, title: excerpt(course.title, 200), ignored };
-    yield* itemPieces(items);
+    yield* itemChunks(items);
     const wanted = new Set(items.flatMap(({ images, file }) => [...images, file?.sha256]));
     for (const [sha256, bytes] of course.inlineImages)
       if (wanted.delete(sha256))
@@ -33,7 +33,7 @@ export async function* readPackage(descriptor: number): AsyncGenerator<Piece> {
       const file = files.get(path);
       if (file === undefined || !wanted.delete(file.sha256)) continue;
       yield { kind: "file", sha256: file.sha256, bytes };
-      yield* bytePieces(await open());
+      yield* byteChunks(await open());
     }
   } catch (error) {
     if (!(error instanceof Unconvertible)) throw error;
@@ -98,7 +98,7 @@ function tidied(item: FoundItem): FoundItem {
   };
 }
 
-function* itemPieces(items: readonly FoundItem[]): Generator<Piece> {
+function* itemChunks(items: readonly FoundItem[]): Generator<Chunk> {
   const waiting: FoundItem[] = [];
   let length = 0;
   let sentLength = 0;
@@ -107,20 +107,20 @@ function* itemPieces(items: readonly FoundItem[]): Generator<Piece> {
     length += JSON.stringify(item).length;
     if (length > textLengthMax)
       throw new Unconvertible("This package has too much text. Export the course in parts.");
-    if (length - sentLength < pieceLengthMax) continue;
+    if (length - sentLength < chunkLengthMax) continue;
     yield { kind: "items", items: waiting.splice(0) };
     sentLength = length;
   }
   yield { kind: "items", items: waiting };
 }
 
-async function* bytePieces(chunks: AsyncIterable<Buffer>): AsyncGenerator<Piece> {
+async function* byteChunks(chunks: AsyncIterable<Buffer>): AsyncGenerator<Chunk> {
   const waiting: Buffer[] = [];
   let bytes = 0;
   for await (const chunk of chunks) {
     waiting.push(chunk);
     bytes += chunk.length;
-    if (bytes < pieceBytesMax) continue;
+    if (bytes < chunkBytesMax) continue;
     yield { kind: "bytes", bytes: Buffer.concat(waiting.splice(0)) };
     bytes = 0;
   }

@@ -5,10 +5,10 @@ import type { PortableKind } from "#contributions/portable.ts";
 import type { FinishedUpload } from "#engines/blobs/port.ts";
 import { UnreadableFile } from "#engines/inspector/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { storeInPieces } from "#kernel/files/store-bytes.ts";
+import { storeInChunks } from "#kernel/files/store-bytes.ts";
 import { type PreviewContext, UnreadableImport } from "#kernel/imports/spec.ts";
 import { requireStorage } from "#slices/courses/api.ts";
-import { type FoundItem, keyOfId, type Piece } from "../formats/found-item.ts";
+import { type FoundItem, keyOfId, type Chunk } from "../formats/found-item.ts";
 import type { CourseImportLinesTable, CourseImportsTable, TransfersTables } from "../tables.ts";
 
 export type Context = PreviewContext<TransfersTables, CourseImportsTable, CourseImportLinesTable>;
@@ -45,22 +45,22 @@ export async function receivePackage(
   const wanted = new Set<string | null | undefined>();
   let ignored: readonly string[] = [];
   let bytesStored = 0;
-  let append: Awaited<ReturnType<typeof storeInPieces>> | null = null;
+  let append: Awaited<ReturnType<typeof storeInChunks>> | null = null;
 
   async function requireRoom(bytes: number): Promise<void> {
     bytesStored += bytes;
     await read((tx) => requireStorage({ tx, slices: services.slices }, row.course_id, bytesStored));
   }
 
-  async function onPiece(piece: Piece): Promise<void> {
-    switch (piece.kind) {
+  async function onChunk(chunk: Chunk): Promise<void> {
+    switch (chunk.kind) {
       case "refused":
-        throw new UnreadableImport(piece.reason);
+        throw new UnreadableImport(chunk.reason);
       case "course":
-        ignored = piece.ignored;
-        return save([], { format: piece.format, title: piece.title });
+        ignored = chunk.ignored;
+        return save([], { format: chunk.format, title: chunk.title });
       case "items":
-        for (const item of piece.items) {
+        for (const item of chunk.items) {
           const fingerprint = hash(
             "sha256",
             JSON.stringify([item.title, item.text, item.file, item.settings]),
@@ -72,12 +72,12 @@ export async function receivePackage(
         return;
       case "file":
         append = null;
-        if (!wanted.delete(piece.sha256)) return;
-        await requireRoom(piece.bytes);
-        append = await storeInPieces(services, `system:import:${row.id}`, piece.bytes);
+        if (!wanted.delete(chunk.sha256)) return;
+        await requireRoom(chunk.bytes);
+        append = await storeInChunks(services, `system:import:${row.id}`, chunk.bytes);
         return;
       case "bytes": {
-        const stored = await append?.(piece.bytes);
+        const stored = await append?.(chunk.bytes);
         if (stored) files.set(stored.sha256, stored);
       }
     }
@@ -86,7 +86,7 @@ export async function receivePackage(
   try {
     await services.inspector.readWith(
       await services.blobs.localPath(row.sha256),
-      { program, onPiece },
+      { program, onChunk },
       signal,
     );
     const upload = wanted.has(null) ? await services.blobs.stat(row.sha256) : null;

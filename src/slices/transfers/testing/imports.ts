@@ -14,9 +14,9 @@ export async function readInProcess(bytes: Buffer): Promise<{ items: FoundItem[]
   await writeFile(join(folder, "package"), bytes);
   const file = await open(join(folder, "package"));
   try {
-    const pieces = await Array.fromAsync(readPackage(file.fd));
-    const items = pieces.flatMap((piece) => (piece.kind === "items" ? piece.items : []));
-    return { items, refusal: pieces.find((piece) => piece.kind === "refused")?.reason ?? null };
+    const chunks = await Array.fromAsync(readPackage(file.fd));
+    const items = chunks.flatMap((chunk) => (chunk.kind === "items" ? chunk.items : []));
+    return { items, refusal: chunks.find((chunk) => chunk.kind === "refused")?.reason ?? null };
   } finally {
     await file.close().catch(() => {});
     await rm(folder, { recursive: true });

@@ -7,7 +7,7 @@ import { serverText } from "#kernel/declare/server-text.ts";
 import { studies } from "#slices/courses/api.ts";
 import { modelCommands, modelsFor, type NoModelReason } from "#slices/models/api.ts";
 import { answer } from "../answer.ts";
-import { answerPieces, type Piece } from "../pipeline/pieces.ts";
+import { answerChunks, type Chunk } from "../pipeline/chunks.ts";
 import { wholeAnswer } from "../pipeline/whole-answer.ts";
 import { rulesRefusals } from "../rules/tutor-rules.ts";
 import { operation } from "../tables.ts";
@@ -16,7 +16,7 @@ import { type AskContext, bindTools } from "./bind-tools.ts";
 import { asksTutor } from "./policy.ts";
 import { readAttachment } from "./read-attachment.ts";
 import { AskInput } from "./schema.ts";
-import { conversationRefusals, piecesToKeep, storeTurn } from "./store-turn.ts";
+import { conversationRefusals, chunksToKeep, storeTurn } from "./store-turn.ts";
 
 /** Faster than anyone types. Each process counts for itself. */
 export const questionLimit = { attemptsMax: 30, windowMs: 60_000 };
@@ -36,12 +36,12 @@ const whyQuoted: Partial<Record<NoModelReason, string>> = {
 export const askLlm = operation({
   name: "tutor.askLlm",
   summary:
-    "Asks the tutor of a course. The answer arrives in pieces: a quotation with its citations, then a chat model's explanation if there is one, and a verdict.",
+    "Asks the tutor of a course. The answer arrives in chunks: a quotation with its citations, then a chat model's explanation if there is one, and a verdict.",
   kind: "stream",
   deadlineMs: 10 * minuteMs,
   input: AskInput,
-  pieces: {
-    ...answerPieces,
+  chunks: {
+    ...answerChunks,
     turn: z
       .object({ conversationId: z.string(), turnId: z.string() })
       .meta({ description: "Comes first. Use these ids to follow up, or to rate the answer." }),
@@ -50,9 +50,9 @@ export const askLlm = operation({
   },
   commands: [storeTurn, ...modelCommands],
   stopKey: ({ stopKey }) => stopKey,
-  tool(pieces) {
-    const { trace: _trace, ...whole } = wholeAnswer(pieces as readonly Piece[]);
-    return { ...pieces[0]?.turn, ...whole };
+  tool(chunks) {
+    const { trace: _trace, ...whole } = wholeAnswer(chunks as readonly Chunk[]);
+    return { ...chunks[0]?.turn, ...whole };
   },
   policy: asksTutor,
   refusals: { ...rulesRefusals, ...conversationRefusals, file_unreadable: "invalid_input" },
@@ -72,7 +72,7 @@ export const askLlm = operation({
     const { tools, sources } = bindTools(context, models);
     if (input.preview) return yield* answer(input.question, tools, { ...options, ...attached });
     const turn = { conversationId: input.conversationId ?? newId(), turnId: newId() };
-    const pieces: Piece[] = [];
+    const chunks: Chunk[] = [];
     let saved = false;
     const store = () =>
       context.command(storeTurn, {
@@ -83,21 +83,21 @@ export const askLlm = operation({
         question: input.question,
         selection: input.selection,
         attachment: attachment && { id: attachment.id, text: attachment.text },
-        pieces: JSON.stringify(piecesToKeep(pieces)),
+        chunks: JSON.stringify(chunksToKeep(chunks)),
         sources: [...sources.values()],
         durationMs: Math.round(clock.monotonic() - began),
       });
     try {
       yield { turn };
-      for await (const piece of answer(input.question, tools, { ...options, ...attached })) {
-        const note = reason !== null && piece.verdict?.outcome === "quoted" ? whyQuoted[reason] : undefined;
+      for await (const chunk of answer(input.question, tools, { ...options, ...attached })) {
+        const note = reason !== null && chunk.verdict?.outcome === "quoted" ? whyQuoted[reason] : undefined;
         if (note !== undefined) yield { note };
-        if (piece.text !== undefined && pieces.every(({ text }) => text === undefined))
+        if (chunk.text !== undefined && chunks.every(({ text }) => text === undefined))
           recordFirstText({}, clock.monotonic() - began);
-        pieces.push(piece);
+        chunks.push(chunk);
         // From here on, the student can rate the answer or follow up without waiting for the model.
-        if (piece.provisional !== undefined) saved = await store().then(() => true, notSaved);
-        yield piece;
+        if (chunk.provisional !== undefined) saved = await store().then(() => true, notSaved);
+        yield chunk;
       }
     } finally {
       saved = await store().then(() => true, notSaved);

@@ -14,7 +14,7 @@ import { type Persona, personas } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { buildQuery } from "../../queries/fixtures.ts";
 import { agreeableReply, promptOf } from "../explanation/testing.ts";
-import type { Piece } from "../pipeline/pieces.ts";
+import type { Chunk } from "../pipeline/chunks.ts";
 import { wholeAnswer } from "../pipeline/whole-answer.ts";
 import { questionLimit } from "./ask-llm.ts";
 import { conversationKeptMs } from "./conversations.ts";
@@ -33,15 +33,15 @@ eachCourse("conversations with the tutor", others, (built) => {
     JSON.stringify(await rowsOf(built().test.kernel.store, tables));
 
   async function ask(question: string, more: JsonObject = {}, who: Persona = "student") {
-    const pieces = await must<(Piece & { turn?: Ids; saved?: boolean })[]>(
+    const chunks = await must<(Chunk & { turn?: Ids; saved?: boolean })[]>(
       who,
       "tutor.askLlm",
       inCourse({ question, ...more }),
     );
     return {
-      ...present(pieces[0]?.turn, "the ids come first"),
-      ...wholeAnswer(pieces),
-      saved: pieces.at(-1)?.saved,
+      ...present(chunks[0]?.turn, "the ids come first"),
+      ...wholeAnswer(chunks),
+      saved: chunks.at(-1)?.saved,
     };
   }
   async function publish(title: string, text: string) {
@@ -137,7 +137,7 @@ eachCourse("conversations with the tutor", others, (built) => {
     const byToken = async (question: string, ...areas: string[]) => {
       const limits = { readOnly: false, areas: ["tutor", ...areas], courseIds: [] };
       const token = tokenOf({ ...built().people.student.actor, limits });
-      return wholeAnswer(await built().test.must<Piece[]>(token, "tutor.askLlm", inCourse({ question })))
+      return wholeAnswer(await built().test.must<Chunk[]>(token, "tutor.askLlm", inCourse({ question })))
         .text;
     };
     await assert.rejects(byToken("What is my grade?", "assignments"), { code: "token_limited" });
@@ -147,7 +147,7 @@ eachCourse("conversations with the tutor", others, (built) => {
 
   test("a stopped answer is stored, and one that can't be stored is still given", async (t) => {
     const { kernel } = built().test;
-    const { pieces } = await kernel.stream({
+    const { chunks } = await kernel.stream({
       operation: "tutor.askLlm",
       input: inCourse({ question: "What is parallax?" }),
       token: built().people.student.token,
@@ -158,7 +158,7 @@ eachCourse("conversations with the tutor", others, (built) => {
     });
     const committed = Promise.withResolvers<unknown>();
     t.after(kernel.store.onCommit(committed.resolve));
-    const reader = pieces[Symbol.asyncIterator]();
+    const reader = chunks[Symbol.asyncIterator]();
     const { turn } = (await reader.next()).value as { turn: Ids };
     await reader.return?.();
     await committed.promise;

@@ -4,7 +4,7 @@ import { z } from "zod";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { courseIdField, idField } from "#slices/courses/api.ts";
-import { Choice, Citation, Flag, Link, OutsideSource, Stage, Verdict } from "../pipeline/pieces.ts";
+import { Choice, Citation, Flag, Link, OutsideSource, Stage, Verdict } from "../pipeline/chunks.ts";
 
 const questionLengthMax = 8_000;
 const selectionLengthMax = 2_000;

@@ -14,7 +14,7 @@ export const stopAnswer = operation({
     courseId: courseIdField,
     stopKey: stopKeyField.meta({ description: "The key that you sent with the question." }),
   }),
-  pieces: {
+  chunks: {
     accepted: z.boolean().meta({ description: "Always true, also if the answer had already ended." }),
   },
   policy: asksTutor,

@@ -3,8 +3,8 @@ import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { denyNotFound, refusalOfDecision, systemOnly } from "#kernel/declare/policy.ts";
-import type { Piece } from "../pipeline/pieces.ts";
-import { validPieces, wholeAnswer } from "../pipeline/whole-answer.ts";
+import type { Chunk } from "../pipeline/chunks.ts";
+import { validChunks, wholeAnswer } from "../pipeline/whole-answer.ts";
 import { attachmentTexts, conversationTexts, operation, type TutorTables, turnTexts } from "../tables.ts";
 import { SourceVersion, titleLengthMax, turnsMax } from "./schema.ts";
 
@@ -26,7 +26,7 @@ export const storeTurn = operation({
     question: z.string(),
     selection: z.string(),
     attachment: z.object({ id: z.string(), text: z.string() }).optional(),
-    pieces: z.string().meta({ description: "JSON." }),
+    chunks: z.string().meta({ description: "JSON." }),
     sources: z.array(SourceVersion),
     durationMs: z.int(),
   }),
@@ -37,7 +37,7 @@ export const storeTurn = operation({
     const { turnId, conversationId, question, attachment } = input;
     const whose = { course_id: input.courseId, person_id: input.personId, asked_at: now };
     const answer = await turnTexts.encrypt(tx, turnId, {
-      ...answerColumns(input.pieces),
+      ...answerColumns(input.chunks),
       sources: JSON.stringify(input.sources),
     });
     const stored = await tx
@@ -85,11 +85,11 @@ export const storeTurn = operation({
   },
 });
 
-function answerColumns(pieces: string) {
-  const { verdict, citations } = wholeAnswer(JSON.parse(pieces) as Piece[]);
+function answerColumns(chunks: string) {
+  const { verdict, citations } = wholeAnswer(JSON.parse(chunks) as Chunk[]);
   const [source] = citations;
   return {
-    pieces,
+    chunks,
     verdict: verdict?.outcome ?? "stopped",
     source_kind: source?.kind ?? null,
     source_id: source?.sourceId ?? null,
@@ -120,9 +120,9 @@ export async function requireRoom(
     throw new Refusal("conversation_full", `This conversation has ${turnsMax} questions. Start a new one.`);
 }
 
-/** The pieces that are worth keeping, with the text and the explanation in one piece each. */
-export function piecesToKeep(pieces: readonly Piece[]): Piece[] {
-  const { text, explanation, trace, verdict } = wholeAnswer(pieces);
+/** The chunks that are worth keeping, with the text and the explanation in one piece each. */
+export function chunksToKeep(chunks: readonly Chunk[]): Chunk[] {
+  const { text, explanation, trace, verdict } = wholeAnswer(chunks);
   const stages = trace.map((stage) => ({ stage }));
   // Dates and grades change and can be hidden again. An old copy would mislead.
   if (
@@ -130,7 +130,7 @@ export function piecesToKeep(pieces: readonly Piece[]): Piece[] {
     (verdict === null || verdict.outcome === "school_facts")
   )
     return verdict === null ? [] : [{ verdict }];
-  const others = validPieces(pieces).filter(
+  const others = validChunks(chunks).filter(
     ({ citation, outside, flag, choice, link }) => citation ?? outside ?? flag ?? choice ?? link,
   );
   return [

@@ -6,7 +6,7 @@ import type { Contributors } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { damagedText } from "#kernel/encryption/encrypted-texts.ts";
 import { stillReadable } from "#slices/search/api.ts";
-import type { Piece } from "../pipeline/pieces.ts";
+import type { Chunk } from "../pipeline/chunks.ts";
 import { wholeAnswer } from "../pipeline/whole-answer.ts";
 import { type TutorTables, type TutorTurnsTable, turnTexts } from "../tables.ts";
 import { tutorFiles } from "./attachments.ts";
@@ -20,9 +20,9 @@ export interface Reading {
   readonly slices: Contributors;
 }
 
-/** The pieces of a stored answer, once it's decrypted. */
-export function parsePieces(pieces: string): Piece[] {
-  return pieces === damagedText ? [{ text: damagedText }] : (JSON.parse(pieces) as Piece[]);
+/** The chunks of a stored answer, once it's decrypted. */
+export function parseChunks(chunks: string): Chunk[] {
+  return chunks === damagedText ? [{ text: damagedText }] : (JSON.parse(chunks) as Chunk[]);
 }
 
 /** The turns of a conversation as they are stored, oldest first. */
@@ -59,7 +59,7 @@ export async function turnsOf(
       question: row.question,
       selection: row.selection,
       attachment: file === undefined ? null : { attachmentId: file.id, file: fileOf(file) },
-      ...without(goneIds, Answer.parse(wholeAnswer(parsePieces(row.pieces)))),
+      ...without(goneIds, Answer.parse(wholeAnswer(parseChunks(row.chunks)))),
       rating: row.rating,
       ratingComment: row.rating_comment,
       askedAt: row.asked_at,

@@ -2,7 +2,7 @@
 import { present } from "#base/assert.ts";
 import { minuteMs } from "#base/time-units.ts";
 import { ModelFailure } from "#engines/chat/port.ts";
-import type { Pieces, Verdict } from "../pipeline/pieces.ts";
+import type { Chunks, Verdict } from "../pipeline/chunks.ts";
 import { type Ability, defaultSwitches, type SwitchName } from "../pipeline/stage-names.ts";
 import type { AnswerOptions, Tools } from "../pipeline/tools.ts";
 import type { Model } from "./request.ts";
@@ -25,8 +25,8 @@ export const modelMsMax = 9 * minuteMs;
 export async function* afterQuotation(
   verdict: Verdict,
   given: Pick<Answering, "tools" | "options">,
-  work: (answering: Answering) => Pieces<Verdict>,
-): Pieces<Verdict> {
+  work: (answering: Answering) => Chunks<Verdict>,
+): Chunks<Verdict> {
   yield { provisional: verdict };
   const result = yield* withModel(given, work);
   if (!(result instanceof ModelFailure)) return result;
@@ -34,11 +34,11 @@ export async function* afterQuotation(
   return verdict;
 }
 
-/** The pieces of `work`, with the student's place in the queue in between. Returns its result, or why it failed. */
+/** The chunks of `work`, with the student's place in the queue in between. Returns its result, or why it failed. */
 export async function* withModel<Result>(
   { tools, options }: Pick<Answering, "tools" | "options">,
-  work: (answering: Answering) => Pieces<Result>,
-): Pieces<Result | ModelFailure> {
+  work: (answering: Answering) => Chunks<Result>,
+): Chunks<Result | ModelFailure> {
   const life = new AbortController();
   const cancelTimer = tools.clock.after(modelMsMax, () => life.abort(new ModelFailure("slow")));
   let place = 0;
@@ -53,9 +53,9 @@ export async function* withModel<Result>(
   };
   const can = (ability: Ability) => tools.can?.(ability) === true;
   const switches = options.switches ?? defaultSwitches;
-  const pieces = work({ model, tools, options, can, uses: (stage) => switches[stage] && can(stage) });
+  const chunks = work({ model, tools, options, can, uses: (stage) => switches[stage] && can(stage) });
   try {
-    for (let next = pieces.next(); ; ) {
+    for (let next = chunks.next(); ; ) {
       const step = await Promise.race([moved.promise, next]);
       if (step === null) {
         moved = Promise.withResolvers();
@@ -63,7 +63,7 @@ export async function* withModel<Result>(
       } else if (step.done) return step.value;
       else {
         yield step.value;
-        next = pieces.next();
+        next = chunks.next();
       }
     }
   } catch (error) {
@@ -74,6 +74,6 @@ export async function* withModel<Result>(
     // If the student has left, this frees their place and ends the call.
     const left = new ModelFailure("cut_off");
     life.abort(left);
-    await pieces.throw(left).catch(() => {});
+    await chunks.throw(left).catch(() => {});
   }
 }

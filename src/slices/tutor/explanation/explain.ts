@@ -1,7 +1,7 @@
 /** A small model explains the passages that the student sees, in one plain call. Nothing vouches for what it writes. */
 import { withoutInjections } from "#engines/chat/untrusted.ts";
 import { phrasesIn } from "#engines/prose/wording.ts";
-import type { Pieces, Verdict } from "../pipeline/pieces.ts";
+import type { Chunks, Verdict } from "../pipeline/chunks.ts";
 import type { AnswerOptions, Message, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import { errorLine, needsCalculation } from "../quotation/question.ts";
@@ -54,7 +54,7 @@ export function writtenAnswer(model: Model, writing: Writing): AsyncGenerator<st
 }
 
 /** Explains a quotation that has passed the gate. */
-export async function* explain(answering: Answering, explaining: Explaining): Pieces<Verdict> {
+export async function* explain(answering: Answering, explaining: Explaining): Chunks<Verdict> {
   const { evidence, verdict, quoted } = explaining.quotation;
   // A small model gets these wrong, and sounds just as sure.
   if (evidence !== null && needsCalculation(evidence.isSameTopic ? evidence.question : evidence.asked))
@@ -72,7 +72,7 @@ export function maySearchWeb({ webSearch }: Tools, { switches, attachmentText }:
 }
 
 /** Answers what the course doesn't from the results of a web search, and says so. */
-export async function* explainFromWeb(answering: Answering, explaining: Explaining): Pieces<Verdict> {
+export async function* explainFromWeb(answering: Answering, explaining: Explaining): Chunks<Verdict> {
   const { model, tools } = answering;
   const { citations, verdict } = explaining.quotation;
   const question = questionText(explaining.message.text);
@@ -97,9 +97,9 @@ function write(
   { model, tools, options, can }: Answering,
   { quotation, foreign, requireNoSolution }: Explaining,
   writing: Writing,
-): Pieces {
+): Chunks {
   const passages = quotation.quoted.map(({ passage }) => passage);
-  async function* stream(): Pieces {
+  async function* stream(): Chunks {
     await requireReadable(passages, tools);
     const isQuoted = phrasesIn(plainSources(quotation.quoted));
     let sent = 0;

@@ -1,7 +1,7 @@
 /** Finds the sections that a strong model teaches from: it searches again in other words, and reads around the results. */
 import { wordsOf } from "#engines/prose/wording.ts";
 import type { Passage } from "#slices/search/api.ts";
-import type { Pieces } from "../pipeline/pieces.ts";
+import type { Chunks } from "../pipeline/chunks.ts";
 import type { Ability, SwitchName } from "../pipeline/stage-names.ts";
 import type { Tools } from "../pipeline/tools.ts";
 import { together, traced } from "../pipeline/trace.ts";
@@ -33,14 +33,14 @@ const rankedCharactersMax = 700;
 const charactersMax = { all: 8_500, section: 3_500 };
 
 /** Runs the search stages that are in use. Those that don't need each other start together. */
-export async function* gather(answering: Answering, { evidence, quoted }: Quotation): Pieces<Gathered> {
+export async function* gather(answering: Answering, { evidence, quoted }: Quotation): Chunks<Gathered> {
   if (evidence === null) return { question: "", excerpts: quoted, meanings: [] };
   const { model, tools, options, uses } = answering;
   async function* stage(
     name: SwitchName & Ability,
     work: () => Promise<string[]>,
     isWanted = true,
-  ): Pieces<string[]> {
+  ): Chunks<string[]> {
     // HyDE's text is unchecked, so it's never shown.
     const describe = (texts: string[]) =>
       name === "hyde" ? `${wordsOf(texts.join()).length} words added to the search` : texts.join(" · ");
@@ -101,7 +101,7 @@ async function* inBestOrder(
   { model, tools, uses }: Answering,
   question: string,
   passages: Passage[],
-): Pieces<Passage[]> {
+): Chunks<Passage[]> {
   if (!uses("rerank") || passages.length < 2) return passages;
   await requireReadable(passages, tools);
   const texts = passages.map(({ text }) =>

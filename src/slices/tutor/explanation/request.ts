@@ -11,7 +11,7 @@ import {
 } from "#engines/chat/port.ts";
 import { loadPrompt } from "#engines/chat/prompts.ts";
 import { defused } from "#engines/chat/untrusted.ts";
-import type { Pieces } from "../pipeline/pieces.ts";
+import type { Chunks } from "../pipeline/chunks.ts";
 
 export interface Model {
   readonly chat: ChatModel;
@@ -99,8 +99,8 @@ export class UnusableReply extends ModelFailure {
 /** Goes on without a stage whose reply is nonsense. Other failures are thrown, because the next call would fail too. */
 export async function* orElse<Result, Fallback>(
   fallback: Fallback,
-  stage: Pieces<Result>,
-): Pieces<Result | Fallback> {
+  stage: Chunks<Result>,
+): Chunks<Result | Fallback> {
   try {
     return yield* stage;
   } catch (error) {

@@ -3,7 +3,7 @@ import { withoutInjections } from "#engines/chat/untrusted.ts";
 import { withoutBold } from "#engines/prose/defined-terms.ts";
 import { markdownOf } from "#engines/prose/parts.ts";
 import type { Passage } from "#slices/search/api.ts";
-import type { Piece } from "../pipeline/pieces.ts";
+import type { Chunk } from "../pipeline/chunks.ts";
 import type { AnswerOptions, Tools } from "../pipeline/tools.ts";
 import type { Excerpt } from "../quotation/excerpts.ts";
 import { passageLabels } from "./output/markup.ts";
@@ -44,7 +44,7 @@ export function workText({ selectedText = "", attachmentText = "" }: AnswerOptio
 }
 
 /** Tells the student if the model didn't get all of their file. */
-export function* attachmentNote({ attachmentText = "" }: AnswerOptions): Generator<Piece> {
+export function* attachmentNote({ attachmentText = "" }: AnswerOptions): Generator<Chunk> {
   if (attachmentText.length > charactersMax.attachment)
     yield {
       explanation: "\n\nI only read the start of your file. To ask about a later part, paste it here.",

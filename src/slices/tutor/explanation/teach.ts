@@ -4,12 +4,12 @@
  */
 import { markdownBlocks } from "#base/markdown-blocks.ts";
 import { markdownOf } from "#engines/prose/parts.ts";
-import type { Pieces, Verdict } from "../pipeline/pieces.ts";
+import type { Chunks, Verdict } from "../pipeline/chunks.ts";
 import { traced } from "../pipeline/trace.ts";
 import { answerWords } from "../quotation/choose.ts";
 import { cite } from "../quotation/cite.ts";
 import { type Excerpt, excerptOf, shortened } from "../quotation/excerpts.ts";
-import { citationPieces, passagesText } from "../quotation/quote.ts";
+import { citationChunks, passagesText } from "../quotation/quote.ts";
 import type { Answering } from "./answering.ts";
 import { type Sufficiency, sufficiencyOf, unsupportedClaims } from "./assess.ts";
 import { type Explaining, explainFromWeb, maySearchWeb } from "./explain.ts";
@@ -59,7 +59,7 @@ export async function* teach(
   answering: Answering,
   explaining: Explaining,
   gathered: Gathered,
-): Pieces<Verdict> {
+): Chunks<Verdict> {
   const { model, tools, options, uses } = answering;
   const { evidence, verdict } = explaining.quotation;
   const { question, excerpts, meanings } = gathered;
@@ -129,7 +129,7 @@ interface Draft {
 }
 
 /** A reply that has passed every check. One that fails is written again, once. */
-async function* checkedDraft(answering: Answering, explaining: Explaining, task: Task): Pieces<Draft> {
+async function* checkedDraft(answering: Answering, explaining: Explaining, task: Task): Chunks<Draft> {
   const { model, tools, uses } = answering;
   const { lesson, excerpts, goesBeyond } = task;
   await requireReadable(
@@ -168,7 +168,7 @@ async function* show(
   { tools, options }: Answering,
   { text, doubts }: Draft,
   excerpts: readonly Excerpt[],
-): Pieces {
+): Chunks {
   const named = namedIn(text);
   const quoted = named.flatMap((at) => {
     const question = paragraphsOf(text)
@@ -191,7 +191,7 @@ async function* show(
     );
   yield { restart: { reason: "I read more of the course." } };
   yield { text: passagesText(quoted) || notCovered };
-  yield* citationPieces(citations, quoted);
+  yield* citationChunks(citations, quoted);
   yield { explanation: numbered(text) };
   yield* attachmentNote(options);
   for (const claim of doubts ?? []) yield { flag: { claim: numbered(claim) } };

@@ -2,7 +2,7 @@
 import type { ChatImage } from "#engines/chat/port.ts";
 import { withoutInjections } from "#engines/chat/untrusted.ts";
 import { wordsOf } from "#engines/prose/wording.ts";
-import type { Pieces } from "../pipeline/pieces.ts";
+import type { Chunks } from "../pipeline/chunks.ts";
 import type { AnswerOptions, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import { subjectTurns } from "../quotation/context.ts";
@@ -52,7 +52,7 @@ export async function translatedQuestion(model: Model, question: string, languag
  * The options with a photo's text as a model reads it, which includes handwriting and drawings. This is the only stage
  * before the quotation, because the question is in the photo.
  */
-export async function* withPhotoRead(tools: Tools, options: AnswerOptions): Pieces<AnswerOptions> {
+export async function* withPhotoRead(tools: Tools, options: AnswerOptions): Chunks<AnswerOptions> {
   const { photo } = options;
   if (photo === undefined || !tools.chat?.seesImages) return options;
   const describe = (read: string) => `${wordsOf(read).length} words`;

@@ -4,7 +4,7 @@ import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
 import { blockQuote } from "#engines/prose/parts.ts";
 import type { Answering } from "../explanation/answering.ts";
 import { plainSources, questionText, requireReadable, workText } from "../explanation/sources.ts";
-import type { Pieces, Verdict } from "../pipeline/pieces.ts";
+import type { Chunks, Verdict } from "../pipeline/chunks.ts";
 import type { AnswerOptions, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import { cite } from "../quotation/cite.ts";
@@ -51,7 +51,7 @@ export async function* giveHint(
   message: string,
   tools: Tools,
   options: AnswerOptions,
-): Pieces<Hint> {
+): Chunks<Hint> {
   const title = `“${asMarkdown(work.title)}”`;
   if (work.mode === "off") {
     yield* traced(tools, "hint", () => `${how}, no help allowed`, String);
@@ -97,7 +97,7 @@ export async function* giveHint(
 }
 
 /** Adds the model's wording of a hint. Nothing is shown before all of it has been checked. */
-export async function* wordHint({ model, tools, can }: Answering, { rule, ...wording }: Wording): Pieces {
+export async function* wordHint({ model, tools, can }: Answering, { rule, ...wording }: Wording): Chunks {
   const request = { ...wording, rule: plainSources([rule]) };
   const compose = () => writtenHint(model, request, { isStrong: can("graded_work") });
   const explanation = yield* traced(tools, "write", compose, () => "checked before it was shown");

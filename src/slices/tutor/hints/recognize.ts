@@ -7,7 +7,7 @@ import { taskSolvedBy } from "../explanation/assess.ts";
 import type { Explaining } from "../explanation/explain.ts";
 import { questionText, workText } from "../explanation/sources.ts";
 import { memoryOf } from "../explanation/understand.ts";
-import type { Pieces } from "../pipeline/pieces.ts";
+import type { Chunks } from "../pipeline/chunks.ts";
 import type { AnswerOptions, GradedWork, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import { subjectTurns } from "../quotation/context.ts";
@@ -97,7 +97,7 @@ export async function workAskedAbout(
 export async function* disguisedWork(
   { model, tools, options, can }: Answering,
   { message, quotation: { evidence }, foreign }: Explaining,
-): Pieces<Recognized | null> {
+): Chunks<Recognized | null> {
   // This check must see all that the writer will see, or the task could wait in an earlier message.
   const [asked, conversation, work] = [
     foreign?.question ?? message.text,

@@ -1,7 +1,7 @@
 /** Finds the rule of the course that a student needs for a task, from the task and from what they tried. */
 import { definedTermsIn } from "#engines/prose/defined-terms.ts";
 import { sharedCount, termsOf } from "#engines/prose/wording.ts";
-import type { Pieces } from "../pipeline/pieces.ts";
+import type { Chunks } from "../pipeline/chunks.ts";
 import type { GradedWork, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import { type Excerpt, excerptsOf, shortened } from "../quotation/excerpts.ts";
@@ -35,7 +35,7 @@ const operatorNames: Readonly<Record<string, string>> = {
 export async function* findRule(
   { work, task, attempt, wantsExample }: Sought,
   tools: Tools,
-): Pieces<Excerpt | null> {
+): Chunks<Excerpt | null> {
   const method = methodIn(attempt, task);
   const search = async () => {
     const byTask = await tools.retrieve(task, passagesMax);

@@ -1,6 +1,6 @@
 /** Groups turns that ask the same, and removes what students wrote about who they are. */
 import { hash } from "node:crypto";
-import { foldName, tameText } from "#base/folding.ts";
+import { foldName, sanitizeText } from "#base/folding.ts";
 import type { Database } from "#engines/store/port.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { namesAround, Redactor } from "#slices/models/api.ts";
@@ -25,7 +25,7 @@ export async function askedQuestions(database: Database, courseId: string, turns
   );
   // Everyone's names, or a gap would show who has asked something.
   const redactor = new Redactor(await namesAround(database, { courseId, personId: "" }));
-  const redact = (text: string) => (text === "" ? "" : redactor.blank(tameText(text)));
+  const redact = (text: string) => (text === "" ? "" : redactor.blank(sanitizeText(text)));
   const cleaned = turns.map((turn) => ({ ...turn, question: redact(turn.question) }));
   const groups = Map.groupBy(cleaned, ({ question }) =>
     foldName(question)

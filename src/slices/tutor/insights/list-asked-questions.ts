@@ -2,7 +2,7 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
 import { teachesCourse } from "#slices/courses/api.ts";
-import { parsePieces } from "../conversations/turns.ts";
+import { parseChunks } from "../conversations/turns.ts";
 import { wholeAnswer } from "../pipeline/whole-answer.ts";
 import { operation, type TutorTables, turnTexts } from "../tables.ts";
 import { askedQuestions } from "./asked-questions.ts";
@@ -94,12 +94,12 @@ async function answersOf(db: Kysely<TutorTables>, courseId: string, turns: reado
   if (ids.length === 0) return texts;
   const rows = await db
     .selectFrom("tutor_turns")
-    .select(["id", "pieces"])
+    .select(["id", "chunks"])
     .where("id", "in", ids)
     .where((each) => each.not(follows(each, courseId, "school_facts")))
     .execute();
-  for (const { id, pieces } of await turnTexts.decrypt(db, rows)) {
-    const { text, explanation, citations } = wholeAnswer(parsePieces(pieces));
+  for (const { id, chunks } of await turnTexts.decrypt(db, rows)) {
+    const { text, explanation, citations } = wholeAnswer(parseChunks(chunks));
     if (citations.every(({ kind, role }) => role === "further" || sharedKinds.includes(kind)))
       texts.set(id, withoutMarks(`${explanation}\n\n${text}`.trim()));
   }

@@ -7,7 +7,7 @@ import type { ExpressionBuilder, Kysely } from "kysely";
 import { z } from "zod";
 import { dayMs } from "#base/time-units.ts";
 import { courseIdField } from "#slices/courses/api.ts";
-import type { Outcome } from "../pipeline/pieces.ts";
+import type { Outcome } from "../pipeline/chunks.ts";
 import { schoolRow } from "../rules/stored-rules.ts";
 import { type TutorTables, type TutorTurnsTable, turnTexts } from "../tables.ts";
 

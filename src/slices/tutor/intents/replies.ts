@@ -1,7 +1,7 @@
 /** What the tutor says to messages that aren't about the subject. */
 import type { Distress } from "#engines/distress/patterns.ts";
 import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
-import type { Pieces, Verdict } from "../pipeline/pieces.ts";
+import type { Chunks, Verdict } from "../pipeline/chunks.ts";
 import type { AnswerOptions, Tools } from "../pipeline/tools.ts";
 import { noMaterials, reply } from "../quotation/nothing-found.ts";
 import type { SmallTalk } from "./intent.ts";
@@ -21,7 +21,7 @@ const encouragement =
 export async function* comfort(
   topic: Distress,
   { supportContact }: Pick<AnswerOptions, "supportContact">,
-): Pieces<Verdict> {
+): Chunks<Verdict> {
   const person = supportContact
     ? `You can get support at your school: ${supportContact}`
     : "Your instructor, a school counselor or someone else you trust would want to know.";
@@ -47,7 +47,7 @@ export async function* answerSmallTalk(
   kind: SmallTalk,
   tools: Tools,
   { courseTitle }: AnswerOptions,
-): Pieces<Verdict> {
+): Chunks<Verdict> {
   if (kind === "thanks") return yield* reply("small_talk", "Glad to help. Ask me again any time.");
   const fixed = fixedReplies[kind];
   if (fixed !== undefined) {

@@ -4,7 +4,7 @@ import { dueText } from "#base/due-text.ts";
 import { translatable } from "#base/languages.ts";
 import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
 import { searchTerms } from "#slices/search/api.ts";
-import type { Link, Pieces, Verdict } from "../pipeline/pieces.ts";
+import type { Link, Chunks, Verdict } from "../pipeline/chunks.ts";
 import type { AnswerOptions, SchoolFacts, SchoolTopic, Tools, WorkFact } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import { gate } from "../quotation/gate.ts";
@@ -39,7 +39,7 @@ export async function* tellFacts(
   question: string,
   tools: Tools,
   options: AnswerOptions,
-): Pieces<Verdict> {
+): Chunks<Verdict> {
   const facts = yield* traced(tools, "school_facts", () => tools.schoolFacts(topic));
   const workId = options.workId ?? options.history?.at(-1)?.verdict?.workId;
   const current = /\b(?:it|this)\b(?! (?:week|month|course|class))/i.test(question)

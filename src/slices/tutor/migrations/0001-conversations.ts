@@ -26,7 +26,7 @@ export const conversations: Migration = {
       .addColumn("by_student", "integer", (column) => column.notNull())
       .addColumn("question", "text", (column) => column.notNull())
       .addColumn("selection", "text", (column) => column.notNull())
-      .addColumn("pieces", "text", (column) => column.notNull())
+      .addColumn("chunks", "text", (column) => column.notNull())
       .addColumn("sources", "text", (column) => column.notNull())
       .addColumn("verdict", "text", (column) => column.notNull())
       .addColumn("source_kind", "text")

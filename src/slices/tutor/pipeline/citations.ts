@@ -1,6 +1,6 @@
 /** The only way to make a citation, so that none is ever made up. */
 import type { Passage } from "#slices/search/api.ts";
-import type { Citation } from "./pieces.ts";
+import type { Citation } from "./chunks.ts";
 import type { Tools } from "./tools.ts";
 
 export interface CitationDraft extends Pick<Citation, "number" | "role" | "quote"> {

@@ -9,7 +9,7 @@ import type { DistressCheck } from "#engines/distress/distress.ts";
 import type { Neighbors } from "#engines/text-index/port.ts";
 import type { WebSearch } from "#engines/web-search/port.ts";
 import type { Passage, Retrieved } from "#slices/search/api.ts";
-import type { Citation, Link, Verdict } from "./pieces.ts";
+import type { Citation, Link, Verdict } from "./chunks.ts";
 import { type Ability, defaultSwitches, type StageSwitches } from "./stage-names.ts";
 
 /** The kind of the passages that instructors wrote as answers. Their title is the question. */

@@ -1,19 +1,19 @@
 import { ModelFailure } from "#engines/chat/port.ts";
 import { startSpan, stepsIn } from "#engines/telemetry/spans.ts";
-import type { Pieces } from "./pieces.ts";
+import type { Chunks } from "./chunks.ts";
 import type { StageName } from "./stage-names.ts";
 import type { Tools } from "./tools.ts";
 
 /**
  * Runs a stage and reports its start, its end and its duration. Errors are reported and thrown again. `work` is a
- * function, or the pieces of a stage that streams.
+ * function, or the chunks of a stage that streams.
  */
 export async function* traced<Result>(
   { clock, signal }: Pick<Tools, "clock" | "signal">,
   name: StageName,
-  work: (() => Result | Promise<Result>) | Pieces<Result>,
+  work: (() => Result | Promise<Result>) | Chunks<Result>,
   describe: (result: Result) => string = () => "",
-): Pieces<Result> {
+): Chunks<Result> {
   signal.throwIfAborted();
   yield { stage: { name, state: "started", durationMs: 0, detail: "" } };
   const began = clock.monotonic();
@@ -32,8 +32,8 @@ export async function* traced<Result>(
 /** Operators see the name and the duration. What a stage found stays out, because it can quote the student. */
 export async function* inStageSpan<Result>(
   name: string,
-  work: (() => Result | Promise<Result>) | Pieces<Result>,
-): Pieces<Result> {
+  work: (() => Result | Promise<Result>) | Chunks<Result>,
+): Chunks<Result> {
   const span = startSpan(`stage ${name}`);
   try {
     return typeof work === "function" ? await span.run(work) : yield* stepsIn(span, work);
@@ -42,11 +42,11 @@ export async function* inStageSpan<Result>(
   }
 }
 
-/** Runs stages at the same time, and passes on their pieces as they come. If one fails, the others are ended. */
+/** Runs stages at the same time, and passes on their chunks as they come. If one fails, the others are ended. */
 export async function* together<Results extends unknown[]>(
-  ...stages: { [At in keyof Results]: Pieces<Results[At]> }
-): Pieces<Results> {
-  const stepOf = async (stage: Pieces<unknown>, at: number) => ({ stage, at, step: await stage.next() });
+  ...stages: { [At in keyof Results]: Chunks<Results[At]> }
+): Chunks<Results> {
+  const stepOf = async (stage: Chunks<unknown>, at: number) => ({ stage, at, step: await stage.next() });
   const running = new Map(stages.map((stage, at) => [at, stepOf(stage, at)]));
   const results: unknown[] = [];
   try {

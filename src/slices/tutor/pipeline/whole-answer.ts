@@ -1,5 +1,5 @@
-/** Puts the pieces of an answer together. */
-import type { Choice, Citation, Flag, Link, OutsideSource, Piece, Stage, Verdict } from "./pieces.ts";
+/** Puts the chunks of an answer together. */
+import type { Choice, Citation, Flag, Link, OutsideSource, Chunk, Stage, Verdict } from "./chunks.ts";
 
 export interface WholeAnswer {
   readonly trace: readonly Stage[];
@@ -15,22 +15,22 @@ export interface WholeAnswer {
   readonly verdict: Verdict | null;
 }
 
-/** A stream can add pieces of its own, which have none of these fields. */
-type AnyPiece = { readonly [Name in keyof Piece]?: Piece[Name] };
+/** A stream can add chunks of its own, which have none of these fields. */
+type AnyChunk = { readonly [Name in keyof Chunk]?: Chunk[Name] };
 
-/** The pieces that no restart or retraction has discarded. */
-export function validPieces<Each extends AnyPiece>(pieces: readonly Each[]): Each[] {
-  const kept = pieces.slice(pieces.findLastIndex(({ restart }) => restart !== undefined) + 1);
+/** The chunks that no restart or retraction has discarded. */
+export function validChunks<Each extends AnyChunk>(chunks: readonly Each[]): Each[] {
+  const kept = chunks.slice(chunks.findLastIndex(({ restart }) => restart !== undefined) + 1);
   const retracted = kept.findLastIndex(({ retraction }) => retraction !== undefined);
-  const provisional = kept.findLastIndex((piece) => piece.provisional !== undefined);
-  return kept.filter((_piece, at) => at <= provisional || at > retracted);
+  const provisional = kept.findLastIndex((chunk) => chunk.provisional !== undefined);
+  return kept.filter((_chunk, at) => at <= provisional || at > retracted);
 }
 
-/** What the student sees after these pieces. */
-export function wholeAnswer(pieces: readonly AnyPiece[]): WholeAnswer {
-  const kept = validPieces(pieces);
+/** What the student sees after these chunks. */
+export function wholeAnswer(chunks: readonly AnyChunk[]): WholeAnswer {
+  const kept = validChunks(chunks);
   return {
-    trace: pieces.flatMap(({ stage }) => stage ?? []).filter(({ state }) => state !== "started"),
+    trace: chunks.flatMap(({ stage }) => stage ?? []).filter(({ state }) => state !== "started"),
     text: kept.map(({ text }) => text ?? "").join(""),
     explanation: kept.map(({ explanation }) => explanation ?? "").join(""),
     citations: kept.flatMap(({ citation }) => citation ?? []),

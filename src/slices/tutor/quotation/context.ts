@@ -2,7 +2,7 @@
 import { partsOf } from "#engines/prose/parts.ts";
 import { shareIn, termsOf } from "#engines/prose/wording.ts";
 import type { Retrieved } from "#slices/search/api.ts";
-import type { Outcome } from "../pipeline/pieces.ts";
+import type { Outcome } from "../pipeline/chunks.ts";
 import type { AnswerOptions, Message, Tools, Turn } from "../pipeline/tools.ts";
 import { gate } from "./gate.ts";
 import {

@@ -1,5 +1,5 @@
 /** Finds what the course has on a question, and passes it through the gate. */
-import type { Pieces } from "../pipeline/pieces.ts";
+import type { Chunks } from "../pipeline/chunks.ts";
 import type { AnswerOptions, Message, Tools, Wish } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import { type Found, searchInContext } from "./context.ts";
@@ -23,7 +23,7 @@ export async function* findEvidence(
   message: Message,
   tools: Tools,
   options: AnswerOptions,
-): Pieces<Evidence> {
+): Chunks<Evidence> {
   const found = yield* traced(
     tools,
     "retrieve",

@@ -1,6 +1,6 @@
 /** What the tutor says when there is nothing to quote. Each reply offers a next step. */
 import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
-import type { Outcome, Pieces, Verdict } from "../pipeline/pieces.ts";
+import type { Outcome, Chunks, Verdict } from "../pipeline/chunks.ts";
 import type { AnswerOptions, Tools } from "../pipeline/tools.ts";
 import type { Evidence } from "./evidence.ts";
 import { otherLanguage } from "./language.ts";
@@ -18,7 +18,7 @@ export async function* nothingFound(
   evidence: Evidence,
   tools: Tools,
   { courseTitle, history = [] }: AnswerOptions,
-): Pieces<Verdict> {
+): Chunks<Verdict> {
   const { asked, question, retrieved, gate, isSameTopic } = evidence;
   if (retrieved.isIndexing)
     return yield* reply("not_in_materials", `I haven't found anything on this yet. ${stillReading}`);
@@ -54,7 +54,7 @@ export async function* reply(
   outcome: Outcome,
   text: string,
   topics: readonly string[] = [],
-): Pieces<Verdict> {
+): Chunks<Verdict> {
   yield { text };
   for (const label of topics.slice(0, suggestionsMax)) yield { choice: { label, question: label } };
   return { outcome, offersInstructor: outcome !== "small_talk" && outcome !== "asked_back" };

@@ -3,7 +3,7 @@ import { translatable } from "#base/languages.ts";
 import { plainText } from "#base/plain-text.ts";
 import { definedTermsIn } from "#engines/prose/defined-terms.ts";
 import type { Passage } from "#slices/search/api.ts";
-import type { Pieces, Verdict } from "../pipeline/pieces.ts";
+import type { Chunks, Verdict } from "../pipeline/chunks.ts";
 import type { AnswerOptions, Message, Tools } from "../pipeline/tools.ts";
 import { findEvidence } from "./evidence.ts";
 import { reply } from "./nothing-found.ts";
@@ -19,7 +19,7 @@ export async function* offerPractice(
   message: Message,
   tools: Tools,
   options: AnswerOptions,
-): Pieces<Verdict> {
+): Chunks<Verdict> {
   const { gate, question } = yield* findEvidence(message, tools, options);
   const found = gate === "answer" ? (await tools.retrieve(question, passagesMax)).passages : [];
   const readable = await tools.stillReadable(found);

@@ -4,7 +4,7 @@
  */
 import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
 import { blockQuote, ownHeading } from "#engines/prose/parts.ts";
-import type { Choice, Citation, Pieces, Verdict } from "../pipeline/pieces.ts";
+import type { Choice, Citation, Chunks, Verdict } from "../pipeline/chunks.ts";
 import {
   type AnswerOptions,
   answerKinds,
@@ -45,10 +45,10 @@ export async function* quote(
   tools: Tools,
   options: AnswerOptions,
   more: readonly Evidence[] = [],
-): Pieces<Quotation> {
+): Chunks<Quotation> {
   const relevant = [evidence, ...more].filter(({ gate }) => gate !== "off_topic");
   const isExplained = canExplain(tools, options);
-  async function* nothing(): Pieces<Quotation> {
+  async function* nothing(): Chunks<Quotation> {
     return { verdict: yield* nothingFound(evidence, tools, options), citations: [], quoted: [], evidence };
   }
   if (relevant.length === 0) return yield* nothing();
@@ -87,7 +87,7 @@ export async function* quote(
     ];
     const passages = passagesText(quoted, opening(quoted, { isSure, isGuess }, evidence));
     yield { text: [before, passages, ...after].flat().join("\n\n") };
-    yield* citationPieces(citations, quoted);
+    yield* citationChunks(citations, quoted);
     for (const choice of choices) yield { choice };
     const verdict: Verdict = {
       outcome: isSure ? "quoted" : "closest",
@@ -111,7 +111,7 @@ export function passagesText(quoted: readonly Excerpt[], first?: string): string
 }
 
 /** The citations of `passagesText`, and those of further places. */
-export function citationPieces(citations: readonly Citation[], quoted: readonly Excerpt[]) {
+export function citationChunks(citations: readonly Citation[], quoted: readonly Excerpt[]) {
   return citations.map((citation, at) => ({
     citation: quoted[at] ? withReadOn(citation, quoted[at]) : citation,
   }));

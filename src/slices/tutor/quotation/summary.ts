@@ -5,7 +5,7 @@ import { fillerIn } from "#engines/prose/filler.ts";
 import { blockQuote, type Part, partsOf } from "#engines/prose/parts.ts";
 import { needsContext } from "#engines/prose/statements.ts";
 import { type Passage, searchTerms } from "#slices/search/api.ts";
-import type { Pieces } from "../pipeline/pieces.ts";
+import type { Chunks } from "../pipeline/chunks.ts";
 import type { AnswerOptions, Message, OutlineEntry, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import { cite } from "./cite.ts";
@@ -29,7 +29,7 @@ export async function* quoteSummary(
   { text, topic }: Message,
   tools: Tools,
   options: AnswerOptions,
-): Pieces<Quotation | null> {
+): Chunks<Quotation | null> {
   const outline = await tools.outline();
   const isNamed = searchTerms(topic).length > 0;
   const scope = isNamed ? namedScope(outline, text, topic) : currentScope(outline, options);

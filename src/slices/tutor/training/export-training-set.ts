@@ -28,7 +28,7 @@ export const exportTrainingSet = operation({
   input: z.strictObject({
     courseId: courseIdField.optional().meta({ description: "Only this course. Default: all." }),
   }),
-  pieces: {
+  chunks: {
     progress: z.object({ done: z.int(), total: z.int() }).meta({ description: "How many courses are done." }),
     text: z.string().meta({ description: "The next part of the file. Joined, the parts are JSON Lines." }),
   },

@@ -34,8 +34,8 @@ eachCourse("the training set", slices, (built) => {
 
   async function exported(): Promise<TrainingExample["messages"][]> {
     await built().test.kernel.settle();
-    const pieces = await must<{ text?: string }[]>("admin", "tutor.exportTrainingSet", {});
-    const file = pieces.map(({ text = "" }) => text).join("");
+    const chunks = await must<{ text?: string }[]>("admin", "tutor.exportTrainingSet", {});
+    const file = chunks.map(({ text = "" }) => text).join("");
     return file.split("\n").map((line) => JSON.parse(line).messages);
   }
 

@@ -46,7 +46,7 @@ export async function asTool({ demo, open, look, print }: Stage, platformUrl: st
   assert.notEqual(course.courseId, courseId);
   const content = { type: "short_text", text: "Which star is nearest?", answers: [{ text: "Sun" }] };
   const { itemId } = await call<{ itemId: string }>(instructor, "items/create-item", { ...course, content });
-  const quiz = { ...course, title: "Stars", published: true, sections: [{ slots: [{ itemId }] }] };
+  const quiz = { ...course, title: "Stars", published: true, parts: [{ slots: [{ itemId }] }] };
   const { quizId } = await call<{ quizId: string }>(instructor, "quizzes/create-quiz", quiz);
 
   await instructor.getByText("Stars", { exact: true }).click();

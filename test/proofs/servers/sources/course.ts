@@ -3,7 +3,7 @@ import { mkdirSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Page } from "playwright-core";
 import { type PersonKey, people } from "#app/demo/school.ts";
-import type { Piece } from "#slices/tutor/pipeline/pieces.ts";
+import type { Chunk } from "#slices/tutor/pipeline/chunks.ts";
 import { wholeAnswer } from "#slices/tutor/pipeline/whole-answer.ts";
 import type { Demo } from "../../../../web/test/demo.ts";
 import { lookAt } from "../../browser/look-at.ts";
@@ -33,7 +33,7 @@ export async function indexed(demo: Demo): Promise<void> {
 }
 
 export async function askTutor(demo: Demo, who: PersonKey, input: { courseId: string; question: string }) {
-  const { pieces } = await demo.kernel.stream({
+  const { chunks } = await demo.kernel.stream({
     operation: "tutor.askLlm",
     input,
     token: await demo.tokenOf(who),
@@ -42,7 +42,7 @@ export async function askTutor(demo: Demo, who: PersonKey, input: { courseId: st
     requestId: "proof",
     origin: { transport: "internal", address: null, agent: "proof" },
   });
-  return wholeAnswer(await Array.fromAsync(pieces as AsyncIterable<unknown> as AsyncIterable<Piece>));
+  return wholeAnswer(await Array.fromAsync(chunks as AsyncIterable<unknown> as AsyncIterable<Chunk>));
 }
 
 /** Asks on the tutor's page. Returns the page and the link of the first source. */

@@ -19,7 +19,7 @@ import { TutorDock } from "../../features/tutor/chat/dock.tsx";
 import { ArchivedBanner } from "../../shared/course/if-open.tsx";
 import { Icon, type IconName } from "../../ui/icon.tsx";
 import { SchoolMark } from "../../ui/mark.tsx";
-import { Avatar, Skeleton } from "../../ui/pieces.tsx";
+import { Avatar, Skeleton } from "../../ui/elements.tsx";
 import { type MessageKey, text } from "../../ui/text.ts";
 import { Toasts } from "../../ui/toast.tsx";
 import { ClosedBanner, ClosedSchool } from "./closed-school.tsx";

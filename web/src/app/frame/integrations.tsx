@@ -2,7 +2,7 @@
 import { Link, Navigate, Outlet, useLocation } from "@tanstack/react-router";
 import { integrationPages } from "../../shared/features.ts";
 import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
-import { PageHead } from "../../ui/pieces.tsx";
+import { PageHead } from "../../ui/elements.tsx";
 import { labelOf, text } from "../../ui/text.ts";
 
 export function IntegrationsPage() {

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { CallError } from "../../client/client.ts";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
-import { Skeleton } from "../../ui/pieces.tsx";
+import { Skeleton } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 
 export interface LoadedProps<Data> {

@@ -43,7 +43,7 @@ import { tutorRoutes } from "../../features/tutor/routes.ts";
 import { webhooksRoutes } from "../../features/webhooks/routes.ts";
 import { websitesRoutes } from "../../features/websites/routes.ts";
 import { ErrorNotice } from "../../ui/notice.tsx";
-import { PageHead, Skeleton } from "../../ui/pieces.tsx";
+import { PageHead, Skeleton } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { Home } from "./home.tsx";
 import { column, course, desk, frame, integrations, root } from "./layouts.tsx";

@@ -1,6 +1,6 @@
 /** Warns people who need to set up two-step sign-in soon. */
 import { Link } from "@tanstack/react-router";
-import { DateTime } from "../../ui/pieces.tsx";
+import { DateTime } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { useMe } from "./me.ts";
 

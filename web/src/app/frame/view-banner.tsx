@@ -3,7 +3,7 @@ import { useState } from "react";
 import { command } from "../../client/client.ts";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
-import { DateTime } from "../../ui/pieces.tsx";
+import { DateTime } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { useMe } from "./me.ts";
 

@@ -42,7 +42,7 @@ export function openEventStream({ everything, onMessage, onClose, signal: closed
     const response = await fetchFromNodes(path, init).catch(() => null);
     if (response?.ok)
       for await (const { event, data } of eventsOf<LiveMessage>(response))
-        if (event === "piece" && !signal.aborted) onMessage(data);
+        if (event === "chunk" && !signal.aborted) onMessage(data);
     if (!signal.aborted) onClose();
   }
   void open();

@@ -2,7 +2,7 @@
 import { useSyncExternalStore } from "react";
 import { Button } from "../../ui/button.tsx";
 import { Menu } from "../../ui/menu.tsx";
-import { bytesText } from "../../ui/pieces.tsx";
+import { bytesText } from "../../ui/elements.tsx";
 import { locale, text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
 import { CallError } from "../client.ts";

@@ -1,7 +1,7 @@
 /** Marks the items of a course that won't open, while the app is offline. */
 import { useEffect, useState } from "react";
 import { isReadAsDocument, kindOfMaterial } from "../../shared/files/file-kind.ts";
-import { Badge } from "../../ui/pieces.tsx";
+import { Badge } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import type { Material, ReadInput, ReadName } from "../contract.ts";
 import { hasFile } from "./saved/saved-files.ts";

@@ -8,7 +8,7 @@ import { usePages, useRead } from "../../client/data.ts";
 import { things } from "../../shared/features.ts";
 import { FindPerson } from "../../shared/people/find-person.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
-import { Badge, EmptyState, PageHead } from "../../ui/pieces.tsx";
+import { Badge, EmptyState, PageHead } from "../../ui/elements.tsx";
 import { Table } from "../../ui/table.tsx";
 import { labelOf, text } from "../../ui/text.ts";
 import "./access.css";

@@ -1,6 +1,6 @@
 /** What one person can do with one thing: each decision with its rule, then the facts behind it. */
 import type { ReadOutput } from "../../client/contract.ts";
-import { Badge, DateTime } from "../../ui/pieces.tsx";
+import { Badge, DateTime } from "../../ui/elements.tsx";
 import { Table } from "../../ui/table.tsx";
 import { labelOf, type MessageKey, text } from "../../ui/text.ts";
 import "./messages.ts";

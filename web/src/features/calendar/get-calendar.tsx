@@ -10,7 +10,7 @@ import { zoneName } from "../../shared/dates/local-time.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { useMedia } from "../../ui/media.ts";
-import { EmptyState, PageHead } from "../../ui/pieces.tsx";
+import { EmptyState, PageHead } from "../../ui/elements.tsx";
 import { Segments } from "../../ui/segments.tsx";
 import { text } from "../../ui/text.ts";
 import { CalendarGrid } from "./calendar-grid.tsx";

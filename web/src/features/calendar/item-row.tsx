@@ -5,7 +5,7 @@ import { useCommand } from "../../client/data.ts";
 import { language } from "../../client/language.ts";
 import { zoneName } from "../../shared/dates/local-time.ts";
 import { Menu } from "../../ui/menu.tsx";
-import { Badge } from "../../ui/pieces.tsx";
+import { Badge } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import type { Day } from "./days.ts";

@@ -1,5 +1,5 @@
 /** Dates and times of calendar items, in the reader's time zone. */
-import { dateTimeText } from "../../ui/pieces.tsx";
+import { dateTimeText } from "../../ui/elements.tsx";
 import { locale, text } from "../../ui/text.ts";
 import type { Day } from "./days.ts";
 import { dayAt } from "./days.ts";

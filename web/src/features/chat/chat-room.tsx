@@ -6,7 +6,7 @@ import { read } from "../../client/client.ts";
 import type { ReadOutput } from "../../client/contract.ts";
 import { listenTo, useRead } from "../../client/data.ts";
 import { ErrorNotice } from "../../ui/notice.tsx";
-import { Skeleton } from "../../ui/pieces.tsx";
+import { Skeleton } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { Composer, type Intent } from "./messages/composer.tsx";
 import { MessageList } from "./messages/message-list.tsx";

@@ -1,6 +1,6 @@
 /** What the pages about live classes share. */
 import type { ReadOutput, Rooms } from "../../client/contract.ts";
-import { dateTimeText, timeText } from "../../ui/pieces.tsx";
+import { dateTimeText, timeText } from "../../ui/elements.tsx";
 import "./messages.ts";
 
 export type ListedClass = ReadOutput<"classes.listClasses">["items"][number];

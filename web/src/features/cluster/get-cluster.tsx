@@ -7,7 +7,7 @@ import { useRead } from "../../client/data.ts";
 import { SystemPath } from "../../shared/system-path.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { bytesText, DateTime, PageHead } from "../../ui/pieces.tsx";
+import { bytesText, DateTime, PageHead } from "../../ui/elements.tsx";
 import { type MessageKey, text } from "../../ui/text.ts";
 import { IndexState } from "../search/get-index-state.tsx";
 import { CheckFiles } from "../system/check-files.tsx";

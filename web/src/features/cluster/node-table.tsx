@@ -4,7 +4,7 @@ import type { ClusterState } from "../../client/contract.ts";
 import { useCommand } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
-import { Badge, bytesText } from "../../ui/pieces.tsx";
+import { Badge, bytesText } from "../../ui/elements.tsx";
 import { type Column, Table } from "../../ui/table.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";

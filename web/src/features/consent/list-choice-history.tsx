@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { Paged } from "../../app/frame/loaded.tsx";
 import { usePages } from "../../client/data.ts";
-import { dateTimeText } from "../../ui/pieces.tsx";
+import { dateTimeText } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 
 export function ChoiceHistory({ personId }: { readonly personId: string }) {

@@ -6,7 +6,7 @@ import { useCommand, usePages } from "../../client/data.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
-import { Badge, dateTimeText } from "../../ui/pieces.tsx";
+import { Badge, dateTimeText } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { AnswerCorrection, ContestCorrection, type Correction } from "./answer-correction.tsx";

@@ -6,7 +6,7 @@ import { useCommand, usePages } from "../../client/data.ts";
 import { daysText } from "../../shared/dates/day-text.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
-import { Badge, EmptyState } from "../../ui/pieces.tsx";
+import { Badge, EmptyState } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { RecordDisclosure } from "./record-disclosure.tsx";
 import { namesText, type Privacy } from "./set-choice.tsx";

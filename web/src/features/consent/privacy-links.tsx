@@ -1,7 +1,7 @@
 /** How people get to a privacy page from the pages of other features. */
 import { Link } from "@tanstack/react-router";
 import { useRead } from "../../client/data.ts";
-import { Badge } from "../../ui/pieces.tsx";
+import { Badge } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import "./messages.ts";
 

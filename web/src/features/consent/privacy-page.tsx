@@ -3,7 +3,7 @@ import { Link, useParams } from "@tanstack/react-router";
 import { Loaded } from "../../app/frame/loaded.tsx";
 import { useRead } from "../../client/data.ts";
 import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
-import { PageHead } from "../../ui/pieces.tsx";
+import { PageHead } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import "./consent.css";
 import { CorrectionsSection } from "./list-corrections.tsx";

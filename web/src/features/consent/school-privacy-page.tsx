@@ -3,7 +3,7 @@
 import { Loaded, Paged } from "../../app/frame/loaded.tsx";
 import { useCommand, usePages, useRead } from "../../client/data.ts";
 import { SystemPath } from "../../shared/system-path.tsx";
-import { Badge, EmptyState, PageHead } from "../../ui/pieces.tsx";
+import { Badge, EmptyState, PageHead } from "../../ui/elements.tsx";
 import { Switch } from "../../ui/switch.tsx";
 import { text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";

@@ -7,7 +7,7 @@ import { FormDialog } from "../../shared/form-dialog.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { dateTimeText } from "../../ui/pieces.tsx";
+import { dateTimeText } from "../../ui/elements.tsx";
 import { Switch } from "../../ui/switch.tsx";
 import { locale, text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";

@@ -9,7 +9,7 @@ import { FormDialog } from "../../shared/form-dialog.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
-import { Badge, dateTimeText } from "../../ui/pieces.tsx";
+import { Badge, dateTimeText } from "../../ui/elements.tsx";
 import { labelOf, text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
 

@@ -14,7 +14,7 @@ import { useMedia } from "../../ui/media.ts";
 import "../progress/progress.css";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
-import { EmptyState } from "../../ui/pieces.tsx";
+import { EmptyState } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { StudentGrades } from "./get-student-grades.tsx";
 import { GradebookGrid } from "./gradebook-grid.tsx";

@@ -4,7 +4,7 @@ import { Loaded } from "../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useRead } from "../../client/data.ts";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
-import { Badge, EmptyState } from "../../ui/pieces.tsx";
+import { Badge, EmptyState } from "../../ui/elements.tsx";
 import { Table } from "../../ui/table.tsx";
 import { text } from "../../ui/text.ts";
 import "./grades.css";

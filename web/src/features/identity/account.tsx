@@ -10,7 +10,7 @@ import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
-import { Avatar, Badge, DateTime, PageHead } from "../../ui/pieces.tsx";
+import { Avatar, Badge, DateTime, PageHead } from "../../ui/elements.tsx";
 import { chooseScheme, type Scheme, scheme } from "../../ui/scheme.ts";
 import { text } from "../../ui/text.ts";
 import { PrivacySection } from "../consent/privacy-links.tsx";

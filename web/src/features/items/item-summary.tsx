@@ -8,7 +8,7 @@ import { imageUrlOf } from "../../shared/markdown/markdown-image.tsx";
 import { ShortText } from "../../shared/markdown/short-text.tsx";
 import { percentText } from "../../shared/numbers.ts";
 import { Icon } from "../../ui/icon.tsx";
-import { Badge } from "../../ui/pieces.tsx";
+import { Badge } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import type { Gap } from "./editor/blanks.ts";
 import type { ItemContent, ItemImage } from "./item-types.ts";

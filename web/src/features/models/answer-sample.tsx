@@ -8,9 +8,9 @@ import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 export function AnswerSample({ model }: { readonly model: string | null }) {
-  const { start, pieces, state, error } = useStream("tutor.answerSample");
+  const { start, chunks, state, error } = useStream("tutor.answerSample");
   const [question, passage] = [text("models.sample.question"), text("models.sample.passage")];
-  const { explanation, failure } = pieces.at(-1) ?? {};
+  const { explanation, failure } = chunks.at(-1) ?? {};
   return (
     <section className="section" aria-labelledby="answer-sample">
       <h2 id="answer-sample">{text("models.sample.title")}</h2>

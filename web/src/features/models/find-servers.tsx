@@ -3,7 +3,7 @@ import { useEffect, useEffectEvent } from "react";
 import { useStream } from "../../client/stream.ts";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
-import { Badge } from "../../ui/pieces.tsx";
+import { Badge } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import "./messages.ts";
 import type { Server, ServerStart } from "./set-server.tsx";
@@ -14,11 +14,11 @@ interface FoundServersProps {
 }
 
 export function FoundServers({ saved, onChoose }: FoundServersProps) {
-  const { state, pieces, error, start } = useStream("models.findServers");
+  const { state, chunks, error, start } = useStream("models.findServers");
   const onOpen = useEffectEvent(() => start({}));
   useEffect(() => onOpen(), []);
-  const found = pieces.flatMap(({ server }) => server.models.map((name) => ({ ...server, name })));
-  const program = pieces[0]?.server.program;
+  const found = chunks.flatMap(({ server }) => server.models.map((name) => ({ ...server, name })));
+  const program = chunks[0]?.server.program;
   const nothing = program === undefined ? text("models.find.none") : text("models.find.empty", { program });
   return (
     <>

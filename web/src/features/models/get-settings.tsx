@@ -4,7 +4,7 @@ import { Loaded } from "../../app/frame/loaded.tsx";
 import { useRead } from "../../client/data.ts";
 import { SystemPath } from "../../shared/system-path.tsx";
 import { Button } from "../../ui/button.tsx";
-import { PageHead } from "../../ui/pieces.tsx";
+import { PageHead } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { ChatSection } from "./chat-section.tsx";
 import { EmbeddingSection } from "./embedding-section.tsx";

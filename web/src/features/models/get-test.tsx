@@ -4,7 +4,7 @@ import { useCommand } from "../../client/data.ts";
 import { JobProgress } from "../../shared/job.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
-import { Badge, relativeText } from "../../ui/pieces.tsx";
+import { Badge, relativeText } from "../../ui/elements.tsx";
 import { Table } from "../../ui/table.tsx";
 import { text } from "../../ui/text.ts";
 import { numberText } from "./amounts.ts";

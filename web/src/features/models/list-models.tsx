@@ -6,7 +6,7 @@ import { useCommand, useRead } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
-import { Badge, bytesText } from "../../ui/pieces.tsx";
+import { Badge, bytesText } from "../../ui/elements.tsx";
 import { ProgressBar } from "../../ui/progress.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";

@@ -5,7 +5,7 @@ import type { ReadOutput } from "../../client/contract.ts";
 import { usePages } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { DateTime } from "../../ui/pieces.tsx";
+import { DateTime } from "../../ui/elements.tsx";
 import { type Column, Table } from "../../ui/table.tsx";
 import { text } from "../../ui/text.ts";
 import { numberText } from "./amounts.ts";

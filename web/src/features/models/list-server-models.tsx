@@ -1,7 +1,7 @@
 /** Hosted providers, and the choice among the models that a key can use. */
 import { useEffect, useEffectEvent } from "react";
 import { CallError } from "../../client/client.ts";
-import type { StreamPiece } from "../../client/contract.ts";
+import type { StreamChunk } from "../../client/contract.ts";
 import { useStream } from "../../client/stream.ts";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
@@ -24,7 +24,7 @@ export const chatProviders = [
   { name: "OpenRouter", url: "https://openrouter.ai/api/v1", keysAt: "openrouter.ai" },
 ] as const;
 
-export type ListedModel = StreamPiece<"models.listServerModels">["model"];
+export type ListedModel = StreamChunk<"models.listServerModels">["model"];
 
 interface ProviderModelsProps {
   /** Give the component a new `key` when this changes, so that an API key never goes to another provider. */
@@ -38,7 +38,7 @@ interface ProviderModelsProps {
 
 /** Asks for the list as soon as there is a key. If that fails, the name can be typed. */
 export function ProviderModels({ url, apiKey, hasSavedKey, name, onChoose }: ProviderModelsProps) {
-  const { state, pieces, error, start } = useStream("models.listServerModels");
+  const { state, chunks, error, start } = useStream("models.listServerModels");
   const key = useSettled(apiKey, 500);
   const load = useEffectEvent((typed: string) => {
     if (typed !== "" || hasSavedKey) start({ url, ...(typed !== "" && { apiKey: typed }) });
@@ -50,7 +50,7 @@ export function ProviderModels({ url, apiKey, hasSavedKey, name, onChoose }: Pro
         {text(state === "idle" ? "models.list.needsKey" : "models.list.loading")}
       </p>
     );
-  const models = pieces.map(({ model }) => model);
+  const models = chunks.map(({ model }) => model);
   if (models.length === 0) {
     const problem = error instanceof CallError ? error.problems[0] : undefined;
     return (

@@ -1,7 +1,7 @@
 /** Checks the connection to a server before it's saved, and shows each result as it arrives. */
 import { Fragment } from "react";
 import { CallError } from "../../client/client.ts";
-import type { CommandInput, StreamPiece } from "../../client/contract.ts";
+import type { CommandInput, StreamChunk } from "../../client/contract.ts";
 import { useStream } from "../../client/stream.ts";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
@@ -15,13 +15,13 @@ interface ServerTestProps {
 }
 
 export function ServerTest({ server, currency }: ServerTestProps) {
-  const { state, pieces, error, start, stop } = useStream("models.testServer");
+  const { state, chunks, error, start, stop } = useStream("models.testServer");
   const kind = server.kind;
   const isRunning = state === "running";
   const isIncomplete = Object.values(server).some((value) => value === "" || Number.isNaN(value));
-  const failure = pieces.at(-1)?.failure;
+  const failure = chunks.at(-1)?.failure;
   const problem = error instanceof CallError ? error.problems[0] : undefined;
-  const facts = pieces.flatMap((piece) => factsOf(piece, currency));
+  const facts = chunks.flatMap((chunk) => factsOf(chunk, currency));
   return (
     <>
       <div className="row">
@@ -60,7 +60,7 @@ export function ServerTest({ server, currency }: ServerTestProps) {
 }
 
 interface FailureNoticeProps {
-  readonly failure: NonNullable<StreamPiece<"models.testServer">["failure"]>;
+  readonly failure: NonNullable<StreamChunk<"models.testServer">["failure"]>;
   /** `own` is a model that has no address or key on this page. */
   readonly kind: "chat" | "search" | "transcription" | "own";
 }
@@ -85,7 +85,7 @@ export function FailureNotice({ failure, kind }: FailureNoticeProps) {
 }
 
 function factsOf(
-  { speed, cost, ability, search }: StreamPiece<"models.testServer">,
+  { speed, cost, ability, search }: StreamChunk<"models.testServer">,
   currency: string,
 ): [label: string, value: string][] {
   if (speed !== undefined)

@@ -5,7 +5,7 @@ import { useCommand } from "../../client/data.ts";
 import { isOpen } from "../../shared/course/course-context.ts";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Button } from "../../ui/button.tsx";
-import { Avatar, Badge, DateTime } from "../../ui/pieces.tsx";
+import { Avatar, Badge, DateTime } from "../../ui/elements.tsx";
 import { labelOf, text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
 import "./messages.ts";

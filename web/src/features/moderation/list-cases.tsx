@@ -5,7 +5,7 @@ import { Loaded, Paged } from "../../app/frame/loaded.tsx";
 import type { Course, ReadOutput } from "../../client/contract.ts";
 import { usePages, useRead } from "../../client/data.ts";
 import { useCourse } from "../../shared/course/course-context.ts";
-import { EmptyState } from "../../ui/pieces.tsx";
+import { EmptyState } from "../../ui/elements.tsx";
 import { Segments } from "../../ui/segments.tsx";
 import { text } from "../../ui/text.ts";
 import { type Case, CaseCard } from "./decide-case.tsx";

@@ -11,7 +11,7 @@ import { notificationKinds } from "../../shared/features.ts";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
-import { dateTimeText, EmptyState, PageHead, relativeText } from "../../ui/pieces.tsx";
+import { dateTimeText, EmptyState, PageHead, relativeText } from "../../ui/elements.tsx";
 import { Segments } from "../../ui/segments.tsx";
 import { labelOf, text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";

@@ -10,7 +10,7 @@ import { Button } from "../../ui/button.tsx";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
-import { PageHead } from "../../ui/pieces.tsx";
+import { PageHead } from "../../ui/elements.tsx";
 import { labelOf, text } from "../../ui/text.ts";
 import { timeZoneText } from "../../ui/time-zone-text.ts";
 import { toast } from "../../ui/toast.tsx";

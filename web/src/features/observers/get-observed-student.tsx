@@ -8,7 +8,7 @@ import { dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { GuardianLink } from "../consent/privacy-links.tsx";
 import "../progress/messages.ts";
-import { Badge, EmptyState, PageHead, relativeText } from "../../ui/pieces.tsx";
+import { Badge, EmptyState, PageHead, relativeText } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import "./messages.ts";
 import "./observers.css";

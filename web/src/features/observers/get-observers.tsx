@@ -7,7 +7,7 @@ import { CopyField } from "../../shared/copy-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
-import { dateTimeText, EmptyState } from "../../ui/pieces.tsx";
+import { dateTimeText, EmptyState } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";

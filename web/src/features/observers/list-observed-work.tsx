@@ -10,7 +10,7 @@ import { RubricResult } from "../../shared/grading/rubric-result.tsx";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import "../progress/messages.ts";
 import { stateTones } from "../../shared/state-tones.ts";
-import { Badge, EmptyState } from "../../ui/pieces.tsx";
+import { Badge, EmptyState } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import "./messages.ts";
 

@@ -3,7 +3,7 @@ import { Link } from "@tanstack/react-router";
 import { Paged } from "../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
 import type { usePages } from "../../client/data.ts";
-import { Avatar, Badge } from "../../ui/pieces.tsx";
+import { Avatar, Badge } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import "../courses/courses.css";
 import "./messages.ts";

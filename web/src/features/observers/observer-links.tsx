@@ -4,7 +4,7 @@ import type { ReadOutput } from "../../client/contract.ts";
 import { useCommand } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
-import { DateTime } from "../../ui/pieces.tsx";
+import { DateTime } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";

@@ -8,7 +8,7 @@ import { isOpen, useCourse } from "../../shared/course/course-context.ts";
 import { RoundLink, SkillButtons } from "../../shared/practice/round-link.tsx";
 import { WeekRing } from "../../shared/practice/week-ring.tsx";
 import { Icon } from "../../ui/icon.tsx";
-import { Badge, EmptyState, Skeleton } from "../../ui/pieces.tsx";
+import { Badge, EmptyState, Skeleton } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { MistakesPlan } from "./rounds/mistakes-plan.tsx";
 import { Problem } from "./screen.tsx";

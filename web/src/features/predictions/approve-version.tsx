@@ -4,7 +4,7 @@ import { useCommand } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { Badge } from "../../ui/pieces.tsx";
+import { Badge } from "../../ui/elements.tsx";
 import { Table } from "../../ui/table.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";

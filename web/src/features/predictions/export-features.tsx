@@ -10,7 +10,7 @@ import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
-import { Badge, dateTimeText } from "../../ui/pieces.tsx";
+import { Badge, dateTimeText } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { countText, type Model } from "./figures.ts";
 import "./messages.ts";

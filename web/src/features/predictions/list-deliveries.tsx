@@ -3,7 +3,7 @@
 import { Loaded } from "../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useRead } from "../../client/data.ts";
-import { Badge, dateTimeText, relativeText } from "../../ui/pieces.tsx";
+import { Badge, dateTimeText, relativeText } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import "./messages.ts";
 

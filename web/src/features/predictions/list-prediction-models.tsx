@@ -6,7 +6,7 @@ import { hasStopped, JobProgress } from "../../shared/job.tsx";
 import { SystemPath } from "../../shared/system-path.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
-import { Badge, PageHead, relativeText } from "../../ui/pieces.tsx";
+import { Badge, PageHead, relativeText } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { CandidateCard } from "./approve-version.tsx";
 import { CalibrationChart } from "./calibration-chart.tsx";

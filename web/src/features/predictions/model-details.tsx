@@ -1,6 +1,6 @@
 /** The tables below a model, closed at first: its figures by group, and its versions. */
 import type { ReactNode } from "react";
-import { Badge, DateTime } from "../../ui/pieces.tsx";
+import { Badge, DateTime } from "../../ui/elements.tsx";
 import { Table } from "../../ui/table.tsx";
 import { text } from "../../ui/text.ts";
 import {

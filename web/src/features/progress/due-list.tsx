@@ -1,7 +1,7 @@
 /** What's due, soonest first. */
 import { dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { Line, ShortList } from "../../shared/short-list.tsx";
-import { Badge, relativeText } from "../../ui/pieces.tsx";
+import { Badge, relativeText } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import type { Today } from "./get-today.tsx";
 

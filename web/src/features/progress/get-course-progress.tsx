@@ -11,7 +11,7 @@ import { lazyPart } from "../../shared/lazy-part.ts";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { Badge, EmptyState, Skeleton } from "../../ui/pieces.tsx";
+import { Badge, EmptyState, Skeleton } from "../../ui/elements.tsx";
 import { ProgressBar } from "../../ui/progress.tsx";
 import { text } from "../../ui/text.ts";
 import "./messages.ts";

@@ -5,7 +5,7 @@ import type { ReadOutput } from "../../client/contract.ts";
 import { newsKinds } from "../../shared/features.ts";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Line, ShortList } from "../../shared/short-list.tsx";
-import { Badge, dateTimeText, relativeText } from "../../ui/pieces.tsx";
+import { Badge, dateTimeText, relativeText } from "../../ui/elements.tsx";
 import { labelOf, text } from "../../ui/text.ts";
 import { DueList } from "./due-list.tsx";
 import "./messages.ts";

@@ -10,7 +10,7 @@ import { useSectionFilter } from "../../shared/course/section-filter.tsx";
 import { percentText } from "../../shared/numbers.ts";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
-import { Badge, EmptyState, relativeText } from "../../ui/pieces.tsx";
+import { Badge, EmptyState, relativeText } from "../../ui/elements.tsx";
 import { type Column, Table } from "../../ui/table.tsx";
 import { text } from "../../ui/text.ts";
 import "./messages.ts";

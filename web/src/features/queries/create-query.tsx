@@ -12,7 +12,7 @@ import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
-import { EmptyState, PageHead } from "../../ui/pieces.tsx";
+import { EmptyState, PageHead } from "../../ui/elements.tsx";
 import { Segments } from "../../ui/segments.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";

@@ -10,7 +10,7 @@ import { isOpen, useCourse } from "../../shared/course/course-context.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { EmptyState, PageHead, Skeleton } from "../../ui/pieces.tsx";
+import { EmptyState, PageHead, Skeleton } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { aboutFrom } from "./about.tsx";
 import { CategorySelect, useForumSettings } from "./forum/settings.tsx";

@@ -10,7 +10,7 @@ import { UnsentEntries } from "../../client/offline/outbox/entry-list.tsx";
 import { isOpen } from "../../shared/course/course-context.ts";
 import { useArrival } from "../../ui/arrival.ts";
 import { ErrorNotice } from "../../ui/notice.tsx";
-import { Badge, EmptyState, PageHead, Skeleton } from "../../ui/pieces.tsx";
+import { Badge, EmptyState, PageHead, Skeleton } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { SubjectLink } from "./about.tsx";
 import { AnswerForm } from "./answer-query.tsx";

@@ -6,7 +6,7 @@ import { useRead } from "../../client/data.ts";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { dateTimeText } from "../../ui/pieces.tsx";
+import { dateTimeText } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import "./messages.ts";
 import "./queries.css";

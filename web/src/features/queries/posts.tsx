@@ -9,7 +9,7 @@ import { isOpen } from "../../shared/course/course-context.ts";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
-import { Avatar, Badge, DateTime } from "../../ui/pieces.tsx";
+import { Avatar, Badge, DateTime } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { QueryFiles } from "./attachments.tsx";
 import { OwnPostMenu } from "./delete-post.tsx";

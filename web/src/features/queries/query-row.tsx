@@ -1,7 +1,7 @@
 /** A thread in a list. */
 import { Link } from "@tanstack/react-router";
 import type { Query } from "../../client/contract.ts";
-import { Badge, relativeText } from "../../ui/pieces.tsx";
+import { Badge, relativeText } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { useCategoryName } from "./forum/settings.tsx";
 import { QueryStateBadge } from "./query-state.tsx";

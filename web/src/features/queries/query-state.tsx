@@ -1,6 +1,6 @@
 import type { Query } from "../../client/contract.ts";
 import { Icon } from "../../ui/icon.tsx";
-import { Badge } from "../../ui/pieces.tsx";
+import { Badge } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { waitingText } from "./waiting.ts";
 import "./messages.ts";

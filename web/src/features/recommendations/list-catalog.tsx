@@ -6,7 +6,7 @@ import { useCommand, usePages, useRead } from "../../client/data.ts";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
-import { EmptyState, PageHead } from "../../ui/pieces.tsx";
+import { EmptyState, PageHead } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { CatalogCards, type CatalogCourse } from "./catalog-cards.tsx";

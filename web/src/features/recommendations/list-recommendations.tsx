@@ -6,7 +6,7 @@ import { useCourse } from "../../shared/course/course-context.ts";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { EmptyState } from "../../ui/pieces.tsx";
+import { EmptyState } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import "./messages.ts";
 import "./recommendations.css";

@@ -8,7 +8,7 @@ import { pointsText } from "../../shared/grading/points-text.ts";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { Button } from "../../ui/button.tsx";
-import { Badge, EmptyState, PageHead } from "../../ui/pieces.tsx";
+import { Badge, EmptyState, PageHead } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { Overview } from "./get-review-overview.tsx";
 import { MyReviews } from "./list-my-reviews.tsx";

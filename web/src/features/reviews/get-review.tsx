@@ -10,7 +10,7 @@ import { ReportDialog } from "../../shared/moderation/report-dialog.tsx";
 import { Button } from "../../ui/button.tsx";
 import { listText } from "../../ui/list-text.ts";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
-import { PageTitle } from "../../ui/pieces.tsx";
+import { PageTitle } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { AnnotatedPapers } from "../assignments/annotations/annotated-work.tsx";
 import { usePapers } from "../assignments/annotations/annotation.ts";

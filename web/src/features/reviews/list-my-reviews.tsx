@@ -8,7 +8,7 @@ import { dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
-import { Badge } from "../../ui/pieces.tsx";
+import { Badge } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { type RoundProps, reviewPath } from "./round.ts";
 import "./messages.ts";

@@ -6,7 +6,7 @@ import { read } from "../../client/client.ts";
 import type { ReadOutput } from "../../client/contract.ts";
 import { usePages, useRead } from "../../client/data.ts";
 import { ImportPreview } from "../../shared/imports/import-preview.tsx";
-import { AnotherFile, ImportState, ImportView, inPieces } from "../../shared/imports/import-view.tsx";
+import { AnotherFile, ImportState, ImportView, inChunks } from "../../shared/imports/import-view.tsx";
 import { hasLines, PersonLines } from "../../shared/imports/person-lines.tsx";
 import { useJob } from "../../shared/job.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
@@ -26,7 +26,7 @@ export function RosterPage() {
 
 function View({ roster }: { readonly roster: Roster }) {
   const { importId, adds, changes, removals, skipped } = roster;
-  const report = inPieces(roster, "report", (cursor) =>
+  const report = inChunks(roster, "report", (cursor) =>
     read("rosters.getOneRosterReport", { importId, ...cursor }),
   );
   return (

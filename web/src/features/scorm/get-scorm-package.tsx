@@ -13,7 +13,7 @@ import { useContentHost } from "../../shared/use-content-host.ts";
 import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
-import { Badge, PageHead, type Tone } from "../../ui/pieces.tsx";
+import { Badge, PageHead, type Tone } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { PackageActions } from "./package-actions.tsx";
 import { PackageFrame } from "./package-frame.tsx";

@@ -3,7 +3,7 @@
 import { Loaded } from "../../app/frame/loaded.tsx";
 import { useRead } from "../../client/data.ts";
 import { Notice } from "../../ui/notice.tsx";
-import { bytesText } from "../../ui/pieces.tsx";
+import { bytesText } from "../../ui/elements.tsx";
 import { ProgressBar } from "../../ui/progress.tsx";
 import { text } from "../../ui/text.ts";
 import "./messages.ts";

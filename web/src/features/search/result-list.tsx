@@ -57,7 +57,7 @@ function PlaceOf({ result, place }: { readonly result: SearchResult; readonly pl
     place.answerId === null
       ? [placeLabel(place.place), heading].filter(Boolean).join(" · ")
       : text("search.answer");
-  const lines = createElement(Fragment, null, ...place.excerpt.map(pieceOf));
+  const lines = createElement(Fragment, null, ...place.excerpt.map(segmentOf));
   if (name === "") return <p className="result-text">{lines}</p>;
   return (
     <p className="result-text">
@@ -69,6 +69,6 @@ function PlaceOf({ result, place }: { readonly result: SearchResult; readonly pl
   );
 }
 
-function pieceOf({ text, isHit }: SearchPlace["excerpt"][number]): ReactNode {
+function segmentOf({ text, isHit }: SearchPlace["excerpt"][number]): ReactNode {
   return isHit ? <mark>{text}</mark> : text;
 }

@@ -9,7 +9,7 @@ import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { EmptyState, PageHead } from "../../ui/pieces.tsx";
+import { EmptyState, PageHead } from "../../ui/elements.tsx";
 import { labelOf, text } from "../../ui/text.ts";
 import { ResultList } from "./result-list.tsx";
 import type { SearchAddress } from "./search-address.ts";

@@ -10,7 +10,7 @@ import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Menu } from "../../ui/menu.tsx";
-import { PageHead, Skeleton } from "../../ui/pieces.tsx";
+import { PageHead, Skeleton } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
 import { AnswerSurvey } from "./answer-survey.tsx";

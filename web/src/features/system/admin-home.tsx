@@ -5,7 +5,7 @@ import { useRead } from "../../client/data.ts";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Line } from "../../shared/short-list.tsx";
 import { useContentHost } from "../../shared/use-content-host.ts";
-import { Badge, bytesText, relativeText } from "../../ui/pieces.tsx";
+import { Badge, bytesText, relativeText } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import "./messages.ts";
 

@@ -3,7 +3,7 @@
 import { useMe } from "../../app/frame/me.ts";
 import type { ReadOutput } from "../../client/contract.ts";
 import { Button } from "../../ui/button.tsx";
-import { Badge, DateTime } from "../../ui/pieces.tsx";
+import { Badge, DateTime } from "../../ui/elements.tsx";
 import { type Column, Table } from "../../ui/table.tsx";
 import { text } from "../../ui/text.ts";
 

@@ -2,7 +2,7 @@
 import { useStream } from "../../client/stream.ts";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
-import { bytesText } from "../../ui/pieces.tsx";
+import { bytesText } from "../../ui/elements.tsx";
 import { ProgressBar } from "../../ui/progress.tsx";
 import { text } from "../../ui/text.ts";
 import "./messages.ts";
@@ -12,10 +12,10 @@ import "./system.css";
 const problemsShownMax = 50;
 
 export function CheckFiles() {
-  const { state, pieces, error, start, stop } = useStream("system.checkFiles");
-  const progress = pieces.findLast((piece) => piece.progress !== undefined)?.progress;
-  const problems = pieces.flatMap((piece) => piece.problem ?? []);
-  const summary = pieces.at(-1)?.summary;
+  const { state, chunks, error, start, stop } = useStream("system.checkFiles");
+  const progress = chunks.findLast((chunk) => chunk.progress !== undefined)?.progress;
+  const problems = chunks.flatMap((chunk) => chunk.problem ?? []);
+  const summary = chunks.at(-1)?.summary;
   const isRunning = state === "running";
   return (
     <div className="section">

@@ -10,7 +10,7 @@ import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
-import { EmptyState, PageHead } from "../../ui/pieces.tsx";
+import { EmptyState, PageHead } from "../../ui/elements.tsx";
 import { pauseMs } from "../../ui/settled.ts";
 import { text } from "../../ui/text.ts";
 import { type AuditAddress, auditAddress, transports, filterOf, outcomes } from "./audit-address.ts";
@@ -159,16 +159,16 @@ function ExportButton({ filter }: { readonly filter: ReturnType<typeof filterOf>
 
   async function save() {
     // The byte order mark tells Excel that this is UTF-8.
-    const pieces = ["\uFEFF"];
+    const chunks = ["\uFEFF"];
     let cursor: string | null = null;
     do {
       const input: Parameters<typeof read<"system.exportAuditEntries">>[1] =
         cursor === null ? filter : { ...filter, cursor };
-      const piece = await read("system.exportAuditEntries", input);
-      pieces.push(piece.text);
-      cursor = piece.nextCursor;
+      const chunk = await read("system.exportAuditEntries", input);
+      chunks.push(chunk.text);
+      cursor = chunk.nextCursor;
     } while (cursor !== null);
-    const address = URL.createObjectURL(new Blob(pieces, { type: "text/csv;charset=utf-8" }));
+    const address = URL.createObjectURL(new Blob(chunks, { type: "text/csv;charset=utf-8" }));
     const link = document.createElement("a");
     link.href = address;
     link.download = "audit-trail.csv";

@@ -8,7 +8,7 @@ import { JobProgress } from "../../shared/job.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
-import { Badge, DateTime, EmptyState, PageHead, type Tone } from "../../ui/pieces.tsx";
+import { Badge, DateTime, EmptyState, PageHead, type Tone } from "../../ui/elements.tsx";
 import { type Column, Table } from "../../ui/table.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";

@@ -14,7 +14,7 @@ import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { PageHead } from "../../ui/pieces.tsx";
+import { PageHead } from "../../ui/elements.tsx";
 import { labelOf, locale, text } from "../../ui/text.ts";
 import { ImportLines } from "./list-course-import-lines.tsx";
 import "./messages.ts";

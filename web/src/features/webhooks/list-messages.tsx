@@ -8,7 +8,7 @@ import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { Badge, dateTimeText, EmptyState, relativeText } from "../../ui/pieces.tsx";
+import { Badge, dateTimeText, EmptyState, relativeText } from "../../ui/elements.tsx";
 import { Segments } from "../../ui/segments.tsx";
 import { text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";

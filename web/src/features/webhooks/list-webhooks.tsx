@@ -4,7 +4,7 @@ import { useState } from "react";
 import { Loaded } from "../../app/frame/loaded.tsx";
 import { useRead } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";
-import { Badge, EmptyState, type Tone } from "../../ui/pieces.tsx";
+import { Badge, EmptyState, type Tone } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import "./messages.ts";
 import { SecretDialog, type Webhook, WebhookDialog } from "./save-webhook.tsx";

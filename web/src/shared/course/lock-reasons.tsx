@@ -1,6 +1,6 @@
 /** Explains why a material is locked and how to unlock it. */
 import type { Material } from "../../client/contract.ts";
-import { dateTimeText } from "../../ui/pieces.tsx";
+import { dateTimeText } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { PlaceLink, places } from "../links/place-link.tsx";
 import { useActivity } from "./use-activity.ts";

@@ -14,7 +14,7 @@ import {
   newElement,
   type OnLoss,
 } from "../../../../src/engines/html/tree.ts";
-import { sightWithoutColors } from "../../../../src/engines/inspector/visible/sight.ts";
+import { legibleInAnyColor } from "../../../../src/engines/inspector/visible/legibility.ts";
 
 export type PasteNotice =
   | "linkedImages"
@@ -55,7 +55,7 @@ export function cleanPastedHtml(html: string): PastedHtml {
   if (isOurs) return { html: body.innerHTML, files: [], notices: [] };
   const notices = new Set<PasteNotice | undefined>();
   const onLoss: OnLoss = (loss) => notices.add(noticeByLoss[loss]);
-  const setting = { sight: sightWithoutColors, inFont: symbolReader(codePoint), onLoss };
+  const setting = { legibility: legibleInAnyColor, inFont: symbolReader(codePoint), onLoss };
   const converted = convertHtml(treeOf(body), setting);
   if (new Set(stylesIn(converted)).size > 1) notices.add("pastedStyles");
   const nodes = forMarkdown(converted, onLoss);

@@ -3,7 +3,7 @@
 import { Button, IconButton } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
-import { bytesText } from "../../ui/pieces.tsx";
+import { bytesText } from "../../ui/elements.tsx";
 import { ProgressBar } from "../../ui/progress.tsx";
 import { locale, text } from "../../ui/text.ts";
 import type { UploadItem, UploadQueue } from "./upload-queue.ts";

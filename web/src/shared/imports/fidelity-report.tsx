@@ -1,6 +1,6 @@
 /** A report that says item by item what is exact, changed or left out. */
 import type { ReactNode } from "react";
-import { Badge, EmptyState } from "../../ui/pieces.tsx";
+import { Badge, EmptyState } from "../../ui/elements.tsx";
 import { Segments } from "../../ui/segments.tsx";
 import { text } from "../../ui/text.ts";
 import "./imports.css";

@@ -4,10 +4,10 @@ import { Link } from "@tanstack/react-router";
 import { type ReactNode, useState } from "react";
 import type { ReadOutput } from "../../client/contract.ts";
 import { Button } from "../../ui/button.tsx";
-import { gatherCsv, saveCsv } from "../../ui/csv-pieces.ts";
+import { gatherCsv, saveCsv } from "../../ui/csv-chunks.ts";
 import { listText } from "../../ui/list-text.ts";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
-import { Badge, type Tone } from "../../ui/pieces.tsx";
+import { Badge, type Tone } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { JobProgress } from "../job.tsx";
 import "./messages.ts";
@@ -92,14 +92,14 @@ export function ImportState({ state }: Pick<AnyImport, "state">) {
   return <Badge tone={tones[state]}>{text(`import.state.${state}`)}</Badge>;
 }
 
-/** Loads CSV that comes in pieces, and names it after the imported file: `september-report.csv`. */
-export function inPieces(
+/** Loads CSV that comes in chunks, and names it after the imported file: `september-report.csv`. */
+export function inChunks(
   one: AnyImport,
   suffix: string,
-  piece: Parameters<typeof gatherCsv>[0],
+  chunk: Parameters<typeof gatherCsv>[0],
 ): ImportDownload["load"] {
   const name = one.fileName.replace(/\.[^.]*$/, "");
-  return async () => ({ fileName: `${name}-${suffix}.csv`, text: await gatherCsv(piece) });
+  return async () => ({ fileName: `${name}-${suffix}.csv`, text: await gatherCsv(chunk) });
 }
 
 function Downloads({ downloads }: Pick<ImportViewProps, "downloads">) {

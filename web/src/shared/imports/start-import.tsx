@@ -1,7 +1,7 @@
 /** Where imports start: a place for the file, and the earlier imports. */
 import { Link } from "@tanstack/react-router";
 import { Paged, type PagedProps } from "../../app/frame/loaded.tsx";
-import { Badge, DateTime } from "../../ui/pieces.tsx";
+import { Badge, DateTime } from "../../ui/elements.tsx";
 import { UploadField } from "../attachments/upload-field.tsx";
 import { useUploads } from "../files/upload-queue.ts";
 import { type AnyImport, ImportState } from "./import-view.tsx";

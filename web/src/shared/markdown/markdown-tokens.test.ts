@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { Token } from "marked";
 import { plainText } from "../../../../src/base/plain-text.ts";
 import { tokensOf } from "./markdown-tokens.ts";
-import { isTameFormula } from "./tame-formula.ts";
+import { isSafeFormula } from "./safe-formula.ts";
 
 /** Everything in the paragraphs and headings that isn't plain text. */
 const marked = (source: string) =>
@@ -83,7 +83,7 @@ test("a formula that could freeze the page isn't drawn", () => {
     "\\futurelet\\a\\relax\\llap",
     "\\def\\a{b}",
   ])
-    assert(!isTameFormula(tex), tex);
+    assert(!isSafeFormula(tex), tex);
   for (const start of ["\\begin{alignedat}{2}", "\\begin{Bmatrix}", "\\begin{align*}", "\\begin{array}{cc}"])
-    assert(isTameFormula(`${start} \\cancelto{0}{x} & 1 \\\\ \\left( 2 \\right) & 3`), start);
+    assert(isSafeFormula(`${start} \\cancelto{0}{x} & 1 \\\\ \\left( 2 \\right) & 3`), start);
 });

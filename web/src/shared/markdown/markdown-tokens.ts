@@ -51,7 +51,7 @@ const readingMsMax = 2_000;
 const runCharactersMax = 8_000;
 
 /** marked takes minutes for thousands of marks or spaces in one place, and anyone can post such a text. */
-function isTame(source: string): boolean {
+function isSafe(source: string): boolean {
   const marks = source.match(/[*_~[(<`\\]/g)?.length ?? 0;
   return (
     marks * source.length < 2_000_000 &&
@@ -75,7 +75,7 @@ export function tokensOf(markdown: string): MarkdownToken[] {
     .join("\n\n");
   // One lexer for all, because links can be defined anywhere.
   const lexer = new Lexer(defaults);
-  if (isTame(definitions) && hasFewCells(definitions)) lexer.lex(definitions).splice(0);
+  if (isSafe(definitions) && hasFewCells(definitions)) lexer.lex(definitions).splice(0);
   const tokens: MarkdownToken[] = [];
   let run = "";
   let headings = 0;
@@ -88,7 +88,7 @@ export function tokensOf(markdown: string): MarkdownToken[] {
     const isRead =
       performance.now() < deadline &&
       hasFewCells(raw) &&
-      (block.kind === "table" ? raw.split("\n") : [raw]).every(isTame);
+      (block.kind === "table" ? raw.split("\n") : [raw]).every(isSafe);
     // Indented code belongs to the list above it.
     if (isRead && block.kind !== "heading" && (block.kind !== "code" || /^\s/.test(raw))) {
       if (run.length > runCharactersMax) endRun();

@@ -6,7 +6,7 @@ import type { ReadOutput } from "../../client/contract.ts";
 import { useCommand, useRead } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";
 import { Icon, type IconName } from "../../ui/icon.tsx";
-import { relativeText } from "../../ui/pieces.tsx";
+import { relativeText } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
 import { PlaceLink } from "../links/place-link.tsx";

@@ -206,10 +206,10 @@ test("entries stay in the log until the archive has them; when it fails for too 
   await school.notes(61);
   assert.equal(school.archiver.trouble, null);
   await school.close();
-  const pieces = listArchive(diskFiles, school.archive);
-  const behindGap = pieces.findIndex(({ first }) => first === 101);
+  const chunks = listArchive(diskFiles, school.archive);
+  const behindGap = chunks.findIndex(({ first }) => first === 101);
   assert.equal(
-    pieces[behindGap - 1]?.last,
+    chunks[behindGap - 1]?.last,
     71,
     "all that was archived before the disk was full is still there",
   );
@@ -224,10 +224,10 @@ test("a node that comes back goes on where its archive ends, and old files go wh
   school.archiver = school.archiverWith({ keepMs: 100_000 });
   await school.notes(5);
   await school.archiver.close();
-  const pieces = listArchive(diskFiles, school.archive);
-  assert.equal(pieces.at(-1)?.last, 86);
-  for (const [place, { first }] of pieces.entries()) {
-    assert.equal(first, place === 0 ? 1 : (pieces[place - 1]?.last ?? 0) + 1);
+  const chunks = listArchive(diskFiles, school.archive);
+  assert.equal(chunks.at(-1)?.last, 86);
+  for (const [place, { first }] of chunks.entries()) {
+    assert.equal(first, place === 0 ? 1 : (chunks[place - 1]?.last ?? 0) + 1);
   }
   school.clock.advance(200_000);
   school.archiver = school.archiverWith({ keepMs: 100_000 });

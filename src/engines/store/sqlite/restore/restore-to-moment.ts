@@ -6,7 +6,7 @@ import fs from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import type { Entry, EntryId } from "#raft/entry.ts";
 import { DataFolderRefused } from "../../folder-refused.ts";
-import { type ArchivedPiece, type Moment, readArchived } from "../../log/archive-file.ts";
+import { type ArchivedChunk, type Moment, readArchived } from "../../log/archive-file.ts";
 import { diskFiles } from "../../log/files.ts";
 import { Applier, Diverged } from "../apply.ts";
 import { Connection } from "../connection.ts";
@@ -46,7 +46,7 @@ export async function restoreToMoment(options: RestoreToMomentOptions): Promise<
   const base = baseOf(options.snapshotFile);
   const histories = historiesIn(archiveFolder);
   const line = lineFrom(base, histories);
-  if (line.every(({ pieces }) => pieces.length === 0))
+  if (line.every(({ chunks }) => chunks.length === 0))
     throw new DataFolderRefused(
       `${archiveFolder} has no archived log for this backup's school. Choose the folder that its nodes archive to.`,
     );
@@ -55,10 +55,10 @@ export async function restoreToMoment(options: RestoreToMomentOptions): Promise<
   let replayed = 0;
   const restored = await installAndBring(options, (databaseFile, limits) => {
     let from: EntryId = base;
-    for (const [step, { pieces }] of way.entries()) {
+    for (const [step, { chunks }] of way.entries()) {
       const next = way[step + 1];
       const to = next === undefined ? target.index : originOf(next).index;
-      const entries = entriesOf(archiveFolder, pieces, { after: from.index, to });
+      const entries = entriesOf(archiveFolder, chunks, { after: from.index, to });
       replayed += replay(databaseFile, entries, limits);
       if (next !== undefined) from = crossOver(databaseFile, next);
     }
@@ -163,15 +163,15 @@ function byIndex(moments: readonly Moment[], index: number): Moment {
 /** The entries after `after` up to `to`, in order and without a gap. */
 function* entriesOf(
   folder: string,
-  archive: readonly ArchivedPiece[],
+  archive: readonly ArchivedChunk[],
   { after, to }: { readonly after: number; readonly to: number },
 ): Generator<Entry> {
   let next = after + 1;
-  for (const piece of archive) {
+  for (const chunk of archive) {
     if (next > to) return;
-    if (piece.last < next) continue;
-    if (piece.first > next) break;
-    for (const entry of readArchived(diskFiles, folder, piece).entries) {
+    if (chunk.last < next) continue;
+    if (chunk.first > next) break;
+    for (const entry of readArchived(diskFiles, folder, chunk).entries) {
       if (entry.index === next && entry.index <= to) {
         yield entry;
         next++;

@@ -19,7 +19,7 @@ import {
   textOf,
 } from "#engines/html/tree.ts";
 import { inFont } from "#engines/inspector/passages/formatting.ts";
-import { sightWithoutColors } from "#engines/inspector/visible/sight.ts";
+import { legibleInAnyColor } from "#engines/inspector/visible/legibility.ts";
 import { excerpt, Unconvertible } from "../format.ts";
 import type { Reading } from "../reading.ts";
 import { turndown } from "./libraries.ts";
@@ -94,7 +94,7 @@ function nodesOf(
     note(text ? `${lossNotes[loss]} "${excerpt(text)}"` : lossNotes[loss]);
   const styles = /class|<style/i.test(html) ? cascade(page, [themeSheet]) : undefined;
   const nodes = convertHtml(repair(treeOf(page.children, styles)), {
-    sight: sightWithoutColors,
+    legibility: legibleInAnyColor,
     inFont,
     onLoss,
   });

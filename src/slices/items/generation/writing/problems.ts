@@ -47,11 +47,11 @@ export async function sectionsInTurn(
   const all = (topics.length > 0 ? topics : [passages]).flatMap((topic) => {
     let length = 0;
     const teaching = topic.filter((passage) => teachingPartsOf(passage).length > 0);
-    const pieces = Map.groupBy(teaching, ({ markdown }) => {
+    const chunks = Map.groupBy(teaching, ({ markdown }) => {
       length += markdown.length;
       return Math.floor(length / sectionCharactersMax);
     });
-    return [...pieces.values()];
+    return [...chunks.values()];
   });
   const quotes = asked.slice(-listedMax).flatMap(({ quote }) => quote || []);
   const fresh = all.filter(

@@ -72,11 +72,11 @@ test("a New Quiz gets single questions from a bank, or all of them", async () =>
   const one = await read(
     quizWith(`<bankentry_item sourcebank_ref="bank" item_ref="${ident}" points_possible="2.5"/>`),
   );
-  assert.partialDeepStrictEqual(one.titled("Tide quiz")?.settings.sections, [
+  assert.partialDeepStrictEqual(one.titled("Tide quiz")?.settings.parts, [
     { slots: [{ itemId: one.titled("Spring tides?")?.key, points: 2.5 }] },
   ]);
   const all = await read(quizWith(drawOf("")));
-  assert.partialDeepStrictEqual(all.titled("Tide quiz")?.settings.sections, [
+  assert.partialDeepStrictEqual(all.titled("Tide quiz")?.settings.parts, [
     { slots: [{ draw: { count: 2 } }] },
   ]);
 });

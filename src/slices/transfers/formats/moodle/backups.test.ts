@@ -96,7 +96,7 @@ test("a random draw keeps its tags", async () => {
   ])
     assert.partialDeepStrictEqual((await read({ ...tagged, ...drawing(slot) })).titled("The quiz"), {
       isPublished: true,
-      settings: { sections: [{ slots: [{ draw: { pool: { category: ["Tides"], tags: ["moon"] } } }] }] },
+      settings: { parts: [{ slots: [{ draw: { pool: { category: ["Tides"], tags: ["moon"] } } }] }] },
     });
 });
 

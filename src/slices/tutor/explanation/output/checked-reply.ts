@@ -2,7 +2,7 @@
  * Everything that a model writes for a student passes through here. The model is treated as hostile, but no sentence is
  * ever cut out: a reply is accepted or refused as a whole.
  */
-import { tameText, withoutHidden } from "#base/folding.ts";
+import { sanitizeText, withoutHidden } from "#base/folding.ts";
 import { type ChatRequest, ModelFailure } from "#engines/chat/port.ts";
 import { sentenceGap } from "#engines/prose/sentence-ends.ts";
 import { hasPhrase, sharedCount, termsOf, wordsOf } from "#engines/prose/wording.ts";
@@ -34,10 +34,10 @@ const unrelated = () => new UnusableReply("The model's answer wasn't based on th
 /** The whole reply. Throws `UnusableReply` if it fails a check or didn't get to its end. */
 export async function checkedReply(model: Model, request: ChatRequest, grounds: Grounds): Promise<string> {
   let reply = "";
-  for await (const piece of model.chat.stream(request)) {
-    if (piece.type === "text") reply += piece.text;
+  for await (const chunk of model.chat.stream(request)) {
+    if (chunk.type === "text") reply += chunk.text;
     if (reply.length > charactersMax.whole) throw new ModelFailure("endless");
-    if (piece.type === "end" && piece.isTruncated)
+    if (chunk.type === "end" && chunk.isTruncated)
       throw new UnusableReply("The model's answer was too long.");
   }
   const text = checked(reply, request, grounds);
@@ -55,10 +55,10 @@ export async function* growingReply(
   grounds: Grounds,
 ): AsyncGenerator<string> {
   let [reply, complete, shown] = ["", "", ""];
-  for await (const piece of model.chat.stream(request)) {
-    if (piece.type === "text") reply += piece.text;
+  for await (const chunk of model.chat.stream(request)) {
+    if (chunk.type === "text") reply += chunk.text;
     if (reply.length > charactersMax.streamed) throw new ModelFailure("endless");
-    const isWhole = piece.type === "end" && !piece.isTruncated;
+    const isWhole = chunk.type === "end" && !chunk.isTruncated;
     const next = isWhole ? reply : (upToLastSentence.exec(reply)?.[0] ?? "");
     if (!isWhole && (next === complete || hasOpenLiteral(normalized(next)))) continue;
     complete = next;
@@ -74,7 +74,7 @@ export async function* growingReply(
 
 function checked(reply: string, request: ChatRequest, { sources, context }: Grounds): string {
   const given = `${sources}\n${context}`;
-  const visible = tameText(withoutHidden(reply).replaceAll(control, "")).trim();
+  const visible = sanitizeText(withoutHidden(reply).replaceAll(control, "")).trim();
   const text = normalized(visible);
   const bare = text.replaceAll(picture, (all, alt: string, address: string) =>
     sources.includes(address) ? alt : all,

@@ -4,7 +4,7 @@ import { saveFile } from "../../../shared/files/save-file.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
-import { Badge, bytesText, dateTimeText } from "../../../ui/pieces.tsx";
+import { Badge, bytesText, dateTimeText } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { discard, needsOverride, sendAgain } from "./decisions.ts";
 import { type Entry, entryFormat, groupEntries, isUnsent, useOutbox } from "./outbox.ts";

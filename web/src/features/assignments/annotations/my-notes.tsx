@@ -4,7 +4,7 @@ import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { MySubmission } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
-import { EmptyState, PageTitle } from "../../../ui/pieces.tsx";
+import { EmptyState, PageTitle } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { AnnotatedWork } from "./annotated-work.tsx";
 import { usePapers } from "./annotation.ts";

@@ -2,7 +2,7 @@
 import type { Assignment } from "../../../client/contract.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { datesText, dateTimeIn } from "../../../shared/dates/course-dates.ts";
-import { Badge, type Tone } from "../../../ui/pieces.tsx";
+import { Badge, type Tone } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { lateRuleText } from "../deadlines/late-rule.ts";
 import "../messages.ts";

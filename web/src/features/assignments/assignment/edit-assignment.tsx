@@ -22,7 +22,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form, notSent } from "../../../ui/forms/form.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { EmptyState, PageHead } from "../../../ui/pieces.tsx";
+import { EmptyState, PageHead } from "../../../ui/elements.tsx";
 import { locale, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { Attachments } from "../attachments/attachments.tsx";

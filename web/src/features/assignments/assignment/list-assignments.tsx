@@ -6,7 +6,7 @@ import { usePages } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
-import { Badge, EmptyState } from "../../../ui/pieces.tsx";
+import { Badge, EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { AssignmentFacts, Counts, MyStateBadge } from "./assignment-facts.tsx";
 import "../messages.ts";

@@ -2,7 +2,7 @@
 
 import type { Assignment } from "../../../client/contract.ts";
 import { listText } from "../../../ui/list-text.ts";
-import { bytesText } from "../../../ui/pieces.tsx";
+import { bytesText } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 
 const endingsOfKind: Readonly<Record<Assignment["acceptedKinds"][number], readonly string[]>> = {

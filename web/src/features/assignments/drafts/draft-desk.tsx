@@ -13,7 +13,7 @@ import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
 import { useUploads } from "../../../shared/files/upload-queue.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { timeText } from "../../../ui/pieces.tsx";
+import { timeText } from "../../../ui/elements.tsx";
 import { locale, text } from "../../../ui/text.ts";
 import { lateRuleText } from "../deadlines/late-rule.ts";
 import { AddPhotos } from "../photos/add-photos.tsx";

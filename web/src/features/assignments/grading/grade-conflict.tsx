@@ -6,7 +6,7 @@ import { RubricResult } from "../../../shared/grading/rubric-result.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { DateTime } from "../../../ui/pieces.tsx";
+import { DateTime } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import "../../../shared/grading/grading-messages.ts";
 

@@ -3,7 +3,7 @@ import { useState } from "react";
 import { Paged } from "../../../app/frame/loaded.tsx";
 import { usePages } from "../../../client/data.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
-import { DateTime } from "../../../ui/pieces.tsx";
+import { DateTime } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import "../../../shared/grading/grading-messages.ts";
 

@@ -11,7 +11,7 @@ import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { Avatar, Badge, EmptyState, PageTitle, Skeleton } from "../../../ui/pieces.tsx";
+import { Avatar, Badge, EmptyState, PageTitle, Skeleton } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { AnnotatedWork } from "../annotations/annotated-work.tsx";
 import { usePapers } from "../annotations/annotation.ts";

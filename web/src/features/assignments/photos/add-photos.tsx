@@ -4,7 +4,7 @@ import { FileTrigger } from "react-aria-components/FileTrigger";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { bytesText } from "../../../ui/pieces.tsx";
+import { bytesText } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { type Photo, pdfOfPhotos, preparePhoto } from "./photo-pdf.ts";
 import "../messages.ts";

@@ -8,7 +8,7 @@ import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { DateTime } from "../../../ui/pieces.tsx";
+import { DateTime } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../../../shared/grading/grading-messages.ts";

@@ -24,7 +24,7 @@ import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { DraftLine, useKeptState } from "../../../ui/forms/draft.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { PageHead } from "../../../ui/pieces.tsx";
+import { PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { CopyRubricDialog } from "./copy-rubric.tsx";

@@ -17,7 +17,7 @@ import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Menu } from "../../../ui/menu.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { Avatar, Badge, DateTime, EmptyState, PageHead, Skeleton, type Tone } from "../../../ui/pieces.tsx";
+import { Avatar, Badge, DateTime, EmptyState, PageHead, Skeleton, type Tone } from "../../../ui/elements.tsx";
 import { type Column, Table } from "../../../ui/table.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";

@@ -16,7 +16,7 @@ import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { hasDraft } from "../../../ui/forms/draft.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { Badge, bytesText } from "../../../ui/pieces.tsx";
+import { Badge, bytesText } from "../../../ui/elements.tsx";
 import { locale, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { DraftDesk } from "../drafts/draft-desk.tsx";

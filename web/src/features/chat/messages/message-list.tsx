@@ -4,7 +4,7 @@ import { useMe } from "../../../app/frame/me.ts";
 import type { ChatMessage } from "../../../client/contract.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
-import { dateTimeText, EmptyState } from "../../../ui/pieces.tsx";
+import { dateTimeText, EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { reasonOf } from "../../../ui/toast.tsx";
 import type { RoomDetails } from "../chat-room.tsx";

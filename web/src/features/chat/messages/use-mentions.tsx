@@ -1,7 +1,7 @@
 /** Suggests people after an @, and remembers who was chosen. */
 import { type KeyboardEvent, type RefObject, useId, useRef, useState } from "react";
 import { useRead } from "../../../client/data.ts";
-import { Badge } from "../../../ui/pieces.tsx";
+import { Badge } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 
 interface Suggestion {

@@ -5,7 +5,7 @@ import { useRead } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { Button } from "../../../ui/button.tsx";
 import { useMedia } from "../../../ui/media.ts";
-import { EmptyState } from "../../../ui/pieces.tsx";
+import { EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { RoomList } from "./list-rooms.tsx";
 import { RoomView } from "./room-view.tsx";

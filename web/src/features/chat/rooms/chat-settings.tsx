@@ -7,7 +7,7 @@ import { SystemPath } from "../../../shared/system-path.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { PageHead } from "../../../ui/pieces.tsx";
+import { PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../messages.ts";

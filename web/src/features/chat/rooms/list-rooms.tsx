@@ -10,7 +10,7 @@ import { Button, IconButton } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Icon } from "../../../ui/icon.tsx";
-import { Avatar, Badge } from "../../../ui/pieces.tsx";
+import { Avatar, Badge } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { useOpenRoom } from "./use-open-room.ts";
 

@@ -7,7 +7,7 @@ import { lazyPart } from "../../../shared/lazy-part.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
-import { Badge } from "../../../ui/pieces.tsx";
+import { Badge } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { BoardPicture, pageOfShape } from "../board/board-picture.tsx";
 import type { LiveClass, Shape } from "../classes.ts";

@@ -10,7 +10,7 @@ import { findByName } from "../../../shared/course/find-by-name.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { Badge, timeText } from "../../../ui/pieces.tsx";
+import { Badge, timeText } from "../../../ui/elements.tsx";
 import { Segments } from "../../../ui/segments.tsx";
 import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";

@@ -1,7 +1,7 @@
 /** The whiteboard on the stage. The editor only loads for people who may draw. */
 import { useSyncExternalStore } from "react";
 import { lazyPart } from "../../../shared/lazy-part.ts";
-import { Skeleton } from "../../../ui/pieces.tsx";
+import { Skeleton } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { useClass } from "../live/class-context.ts";
 import { Pager } from "../live/pager.tsx";

@@ -12,7 +12,7 @@ import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { FileDrop } from "../../../ui/forms/file-drop.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { Badge } from "../../../ui/pieces.tsx";
+import { Badge } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { useWhole } from "../../materials/contents/use-whole.ts";

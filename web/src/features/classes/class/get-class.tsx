@@ -10,7 +10,7 @@ import { lazyPart } from "../../../shared/lazy-part.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
-import { Badge, PageHead, Skeleton } from "../../../ui/pieces.tsx";
+import { Badge, PageHead, Skeleton } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 import { AfterClass } from "../after/after-class.tsx";

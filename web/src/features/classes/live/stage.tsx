@@ -4,7 +4,7 @@ import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { useMedia } from "../../../ui/media.ts";
-import { Skeleton } from "../../../ui/pieces.tsx";
+import { Skeleton } from "../../../ui/elements.tsx";
 import { Segments } from "../../../ui/segments.tsx";
 import { text } from "../../../ui/text.ts";
 import { hostPath, joinPath } from "../../games/paths.ts";

@@ -15,10 +15,10 @@ import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
 import type { MenuAction } from "../../../ui/menu.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { Avatar, Badge, DateTime, dateTimeText } from "../../../ui/pieces.tsx";
+import { Avatar, Badge, DateTime, dateTimeText } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { useReadOnSight } from "./read-on-sight.ts";
+import { useReadOnView } from "./read-on-view.ts";
 import "./announcements.css";
 import "../messages.ts";
 
@@ -46,7 +46,7 @@ export function AnnouncementCard({ course, announcement, isAlone = false }: Anno
   // The badge stays while people read, although the announcement already counts as read.
   const [isNew] = useState(isUnread);
   const mayRead = isUnread && course.myRole !== null && isOpen(course);
-  const sight = useReadOnSight(mayRead ? { courseId, announcementId } : null);
+  const viewRef = useReadOnView(mayRead ? { courseId, announcementId } : null);
   const mayChange = course.mayTeach && isOpen(course) && !isLimited;
   const isRemoved = removedAt !== null;
   // The error appears above the text.
@@ -95,7 +95,7 @@ export function AnnouncementCard({ course, announcement, isAlone = false }: Anno
 
   return (
     <article
-      ref={sight}
+      ref={viewRef}
       className="card announcement stack"
       aria-labelledby={`announcement-${announcementId}`}
       {...(isPinned ? { "data-pinned": "" } : {})}

@@ -5,7 +5,7 @@ import { isNotFound } from "../../../client/client.ts";
 import { useRead } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { Icon } from "../../../ui/icon.tsx";
-import { EmptyState } from "../../../ui/pieces.tsx";
+import { EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { AnnouncementCard } from "./announcement-card.tsx";
 import "../messages.ts";

@@ -14,7 +14,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { PageHead } from "../../../ui/pieces.tsx";
+import { PageHead } from "../../../ui/elements.tsx";
 import { Table } from "../../../ui/table.tsx";
 import { labelOf, locale, type MessageKey, text } from "../../../ui/text.ts";
 import "../course-pages.css";

@@ -9,7 +9,7 @@ import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { languageName } from "../../../ui/language-names.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { bytesText, PageHead } from "../../../ui/pieces.tsx";
+import { bytesText, PageHead } from "../../../ui/elements.tsx";
 import { ProgressBar } from "../../../ui/progress.tsx";
 import { type MessageKey, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";

@@ -7,7 +7,7 @@ import { useRead } from "../../../client/data.ts";
 import { CourseContext } from "../../../shared/course/course-context.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { EmptyState, PageHead, Skeleton } from "../../../ui/pieces.tsx";
+import { EmptyState, PageHead, Skeleton } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { JoinCourseDialog } from "../members/join-course.tsx";
 import { StateNotice } from "./course-state.tsx";

@@ -7,7 +7,7 @@ import { mayCreateCourses, useMe } from "../../../app/frame/me.ts";
 import type { Course, SchoolRole } from "../../../client/contract.ts";
 import { usePages, useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
-import { EmptyState, PageHead } from "../../../ui/pieces.tsx";
+import { EmptyState, PageHead } from "../../../ui/elements.tsx";
 import { type MessageKey, text } from "../../../ui/text.ts";
 import { JoinCourseDialog } from "../members/join-course.tsx";
 import { CourseCard } from "./course-card.tsx";

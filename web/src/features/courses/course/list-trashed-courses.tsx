@@ -3,7 +3,7 @@ import { Paged } from "../../../app/frame/loaded.tsx";
 import { useCommand, usePages } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { dateTimeText, EmptyState, PageHead } from "../../../ui/pieces.tsx";
+import { dateTimeText, EmptyState, PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../messages.ts";

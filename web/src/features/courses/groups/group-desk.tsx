@@ -14,7 +14,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { Menu } from "../../../ui/menu.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { dateTimeText } from "../../../ui/pieces.tsx";
+import { dateTimeText } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { GroupSet } from "./list-groups.tsx";

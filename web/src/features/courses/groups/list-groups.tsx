@@ -7,7 +7,7 @@ import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog, Dialog } from "../../../ui/dialog.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
-import { EmptyState } from "../../../ui/pieces.tsx";
+import { EmptyState } from "../../../ui/elements.tsx";
 import { labelOf, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../course-pages.css";

@@ -12,7 +12,7 @@ import {
   type ImportDownload,
   ImportState,
   ImportView,
-  inPieces,
+  inChunks,
 } from "../../../shared/imports/import-view.tsx";
 import { hasLines, PersonLines } from "../../../shared/imports/person-lines.tsx";
 import { useJob } from "../../../shared/job.tsx";
@@ -38,20 +38,20 @@ function View({ one }: { readonly one: MemberImport }) {
   const downloads: ImportDownload[] = [
     {
       label: text("import.report"),
-      load: inPieces(one, "report", (cursor) => read("courses.getRosterReport", { importId, ...cursor })),
+      load: inChunks(one, "report", (cursor) => read("courses.getRosterReport", { importId, ...cursor })),
     },
   ];
   if (one.unknown > 0)
     downloads.push({
       label: text("memberImport.take.unknown"),
-      load: inPieces(one, "unknown", (cursor) =>
+      load: inChunks(one, "unknown", (cursor) =>
         read("courses.getRosterReport", { importId, outcome: "unknown", ...cursor }),
       ),
     });
   if (one.mayInvite && invited > 0)
     downloads.push({
       label: text("import.links"),
-      load: inPieces(one, "links", (cursor) =>
+      load: inChunks(one, "links", (cursor) =>
         command("courses.issueRosterInvitations", { importId, ...cursor }),
       ),
     });

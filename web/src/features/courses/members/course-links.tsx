@@ -20,7 +20,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Menu, type MenuAction } from "../../../ui/menu.tsx";
-import { Badge, DateTime } from "../../../ui/pieces.tsx";
+import { Badge, DateTime } from "../../../ui/elements.tsx";
 import { type Column, Table } from "../../../ui/table.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";

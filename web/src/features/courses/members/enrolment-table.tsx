@@ -6,7 +6,7 @@ import { useSections } from "../../../shared/course/section-filter.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { Menu, type MenuAction } from "../../../ui/menu.tsx";
-import { Avatar, Badge, DateTime } from "../../../ui/pieces.tsx";
+import { Avatar, Badge, DateTime } from "../../../ui/elements.tsx";
 import { type Column, Table } from "../../../ui/table.tsx";
 import { text } from "../../../ui/text.ts";
 import { ChangeSectionsDialog } from "../sections/set-sections-of-people.tsx";

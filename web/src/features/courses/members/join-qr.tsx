@@ -6,7 +6,7 @@ import type { CommandOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { PageTitle, Skeleton } from "../../../ui/pieces.tsx";
+import { PageTitle, Skeleton } from "../../../ui/elements.tsx";
 import { QrCode } from "../../../ui/qr-code.tsx";
 import { text } from "../../../ui/text.ts";
 import "../course-pages.css";

@@ -1,5 +1,5 @@
 import type { Course } from "../../../client/contract.ts";
-import { Badge } from "../../../ui/pieces.tsx";
+import { Badge } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 

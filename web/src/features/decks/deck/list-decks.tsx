@@ -4,7 +4,7 @@ import { Paged } from "../../../app/frame/loaded.tsx";
 import { usePages } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { Icon } from "../../../ui/icon.tsx";
-import { Badge, DateTime, EmptyState } from "../../../ui/pieces.tsx";
+import { Badge, DateTime, EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 

@@ -9,7 +9,7 @@ import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { bytesText } from "../../../ui/pieces.tsx";
+import { bytesText } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import type { Deck } from "../deck/decks.ts";
 import { AddToMaterials } from "./add-to-materials.tsx";

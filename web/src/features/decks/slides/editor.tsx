@@ -6,7 +6,7 @@ import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Menu } from "../../../ui/menu.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { EmptyState } from "../../../ui/pieces.tsx";
+import { EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { type DeckView, numbered, useDrawn } from "../deck/decks.ts";

@@ -7,7 +7,7 @@ import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { ShortText } from "../../../shared/markdown/short-text.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
-import { Badge, EmptyState } from "../../../ui/pieces.tsx";
+import { Badge, EmptyState } from "../../../ui/elements.tsx";
 import { Segments } from "../../../ui/segments.tsx";
 import { type Column, Table } from "../../../ui/table.tsx";
 import { locale, text } from "../../../ui/text.ts";

@@ -6,7 +6,7 @@ import { useRead } from "../../../client/data.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
-import { EmptyState, PageHead } from "../../../ui/pieces.tsx";
+import { EmptyState, PageHead } from "../../../ui/elements.tsx";
 import { locale, text } from "../../../ui/text.ts";
 import type { Game } from "../game-types.ts";
 import { gamesPath, spacedCode } from "../paths.ts";

@@ -5,7 +5,7 @@ import { useRead } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
-import { EmptyState, PageHead } from "../../../ui/pieces.tsx";
+import { EmptyState, PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { CreateGame } from "./create-game.tsx";
 import { GameList } from "./game-list.tsx";

@@ -6,7 +6,7 @@ import { usePages } from "../../../client/data.ts";
 import { IfOpen, UnlessLimited, useIsOpen } from "../../../shared/course/if-open.tsx";
 import { csvTypes, EarlierImports, ImportUpload } from "../../../shared/imports/start-import.tsx";
 import { Button } from "../../../ui/button.tsx";
-import { saveCsv } from "../../../ui/csv-pieces.ts";
+import { saveCsv } from "../../../ui/csv-chunks.ts";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";

@@ -12,7 +12,7 @@ import { hasEndedEarly, ImportState, ImportView } from "../../../shared/imports/
 import { useJob } from "../../../shared/job.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { Badge, DateTime, EmptyState, type Tone } from "../../../ui/pieces.tsx";
+import { Badge, DateTime, EmptyState, type Tone } from "../../../ui/elements.tsx";
 import { Segments } from "../../../ui/segments.tsx";
 import { type Column, Table } from "../../../ui/table.tsx";
 import { text } from "../../../ui/text.ts";

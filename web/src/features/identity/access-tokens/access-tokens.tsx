@@ -5,7 +5,7 @@ import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, usePages } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
-import { DateTime, EmptyState } from "../../../ui/pieces.tsx";
+import { DateTime, EmptyState } from "../../../ui/elements.tsx";
 import { labelOf, locale, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { CreateAccessTokenDialog } from "./create-access-token.tsx";

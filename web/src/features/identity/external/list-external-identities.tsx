@@ -3,7 +3,7 @@ import { useState } from "react";
 import { useCommand, useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
-import { DateTime } from "../../../ui/pieces.tsx";
+import { DateTime } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 

@@ -12,14 +12,14 @@ import {
   type ImportDownload,
   ImportState,
   ImportView,
-  inPieces,
+  inChunks,
 } from "../../../shared/imports/import-view.tsx";
 import { hasLines, PersonLines } from "../../../shared/imports/person-lines.tsx";
 import { useJob } from "../../../shared/job.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { listText } from "../../../ui/list-text.ts";
 import { Notice } from "../../../ui/notice.tsx";
-import { PageHead } from "../../../ui/pieces.tsx";
+import { PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 import "../people/people-messages.ts";
@@ -41,7 +41,7 @@ function View({ one }: { readonly one: PeopleImport }) {
   const downloads: ImportDownload[] = [
     {
       label: text("import.report"),
-      load: inPieces(one, "report", (cursor) =>
+      load: inChunks(one, "report", (cursor) =>
         read("identity.getPeopleImportReport", { importId, ...cursor }),
       ),
     },
@@ -50,7 +50,7 @@ function View({ one }: { readonly one: PeopleImport }) {
     downloads.push({
       label: text("import.links"),
       hint: text("import.linksHint"),
-      load: inPieces(one, "links", (cursor) =>
+      load: inChunks(one, "links", (cursor) =>
         command("identity.issueImportInvitations", { importId, ...cursor }),
       ),
     });

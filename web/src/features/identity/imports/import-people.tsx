@@ -5,7 +5,7 @@ import { command } from "../../../client/client.ts";
 import { usePages } from "../../../client/data.ts";
 import { csvTypes, EarlierImports, ImportUpload } from "../../../shared/imports/start-import.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
-import { PageHead } from "../../../ui/pieces.tsx";
+import { PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 import "../people/people-messages.ts";

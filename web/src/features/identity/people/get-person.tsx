@@ -7,7 +7,7 @@ import type { ReadOutput } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { Badge, DateTime, PageHead } from "../../../ui/pieces.tsx";
+import { Badge, DateTime, PageHead } from "../../../ui/elements.tsx";
 import { type MessageKey, text } from "../../../ui/text.ts";
 import { PersonPrivacySection } from "../../consent/privacy-links.tsx";
 import { PersonLinks } from "../../observers/person-links.tsx";

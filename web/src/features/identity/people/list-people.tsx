@@ -9,7 +9,7 @@ import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { EmptyState, PageHead } from "../../../ui/pieces.tsx";
+import { EmptyState, PageHead } from "../../../ui/elements.tsx";
 import { useSettled } from "../../../ui/settled.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";

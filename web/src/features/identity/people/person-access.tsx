@@ -6,7 +6,7 @@ import { useCommand, usePages } from "../../../client/data.ts";
 import { ViewAsButton } from "../../../shared/people/view-as.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
-import { DateTime } from "../../../ui/pieces.tsx";
+import { DateTime } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { ReissueInvitationDialog } from "../invitations/reissue-invitation.tsx";

@@ -9,7 +9,7 @@ import { Dialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { dateTimeText } from "../../../ui/pieces.tsx";
+import { dateTimeText } from "../../../ui/elements.tsx";
 import { Table } from "../../../ui/table.tsx";
 import { labelOf, text } from "../../../ui/text.ts";
 import type { PersonDetails } from "../people/get-person.tsx";

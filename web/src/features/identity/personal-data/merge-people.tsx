@@ -9,7 +9,7 @@ import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { Avatar, PageHead } from "../../../ui/pieces.tsx";
+import { Avatar, PageHead } from "../../../ui/elements.tsx";
 import { useSettled } from "../../../ui/settled.ts";
 import { text } from "../../../ui/text.ts";
 import { type MergeAddress, readMergeAddress } from "./merge-address.ts";

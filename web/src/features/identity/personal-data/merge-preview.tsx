@@ -9,7 +9,7 @@ import { Loaded } from "../../../app/frame/loaded.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { Avatar, Badge } from "../../../ui/pieces.tsx";
+import { Avatar, Badge } from "../../../ui/elements.tsx";
 import { type Column, Table } from "../../../ui/table.tsx";
 import { type MessageKey, text } from "../../../ui/text.ts";
 

@@ -14,7 +14,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form, notSent } from "../../../ui/forms/form.tsx";
 import { TimeZoneSelect } from "../../../ui/forms/time-zone-select.tsx";
 import { languageOptions } from "../../../ui/language-names.ts";
-import { PageHead } from "../../../ui/pieces.tsx";
+import { PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { timeZoneText } from "../../../ui/time-zone-text.ts";
 import { toast } from "../../../ui/toast.tsx";

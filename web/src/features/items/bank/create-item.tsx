@@ -7,7 +7,7 @@ import { useCommand, useRead } from "../../../client/data.ts";
 import { forgetDraft } from "../../../client/drafts.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
-import { PageHead } from "../../../ui/pieces.tsx";
+import { PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { newItem, withType } from "../editor/blanks.ts";

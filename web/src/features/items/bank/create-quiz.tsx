@@ -44,7 +44,7 @@ export function CreateQuiz({ courseId, items = [], suggestedTitle = "", onClose 
   const [preset, setPreset] = useState<(typeof allTypes)[number]>("graded");
   const isSurvey = preset === "anonymous" || preset === "survey";
   const slots = items.map(({ itemId, points }) => ({ itemId, points }));
-  const sections = slots.length === 0 ? [] : [{ slots }];
+  const parts = slots.length === 0 ? [] : [{ slots }];
   return (
     <FormDialog
       title={text("quiz.create")}
@@ -59,10 +59,7 @@ export function CreateQuiz({ courseId, items = [], suggestedTitle = "", onClose 
           );
           return router.history.push(surveyPath(survey));
         }
-        const { quizId } = await create.run(
-          { courseId, title, sections, ...presets[preset], ...assigned },
-          key,
-        );
+        const { quizId } = await create.run({ courseId, title, parts, ...presets[preset], ...assigned }, key);
         router.history.push(quizPath({ courseId, quizId }));
       }}
     >

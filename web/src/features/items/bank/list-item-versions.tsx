@@ -6,7 +6,7 @@ import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { Badge, DateTime } from "../../../ui/pieces.tsx";
+import { Badge, DateTime } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { StoredSummary } from "../item-summary.tsx";

@@ -11,7 +11,7 @@ import { Button } from "../../../ui/button.tsx";
 import { InView } from "../../../ui/forms/conflict-notice.tsx";
 import { Menu, type MenuAction } from "../../../ui/menu.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { EmptyState, PageHead } from "../../../ui/pieces.tsx";
+import { EmptyState, PageHead } from "../../../ui/elements.tsx";
 import { Segments } from "../../../ui/segments.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";

@@ -11,7 +11,7 @@ import { Button } from "../../../ui/button.tsx";
 import { changedFields } from "../../../ui/forms/changed-fields.ts";
 import { ConflictNotice } from "../../../ui/forms/conflict-notice.tsx";
 import { notSent } from "../../../ui/forms/form.tsx";
-import { Badge, PageHead } from "../../../ui/pieces.tsx";
+import { Badge, PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { ItemEditor } from "../editor/item-editor.tsx";

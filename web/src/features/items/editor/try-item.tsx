@@ -9,7 +9,7 @@ import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { imageUrlOf } from "../../../shared/markdown/markdown-image.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { Badge } from "../../../ui/pieces.tsx";
+import { Badge } from "../../../ui/elements.tsx";
 import { useSettled } from "../../../ui/settled.ts";
 import { Table } from "../../../ui/table.tsx";
 import { text } from "../../../ui/text.ts";
@@ -32,9 +32,9 @@ export async function tryItem(
   const problems: FieldProblem[] = [];
   let trial: Trial | null = null;
   try {
-    for await (const piece of stream("items.tryItem", input, signal))
-      if (piece.problem) problems.push({ ...piece.problem, field: `content.${piece.problem.field}` });
-      else trial = piece.trial;
+    for await (const chunk of stream("items.tryItem", input, signal))
+      if (chunk.problem) problems.push({ ...chunk.problem, field: `content.${chunk.problem.field}` });
+      else trial = chunk.trial;
   } catch (error) {
     if (!(error instanceof CallError) || error.problems.length === 0) throw error;
     problems.push(...error.problems);

@@ -14,7 +14,7 @@ import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { PageHead } from "../../../ui/pieces.tsx";
+import { PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { BankPath } from "../bank/bank-path.tsx";
 import { ItemSummary } from "../item-summary.tsx";

@@ -10,7 +10,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form, notSent } from "../../../ui/forms/form.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { PageHead } from "../../../ui/pieces.tsx";
+import { PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { MaterialPicker } from "../../materials/contents/material-picker.tsx";
 import { ModelNotice, useHasChatModel } from "../../models/get-course-model.tsx";

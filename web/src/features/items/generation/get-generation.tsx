@@ -8,7 +8,7 @@ import { JobProgress, useJob } from "../../../shared/job.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { EmptyState, PageHead } from "../../../ui/pieces.tsx";
+import { EmptyState, PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { NoModelReason } from "../../models/get-course-model.tsx";
 import { BankPath } from "../bank/bank-path.tsx";

@@ -6,7 +6,7 @@ import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
-import { Badge, DateTime } from "../../../ui/pieces.tsx";
+import { Badge, DateTime } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 
 type Listed = ReadOutput<"items.listGenerations">["items"][number];

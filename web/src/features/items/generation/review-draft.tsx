@@ -8,7 +8,7 @@ import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { Badge } from "../../../ui/pieces.tsx";
+import { Badge } from "../../../ui/elements.tsx";
 import { keyInReadingOrder } from "../../../ui/reading-order.ts";
 import { text } from "../../../ui/text.ts";
 import { ItemEditor } from "../editor/item-editor.tsx";

@@ -2,7 +2,7 @@
 import { formulaPattern } from "../../../../../src/base/plain-text.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { ShortText } from "../../../shared/markdown/short-text.tsx";
-import { Badge } from "../../../ui/pieces.tsx";
+import { Badge } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import type { ItemResponse, ItemScore, ItemSolution, ShownItem } from "../item-types.ts";
 import "./messages.ts";

@@ -18,7 +18,7 @@ export function Gaps(props: ControlProps) {
   const fill = (run: string) =>
     run
       .split(marker)
-      .map((piece, at) => (at % 2 === 0 ? piece : <Gap key={piece} of={props} at={Number(piece)} />));
+      .map((segment, at) => (at % 2 === 0 ? segment : <Gap key={segment} of={props} at={Number(segment)} />));
   return (
     <div className="stack-tight" dir="auto">
       <Markdown source={source} imageUrl={imageUrl} fill={fill} />

@@ -6,7 +6,7 @@ import { usePages, useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { Badge, dateTimeText, type Tone } from "../../../ui/pieces.tsx";
+import { Badge, dateTimeText, type Tone } from "../../../ui/elements.tsx";
 import { Segments } from "../../../ui/segments.tsx";
 import { text } from "../../../ui/text.ts";
 

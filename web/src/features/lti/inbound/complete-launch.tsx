@@ -5,7 +5,7 @@ import { Gate } from "../../../shared/gate/gate.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { PlainForm } from "../../../ui/forms/plain-form.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { PageTitle } from "../../../ui/pieces.tsx";
+import { PageTitle } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { reasonOf } from "../../../ui/toast.tsx";
 import { deviceKey } from "../../identity/sessions/sign-in.tsx";

@@ -10,7 +10,7 @@ import { useRemembered } from "../../../shared/remembered.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Menu, type MenuAction } from "../../../ui/menu.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { EmptyState, Skeleton } from "../../../ui/pieces.tsx";
+import { EmptyState, Skeleton } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { keysHintId, type OpenDialog, useContentsEditor } from "./contents-editor.ts";
 import type { ContentsGroup } from "./contents-order.ts";

@@ -10,7 +10,7 @@ import { iconOfKind, kindKey, kindOfMaterial, titleOfFile } from "../../../share
 import { placeLabel } from "../../../shared/links/place-label.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Icon } from "../../../ui/icon.tsx";
-import { Badge, bytesText, dateTimeText } from "../../../ui/pieces.tsx";
+import { Badge, bytesText, dateTimeText } from "../../../ui/elements.tsx";
 import { labelOf, text } from "../../../ui/text.ts";
 import type { ContentsItem } from "./contents-order.ts";
 import type { FileProblem } from "./use-indexing-problems.ts";

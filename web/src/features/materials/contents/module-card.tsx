@@ -5,7 +5,7 @@ import { KeepButton } from "../../../client/offline/keep-button.tsx";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
-import { Badge, Skeleton } from "../../../ui/pieces.tsx";
+import { Badge, Skeleton } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import type { ContentsGroup, ContentsItem } from "./contents-order.ts";
 import { ItemSummary, isRead } from "./item-summary.tsx";

@@ -6,7 +6,7 @@ import { kindOfMaterial } from "../../../shared/files/file-kind.ts";
 import { useDocumentHtml } from "../../../shared/files/use-document-html.ts";
 import { JobProgress, useJob } from "../../../shared/job.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { EmptyState, Skeleton } from "../../../ui/pieces.tsx";
+import { EmptyState, Skeleton } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { EndMark } from "../reading/end-mark.tsx";
 import { DocumentHtml } from "./document-html.tsx";

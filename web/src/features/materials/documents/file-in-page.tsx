@@ -12,7 +12,7 @@ import type { FileKind } from "../../../shared/files/file-kind.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Sheet } from "../../../shared/sheet.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { EmptyState } from "../../../ui/pieces.tsx";
+import { EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { Transcript } from "../captions/transcript.tsx";
 import { EndMark } from "../reading/end-mark.tsx";

@@ -1,6 +1,6 @@
 /** Loads pdf.js only when people open a PDF. */
 import { lazyPart } from "../../../shared/lazy-part.ts";
-import { Skeleton } from "../../../ui/pieces.tsx";
+import { Skeleton } from "../../../ui/elements.tsx";
 import "../../../shared/files/reader.css";
 
 export const PdfReader = lazyPart(

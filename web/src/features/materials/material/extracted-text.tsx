@@ -8,7 +8,7 @@ import { placeLabel } from "../../../shared/links/place-label.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { EmptyState, PageTitle } from "../../../ui/pieces.tsx";
+import { EmptyState, PageTitle } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 import "../materials.css";

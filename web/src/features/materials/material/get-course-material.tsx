@@ -22,7 +22,7 @@ import { usePageInAddress } from "../../../shared/places/page-in-address.ts";
 import { useShownDestination } from "../../../shared/places/show-destination.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { Badge, bytesText, EmptyState, PageTitle } from "../../../ui/pieces.tsx";
+import { Badge, bytesText, EmptyState, PageTitle } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { AskTutor } from "../../tutor/chat/ask-button.tsx";
 import { IndexingProblem } from "../contents/item-summary.tsx";

@@ -2,7 +2,7 @@
 import type { RefObject } from "react";
 import type { PDFDocumentProxy } from "../../../shared/files/pdf-open.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
-import { Skeleton } from "../../../ui/pieces.tsx";
+import { Skeleton } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { titleOfModule } from "../contents/module-card.tsx";
 import type { Contents } from "../contents/use-contents.ts";

@@ -14,7 +14,7 @@ import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { imageUrlOf } from "../../../shared/markdown/markdown-image.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { PageTitle } from "../../../ui/pieces.tsx";
+import { PageTitle } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../messages.ts";

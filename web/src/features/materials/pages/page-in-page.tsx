@@ -5,7 +5,7 @@ import type { Material } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { imageUrlOf } from "../../../shared/markdown/markdown-image.tsx";
-import { EmptyState } from "../../../ui/pieces.tsx";
+import { EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { EndMark } from "../reading/end-mark.tsx";
 import "../messages.ts";

@@ -4,7 +4,7 @@ import { Paged } from "../../../app/frame/loaded.tsx";
 import { usePages } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
-import { EmptyState, relativeText } from "../../../ui/pieces.tsx";
+import { EmptyState, relativeText } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 import "../materials.css";

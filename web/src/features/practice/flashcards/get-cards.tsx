@@ -10,7 +10,7 @@ import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { WeekRing } from "../../../shared/practice/week-ring.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { Badge, relativeText } from "../../../ui/pieces.tsx";
+import { Badge, relativeText } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { AskAbout } from "../../tutor/chat/ask-button.tsx";
 import { ReportProblem } from "../guide/report-problem.tsx";

@@ -9,12 +9,12 @@ import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { EmptyState } from "../../../ui/pieces.tsx";
+import { EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { RemovedSkills } from "../../skills/map/set-skill-removed.tsx";
 import { type CourseMap, SkillDialog } from "../../skills/map/skill-dialog.tsx";
 import { TermDialog } from "./dialogs.tsx";
-import { type GuideAddress, GuideHead } from "./pieces.tsx";
+import { type GuideAddress, GuideHead } from "./guide-elements.tsx";
 import { ReviewedTopic } from "./reviewed-topic.tsx";
 import { type Changes, isIncluded, type Review, useChanges } from "./use-changes.ts";
 

@@ -6,10 +6,10 @@ import { useRead } from "../../../client/data.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { SkillButtons } from "../../../shared/practice/round-link.tsx";
 import { Button } from "../../../ui/button.tsx";
-import { Badge, EmptyState } from "../../../ui/pieces.tsx";
+import { Badge, EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { LevelBadge } from "../../skills/mastery/level.tsx";
-import { type GuideAddress, GuideHead, Objectives, SourceLink } from "./pieces.tsx";
+import { type GuideAddress, GuideHead, Objectives, SourceLink } from "./guide-elements.tsx";
 
 export function StudentGuide(address: GuideAddress) {
   return (

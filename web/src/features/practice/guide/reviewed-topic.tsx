@@ -4,11 +4,11 @@ import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { ShortText } from "../../../shared/markdown/short-text.tsx";
 import { Button } from "../../../ui/button.tsx";
-import { Badge } from "../../../ui/pieces.tsx";
+import { Badge } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { type CourseMap, SkillDialog } from "../../skills/map/skill-dialog.tsx";
 import { SplitDialog, TermDialog } from "./dialogs.tsx";
-import { Objectives, SourceLink } from "./pieces.tsx";
+import { Objectives, SourceLink } from "./guide-elements.tsx";
 import { type RowAction, RowMenu, RowName } from "./row-actions.tsx";
 import { type Changes, isIncluded, type Term, type Topic } from "./use-changes.ts";
 

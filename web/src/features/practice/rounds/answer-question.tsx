@@ -11,7 +11,7 @@ import { imageUrlOf } from "../../../shared/markdown/picture.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { Badge } from "../../../ui/pieces.tsx";
+import { Badge } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { ItemInput } from "../../items/inputs/item-input.tsx";
 import { Solution } from "../../items/inputs/solution.tsx";

@@ -8,7 +8,7 @@ import { useRead } from "../../../client/data.ts";
 import { useOutbox } from "../../../client/offline/outbox/outbox.ts";
 import { RoundLink, type StartAddress } from "../../../shared/practice/round-link.tsx";
 import { WeekRing } from "../../../shared/practice/week-ring.tsx";
-import { Badge } from "../../../ui/pieces.tsx";
+import { Badge } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { Finish, Footer, Screen, Waiting } from "../screen.tsx";
 import { AnswerQuestion } from "./answer-question.tsx";

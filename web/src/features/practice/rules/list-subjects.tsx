@@ -7,7 +7,7 @@ import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { Badge, EmptyState } from "../../../ui/pieces.tsx";
+import { Badge, EmptyState } from "../../../ui/elements.tsx";
 import { Segments } from "../../../ui/segments.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";

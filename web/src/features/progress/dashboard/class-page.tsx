@@ -5,7 +5,7 @@ import { Loaded } from "../../../app/frame/loaded.tsx";
 import { RefreshButton } from "../../../app/frame/refresh-button.tsx";
 import { useRead } from "../../../client/data.ts";
 import { SectionFilter, useSectionFilter } from "../../../shared/course/section-filter.tsx";
-import { EmptyState } from "../../../ui/pieces.tsx";
+import { EmptyState } from "../../../ui/elements.tsx";
 import { Segments } from "../../../ui/segments.tsx";
 import { text } from "../../../ui/text.ts";
 import { Interventions } from "../interventions/list-interventions.tsx";

@@ -8,7 +8,7 @@ import { usePages, useRead } from "../../../client/data.ts";
 import { useSectionFilter } from "../../../shared/course/section-filter.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { EmptyState } from "../../../ui/pieces.tsx";
+import { EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { LevelLegend, LevelMark } from "./levels.tsx";
 

@@ -4,7 +4,7 @@ import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useRead } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
-import { DateTime } from "../../../ui/pieces.tsx";
+import { DateTime } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 

@@ -9,7 +9,7 @@ import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { PageTitle, Skeleton } from "../../../ui/pieces.tsx";
+import { PageTitle, Skeleton } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { answerPath, type OpenAnswer, queueOf, type Task, taskPath } from "../task/task.ts";
 import { DecideGrade } from "./decide-grade.tsx";

@@ -11,7 +11,7 @@ import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { Badge, dateTimeText, EmptyState } from "../../../ui/pieces.tsx";
+import { Badge, dateTimeText, EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { FormDialogButton } from "../form-dialog-button.tsx";

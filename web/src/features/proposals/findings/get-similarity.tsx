@@ -2,7 +2,7 @@
 import { useRead } from "../../../client/data.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { Badge, dateTimeText, EmptyState } from "../../../ui/pieces.tsx";
+import { Badge, dateTimeText, EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { StartStep } from "../task/start-step.tsx";
 import { percentText, type Task } from "../task/task.ts";

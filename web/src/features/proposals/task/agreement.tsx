@@ -2,7 +2,7 @@
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { dateTimeText } from "../../../ui/pieces.tsx";
+import { dateTimeText } from "../../../ui/elements.tsx";
 import { Table } from "../../../ui/table.tsx";
 import { locale, text } from "../../../ui/text.ts";
 import { answerPath, percentText, type Task } from "./task.ts";

@@ -5,7 +5,7 @@ import { useJob } from "../../../shared/job.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { EmptyState, PageHead, Skeleton } from "../../../ui/pieces.tsx";
+import { EmptyState, PageHead, Skeleton } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import type { Task } from "./task.ts";
 import "../messages.ts";

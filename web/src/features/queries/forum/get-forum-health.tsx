@@ -6,7 +6,7 @@ import type { ReadOutput } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { percentText } from "../../../shared/numbers.ts";
-import { EmptyState } from "../../../ui/pieces.tsx";
+import { EmptyState } from "../../../ui/elements.tsx";
 import { Table } from "../../../ui/table.tsx";
 import { locale, text } from "../../../ui/text.ts";
 import "../messages.ts";

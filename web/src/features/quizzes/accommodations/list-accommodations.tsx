@@ -9,7 +9,7 @@ import { pointsText } from "../../../shared/grading/points-text.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Menu } from "../../../ui/menu.tsx";
-import { Badge, EmptyState } from "../../../ui/pieces.tsx";
+import { Badge, EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { useQuiz } from "../quiz/quiz-context.ts";
 import { type Accommodation, AccommodationDialog, type Scope } from "./set-accommodation.tsx";

@@ -11,7 +11,7 @@ import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { DateTime, dateTimeText } from "../../../ui/pieces.tsx";
+import { DateTime, dateTimeText } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { timeLimitText } from "../accommodations/rules-text.ts";
 import { OpenExamBrowser, QuitExamBrowser } from "../exams/exam-browser.tsx";

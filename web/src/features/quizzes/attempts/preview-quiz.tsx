@@ -6,11 +6,11 @@ import type { ReadInput } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { EmptyState, PageHead } from "../../../ui/pieces.tsx";
+import { EmptyState, PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { ItemInput } from "../../items/inputs/item-input.tsx";
 import type { ItemImage, ItemResponse } from "../../items/item-types.ts";
-import { BackToQuiz, Feedback, type Question, QuestionCard } from "./pieces.tsx";
+import { BackToQuiz, Feedback, type Question, QuestionCard } from "./attempt-elements.tsx";
 
 export function PreviewPage() {
   const params = useParams({ from: "/frame/column/courses/$courseId/quizzes/$quizId/preview" });

@@ -12,7 +12,7 @@ import { quizPath } from "../../../shared/links/quiz-path.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { pointsText } from "../../../shared/numbers.ts";
 import { Notice } from "../../../ui/notice.tsx";
-import { Badge, DateTime, dateTimeText, PageHead } from "../../../ui/pieces.tsx";
+import { Badge, DateTime, dateTimeText, PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { ItemInput } from "../../items/inputs/item-input.tsx";
 import { GradeOrigin } from "../../proposals/decisions/get-grade-origin.tsx";
@@ -20,7 +20,7 @@ import { MistakeHelp } from "../../tutor/chat/mistake-help.tsx";
 import { QuitExamBrowser } from "../exams/exam-browser.tsx";
 import { AnswerFileList } from "./answer-files.tsx";
 import { outcomeText } from "./my-attempts.tsx";
-import { BackToQuiz, Feedback, QuestionCard } from "./pieces.tsx";
+import { BackToQuiz, Feedback, QuestionCard } from "./attempt-elements.tsx";
 import { draftNameOf } from "./this-tab.ts";
 
 type Review = ReadOutput<"quizzes.reviewAttempt">;

@@ -12,7 +12,7 @@ import { ItemInput } from "../../items/inputs/item-input.tsx";
 import type { ItemType } from "../../items/item-types.ts";
 import { FilesField } from "./answer-files.tsx";
 import type { Answer } from "./answer-queue.ts";
-import { Feedback, QuestionCard } from "./pieces.tsx";
+import { Feedback, QuestionCard } from "./attempt-elements.tsx";
 import type { OpenQuestionProps } from "./sitting.ts";
 import { tab } from "./this-tab.ts";
 

@@ -8,7 +8,7 @@ import { listText } from "../../../ui/list-text.ts";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import type { Entry } from "./answer-queue.ts";
-import { anchorOf } from "./pieces.tsx";
+import { anchorOf } from "./attempt-elements.tsx";
 import type { Sitting } from "./sitting.ts";
 import { tab } from "./this-tab.ts";
 

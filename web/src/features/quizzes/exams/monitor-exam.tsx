@@ -10,7 +10,7 @@ import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { Badge, EmptyState } from "../../../ui/pieces.tsx";
+import { Badge, EmptyState } from "../../../ui/elements.tsx";
 import { type Column, Table } from "../../../ui/table.tsx";
 import { text } from "../../../ui/text.ts";
 import { AddStudentTime } from "../accommodations/add-student-time.tsx";

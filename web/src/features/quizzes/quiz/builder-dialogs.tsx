@@ -35,7 +35,7 @@ export function PartDialog({
   return (
     <FormDialog
       title={text(part === null ? "builder.addPart" : "builder.editPart")}
-      draft={`quiz-part:${quizId}:${part?.sectionId ?? "new"}`}
+      draft={`quiz-part:${quizId}:${part?.partId ?? "new"}`}
       onSubmit={({ title = "", instructions = "", shuffle }) =>
         onSave({ title, instructions, shuffle: shuffle !== undefined })
       }

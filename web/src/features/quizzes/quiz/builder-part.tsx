@@ -6,7 +6,7 @@ import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Menu, type MenuAction } from "../../../ui/menu.tsx";
-import { Badge, EmptyState } from "../../../ui/pieces.tsx";
+import { Badge, EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { ItemPicker } from "../../items/bank/item-picker.tsx";
 import { ItemTitle } from "../../items/item-title.tsx";
@@ -64,7 +64,7 @@ export function BuilderPart(props: PartProps) {
   const adding = (slots: Slot[]) => changed(props, { slots: [...part.slots, ...slots] });
   const name =
     part.title ||
-    (parts.length === 1 ? text("quiz.tab.questions") : text("builder.part", { number: part.sectionId }));
+    (parts.length === 1 ? text("quiz.tab.questions") : text("builder.part", { number: part.partId }));
   const buttons = !isLocked && (
     <div className="row">
       <Button icon="plus" onPress={() => open("item")}>

@@ -12,7 +12,7 @@ import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { quizPath } from "../../../shared/links/quiz-path.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
-import { PageHead } from "../../../ui/pieces.tsx";
+import { PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { WorkMode } from "../../tutor/rules/work-mode.tsx";
 import { attemptsText, timeLimitText } from "../accommodations/rules-text.ts";

@@ -1,13 +1,13 @@
 /** Changes to the parts of a quiz. Each returns new parts. */
 import type { ReadOutput } from "../../../client/contract.ts";
 
-export type ShownPart = ReadOutput<"quizzes.getQuizSections">["sections"][number];
+export type ShownPart = ReadOutput<"quizzes.getQuizParts">["parts"][number];
 export type ShownSlot = ShownPart["slots"][number];
 export type Slot = Pick<ShownSlot, "itemId" | "draw" | "points">;
 export type Part = Pick<ShownPart, "title" | "instructions" | "shuffle"> & { slots: Slot[] };
 
 export const blankPart: ShownPart = {
-  sectionId: "1",
+  partId: "1",
   title: "",
   instructions: "",
   shuffle: false,

@@ -17,7 +17,7 @@ export function PublishDialog({ onClose }: { readonly onClose: () => void }) {
   const quiz = useQuiz();
   const { quizId, version, title, rules, settings, timeZone } = quiz;
   const update = useCommand("quizzes.updateQuiz");
-  const warnings = useRead("quizzes.getQuizSections", { quizId }).data?.warnings ?? [];
+  const warnings = useRead("quizzes.getQuizParts", { quizId }).data?.warnings ?? [];
   const dialog = { isOpen: true, onClose, cancelLabel: text("cancel") };
 
   async function publish(key: string) {

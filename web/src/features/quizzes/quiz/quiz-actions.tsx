@@ -34,13 +34,13 @@ export function QuizActions() {
   const actions: Record<Action, (key: string) => Promise<unknown>> = {
     unpublish: (key) => update.run({ quizId, version, published: false }, key),
     async duplicate(key) {
-      const { sections: parts } = await read("quizzes.getQuizSections", { quizId });
+      const { parts } = await read("quizzes.getQuizParts", { quizId });
       const copy = {
         ...quiz.settings,
         ...assigned,
         courseId,
         title: text("quiz.copyOf", { title: title.slice(0, 180) }),
-        sections: inputOf(parts),
+        parts: inputOf(parts),
       };
       router.history.push(quizPath({ courseId, ...(await create.run(copy, key)) }));
     },

@@ -18,7 +18,7 @@ export const quizRoutes = [
   createRoute({
     getParentRoute: () => quiz,
     path: "/",
-    component: lazyRouteComponent(() => import("./set-quiz-sections.tsx"), "BuilderPage"),
+    component: lazyRouteComponent(() => import("./set-quiz-parts.tsx"), "BuilderPage"),
   }),
   createRoute({
     getParentRoute: () => quiz,

@@ -18,7 +18,7 @@ import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { Badge, PageHead } from "../../../ui/pieces.tsx";
+import { Badge, PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { ItemInput } from "../../items/inputs/item-input.tsx";

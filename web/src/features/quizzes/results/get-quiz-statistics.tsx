@@ -10,7 +10,7 @@ import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { quizPath } from "../../../shared/links/quiz-path.ts";
 import { ShortText } from "../../../shared/markdown/short-text.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { Badge, EmptyState } from "../../../ui/pieces.tsx";
+import { Badge, EmptyState } from "../../../ui/elements.tsx";
 import { useSettled } from "../../../ui/settled.ts";
 import { Table } from "../../../ui/table.tsx";
 import { locale, text } from "../../../ui/text.ts";

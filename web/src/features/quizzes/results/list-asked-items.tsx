@@ -6,7 +6,7 @@ import { SectionFilter, useSectionFilter } from "../../../shared/course/section-
 import { JobProgress } from "../../../shared/job.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { quizPath } from "../../../shared/links/quiz-path.ts";
-import { Badge, EmptyState } from "../../../ui/pieces.tsx";
+import { Badge, EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { ItemTitle } from "../../items/item-title.tsx";
 import { useQuiz } from "../quiz/quiz-context.ts";

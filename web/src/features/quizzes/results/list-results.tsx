@@ -9,11 +9,11 @@ import { SectionFilter, useSectionFilter } from "../../../shared/course/section-
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { quizPath } from "../../../shared/links/quiz-path.ts";
 import { Button, IconButton } from "../../../ui/button.tsx";
-import { saveCsv } from "../../../ui/csv-pieces.ts";
+import { saveCsv } from "../../../ui/csv-chunks.ts";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { dateTimeText, EmptyState } from "../../../ui/pieces.tsx";
+import { dateTimeText, EmptyState } from "../../../ui/elements.tsx";
 import { useSettled } from "../../../ui/settled.ts";
 import { type Column, Table } from "../../../ui/table.tsx";
 import { text } from "../../../ui/text.ts";

@@ -4,7 +4,7 @@ import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useRead } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { Button } from "../../../ui/button.tsx";
-import { Badge, EmptyState } from "../../../ui/pieces.tsx";
+import { Badge, EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { SkillGraph } from "../skill-graph.tsx";
 import { SkillTasks } from "./list-skill-tasks.tsx";

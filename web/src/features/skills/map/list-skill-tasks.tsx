@@ -8,7 +8,7 @@ import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
-import { Badge } from "../../../ui/pieces.tsx";
+import { Badge } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { MappedSkill } from "./skill-dialog.tsx";

@@ -5,7 +5,7 @@ import { useRead } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";
-import { EmptyState } from "../../../ui/pieces.tsx";
+import { EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { BackToSkills } from "../skill-graph.tsx";
 import { SkillMaterials } from "../skill-materials.tsx";

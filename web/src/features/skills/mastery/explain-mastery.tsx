@@ -6,7 +6,7 @@ import { useRead } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { SkillButtons } from "../../../shared/practice/round-link.tsx";
-import { DateTime } from "../../../ui/pieces.tsx";
+import { DateTime } from "../../../ui/elements.tsx";
 import { ProgressBar } from "../../../ui/progress.tsx";
 import { text } from "../../../ui/text.ts";
 import { BackToSkills, SkillLink } from "../skill-graph.tsx";

@@ -4,7 +4,7 @@ import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useRead } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { SkillButtons } from "../../../shared/practice/round-link.tsx";
-import { EmptyState } from "../../../ui/pieces.tsx";
+import { EmptyState } from "../../../ui/elements.tsx";
 import { ProgressBar } from "../../../ui/progress.tsx";
 import { text } from "../../../ui/text.ts";
 import { SkillGraph } from "../skill-graph.tsx";

@@ -1,6 +1,6 @@
 /** How a student's level in a skill looks. */
 import type { ReadOutput } from "../../../client/contract.ts";
-import { Badge, type Tone } from "../../../ui/pieces.tsx";
+import { Badge, type Tone } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 
 export type StudentSkill = ReadOutput<"skills.getMastery">["skills"][number];

@@ -6,7 +6,7 @@ import { Gate } from "../../../shared/gate/gate.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { PlainForm } from "../../../ui/forms/plain-form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { PageTitle } from "../../../ui/pieces.tsx";
+import { PageTitle } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { deviceKey, SignIn } from "../../identity/sessions/sign-in.tsx";
 import { DirectoryFields } from "./directory-fields.tsx";

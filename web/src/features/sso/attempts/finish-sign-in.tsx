@@ -4,7 +4,7 @@ import { CallError, command } from "../../../client/client.ts";
 import type { CommandOutput } from "../../../client/contract.ts";
 import { Gate } from "../../../shared/gate/gate.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { PageTitle } from "../../../ui/pieces.tsx";
+import { PageTitle } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { deviceKey, SignIn } from "../../identity/sessions/sign-in.tsx";
 import { SecondStep } from "../../identity/two-step/second-step.tsx";

@@ -5,7 +5,7 @@ import { Gate } from "../../../shared/gate/gate.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { PlainForm } from "../../../ui/forms/plain-form.tsx";
-import { PageTitle } from "../../../ui/pieces.tsx";
+import { PageTitle } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 

@@ -4,7 +4,7 @@ import { CopyField } from "../../../shared/copy-field.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { dateTimeText } from "../../../ui/pieces.tsx";
+import { dateTimeText } from "../../../ui/elements.tsx";
 import { type MessageKey, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { Provider, ProviderProps } from "./provider.tsx";

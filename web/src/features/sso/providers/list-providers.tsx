@@ -4,7 +4,7 @@ import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useCommand, useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { EmptyState } from "../../../ui/pieces.tsx";
+import { EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { type Provider, StatusBadge } from "./provider.tsx";
 import "../messages.ts";

@@ -1,6 +1,6 @@
 /** What the pages about providers share. */
 import type { ReadOutput } from "../../../client/contract.ts";
-import { Badge } from "../../../ui/pieces.tsx";
+import { Badge } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 
 export type Provider = ReadOutput<"sso.listProviders">["items"][number];

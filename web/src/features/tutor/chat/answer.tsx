@@ -5,7 +5,7 @@ import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { Badge, dateTimeText } from "../../../ui/pieces.tsx";
+import { Badge, dateTimeText } from "../../../ui/elements.tsx";
 import { labelOf, text } from "../../../ui/text.ts";
 import { Passage } from "./passage.tsx";
 import type { ShownTurn } from "./shown-turns.ts";

@@ -8,7 +8,7 @@ import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { listText } from "../../../ui/list-text.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { Skeleton } from "../../../ui/pieces.tsx";
+import { Skeleton } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { Composer } from "./composer.tsx";
 import { type Opening, showPanel } from "./opening.ts";

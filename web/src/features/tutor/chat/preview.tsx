@@ -16,12 +16,12 @@ export interface TutorPreviewProps {
 
 /** No one asked for this, so it stays empty if the tutor is unsure, turned off or fails. */
 export function TutorPreview({ courseId, question, about, title }: TutorPreviewProps) {
-  const { start, pieces } = useStream("tutor.askLlm");
+  const { start, chunks } = useStream("tutor.askLlm");
   const ask = useEffectEvent((asked: string) =>
     start({ ...about, courseId, question: asked, preview: true }),
   );
   useEffect(() => ask(question), [question]);
-  const answer = wholeAnswer(pieces);
+  const answer = wholeAnswer(chunks);
   if (answer.verdict?.outcome !== "quoted" && answer.verdict?.outcome !== "distress") return null;
   const citations = answer.citations.filter(({ role }) => role === "source");
   return (

@@ -5,7 +5,7 @@
 import { useSyncExternalStore } from "react";
 import { useMe } from "../../../app/frame/me.ts";
 import { isNotFound } from "../../../client/client.ts";
-import type { ReadOutput, StreamInput, StreamPiece } from "../../../client/contract.ts";
+import type { ReadOutput, StreamInput, StreamChunk } from "../../../client/contract.ts";
 import { queryClient } from "../../../client/data.ts";
 import { Listeners } from "../../../client/listeners.ts";
 import { askIfSignedOut } from "../../../client/session.ts";
@@ -26,7 +26,7 @@ export type About = Pick<StreamInput<"tutor.askLlm">, "materialId" | "assignment
 export interface LiveTurn extends Question {
   readonly key: string;
   readonly turnId: string | null;
-  readonly pieces: readonly StreamPiece<"tutor.askLlm">[];
+  readonly chunks: readonly StreamChunk<"tutor.askLlm">[];
   readonly isRunning: boolean;
   /** Storing the turn takes a moment longer than answering. */
   readonly hasEnded: boolean;
@@ -40,8 +40,8 @@ interface State {
 
 const stopMsMax = 30_000;
 
-async function readToEnd(pieces: AsyncIterator<unknown>): Promise<void> {
-  while (!(await pieces.next()).done);
+async function readToEnd(chunks: AsyncIterator<unknown>): Promise<void> {
+  while (!(await chunks.next()).done);
 }
 
 class ChatSession {
@@ -91,7 +91,7 @@ class ChatSession {
       attachment,
       key,
       turnId: null,
-      pieces: [],
+      chunks: [],
       isRunning: true,
       hasEnded: false,
       error: null,
@@ -119,20 +119,20 @@ class ChatSession {
       });
     const conversationId = this.#state.conversationId ?? undefined;
     try {
-      for await (const piece of stream("tutor.askLlm", { ...input, conversationId }, signal)) {
+      for await (const chunk of stream("tutor.askLlm", { ...input, conversationId }, signal)) {
         signal.throwIfAborted();
-        if (piece.turn !== undefined) this.#set({ conversationId: piece.turn.conversationId });
-        change(({ pieces, turnId, isRunning }) => ({
-          pieces: [...pieces, piece],
-          turnId: piece.turn?.turnId ?? turnId,
-          isRunning: isRunning && piece.verdict === undefined,
+        if (chunk.turn !== undefined) this.#set({ conversationId: chunk.turn.conversationId });
+        change(({ chunks, turnId, isRunning }) => ({
+          chunks: [...chunks, chunk],
+          turnId: chunk.turn?.turnId ?? turnId,
+          isRunning: isRunning && chunk.verdict === undefined,
         }));
       }
     } catch (error) {
       if (isNotFound(error) && conversationId !== undefined) {
         // It was deleted elsewhere, or never stored. The question starts a new one.
         this.#set({ conversationId: null });
-        change(() => ({ pieces: [] }));
+        change(() => ({ chunks: [] }));
         return this.#run(key, input, signal);
       }
       askIfSignedOut(error);
@@ -153,8 +153,8 @@ class ChatSession {
 }
 
 /** Whether a turn has its quotation, and only waits for a chat model. */
-export function isExplaining({ isRunning, pieces }: LiveTurn): boolean {
-  return isRunning && pieces.some(({ provisional }) => provisional !== undefined);
+export function isExplaining({ isRunning, chunks }: LiveTurn): boolean {
+  return isRunning && chunks.some(({ provisional }) => provisional !== undefined);
 }
 
 const sessions = new Map<string, ChatSession>();

@@ -16,7 +16,7 @@ export function shownTurns(storedTurns: readonly StoredTurn[], liveTurns: readon
     .map((stored) => ({ ...stored, key: stored.turnId, stored, live: undefined }));
   const recent = liveTurns.map((live) => {
     const stored = storedTurns.find(({ turnId }) => turnId === live.turnId);
-    const arrived = wholeAnswer(live.pieces);
+    const arrived = wholeAnswer(live.chunks);
     // The server doesn't keep answers about dates and grades.
     const isKept = stored !== undefined && live.hasEnded && arrived.verdict?.outcome !== "school_facts";
     const answer = isKept ? stored.answer : arrived;

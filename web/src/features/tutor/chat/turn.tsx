@@ -25,8 +25,8 @@ export function TurnView(props: TurnProps) {
   const { answer, live } = turn;
   const retry = onAsk && (() => onAsk(turn));
   const note = noteOf(turn);
-  const reason = live?.pieces.flatMap((piece) => piece.note ?? piece.restart?.reason ?? []).at(-1);
-  const retraction = live?.pieces.findLast((piece) => piece.retraction !== undefined)?.retraction;
+  const reason = live?.chunks.flatMap((chunk) => chunk.note ?? chunk.restart?.reason ?? []).at(-1);
+  const retraction = live?.chunks.findLast((chunk) => chunk.retraction !== undefined)?.retraction;
   const explains = live !== undefined && isExplaining(live);
   return (
     <article className="chat-turn">
@@ -73,12 +73,12 @@ function noteOf({ answer, stored, live }: ShownTurn): MessageKey | null {
   if (stored?.isWithdrawn) return "chat.withdrawn";
   if (answer.verdict === null) return "chat.stopped";
   if (answer.verdict.outcome === "school_facts" && live === undefined) return "chat.notKept";
-  return live?.pieces.some(({ saved }) => saved === false) ? "chat.notSaved" : null;
+  return live?.chunks.some(({ saved }) => saved === false) ? "chat.notSaved" : null;
 }
 
 function Working({ turn: { live, attachment } }: { readonly turn: ShownTurn }) {
-  const stage = live?.pieces.findLast((piece) => piece.stage !== undefined)?.stage;
-  const place = live?.pieces.findLast((piece) => piece.queue !== undefined)?.queue?.place ?? 0;
+  const stage = live?.chunks.findLast((chunk) => chunk.stage !== undefined)?.stage;
+  const place = live?.chunks.findLast((chunk) => chunk.queue !== undefined)?.queue?.place ?? 0;
   if (place > 0)
     return <p className="chat-working">{place === 1 ? text("chat.next") : text("chat.inLine", { place })}</p>;
   const atFirst = text(attachment === null ? "chat.thinking" : "chat.readingFile");

@@ -7,7 +7,7 @@ import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
-import { dateTimeText } from "../../../ui/pieces.tsx";
+import { dateTimeText } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { AnswerDialog } from "./answer-dialog.tsx";

@@ -5,7 +5,7 @@ import { Paged } from "../../../app/frame/loaded.tsx";
 import { usePages } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { Button } from "../../../ui/button.tsx";
-import { DateTime, EmptyState } from "../../../ui/pieces.tsx";
+import { DateTime, EmptyState } from "../../../ui/elements.tsx";
 import { labelOf, text } from "../../../ui/text.ts";
 import { AnswerDialog } from "./answer-dialog.tsx";
 import "../teaching-messages.ts";

@@ -6,7 +6,7 @@ import type { ReadOutput } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { Icon } from "../../../ui/icon.tsx";
-import { EmptyState } from "../../../ui/pieces.tsx";
+import { EmptyState } from "../../../ui/elements.tsx";
 import { Segments } from "../../../ui/segments.tsx";
 import { labelOf, locale, text } from "../../../ui/text.ts";
 import { AskedQuestions } from "./list-asked-questions.tsx";

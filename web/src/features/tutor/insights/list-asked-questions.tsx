@@ -10,7 +10,7 @@ import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { listText } from "../../../ui/list-text.ts";
-import { Badge, EmptyState } from "../../../ui/pieces.tsx";
+import { Badge, EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { AnswerDialog } from "../course-answers/answer-dialog.tsx";
 import { placeName } from "./place-name.ts";

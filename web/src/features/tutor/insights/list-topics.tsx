@@ -4,7 +4,7 @@ import { useState } from "react";
 import { Paged } from "../../../app/frame/loaded.tsx";
 import type { ReadInput } from "../../../client/contract.ts";
 import { usePages } from "../../../client/data.ts";
-import { Badge, EmptyState } from "../../../ui/pieces.tsx";
+import { Badge, EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { AskedQuestions } from "./list-asked-questions.tsx";
 import { placeName } from "./place-name.ts";

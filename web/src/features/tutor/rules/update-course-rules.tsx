@@ -7,7 +7,7 @@ import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { Badge } from "../../../ui/pieces.tsx";
+import { Badge } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { ChangeWorkMode } from "./set-work-mode.tsx";

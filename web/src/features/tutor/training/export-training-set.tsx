@@ -2,7 +2,7 @@
 import { useEffect } from "react";
 import { useStream } from "../../../client/stream.ts";
 import { Button } from "../../../ui/button.tsx";
-import { saveText } from "../../../ui/csv-pieces.ts";
+import { saveText } from "../../../ui/csv-chunks.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { ProgressBar } from "../../../ui/progress.tsx";
 import { text } from "../../../ui/text.ts";
@@ -10,10 +10,10 @@ import { text } from "../../../ui/text.ts";
 const fileName = "training-set.jsonl";
 
 export function ExportTrainingSet() {
-  const { state, pieces, error, start, stop } = useStream("tutor.exportTrainingSet");
-  const progress = pieces.findLast((piece) => piece.progress !== undefined)?.progress;
+  const { state, chunks, error, start, stop } = useStream("tutor.exportTrainingSet");
+  const progress = chunks.findLast((chunk) => chunk.progress !== undefined)?.progress;
   const isRunning = state === "running";
-  const file = state === "done" ? pieces.map((piece) => piece.text ?? "").join("") : null;
+  const file = state === "done" ? chunks.map((chunk) => chunk.text ?? "").join("") : null;
   useEffect(() => {
     if (file !== null) saveText({ fileName, mediaType: "application/x-ndjson", text: `${file}\n` });
   }, [file]);

@@ -11,7 +11,7 @@ import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { useDestination } from "../../../shared/places/destination.ts";
 import { useShownDestination } from "../../../shared/places/show-destination.ts";
-import { Badge, dateTimeText, PageTitle } from "../../../ui/pieces.tsx";
+import { Badge, dateTimeText, PageTitle } from "../../../ui/elements.tsx";
 import { locale, text } from "../../../ui/text.ts";
 import { AskTutor } from "../../tutor/chat/ask-button.tsx";
 import { websitePath } from "../website/paths.ts";

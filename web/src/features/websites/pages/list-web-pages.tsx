@@ -3,7 +3,7 @@
 import { Paged } from "../../../app/frame/loaded.tsx";
 import { usePages } from "../../../client/data.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
-import { EmptyState } from "../../../ui/pieces.tsx";
+import { EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 

@@ -4,7 +4,7 @@ import { Loaded, Paged } from "../../../app/frame/loaded.tsx";
 import type { ReadInput, ReadOutput } from "../../../client/contract.ts";
 import { usePages, useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
-import { Badge, DateTime } from "../../../ui/pieces.tsx";
+import { Badge, DateTime } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 import "../websites.css";

@@ -12,7 +12,7 @@ import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Menu, type MenuAction } from "../../../ui/menu.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { dateTimeText, PageHead } from "../../../ui/pieces.tsx";
+import { dateTimeText, PageHead } from "../../../ui/elements.tsx";
 import { ProgressBar } from "../../../ui/progress.tsx";
 import { Segments } from "../../../ui/segments.tsx";
 import { text } from "../../../ui/text.ts";

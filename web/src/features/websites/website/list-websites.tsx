@@ -7,7 +7,7 @@ import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
-import { Badge, EmptyState, PageHead } from "../../../ui/pieces.tsx";
+import { Badge, EmptyState, PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { AddWebsiteDialog } from "./add-website.tsx";
 import { type Website, websitePath, websitesPath } from "./paths.ts";

@@ -1,7 +1,7 @@
 /** When text counts as hidden, in every format. */
 
-/** How closely someone looks. */
-export interface Sight {
+/** How small and how pale a text may be, and still be read. */
+export interface Legibility {
   /** In points. */
   readonly fontSizeMin: number;
   /** Whether ink can't be seen on its background. Colors have six hexadecimal digits. */
@@ -9,7 +9,7 @@ export interface Sight {
 }
 
 /** What a reader of any format gets, and where it puts the text that it leaves out. */
-export interface Viewer extends Sight {
+export interface Viewer extends Legibility {
   readonly hidden: string[];
 }
 
@@ -23,7 +23,7 @@ const differenceMin = 23;
  * For submitted work: what a grader would overlook is hidden. The smallest real print, in formulas and charts, has about 4
  * points. Contrast is that of WCAG 2, where hue doesn't help.
  */
-export const graderSight: Sight = {
+export const legibleToGraders: Legibility = {
   fontSizeMin: 3.25,
   blendsIn(ink, background, opacity = 1) {
     const both = [drawn(ink, background, opacity), channels(background)].map(
@@ -34,7 +34,7 @@ export const graderSight: Sight = {
 };
 
 /** For materials: students zoom in and read yellow headings, so only what no one can see is hidden. */
-export const studentSight: Sight = {
+export const legibleToStudents: Legibility = {
   fontSizeMin: 1.75,
   blendsIn(ink, background, opacity = 1) {
     const behind = channels(background);
@@ -45,7 +45,7 @@ export const studentSight: Sight = {
 };
 
 /** For HTML that comes without some of its style sheets, which may put a dark background behind white text. */
-export const sightWithoutColors: Sight = { ...studentSight, blendsIn: () => false };
+export const legibleInAnyColor: Legibility = { ...legibleToStudents, blendsIn: () => false };
 
 /** Red, green and blue, from 0 to 255, of a color with six hexadecimal digits. */
 export const channels = (color: string) =>

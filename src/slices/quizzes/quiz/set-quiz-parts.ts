@@ -12,11 +12,11 @@ import { partsOf } from "./quizzes.ts";
 import { quizWarnings } from "./warnings.ts";
 
 /** Replaces all parts. Once students have started, only their titles, instructions and shuffling can change. */
-export const setQuizSections = operation({
-  name: "quizzes.setQuizSections",
+export const setQuizParts = operation({
+  name: "quizzes.setQuizParts",
   summary: "Sets the parts of a quiz, with their questions, random draws and points.",
   kind: "command",
-  input: z.strictObject({ quizId: quizIdField, version: versionField("the quiz"), sections: partsField }),
+  input: z.strictObject({ quizId: quizIdField, version: versionField("the quiz"), parts: partsField }),
   output: SavedQuiz,
   policy: teachesQuiz,
   refusals: {
@@ -24,13 +24,9 @@ export const setQuizSections = operation({
     quiz_not_ready: "failed_precondition",
     quiz_has_attempts: "failed_precondition",
   },
-  async handle({ input: { quizId, version, sections }, found: { row, courseId }, actor, tx, now, slices }) {
+  async handle({ input: { quizId, version, parts }, found: { row, courseId }, actor, tx, now, slices }) {
     await quizRows.requireVersion(tx, row, version);
-    const saved = await quizRows.update(
-      { tx, actor, now },
-      row,
-      await columnsOfParts(tx, courseId, sections),
-    );
+    const saved = await quizRows.update({ tx, actor, now }, row, await columnsOfParts(tx, courseId, parts));
     const readiness = await readinessOf(tx, saved);
     if (!isDeepStrictEqual(slotsOf(row), slotsOf(saved))) {
       await requireUnattempted(

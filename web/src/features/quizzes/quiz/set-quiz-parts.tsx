@@ -18,23 +18,23 @@ import { hasAttempts, useQuiz } from "./quiz-context.ts";
 import "./messages.ts";
 
 export function BuilderPage() {
-  const found = useRead("quizzes.getQuizSections", { quizId: useQuiz().quizId });
+  const found = useRead("quizzes.getQuizParts", { quizId: useQuiz().quizId });
   return <Loaded of={found}>{(stored) => <Parts stored={stored} />}</Loaded>;
 }
 
-function Parts({ stored }: { readonly stored: ReadOutput<"quizzes.getQuizSections"> }) {
+function Parts({ stored }: { readonly stored: ReadOutput<"quizzes.getQuizParts"> }) {
   const quiz = useQuiz();
   const isLimited = useIsLimited(quiz.quizId);
   const isLocked = !useIsOpen() || isLimited || hasAttempts(quiz);
-  const set = useCommand("quizzes.setQuizSections");
+  const set = useCommand("quizzes.setQuizParts");
   const [error, setError] = useState<unknown>(null);
   const [isAdding, setAdding] = useState(false);
-  const parts = stored.sections.length === 0 ? [blankPart] : stored.sections;
+  const parts = stored.parts.length === 0 ? [blankPart] : stored.parts;
 
   async function save(next: readonly Part[], version = stored.version) {
     setError(null);
     try {
-      return await set.run({ quizId: quiz.quizId, version, sections: inputOf(next) });
+      return await set.run({ quizId: quiz.quizId, version, parts: inputOf(next) });
     } catch (failure) {
       // An open dialog holds back other people's changes, so trying again would fail too.
       if (failure instanceof CallError && failure.code === "stale_version") await refresh();
@@ -69,7 +69,7 @@ function Parts({ stored }: { readonly stored: ReadOutput<"quizzes.getQuizSection
           </Notice>
         ))}
       {parts.map((part) => (
-        <BuilderPart key={part.sectionId} part={part} builder={builder} />
+        <BuilderPart key={part.partId} part={part} builder={builder} />
       ))}
       {!isLocked && quiz.itemCount > 0 && (
         <div>

@@ -10,7 +10,7 @@ const copying = /\\(?:cancelto|(?:math)?llap|equilibrium)/g;
 const growthMax = 30;
 
 /** Whether the drawn formula stays in proportion to its text. */
-export function isTameFormula(tex: string): boolean {
+export function isSafeFormula(tex: string): boolean {
   const count = (pattern: RegExp) => tex.match(pattern)?.length ?? 0;
   // Short rows are filled up with cells.
   const cells = count(/&/g) * count(/\\(?:\\|cr|newline)/g);

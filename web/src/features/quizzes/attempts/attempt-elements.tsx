@@ -42,7 +42,7 @@ interface QuestionCardProps {
 
 /** A question's frame, after the heading of the part that starts with it. */
 export function QuestionCard({
-  question: { position, section: part, pointsMax: count },
+  question: { position, part, pointsMax: count },
   points,
   isDropped,
   corner,

@@ -1,16 +1,16 @@
-/** Joins CSV that an operation returns in pieces, and saves it as a file. */
+/** Joins CSV that an operation returns in chunks, and saves it as a file. */
 
-export interface CsvPiece {
+export interface CsvChunk {
   readonly csv: string;
   readonly nextCursor: string | null;
 }
 
 /** Starts with a byte order mark, so that Excel recognizes UTF-8. */
-export async function gatherCsv(piece: (cursor: { cursor?: string }) => Promise<CsvPiece>): Promise<string> {
+export async function gatherCsv(chunk: (cursor: { cursor?: string }) => Promise<CsvChunk>): Promise<string> {
   let csv = "\uFEFF";
   let cursor: string | null = null;
   do {
-    const next: CsvPiece = await piece(cursor === null ? {} : { cursor });
+    const next: CsvChunk = await chunk(cursor === null ? {} : { cursor });
     csv += next.csv;
     cursor = next.nextCursor;
   } while (cursor !== null);

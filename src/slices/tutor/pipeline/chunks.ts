@@ -1,8 +1,8 @@
-/** The pieces that an answer arrives in. */
+/** The chunks that an answer arrives in. */
 
 import { z } from "zod";
 import { serverText } from "#kernel/declare/server-text.ts";
-import type { PieceSchema } from "#kernel/declare/stream.ts";
+import type { ChunkSchema } from "#kernel/declare/stream.ts";
 import { StageName } from "./stage-names.ts";
 
 const number = z.int().positive().meta({ description: "The text refers to it as [1], [2] and so on." });
@@ -100,7 +100,7 @@ export const Verdict = z
   .meta({ description: "What kind of answer it was. Ends the answer." });
 export type Verdict = z.output<typeof Verdict>;
 
-export const answerPieces = {
+export const answerChunks = {
   stage: Stage,
   text: serverText.meta({
     description: "More of the answer, in Markdown. Quotations are block quotes. No model wrote it.",
@@ -129,7 +129,7 @@ export const answerPieces = {
   verdict: Verdict,
 };
 
-export type Piece = z.output<PieceSchema<typeof answerPieces>>;
+export type Chunk = z.output<ChunkSchema<typeof answerChunks>>;
 
-/** A part of the pipeline: it yields pieces, and can return something to its caller. */
-export type Pieces<Result = void> = AsyncGenerator<Piece, Result, undefined>;
+/** A part of the pipeline: it yields chunks, and can return something to its caller. */
+export type Chunks<Result = void> = AsyncGenerator<Chunk, Result, undefined>;

@@ -4,10 +4,10 @@ import { useEffect, useRef } from "react";
 import { command } from "../../../client/client.ts";
 import { markNoticesRead } from "../../notices/use-read-notices.ts";
 
-const sightMs = 1_500;
+const viewMs = 1_500;
 
 /** Returns a ref for the announcement's element. Pass null to do nothing. */
-export function useReadOnSight(
+export function useReadOnView(
   about: { readonly courseId: string; readonly announcementId: string } | null,
 ): (element: HTMLElement | null) => void {
   const queries = useQueryClient();
@@ -34,7 +34,7 @@ export function useReadOnSight(
           },
           () => {},
         );
-      }, sightMs);
+      }, viewMs);
     });
     observer.observe(current);
     return () => {

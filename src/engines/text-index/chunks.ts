@@ -1,16 +1,16 @@
 /** Splits long entries, which gives better excerpts and ranking, and keeps every search short. */
 import type { IndexEntry } from "./port.ts";
 
-const pieceCharactersMax = 6_000;
+const chunkCharactersMax = 6_000;
 
 /** An entry as one or several with shorter texts. They end at the end of a line or between words if possible. */
-export function inPieces(entry: IndexEntry): IndexEntry[] {
+export function inChunks(entry: IndexEntry): IndexEntry[] {
   const found: string[] = [];
   let rest = entry.body.trim();
-  while (rest.length > pieceCharactersMax) {
-    const head = rest.slice(0, pieceCharactersMax);
+  while (rest.length > chunkCharactersMax) {
+    const head = rest.slice(0, chunkCharactersMax);
     const end = Math.max(head.lastIndexOf("\n"), head.lastIndexOf(" "));
-    const cut = end > pieceCharactersMax / 2 ? end : pieceCharactersMax;
+    const cut = end > chunkCharactersMax / 2 ? end : chunkCharactersMax;
     found.push(rest.slice(0, cut).trim());
     rest = rest.slice(cut).trim();
   }

@@ -15,13 +15,13 @@ const ShownSlot = QuizSlot.extend({
 }).meta({ id: "QuizSlot" });
 
 /** What the builder shows. Only for people who teach. */
-export const getQuizSections = operation({
-  name: "quizzes.getQuizSections",
+export const getQuizParts = operation({
+  name: "quizzes.getQuizParts",
   summary: "Returns the parts of a quiz, and what keeps students from taking it.",
   kind: "read",
   input: z.strictObject({ quizId: quizIdField }),
   output: z.object({
-    sections: z.array(QuizPart.extend({ slots: z.array(ShownSlot) }).meta({ id: "QuizSection" })),
+    parts: z.array(QuizPart.extend({ slots: z.array(ShownSlot) }).meta({ id: "QuizPart" })),
     problems: z.array(serverText).meta({ description: "Empty if the quiz can be published." }),
     version: z.int(),
     warnings: warningsField,
@@ -40,7 +40,7 @@ export const getQuizSections = operation({
       };
     };
     return {
-      sections: parts.map((part) => ({ ...part, slots: part.slots.map(shown) })),
+      parts: parts.map((part) => ({ ...part, slots: part.slots.map(shown) })),
       problems: readiness.problems,
       version: row.version,
       warnings: await quizWarnings({ database: db, slices, now }, row, readiness),
