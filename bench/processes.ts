@@ -16,7 +16,7 @@ import { median } from "./cluster/figures.ts";
 import { load } from "./http.ts";
 
 const unlimited = 1e9;
-const frame = ["identity/who-am-i", "notices/count-notices"];
+const frame = ["identity/who-am-i", "notifications/count-notifications"];
 const pages = {
   home: () => [...frame, "courses/list-courses", "progress/get-today"],
   course: (courseId: string) => [

@@ -32,7 +32,7 @@ export async function bench({ print }: { readonly print: (line: string) => void 
       await seedSchool({
         data: folder,
         databaseUrl,
-        size: { ...sizeOf(samplePeople), assignments: 6, materials: 4, queries: 4 },
+        size: { ...sizeOf(samplePeople), assignments: 6, materials: 4, threads: 4 },
         seed: 1,
         print: () => {},
       });

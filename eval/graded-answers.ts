@@ -1,5 +1,5 @@
 /** Reads a table of answers that people have graded. */
-import { type Answer, answersMax, type Grade, type GradingTask } from "#slices/proposals/grader/task.ts";
+import { type Answer, answersMax, type Grade, type GradingTask } from "#slices/ai-grading/grader/task.ts";
 import { BadInput, readCsv } from "./inputs.ts";
 
 export interface GradedQuestion {

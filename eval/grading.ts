@@ -2,12 +2,12 @@
 import { basename } from "node:path";
 import type { ChatModel } from "#engines/chat/port.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
-import { agreementOf } from "#slices/proposals/grader/agreement.ts";
-import { answerSpace } from "#slices/proposals/grader/answer-space.ts";
-import { proposeByModel } from "#slices/proposals/grader/by-model.ts";
-import { estimateGrades, gradeFirst } from "#slices/proposals/grader/by-neighbors.ts";
-import { groupAnswers } from "#slices/proposals/grader/groups.ts";
-import type { Proposal } from "#slices/proposals/grader/task.ts";
+import { agreementOf } from "#slices/ai-grading/grader/agreement.ts";
+import { answerSpace } from "#slices/ai-grading/grader/answer-space.ts";
+import { proposeByModel } from "#slices/ai-grading/grader/by-model.ts";
+import { estimateGrades, gradeFirst } from "#slices/ai-grading/grader/by-neighbors.ts";
+import { groupAnswers } from "#slices/ai-grading/grader/groups.ts";
+import type { Proposal } from "#slices/ai-grading/grader/task.ts";
 import { unusable } from "./chat.ts";
 import { mean, type Report, table } from "./figures.ts";
 import { readGradedAnswers } from "./graded-answers.ts";

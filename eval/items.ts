@@ -4,9 +4,13 @@ import { type Random, seededRandom } from "#base/random.ts";
 import { chatModel } from "#engines/chat/chat-model.ts";
 import type { ChatModel } from "#engines/chat/port.ts";
 import { type Embedder, noEmbedder } from "#engines/embedder/port.ts";
-import { contentOf } from "#slices/items/generation/writing/content-of.ts";
-import { distractorCount, gapMark, type Question } from "#slices/items/generation/writing/question.ts";
-import { writeQuestions } from "#slices/items/generation/writing/write-questions.ts";
+import { contentOf } from "#slices/question-bank/generation/writing/content-of.ts";
+import {
+  distractorCount,
+  gapMark,
+  type Question,
+} from "#slices/question-bank/generation/writing/question.ts";
+import { writeQuestions } from "#slices/question-bank/generation/writing/write-questions.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
 import type { Document } from "./course.ts";
 import { type Report, table } from "./figures.ts";

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import test, { after } from "node:test";
 import { noEmbedder } from "#engines/embedder/port.ts";
-import { passagesOf } from "#engines/inspector/passages/markdown.ts";
+import { passagesOf } from "#engines/documents/passages/markdown.ts";
 import type { AnswerOptions } from "#slices/tutor/pipeline/tools.ts";
 import { wordCount } from "./answers.ts";
 import { openCourse } from "./course.ts";

@@ -2,8 +2,8 @@
 import { basename } from "node:path";
 import { z } from "zod";
 import type { Embedder } from "#engines/embedder/port.ts";
-import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
-import { passagesOf } from "#engines/inspector/passages/markdown.ts";
+import { asMarkdown } from "#engines/documents/passages/blocks.ts";
+import { passagesOf } from "#engines/documents/passages/markdown.ts";
 import type { WholeAnswer } from "#slices/tutor/pipeline/whole-answer.ts";
 import { citationsValid, containsAny, meanWords, substanceOf } from "./answers.ts";
 import { openCourse } from "./course.ts";

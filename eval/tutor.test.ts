@@ -4,7 +4,7 @@ import test, { after } from "node:test";
 import { ManualClock } from "#base/clock.ts";
 import { builtInModel } from "#engines/embedder/built-in.ts";
 import { noEmbedder } from "#engines/embedder/port.ts";
-import { passagesOf } from "#engines/inspector/passages/markdown.ts";
+import { passagesOf } from "#engines/documents/passages/markdown.ts";
 import type { Retrieved } from "#slices/search/api.ts";
 import { answer } from "#slices/tutor/answer.ts";
 import { checkedCitations } from "#slices/tutor/pipeline/citations.ts";

@@ -81,10 +81,10 @@ async function submit(tab: Tab, { assignmentId }: Course) {
   await tab.command("assignments.submitDraft", { assignmentId, version: saved.version });
 }
 
-async function markNoticesRead(tab: Tab, opened: readonly string[]) {
-  const unread = tab.shows<{ subjectIds: string[] }>("notices.countNotices")?.subjectIds;
+async function markNotificationsRead(tab: Tab, opened: readonly string[]) {
+  const unread = tab.shows<{ subjectIds: string[] }>("notifications.countNotifications")?.subjectIds;
   const subjectIds = opened.filter((id) => unread?.includes(id));
-  if (subjectIds.length > 0) await tab.command("notices.markNoticesRead", { subjectIds });
+  if (subjectIds.length > 0) await tab.command("notifications.markNotificationsRead", { subjectIds });
 }
 
 type Suggestion = { isLogged: boolean; step: Record<"courseId" | "stepId" | "reason", string> | null };
@@ -107,7 +107,7 @@ export const actions = {
     share: 10,
     async run(tab, { courseId }) {
       await tab.open(pages.course(courseId));
-      await markNoticesRead(tab, [courseId]);
+      await markNotificationsRead(tab, [courseId]);
     },
   },
   read: {
@@ -115,7 +115,7 @@ export const actions = {
     async run(tab, { courseId, materialIds }) {
       const materialId = anyOf(materialIds);
       await tab.follow(pages.material(courseId, materialId));
-      await markNoticesRead(tab, [courseId, materialId]);
+      await markNotificationsRead(tab, [courseId, materialId]);
       await tab.command("materials.recordReading", { materialId });
     },
   },
@@ -124,7 +124,7 @@ export const actions = {
     share: 2,
     async run(tab, course) {
       await tab.follow(pages.assignment(course.courseId, course.assignmentId));
-      await markNoticesRead(tab, [course.courseId, course.assignmentId]);
+      await markNotificationsRead(tab, [course.courseId, course.assignmentId]);
       await submit(tab, course);
       await tab.refresh();
     },

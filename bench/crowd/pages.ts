@@ -24,7 +24,7 @@ function page({ first = [], later = [], unwatched = [] }: Partial<Page>): Page {
     "identity.whoAmI",
     "identity.getSchool",
     "courses.listCourses",
-    "notices.countNotices",
+    "notifications.countNotifications",
   );
   return { first: [...first, ...frame], later: [...later, ...reads({}, "cluster.getLeader")], unwatched };
 }
@@ -80,7 +80,7 @@ export const pages = {
         ...courseHeader(courseId),
         ...reads({ courseId }, "tutor.getTutorStatus", "tutor.listConversations"),
       ],
-      later: reads({}, "models.getConsent"),
+      later: reads({}, "language-models.getConsent"),
     }),
 };
 

@@ -43,7 +43,7 @@ export async function createCrowdSchool(
   const courses = Math.ceil((count * coursesPerStudent) / studentsPerCourse);
   // One in twenty teaches.
   const people = Math.ceil(count * 1.06);
-  const size = { people, courses, studentsPerCourse, assignments: 9, materials: 10, queries: 4 };
+  const size = { people, courses, studentsPerCourse, assignments: 9, materials: 10, threads: 4 };
   const { data, databaseUrl } = config;
   const { admin: email, password } = await seedSchool({ data, databaseUrl, size, seed: 1, print() {} });
   return { admin: { email, password }, users: await signInStudents(checkout, config, count) };
@@ -61,12 +61,12 @@ async function signInStudents(checkout: string, config: Config, count: number): 
     const { value: rows } = await kernel.store.read(async (database) => {
       const db = tablesOf<CoursesTables & MaterialsTables>(database);
       return {
-        enrolments: await db.selectFrom("enrolments").select(["course_id", "person_id", "role"]).execute(),
+        enrollments: await db.selectFrom("enrollments").select(["course_id", "person_id", "role"]).execute(),
         materials: await db.selectFrom("materials").select(["course_id", "id"]).execute(),
       };
     });
     const materials = Map.groupBy(rows.materials, (row) => row.course_id);
-    const teachers = rows.enrolments.filter(({ role }) => role !== "student");
+    const teachers = rows.enrollments.filter(({ role }) => role !== "student");
     const teacherTokens = await theirs.openSessions(kernel, [
       ...new Set(teachers.map((row) => row.person_id)),
     ]);
@@ -80,7 +80,7 @@ async function signInStudents(checkout: string, config: Config, count: number): 
           dueAt: clock.now() + (courses.size % (2 * coursesPerStudent) === 0 ? 1 : 6) * dayMs,
         })),
       });
-    const enrolled = rows.enrolments.filter(({ role }) => role === "student");
+    const enrolled = rows.enrollments.filter(({ role }) => role === "student");
     const students = [...new Map(enrolled.map((row) => [row.person_id, row.course_id]))].slice(0, count);
     if (students.length < count) throw new RangeError(`Only ${students.length} students are enrolled.`);
     const tokens = await theirs.openSessions(
@@ -147,7 +147,7 @@ async function addWork(
   const slots = await Promise.all(
     Array.from({ length: questionCount }, async (_, at) => {
       const content = { type: "single_choice", text: `Which planet is number ${at + 1}?`, options };
-      return { itemId: (await call("items.createItem", { courseId, content })).itemId, points: 1 };
+      return { itemId: (await call("question-bank.createItem", { courseId, content })).itemId, points: 1 };
     }),
   );
   const quiz = { courseId, title: "Planets", parts: [{ slots }], published: true };

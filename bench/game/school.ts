@@ -180,7 +180,7 @@ async function createGames(kernel: Kernel, { games: count = 1, questions }: Scho
       source = { courseId, itemIds: [] };
       while (source.itemIds.length < questions)
         source.itemIds.push(
-          (await call(token, "items.createItem", { courseId, content: itemContent })).itemId,
+          (await call(token, "question-bank.createItem", { courseId, content: itemContent })).itemId,
         );
     }
     if (games.length > 0) ({ token } = await call(null, "identity.signIn", { email, password }));

@@ -53,7 +53,7 @@ export async function withLiveSchool<T>(
     const students = Object.values(people).filter(({ roles }) => roles[0] === "student");
     const tokens: string[] = [];
     for (const student of students) {
-      await instructor("courses.enrolPerson", { courseId, email: student.email, role: "student" });
+      await instructor("courses.enrollPerson", { courseId, email: student.email, role: "student" });
       const ask = await signIn(student);
       for (let made = 0; made < socketsPerNode / sessionConnectionsMax / students.length; made++)
         tokens.push(

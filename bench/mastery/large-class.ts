@@ -23,7 +23,7 @@ export async function buildLargeClass(caller: DemoCaller, students: number) {
     term: "Bench",
   });
   await caller.addPerson(admin, { name: "Student", email: student });
-  await call("courses.enrolPerson", { courseId, email: student, role: "student" });
+  await call("courses.enrollPerson", { courseId, email: student, role: "student" });
   const skillIds: string[] = [];
   for (let number = 0; number < skillCount; number++)
     skillIds.push((await call("skills.createSkill", { courseId, title: `Skill ${number}` })).skillId ?? "");
@@ -32,7 +32,7 @@ export async function buildLargeClass(caller: DemoCaller, students: number) {
     const slots = [];
     for (let number = quiz * questionsPerQuiz; slots.length < questionsPerQuiz; number++) {
       const content = { type: "short_text", text: `Question ${number}`, answers: [{ text: "yes" }] };
-      const { itemId = "" } = await call("items.createItem", { courseId, content });
+      const { itemId = "" } = await call("question-bank.createItem", { courseId, content });
       await call("skills.setTaskSkill", {
         courseId,
         taskId: itemId,
@@ -57,7 +57,7 @@ export async function buildLargeClass(caller: DemoCaller, students: number) {
       for (let number = lane; number < students; number += 10) {
         const email = `student-${number}@bench.example`;
         await call("identity.addPerson", { name: `Student ${number}`, email, roles: ["student"] });
-        ids.push((await call("courses.enrolPerson", { courseId, email, role: "student" })).personId ?? "");
+        ids.push((await call("courses.enrollPerson", { courseId, email, role: "student" })).personId ?? "");
       }
       return ids;
     }),

@@ -50,12 +50,12 @@ export async function asksOf(school: MadeSchool, call: Call): Promise<readonly A
       inputs: byStudents(({ assignmentIds }, nth) => ({ assignmentId: at(assignmentIds, nth) })),
     },
     { operation: "grades.getStudentGrades", inputs: byStudents(({ courseId }) => ({ courseId })) },
-    { operation: "queries.getQueries", inputs: byStudents(({ courseId }) => ({ courseId })) },
+    { operation: "forum.listThreads", inputs: byStudents(({ courseId }) => ({ courseId })) },
     {
-      operation: "queries.getQuery",
-      inputs: byStudents(({ queryIds }, nth) => ({ queryId: at(queryIds, nth) })),
+      operation: "forum.getThread",
+      inputs: byStudents(({ threadIds }, nth) => ({ threadId: at(threadIds, nth) })),
     },
-    { operation: "notices.listNotices", inputs: byStudents(() => ({})) },
+    { operation: "notifications.listNotifications", inputs: byStudents(() => ({})) },
     { operation: "search.search", inputs: byStudents((_, nth) => ({ text: at(words, nth) })) },
     {
       operation: "assignments.listSubmissions",
@@ -95,10 +95,10 @@ export async function asksOf(school: MadeSchool, call: Call): Promise<readonly A
       })),
     },
     {
-      operation: "queries.createQuery",
+      operation: "forum.createThread",
       inputs: byStudents(({ courseId }) => ({ courseId, title: "When do we meet?", body: "In the lab?" }), 1),
     },
-    { operation: "notices.markNoticesRead", inputs: byStudents(() => ({})) },
+    { operation: "notifications.markNotificationsRead", inputs: byStudents(() => ({})) },
   ];
 }
 

@@ -20,14 +20,14 @@ const leftOut = new Set([
   "sessions",
   "mails",
   "sign_in_challenges",
-  "notice_mails",
+  "notification_mails",
   "invitations",
   "password_resets",
 ]);
 /** Tables of the kernel that grow with people's work. */
 const kernelTables = ["audit_entries", "blob_holders"];
 /** A real school would have deleted older notifications. */
-const noticesEach = 6;
+const notificationsEach = 6;
 const rowsPerStatement = 200;
 const rowsPerCommand = 2_000;
 const idsIn = /[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}/g;
@@ -49,7 +49,7 @@ export async function readPlan(kernel: Kernel, template: Template): Promise<Plan
   await kernel.store.read(async (database) => {
     for (const table of tables.filter((each) => !leftOut.has(each))) {
       const found = await sql<Row>`select * from ${sql.table(table)}`.execute(tablesOf(database));
-      for (const row of newestNotices(table, found.rows))
+      for (const row of newestNotifications(table, found.rows))
         rows.push({ table, row, names: Object.values(row).flatMap(namedIn) });
     }
   });
@@ -78,14 +78,14 @@ export async function readPlan(kernel: Kernel, template: Template): Promise<Plan
   return { makers, ids };
 }
 
-function newestNotices(table: string, rows: readonly Row[]): readonly Row[] {
-  if (table !== "notices") return rows;
+function newestNotifications(table: string, rows: readonly Row[]): readonly Row[] {
+  if (table !== "notifications") return rows;
   const each = new Map<Value, number>();
   return rows
     .toSorted((a, b) => Number(b.created_at) - Number(a.created_at))
     .filter(({ person_id: person = null }) => {
       each.set(person, (each.get(person) ?? 0) + 1);
-      return (each.get(person) ?? 0) <= noticesEach;
+      return (each.get(person) ?? 0) <= notificationsEach;
     });
 }
 

@@ -25,7 +25,7 @@ export interface SchoolSize {
   readonly studentsPerCourse: number;
   readonly assignments: number;
   readonly materials: number;
-  readonly queries: number;
+  readonly threads: number;
 }
 
 /** What a benchmark needs to know about a course. */
@@ -36,7 +36,7 @@ export interface KnownCourse {
   readonly students: readonly { readonly email: string; readonly id: string }[];
   readonly assignmentIds: readonly string[];
   readonly materialIds: readonly string[];
-  readonly queryIds: readonly string[];
+  readonly threadIds: readonly string[];
 }
 
 export interface MadeSchool {
@@ -52,7 +52,7 @@ export interface MadeSchool {
 export function sizeOf(people: number): SchoolSize {
   const courses = Math.max(1, Math.round(people / 20));
   const studentsPerCourse = Math.min(100, Math.max(5, Math.round(people / 3)));
-  return { people, courses, studentsPerCourse, assignments: 20, materials: 10, queries: 10 };
+  return { people, courses, studentsPerCourse, assignments: 20, materials: 10, threads: 10 };
 }
 
 /** Creates the school and reports its progress to `print`. Writes `school.json` into the folder, for benchmarks. */
@@ -180,7 +180,7 @@ async function addCourse(
     })),
     assignmentIds: idsOf(template.assignmentIds),
     materialIds: idsOf(template.materialIds),
-    queryIds: idsOf(template.queryIds),
+    threadIds: idsOf(template.threadIds),
   };
 }
 

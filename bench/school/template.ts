@@ -56,14 +56,14 @@ export interface Template {
   readonly assignmentIds: readonly string[];
   readonly materialIds: readonly string[];
   /** The last one has no answer yet. */
-  readonly queryIds: readonly string[];
+  readonly threadIds: readonly string[];
 }
 
 export interface Sizes {
   /** Assignments that everyone submits. */
   readonly assignments: number;
   readonly materials: number;
-  readonly queries: number;
+  readonly threads: number;
 }
 
 /** Creates the course in an empty school. The kernel must not run anything in the background yet. */
@@ -79,7 +79,7 @@ export async function makeTemplate(kernel: Kernel, clock: ShiftedClock, sizes: S
     summary: "Its weeks are those of every other.",
   });
   for (const who of ["student", "asker"] as const)
-    await school.as("teacher", "courses.enrolPerson", { courseId, email: emailOf(who), role: "student" });
+    await school.as("teacher", "courses.enrollPerson", { courseId, email: emailOf(who), role: "student" });
   await school.as("teacher", "grades.updateGradingScheme", {
     courseId,
     version: 1,
@@ -104,12 +104,12 @@ export async function makeTemplate(kernel: Kernel, clock: ShiftedClock, sizes: S
     const submitted = nth < sizes.assignments;
     assignmentIds.push(await addAssignment(school, courseId, { nth, submitted, of: sizes.assignments }));
   }
-  const queryIds: string[] = [];
-  for (let nth = 0; nth < sizes.queries; nth++)
-    queryIds.push(await addQuery(school, courseId, materialIds, nth < sizes.queries - 2));
+  const threadIds: string[] = [];
+  for (let nth = 0; nth < sizes.threads; nth++)
+    threadIds.push(await addQuery(school, courseId, materialIds, nth < sizes.threads - 2));
   clock.daysBehind = 0;
   await kernel.settle();
-  return { courseId, ...school.ids(), assignmentIds, materialIds, queryIds };
+  return { courseId, ...school.ids(), assignmentIds, materialIds, threadIds };
 }
 
 async function addMaterial(school: Acting, courseId: string, nth: number): Promise<string> {
@@ -184,7 +184,7 @@ async function addQuery(
   isAnswered: boolean,
 ): Promise<string> {
   const materialId = materialIds[0];
-  const { queryId } = await school.as<{ queryId: string }>("asker", "queries.createQuery", {
+  const { threadId } = await school.as<{ threadId: string }>("asker", "forum.createThread", {
     courseId,
     ...(materialId === undefined ? {} : { materialId }),
     title: "Why is the shadow's edge blurred?",
@@ -192,11 +192,11 @@ async function addQuery(
     visibility: "class",
   });
   if (isAnswered)
-    await school.as("teacher", "queries.answerQuery", {
-      queryId,
+    await school.as("teacher", "forum.replyToThread", {
+      threadId,
       body: "Because the sun is not a point: its edges throw shadows of their own, half a degree apart.",
     });
-  return queryId;
+  return threadId;
 }
 
 type Who = "admin" | "teacher" | "student" | "asker";

@@ -36,7 +36,7 @@ export async function openClassroom(url: string, size: number) {
       roles: ["student"],
     })) as { invitationLink: string };
     await visitor("identity.acceptInvitation", { invitationToken: added.invitationLink, password });
-    await admin("courses.enrolPerson", { courseId, email, role: "student" });
+    await admin("courses.enrollPerson", { courseId, email, role: "student" });
     const token = await signIn(email);
     students.push((question) => timeAnswer(url, token, { courseId, question }));
   }

@@ -11,7 +11,7 @@ import type { HttpAddress, HttpTransport } from "#api/http/server.ts";
 import { type Clock, systemClock } from "#base/clock.ts";
 import { type Random, systemRandom } from "#base/random.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
-import { createFileInspector } from "#engines/inspector/inspector.ts";
+import { createDocumentReader } from "#engines/documents/document-reader.ts";
 import type { Cluster } from "#engines/store/replica/cluster.ts";
 import { openTextIndex } from "#engines/text-index/open.ts";
 import { createKeyring } from "#kernel/access/keyring.ts";
@@ -217,7 +217,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       store,
       bus,
       blobs,
-      inspector: createFileInspector(),
+      documents: createDocumentReader(),
       mailer,
       ...destinations,
       mediaServer: openMediaServer(config),

@@ -52,16 +52,17 @@ const untilModel = (name: string) =>
   });
 
 test("an embedding server that doesn't work or leaves the school is refused, and nothing changes", async () => {
-  const set = (input: JsonObject) => call("models.setServer", { kind: "embedding", name: "e", ...input });
+  const set = (input: JsonObject) =>
+    call("language-models.setServer", { kind: "embedding", name: "e", ...input });
   const refusal = (pattern: RegExp) => (error: unknown) => pattern.test(`${error} ${JSON.stringify(error)}`);
   await assert.rejects(set({ url, apiKey: "wrong" }), refusal(/Check the key/));
   await assert.rejects(set({ url: "http://127.0.0.1:1" }), refusal(/can't be reached/));
   await assert.rejects(set({ url: "https://models.example/v1" }), refusal(/everything that students ask/));
-  assert.deepEqual((await call("models.getSettings", {})).servers, []);
+  assert.deepEqual((await call("language-models.getSettings", {})).servers, []);
 });
 
 test("a server's model is used without a restart, and gets a gate that fits its scale", async () => {
-  await call("models.setServer", { kind: "embedding", url, name: "shifted", apiKey: "secret" });
+  await call("language-models.setServer", { kind: "embedding", url, name: "shifted", apiKey: "secret" });
   const { gate, isEnglishOnly } = await untilModel("shifted");
   const texts = [
     "my loop never stops",
@@ -77,14 +78,14 @@ test("a server's model is used without a restart, and gets a gate that fits its 
 
 test("a downloaded model replaces the server, and calibration finds the gate that we tuned by hand", async () => {
   await hub.add("school/models/copy.gguf", builtInModel.path);
-  await call("models.pullModel", { name: "school/models/copy.gguf", kind: "embedding" });
+  await call("language-models.pullModel", { name: "school/models/copy.gguf", kind: "embedding" });
   const { gate } = await untilModel("copy");
   assert(Math.abs(gate.answer - builtInModel.gate.answer) < 0.02, String(gate.answer));
   assert(Math.abs(gate.closest - builtInModel.gate.closest) < 0.02, String(gate.closest));
-  assert.deepEqual((await call("models.getSettings", {})).servers, []);
+  assert.deepEqual((await call("language-models.getSettings", {})).servers, []);
 });
 
 test("without a choice, the built-in model is back", async () => {
-  await call("models.removeServer", { kind: "embedding" });
+  await call("language-models.removeServer", { kind: "embedding" });
   assert.deepEqual((await untilModel("all-minilm-l6-v2-q4_0")).gate, builtInModel.gate);
 });

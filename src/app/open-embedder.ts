@@ -11,7 +11,7 @@ import { switchingEmbedder } from "#engines/embedder/switching.ts";
 import type { LocalModelFiles } from "#engines/model-files/port.ts";
 import type { Store } from "#engines/store/port.ts";
 import type { TokenSealer } from "#kernel/declare/services.ts";
-import { chosenEmbedding } from "#slices/models/api.ts";
+import { chosenEmbedding } from "#slices/language-models/api.ts";
 import type { Finding } from "./finding.ts";
 import type { Config } from "./settings/config.ts";
 import { dataPathsOf } from "./settings/data-paths.ts";

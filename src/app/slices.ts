@@ -6,27 +6,27 @@ import { accessSlice } from "#slices/access/slice.ts";
 import { assignmentsSlice } from "#slices/assignments/slice.ts";
 import { calendarSlice } from "#slices/calendar/slice.ts";
 import { chatSlice } from "#slices/chat/slice.ts";
-import { classesSlice } from "#slices/classes/slice.ts";
+import { liveClassesSlice } from "#slices/live-classes/slice.ts";
 import { clusterSlice } from "#slices/cluster/slice.ts";
 import { consentSlice } from "#slices/consent/slice.ts";
 import { coursesTaughtBy } from "#slices/courses/api.ts";
 import { coursesSlice } from "#slices/courses/slice.ts";
-import { decksSlice } from "#slices/decks/slice.ts";
+import { slidesSlice } from "#slices/slides/slice.ts";
 import { gamesSlice } from "#slices/games/slice.ts";
 import { gradesSlice } from "#slices/grades/slice.ts";
 import { identitySlice } from "#slices/identity/slice.ts";
-import { itemsSlice } from "#slices/items/slice.ts";
+import { questionBankSlice } from "#slices/question-bank/slice.ts";
 import { ltiSlice } from "#slices/lti/slice.ts";
 import { materialsSlice } from "#slices/materials/slice.ts";
-import { modelsSlice } from "#slices/models/slice.ts";
+import { languageModelsSlice } from "#slices/language-models/slice.ts";
 import { moderationSlice } from "#slices/moderation/slice.ts";
-import { noticesSlice } from "#slices/notices/slice.ts";
+import { notificationsSlice } from "#slices/notifications/slice.ts";
 import { observersSlice } from "#slices/observers/slice.ts";
 import { practiceSlice } from "#slices/practice/slice.ts";
 import { predictionsSlice } from "#slices/predictions/slice.ts";
 import { progressSlice } from "#slices/progress/slice.ts";
-import { proposalsSlice } from "#slices/proposals/slice.ts";
-import { queriesSlice } from "#slices/queries/slice.ts";
+import { aiGradingSlice } from "#slices/ai-grading/slice.ts";
+import { forumSlice } from "#slices/forum/slice.ts";
 import { quizzesSlice } from "#slices/quizzes/slice.ts";
 import { recommendationsSlice } from "#slices/recommendations/slice.ts";
 import { reviewsSlice } from "#slices/reviews/slice.ts";
@@ -37,7 +37,7 @@ import { skillsSlice } from "#slices/skills/slice.ts";
 import { ssoSlice } from "#slices/sso/slice.ts";
 import { surveysSlice } from "#slices/surveys/slice.ts";
 import { systemSlice } from "#slices/system/slice.ts";
-import { transfersSlice } from "#slices/transfers/slice.ts";
+import { courseImportSlice } from "#slices/course-import/slice.ts";
 import { tutorSlice } from "#slices/tutor/slice.ts";
 import { webhooksSlice } from "#slices/webhooks/slice.ts";
 import { websitesSlice } from "#slices/websites/slice.ts";
@@ -54,32 +54,32 @@ const owners = [
   assignmentsSlice,
   moderationSlice,
   reviewsSlice,
-  queriesSlice,
+  forumSlice,
   gradesSlice,
-  noticesSlice,
+  notificationsSlice,
   searchSlice,
   calendarSlice,
   progressSlice,
-  modelsSlice,
+  languageModelsSlice,
   consentSlice,
   tutorSlice,
-  itemsSlice,
+  questionBankSlice,
   quizzesSlice,
   surveysSlice,
-  proposalsSlice,
-  decksSlice,
+  aiGradingSlice,
+  slidesSlice,
   gamesSlice,
   predictionsSlice,
   skillsSlice,
   practiceSlice,
   recommendationsSlice,
   chatSlice,
-  classesSlice,
+  liveClassesSlice,
   ltiSlice,
   rostersSlice,
   webhooksSlice,
   scormSlice,
-  transfersSlice,
+  courseImportSlice,
   websitesSlice,
 ] as const satisfies readonly Slice[];
 

@@ -21,8 +21,8 @@ const inHtmlEngine = (name: string) => `src/engines/html/${name}.ts`;
 /** Rules that pages and server must apply in the same way. They import nothing, so no server code comes with them. */
 export const sharedWithWeb = [
   "src/base/batches.ts",
-  "src/slices/items/item/regions.ts",
-  "src/slices/items/item/image-ids.ts",
+  "src/slices/question-bank/item/regions.ts",
+  "src/slices/question-bank/item/image-ids.ts",
   "src/slices/tutor/pipeline/whole-answer.ts",
   "src/base/markdown-blocks.ts",
   "src/base/markdown-rules.ts",
@@ -45,9 +45,9 @@ export const sharedWithWeb = [
   "src/kernel/audit/final-refusal.ts",
   ...["characters", "code", "collapsed", "convert", "for-markdown", "formatting"].map(inHtmlEngine),
   ...["formulas", "hidden", "lists", "tables", "tex", "tree"].map(inHtmlEngine),
-  "src/engines/inspector/documents/list-labels.ts",
-  "src/engines/inspector/passages/markdown-file.ts",
-  "src/engines/inspector/visible/legibility.ts",
+  "src/engines/documents/documents/list-labels.ts",
+  "src/engines/documents/passages/markdown-file.ts",
+  "src/engines/documents/visible/legibility.ts",
 ];
 /** What the build uses in addition to `web`. */
 const alsoInputs = ["package-lock.json", ...sharedWithWeb];

@@ -7,7 +7,7 @@ export interface PushMessage {
   /** A message replaces an earlier one with the same tag. */
   readonly tag: string;
   /** The notification that a click marks as read. Null if it's about several. */
-  readonly noticeId: string | null;
+  readonly notificationId: string | null;
   /** What it's about. It's closed once none of these has an unread notification. */
   readonly subjectIds: readonly string[];
 }

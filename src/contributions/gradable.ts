@@ -1,4 +1,4 @@
-/** Work that people grade. The proposals slice proposes grades for it, and hands each decision back to its owner. */
+/** Work that people grade. The ai-grading slice proposes grades for it, and hands each decision back to its owner. */
 import type { Actor } from "#kernel/declare/actor.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";

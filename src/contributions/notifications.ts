@@ -1,4 +1,4 @@
-/** The notifications that a slice sends. The notices slice stores, shows and emails them. */
+/** The notifications that a slice sends. The notifications slice stores, shows and emails them. */
 
 import type { Database } from "#engines/store/port.ts";
 import { contributionPoint } from "#kernel/contributions/point.ts";

@@ -1,5 +1,5 @@
 /**
- * Content that can be imported from another system, and exported. The transfers slice reads and writes the formats.
+ * Content that can be imported from another system, and exported. The course-import slice reads and writes the formats.
  * The slice that owns a kind of content adds, removes and lists it, under its own rules.
  */
 import type { Kysely } from "kysely";

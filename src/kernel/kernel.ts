@@ -31,7 +31,7 @@ import { arriveMsMax, createReadiness } from "./cluster/readiness.ts";
 import { createRouter } from "./cluster/router.ts";
 import type { Actor } from "./declare/actor.ts";
 import type { Log } from "./declare/log.ts";
-import type { AttemptLimiter, FileInspector, Services, TokenSealer } from "./declare/services.ts";
+import type { AttemptLimiter, DocumentReader, Services, TokenSealer } from "./declare/services.ts";
 import type { Slice } from "./declare/slice.ts";
 import { storeWithTextKeys } from "./encryption/encrypted-texts.ts";
 import { createPeerKeys } from "./encryption/peer-keys.ts";
@@ -74,7 +74,7 @@ import { migrationsOf } from "./tables.ts";
 export interface KernelParts {
   readonly store: Store;
   readonly blobs: BlobStore;
-  readonly inspector: FileInspector;
+  readonly documents: DocumentReader;
   readonly mailer: Mailer;
   /** Default: one that only calls the public internet. */
   readonly outbound?: Services["outbound"];
@@ -188,7 +188,7 @@ export interface Kernel {
 /** Updates the schema and returns the kernel. Nothing runs yet. */
 export async function openKernel(given: KernelParts): Promise<Kernel> {
   const parts = { ...given, store: storeWithTextKeys(tracedStore(given.store), given.textKeys) };
-  const { store, blobs, tokens, limiter, inspector, mailer, textIndex, publicUrl, clock, random } = parts;
+  const { store, blobs, tokens, limiter, documents, mailer, textIndex, publicUrl, clock, random } = parts;
   const registry = createRegistry(parts.slices);
   const migrations = migrationsOf(parts.slices);
   const isMain = parts.mainProcess === undefined;
@@ -205,7 +205,7 @@ export async function openKernel(given: KernelParts): Promise<Kernel> {
     masterKeyIds,
     peerMasterKeys: createPeerKeys(cluster, group?.peers ?? null, masterKeyIds),
     limiter,
-    inspector,
+    documents,
     mailer,
     outbound: parts.outbound ?? createOutbound({ networks: [] }),
     websiteOutbound: parts.websiteOutbound ?? createOutbound({ networks: [], allowsHttp: true }),

@@ -16,7 +16,7 @@ import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import type { Bus } from "#engines/bus/port.ts";
 import { openTestModels } from "#engines/chat/testing/test-models.ts";
 import { masterKeysFrom } from "#engines/encryption/keys.ts";
-import { createFileInspector } from "#engines/inspector/inspector.ts";
+import { createDocumentReader } from "#engines/documents/document-reader.ts";
 import { createRecordingMailer, type RecordingMailer } from "#engines/mail/testing/recording-mailer.ts";
 import { createOutbound } from "#engines/outbound/outbound.ts";
 import { type Store, tablesOf } from "#engines/store/port.ts";
@@ -110,7 +110,7 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
   const store = withinBudget(
     options.store ?? (await openMigratedStore(join(folder, "store"), clock, migrationsOf(options.slices))),
   );
-  const inspector = createFileInspector();
+  const documents = createDocumentReader();
   const mailer = createRecordingMailer();
   const textIndex = openTextIndex({ folder: join(folder, "text-index") });
   const masterKey = options.masterKey ?? random.bytes(32);
@@ -132,7 +132,7 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
     languageModels,
     store,
     blobs,
-    inspector,
+    documents,
     mailer,
     textIndex,
     embedder: options.embedder,

@@ -33,12 +33,14 @@ const endings = new Set([
   "identity.erasePerson",
   "identity.setPersonActive",
   "identity.logout",
-  "proposals.cancelStep",
+  "ai-grading.cancelStep",
 ]);
 
 /** An anonymous assignment with the work of two students or two groups. */
 interface Scene {
-  readonly ids: Readonly<Record<"assignmentId" | "submissionId" | "otherId" | "appealId" | "taskId", string>>;
+  readonly ids: Readonly<
+    Record<"assignmentId" | "submissionId" | "otherId" | "regradeRequestId" | "taskId", string>
+  >;
   /** How the owners of the first and the second submission appear in answers. */
   readonly disguises: readonly (readonly [shown: string, known: string])[];
 }
@@ -63,7 +65,7 @@ async function openWorld(swapped: boolean): Promise<World> {
   const make = async (by: BuiltPerson, operation: string, field: string, input: JsonObject) =>
     String((await kernel.must<JsonObject>(by.token, operation, input))[field]);
 
-  const taskOf = (workId: string) => make(teacher, "proposals.openTask", "taskId", { courseId, workId });
+  const taskOf = (workId: string) => make(teacher, "ai-grading.openTask", "taskId", { courseId, workId });
   const submit = async (author: BuiltPerson, assignmentId: string, text: string) => {
     const bytes = new TextEncoder().encode(text);
     const uploadId = await kernel.upload(`person:${author.id}`, `work of ${author.name}.txt`, bytes);
@@ -73,7 +75,11 @@ async function openWorld(swapped: boolean): Promise<World> {
     kernel.clock.advance(minuteMs / 2 - delay);
     return id;
   };
-  await kernel.must(teacher.token, "courses.enrolPerson", { courseId, email: friend.email, role: "student" });
+  await kernel.must(teacher.token, "courses.enrollPerson", {
+    courseId,
+    email: friend.email,
+    role: "student",
+  });
 
   const groupSetId = await make(teacher, "courses.createGroupSet", "groupSetId", {
     ...{ courseId, name: "Solo", groupCount: 2 },
@@ -127,11 +133,11 @@ async function openWorld(swapped: boolean): Promise<World> {
       ...{ assignmentId, submissionIds: [submissionId] },
     });
     const [first = student] = authors;
-    const appealId = await make(first, "assignments.openAppeal", "appealId", {
+    const regradeRequestId = await make(first, "assignments.openRegradeRequest", "regradeRequestId", {
       ...{ submissionId, reason: "Look again." },
     });
     scenes.push({
-      ids: { assignmentId, submissionId, otherId, appealId, taskId: await taskOf(assignmentId) },
+      ids: { assignmentId, submissionId, otherId, regradeRequestId, taskId: await taskOf(assignmentId) },
       disguises,
     });
     await kernel.kernel.settle();
@@ -162,7 +168,7 @@ async function openWorld(swapped: boolean): Promise<World> {
       submissionId,
       otherId: submissionId,
       taskId: await taskOf(assignmentId),
-      appealId: scenes[0]?.ids.appealId ?? "",
+      regradeRequestId: scenes[0]?.ids.regradeRequestId ?? "",
     };
     return { ids, disguises };
   }
@@ -224,11 +230,14 @@ function inputsOf({ school, scenes }: World, { name, input }: RegisteredOperatio
     ].map(([submissionId = "", studentId = ""]) =>
       text
         .replaceAll(idIn(school, "assignments.getSubmission", "submissionId"), submissionId)
-        .replaceAll(idIn(school, "assignments.openAppeal", "submissionId"), submissionId)
+        .replaceAll(idIn(school, "assignments.openRegradeRequest", "submissionId"), submissionId)
         .replaceAll(idIn(school, "assignments.listSubmissions", "assignmentId"), ids.assignmentId)
-        .replaceAll(idIn(school, "assignments.listAppeals", "assignmentId"), ids.assignmentId)
-        .replaceAll(idIn(school, "assignments.answerAppeal", "appealId"), ids.appealId)
-        .replaceAll(idIn(school, "proposals.getTask", "taskId"), ids.taskId)
+        .replaceAll(idIn(school, "assignments.listRegradeRequests", "assignmentId"), ids.assignmentId)
+        .replaceAll(
+          idIn(school, "assignments.answerRegradeRequest", "regradeRequestId"),
+          ids.regradeRequestId,
+        )
+        .replaceAll(idIn(school, "ai-grading.getTask", "taskId"), ids.taskId)
         .replaceAll(student.id, studentId),
     ),
   );
@@ -282,7 +291,7 @@ function comparable({ scenes, known }: World, line: string): string {
     // Versions of anonymous work. Like ids, they are equal or not, and say nothing else.
     .replaceAll(/\b4[567]\d{14}\b/g, "<version>");
   // A cartridge names its items after their ids, without dashes or as hashes.
-  if (line.startsWith("transfers.exportCourse")) text = text.replaceAll(/[0-9a-f]{24,}/g, "<identifier>");
+  if (line.startsWith("course-import.exportCourse")) text = text.replaceAll(/[0-9a-f]{24,}/g, "<identifier>");
   for (const [at, { disguises }] of scenes.entries())
     for (const [shown, meant] of disguises) text = text.replaceAll(shown, `${meant} in ${at}`);
   return text.replaceAll(
@@ -298,7 +307,7 @@ function comparable({ scenes, known }: World, line: string): string {
 async function checkAuditTrail({ kernel, school, scenes }: World): Promise<void> {
   const { student, classmate } = people(school);
   const admin = school.people.admin?.token ?? null;
-  const secrets = scenes.flatMap(({ ids }) => [ids.submissionId, ids.otherId, ids.appealId]);
+  const secrets = scenes.flatMap(({ ids }) => [ids.submissionId, ids.otherId, ids.regradeRequestId]);
   for (const operation of ["system.listAuditEntries", "system.exportAuditEntries"])
     for (const subjectId of [null, student.id, classmate.id, ...secrets]) {
       const found = await kernel.must(admin, operation, subjectId === null ? {} : { subjectId });

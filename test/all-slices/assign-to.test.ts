@@ -11,7 +11,7 @@ import { numberQuestion } from "#slices/games/fixtures.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
 import type { Quiz } from "#slices/quizzes/quiz/get-quiz.ts";
 
-type Ids = Record<`${"assignment" | "section" | "course" | "groupSet" | "enrolment"}Id`, string>;
+type Ids = Record<`${"assignment" | "section" | "course" | "groupSet" | "enrollment"}Id`, string>;
 type Rows = Record<"items" | "cells" | "columns" | "assignees", JsonObject[]>;
 
 let school: BuiltCourse;
@@ -26,8 +26,8 @@ const students = ["student", "classmate", "outsider"] as const;
 const call = <Output = Ids & Rows>(as: Persona, name: string, input: JsonObject) =>
   school.test.must<Output>(school.people[as].token, name, input);
 const teach = (name: string, input: JsonObject) => call("instructor", name, { courseId, ...input });
-const enrol = (who: Persona, role: string) =>
-  teach("courses.enrolPerson", { email: school.people[who].email, role });
+const enroll = (who: Persona, role: string) =>
+  teach("courses.enrollPerson", { email: school.people[who].email, role });
 const move = (who: Persona, ...sectionIds: string[]) =>
   teach("courses.setSectionsOfPeople", { people: [{ personId: school.people[who].id, sectionIds }] });
 const day = (count: number) => start + count * dayMs;
@@ -55,9 +55,9 @@ async function quizFor(settings: JsonObject) {
   return buildQuiz(school, [{ itemId: (await buildItem(school, numberQuestion(7))).itemId }], settings);
 }
 
-async function noticesOf(as: Persona, id: string) {
+async function notificationsOf(as: Persona, id: string) {
   await school.test.kernel.settle();
-  const { items } = await call(as, "notices.listNotices", {});
+  const { items } = await call(as, "notifications.listNotifications", {});
   return items.filter(({ subjectId }) => subjectId === id).map(({ kind }) => kind);
 }
 
@@ -72,7 +72,7 @@ beforeEach(async () => {
   school = { ...school, course };
   courseId = course.courseId;
   start = school.test.clock.now();
-  for (const who of students) await enrol(who, "student");
+  for (const who of students) await enroll(who, "student");
   early = (await teach("courses.createSection", { name: "Early" })).sectionId;
   late = (await teach("courses.createSection", { name: "Late" })).sectionId;
   await move("student", early);
@@ -89,8 +89,8 @@ test("the page, calendar, reminders, gradebook and late work all use a section's
   );
   goTo(day(1.5));
   await school.test.kernel.settle();
-  assert.equal((await noticesOf("student", assignmentId)).length, 2);
-  assert.deepEqual(await noticesOf("classmate", assignmentId), ["assignment_published"]);
+  assert.equal((await notificationsOf("student", assignmentId)).length, 2);
+  assert.deepEqual(await notificationsOf("classmate", assignmentId), ["assignment_published"]);
   goTo(day(3));
   const { cells, columns } = await call("student", "grades.getStudentGrades", { courseId });
   assert.deepEqual([cells[0]?.isMissing, columns[0]?.dueAt], [true, day(2)]);
@@ -129,12 +129,12 @@ test("two sections give the later date, a name beats a section, and an extension
 test("work for others isn't missing, and students are notified once it's for them", async () => {
   const assignmentId = await assign(onlyFor(section(early)));
   goTo(day(6));
-  assert.deepEqual(await noticesOf("classmate", assignmentId), []);
+  assert.deepEqual(await notificationsOf("classmate", assignmentId), []);
   assert.deepEqual((await call("classmate", "grades.getStudentGrades", { courseId })).columns, []);
   assert.partialDeepStrictEqual((await get("instructor", assignmentId)).counts, { expected: 1, missing: 1 });
   assert.equal((await call("instructor", "assignments.listSubmissions", { assignmentId })).items.length, 1);
   await call("instructor", "assignments.updateAssignment", { assignmentId, version: 1, ...also() });
-  assert.deepEqual(await noticesOf("classmate", assignmentId), ["assignment_published"]);
+  assert.deepEqual(await notificationsOf("classmate", assignmentId), ["assignment_published"]);
 });
 
 test("a student who changes sections keeps started work, and nothing becomes late or missing", async () => {
@@ -271,13 +271,13 @@ test("a group across sections shares the latest date of its members, and keeps w
 
 test("sections with their own time get their own classes and announcements", async () => {
   const theirs = { title: "Lab", ...onlyFor(section(early), section(late, { opensAt: day(3) })) };
-  await teach("classes.createClass", { ...theirs, startsAt: day(1), endsAt: day(1) + hourMs });
+  await teach("live-classes.createClass", { ...theirs, startsAt: day(1), endsAt: day(1) + hourMs });
   await teach("courses.postAnnouncement", theirs);
   const seen = (name: string, field: string) =>
     Promise.all(
       students.map(async (as) => (await call(as, name, { courseId })).items.map((item) => item[field])),
     );
-  assert.deepEqual(await seen("classes.listClasses", "startsAt"), [[day(1)], [day(3)], []]);
+  assert.deepEqual(await seen("live-classes.listClasses", "startsAt"), [[day(1)], [day(3)], []]);
   goTo(day(3));
   await school.test.kernel.settle();
   assert.deepEqual(await seen("courses.listAnnouncements", "postedAt"), [[start], [day(3)], []]);
@@ -324,7 +324,7 @@ test("bad assignees and dates are refused, and change nothing", async () => {
       message,
     );
   await assert.rejects(
-    call("student", "queries.startDiscussion", {
+    call("student", "forum.startDiscussion", {
       courseId,
       title: "Us",
       body: "Hi",
@@ -336,8 +336,8 @@ test("bad assignees and dates are refused, and change nothing", async () => {
 });
 
 test("an assistant can give their section more time for started work, but not less", async () => {
-  const { enrolmentId } = await enrol("assistant", "teaching_assistant");
-  await call("instructor", "courses.limitAssistant", { enrolmentId, isLimited: true });
+  const { enrollmentId } = await enroll("assistant", "teaching_assistant");
+  await call("instructor", "courses.limitAssistant", { enrollmentId, isLimited: true });
   await move("assistant", late);
   const assignmentId = await assign(staggered());
   await submit("student", assignmentId);

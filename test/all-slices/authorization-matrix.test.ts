@@ -197,7 +197,7 @@ test("nobody without a session does anything but what says so", async () => {
     "identity.signIn",
     "identity.studentLogin",
     "lti.completeLaunch",
-    "notices.unsubscribe",
+    "notifications.unsubscribe",
     "sso.beginSignIn",
     "sso.finishSignIn",
     "sso.listSignInOptions",

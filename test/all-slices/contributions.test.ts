@@ -118,11 +118,13 @@ eachCourse("a new slice", [...others, talks], (built) => {
       school.clock.advance(5 * hourMs);
     }
 
-    const notices = async (who: Persona) =>
-      (await call(who, "notices.listNotices", {})).items.filter(({ subjectId }) => subjectId === id);
-    isTheTalk(await notices("classmate"));
+    const notifications = async (who: Persona) =>
+      (await call(who, "notifications.listNotifications", {})).items.filter(
+        ({ subjectId }) => subjectId === id,
+      );
+    isTheTalk(await notifications("classmate"));
     assert.deepEqual(
-      (await notices("student")).map(({ kind }) => kind),
+      (await notifications("student")).map(({ kind }) => kind),
       ["talk_due_soon", "talk_added"],
     );
     assert(school.mailer.sent.some(({ text }) => text.includes("New talk: Comets") && text.includes(path)));
@@ -159,7 +161,8 @@ test("the API has exactly the kinds that slices declare, each once", () => {
   const [without, withTalks] = [createRegistry(product), createRegistry([...product, talks])];
   const accepted = [without, withTalks].map(
     (registry) =>
-      registry.byName("notices.markNoticesRead")?.input.safeParse({ kinds: ["talk_added"] }).success,
+      registry.byName("notifications.markNotificationsRead")?.input.safeParse({ kinds: ["talk_added"] })
+        .success,
   );
   assert.deepEqual(accepted, [false, true]);
   const kinds = deriveContract(withTalks).nounEnums.find(({ name }) => name === "ResultKind");
@@ -201,7 +204,7 @@ test("the web app has a label for every kind and tab, and declares the same kind
   const labels = webFiles("*/en/labels.json").flatMap((file) =>
     Object.keys(JSON.parse(readFileSync(file, "utf8"))),
   );
-  const notForTokens = ["sso", "webhooks", "system", "cluster", "models", "access", "observers"];
+  const notForTokens = ["sso", "webhooks", "system", "cluster", "language-models", "access", "observers"];
   const needed = [
     ...product.flatMap(({ name }) => (notForTokens.includes(name) ? [] : [`tokens.area.${name}`])),
     ...product
@@ -209,7 +212,9 @@ test("the web app has a label for every kind and tab, and declares the same kind
       .map(({ name }) => `data.area.${name}`),
     ...[...inWeb("tabs")].map((name) => `course.${name}`),
     ...[...inWeb("pages")].map((name) => `page.${name}`),
-    ...notification.of(product).flatMap(({ kind }) => [`notices.kind.${kind}`, `notices.reason.${kind}`]),
+    ...notification
+      .of(product)
+      .flatMap(({ kind }) => [`notifications.kind.${kind}`, `notifications.reason.${kind}`]),
     ...searchKinds(product).flatMap((kind) => [`kind.${kind}`, `search.kind.${kind}`]),
     ...courseContents.of(product).map(({ about }) => `kind.${about.kind}`),
     ...groupSetUses.of(product).map(({ kind }) => `kind.${kind}`),

@@ -44,10 +44,10 @@ test("the event stream doesn't say whose work is anonymous, who writes to whom, 
   await buildSubmission(built, assignment, { as: "classmate" });
   await buildGrade(built, { submissionId });
   await call("instructor", "assignments.releaseGrades", { assignmentId, submissionIds: [submissionId] });
-  await call("student", "assignments.openAppeal", { submissionId, reason: "Look again." });
+  await call("student", "assignments.openRegradeRequest", { submissionId, reason: "Look again." });
   await buildGrade(built, { submissionId }, { points: 9 });
   const grading = await streamedAbout(assignmentId);
-  assert.match(grading, /grade\.released.*appeal\.opened.*grade\.changed/);
+  assert.match(grading, /grade\.released.*regradeRequest\.opened.*grade\.changed/);
   assert(!grading.includes(people.student.id), "an event names the author");
 
   const chat = chatOf(built);

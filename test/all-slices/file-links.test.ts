@@ -112,7 +112,7 @@ test("links to files end when the file is replaced or withdrawn", async () => {
   assert.equal(await statusOf(script), 404, "the withdrawn revision");
 });
 
-test("links to files end with the session, with the enrolment, and after a quarter of an hour", async () => {
+test("links to files end with the session, with the enrollment, and after a quarter of an hour", async () => {
   const first = await signIn();
   const links = await linksFor(first);
   const open = await working(links);
@@ -128,8 +128,8 @@ test("links to files end with the session, with the enrolment, and after a quart
   assert.deepEqual(await working(again), all(open, false), "after a while");
 
   const fresh = await linksFor(second);
-  await kernel.must(school.people.teacher?.token ?? "", "courses.endEnrolment", {
-    enrolmentId: String(school.inputs["courses.endEnrolment"]?.().enrolmentId),
+  await kernel.must(school.people.teacher?.token ?? "", "courses.endEnrollment", {
+    enrollmentId: String(school.inputs["courses.endEnrollment"]?.().enrollmentId),
   });
-  assert.deepEqual(await working(fresh), all(open, false), "after the enrolment ended");
+  assert.deepEqual(await working(fresh), all(open, false), "after the enrollment ended");
 });

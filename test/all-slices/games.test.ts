@@ -13,7 +13,7 @@ import { buildGame, numberQuestion } from "#slices/games/fixtures.ts";
 import { gamesSlice } from "#slices/games/slice.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
 
-const used = ["materials", "grades", "items", "quizzes", "games"];
+const used = ["materials", "grades", "question-bank", "quizzes", "games"];
 const settings = { pace: "homework" };
 
 eachCourse(
@@ -103,7 +103,7 @@ eachCourse(
     test("homework shows the key only after the answer or the time, and ignores edits to the bank", async () => {
       const { gameId, itemIds } = await buildGame(built(), { settings });
       const [itemId = ""] = itemIds;
-      await call("items.updateItem", {
+      await call("question-bank.updateItem", {
         itemId,
         version: 1,
         content: { type: "numeric", text: "New", numbers: [{ value: "5" }] },

@@ -8,7 +8,7 @@ import type { JsonObject } from "#base/json.ts";
 import { hourMs } from "#base/time-units.ts";
 import { restMsMin } from "#kernel/live/checks.ts";
 import { connectMember } from "#kernel/rooms/testing/members.ts";
-import { buildClass } from "#slices/classes/fixtures.ts";
+import { buildClass } from "#slices/live-classes/fixtures.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { buildGame, numberQuestion } from "#slices/games/fixtures.ts";
@@ -97,17 +97,17 @@ eachCourse("graded work", [...others, postersSlice], (built) => {
 
   test("during an exam, a student stays in a live class, without its questions or chat", async (t) => {
     const classId = await buildClass(built());
-    await call("classes.startClass", { classId });
-    const { chatRoomId } = await call("classes.getClass", { classId });
-    const outside = await join(t, "classes.class", classId, "classmate");
+    await call("live-classes.startClass", { classId });
+    const { chatRoomId } = await call("live-classes.getClass", { classId });
+    const outside = await join(t, "live-classes.class", classId, "classmate");
     let inside = outside;
     await duringExam(async () => {
-      inside = await join(t, "classes.class", classId);
+      inside = await join(t, "live-classes.class", classId);
       assert.equal((await inside.send("ask", { text: "What is number 1?" }))?.code, "closed_book");
       await outside.send("ask", { text: "It's seven" });
       assert.equal(await inside.send("raiseHand", { isRaised: true }), null);
       assert.doesNotMatch(inside.received.join(), /seven/);
-      for (const name of ["classes.getClassResults", "classes.getBoard"])
+      for (const name of ["live-classes.getClassResults", "live-classes.getBoard"])
         assert.equal(await outcome(name, { classId }), "closed_book");
       assert.equal((await join(t, "chat.presence", chatRoomId ?? "")).ended?.code, "closed_book");
     });
@@ -146,14 +146,14 @@ eachCourse("graded work", [...others, postersSlice], (built) => {
     ] as const;
     for (const [change, code] of cases) {
       const topic = inCourse({ title: "Week 9", body: "Discuss.", grading: { pointsMax: 5 } });
-      const { queryId, assignmentId } = await call("queries.startDiscussion", topic);
+      const { threadId, assignmentId } = await call("forum.startDiscussion", topic);
       if (change === null) await hide(assignmentId);
       else await call("assignments.updateAssignment", { assignmentId, version: 1, ...change });
-      await outcome("queries.answerQuery", { queryId, body: "First." });
-      assert.equal(await outcome("queries.answerQuery", { queryId, body: "Second." }), code);
-      const { items } = await call("queries.getQueries", {}, "student");
+      await outcome("forum.replyToThread", { threadId, body: "First." });
+      assert.equal(await outcome("forum.replyToThread", { threadId, body: "Second." }), code);
+      const { items } = await call("forum.listThreads", {}, "student");
       assert.equal(
-        items.some((each) => each.queryId === queryId),
+        items.some((each) => each.threadId === threadId),
         code !== "not_found",
       );
     }
@@ -166,24 +166,24 @@ eachCourse("graded work", [...others, postersSlice], (built) => {
       body: "To follow",
       grading: { pointsMax: 5, dueAt: inAnHour() },
     });
-    const { queryId, assignmentId } = await call("queries.startDiscussion", topic);
-    await call("queries.editQuery", { queryId, version: 1, body: "Explain xylem." });
+    const { threadId, assignmentId } = await call("forum.startDiscussion", topic);
+    await call("forum.editThread", { threadId, version: 1, body: "Explain xylem." });
     assert.match((await tutorKnows(assignmentId ?? ""))?.text ?? "", /automatically\.\s+Explain xylem\.$/);
     const uploadId = await school.upload(
       `person:${people.student.id}`,
       "essay.txt",
       new TextEncoder().encode("Tubes."),
     );
-    const { attachmentId } = await call("queries.addAttachment", inCourse({ uploadId }), "student");
+    const { attachmentId } = await call("forum.addAttachment", inCourse({ uploadId }), "student");
     await call(
-      "queries.answerQuery",
-      { queryId, body: "See file.", attachmentIds: [attachmentId] },
+      "forum.replyToThread",
+      { threadId, body: "See file.", attachmentIds: [attachmentId] },
       "student",
     );
     school.clock.advance(2 * hourMs);
-    const late = { queryId, body: "Thanks!" };
-    assert.equal(await outcome("queries.answerQuery", late), "closed");
-    assert.equal(await outcome("queries.answerQuery", { ...late, skipsSubmission: true }), "ok");
+    const late = { threadId, body: "Thanks!" };
+    assert.equal(await outcome("forum.replyToThread", late), "closed");
+    assert.equal(await outcome("forum.replyToThread", { ...late, skipsSubmission: true }), "ok");
     const submitted = JSON.stringify(await call("assignments.getMySubmission", { assignmentId }, "student"));
     assert.match(submitted, /essay\.txt/);
     assert.doesNotMatch(submitted, /Thanks|"late":true/);
@@ -206,17 +206,14 @@ eachCourse("graded work", [...others, postersSlice], (built) => {
     assert(!(await ask(first)).includes(assignmentId));
     await call("assignments.addAssignmentAttachment", { assignmentId, uploadId: await upload(first) });
     assert((await ask(first)).includes(assignmentId));
-    const { attachmentId } = await call(
-      "queries.addAttachment",
-      inCourse({ uploadId: await upload(second) }),
-    );
+    const { attachmentId } = await call("forum.addAttachment", inCourse({ uploadId: await upload(second) }));
     const topic = {
       title: "Week 4",
       body: "See the file.",
       attachmentIds: [attachmentId],
       grading: { pointsMax: 5 },
     };
-    const discussion = await call("queries.startDiscussion", inCourse(topic));
+    const discussion = await call("forum.startDiscussion", inCourse(topic));
     assert((await ask(second)).includes(String(discussion.assignmentId)));
   });
 
@@ -280,14 +277,14 @@ eachCourse("graded work", [...others, postersSlice], (built) => {
   test("an assistant can't shorten started work, or end closed book before anyone has submitted", async () => {
     const dueAt = inAnHour();
     const topic = inCourse({ title: "Week 3", body: "Discuss.", grading: { pointsMax: 5, dueAt } });
-    const { queryId, assignmentId } = await call("queries.startDiscussion", topic);
+    const { threadId, assignmentId } = await call("forum.startDiscussion", topic);
     const change = (input: JsonObject) =>
       outcome("assignments.updateAssignment", { assignmentId, version: 1, ...input }, "assistant");
     const shorter = [{ dueAt: dueAt - 2 * hourMs }, { availableFrom: dueAt - 1 }, { untilAt: dueAt + 1 }];
     await call("tutor.setWorkMode", inCourse({ workId: assignmentId, mode: "closed_book" }));
     for (const input of [...shorter, { published: false }]) assert.equal(await change(input), "forbidden");
     await call("tutor.setWorkMode", inCourse({ workId: assignmentId, mode: "hints" }));
-    await call("queries.answerQuery", { queryId, body: "First." }, "student");
+    await call("forum.replyToThread", { threadId, body: "First." }, "student");
     for (const input of shorter) assert.equal(await change(input), "forbidden");
     assert.equal(await change({ dueAt: dueAt + hourMs }), "ok");
   });
@@ -339,7 +336,7 @@ eachCourse("graded work", [...others, postersSlice], (built) => {
 
     const [drawn, tagged] = [await newItem(), await newItem()];
     const tag = (itemId: string) =>
-      call("items.organizeItems", inCourse({ itemIds: [itemId], addTags: ["final"] }));
+      call("question-bank.organizeItems", inCourse({ itemIds: [itemId], addTags: ["final"] }));
     await tag(drawn.itemId);
     await buildQuiz(built(), [{ draw: { count: 1, pool: { tags: ["final"] } } }]);
     await pausesAfter(tagged.itemId, () => tag(tagged.itemId));

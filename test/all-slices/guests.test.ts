@@ -55,7 +55,7 @@ test("a guest's token is refused by every operation, and everywhere else that a 
 test("who enters which room, and as what", async () => {
   assert.deepEqual(
     kernel.kernel.registry.slices.flatMap(({ rooms = [] }) => rooms.map(({ name }) => name)),
-    ["quizzes.presence", room, "chat.presence", "classes.class"],
+    ["quizzes.presence", room, "chat.presence", "live-classes.class"],
     "Add the new room to this test.",
   );
   const closed = await createGame({ allowsGuests: false });
@@ -103,7 +103,10 @@ test("only the people in a chat room see who else has it open", async () => {
 });
 
 test("a live class has no guests", async () => {
-  const hello = { room: "classes.class", id: String(school.inputs["classes.getClass"]?.().classId) };
+  const hello = {
+    room: "live-classes.class",
+    id: String(school.inputs["live-classes.getClass"]?.().classId),
+  };
   const cells = [(await connectMember(kernel.kernel, { ...hello, token })).ended?.code];
   for (const name of ["admin", "teacher", "student", "observer", "colleague"]) {
     const member = await connectMember<unknown, object>(kernel.kernel, hello, school.people[name]?.token);
@@ -124,7 +127,7 @@ const outcome = async (who: string, name: string, more?: JsonObject) =>
 
 test("a mute holds wherever classmates would read, also on an open socket, and nowhere else", async () => {
   const student = present(school.people.student, "student");
-  const hello = { room: "classes.class", id: String(inputOf("classes.getClass").classId) };
+  const hello = { room: "live-classes.class", id: String(inputOf("live-classes.getClass").classId) };
   const attendee = await connectMember(kernel.kernel, hello, student.token);
   const { seq } = attendee;
   assert.equal(await outcome("teacher", "chat.muteStudent", { personId: student.id, isMuted: true }), "done");
@@ -136,7 +139,7 @@ test("a mute holds wherever classmates would read, also on an open socket, and n
   assert.equal((await player.send("join", { name: "Buy essays" }))?.code, "muted");
   for (const visibility of ["class", "staff"])
     assert.equal(
-      await outcome("student", "queries.createQuery", { visibility }),
+      await outcome("student", "forum.createThread", { visibility }),
       visibility === "class" ? "muted" : "done",
     );
   const posts = [];
@@ -157,7 +160,7 @@ test("a mute holds wherever classmates would read, also on an open socket, and n
   }
   assert.deepEqual(
     posts,
-    ["reviews.submitReview muted", "queries.startDiscussion muted"],
+    ["reviews.submitReview muted", "forum.startDiscussion muted"],
     "If it's no post, declare its audience.",
   );
   for (const member of [attendee, player]) member.close();
@@ -165,7 +168,7 @@ test("a mute holds wherever classmates would read, also on an open socket, and n
 
 test("a muted student's post about a crisis reaches the support contact once, and not the audit trail", async () => {
   const post = { visibility: "class", body: "I want to kill myself" };
-  for (const _try of [1, 2]) assert.equal(await outcome("student", "queries.createQuery", post), "muted");
+  for (const _try of [1, 2]) assert.equal(await outcome("student", "forum.createThread", post), "muted");
   await kernel.kernel.settle();
   const { items } = await must<{ items: Case[] }>("teacher", "moderation.listCases", { concern: "distress" });
   const cases = items.filter(({ kind }) => kind === "muted_post");
@@ -174,12 +177,12 @@ test("a muted student's post about a crisis reaches the support contact once, an
     [post.body],
   );
   const id = new RegExp(cases[0]?.caseId ?? "");
-  assert.match(JSON.stringify(await must("teacher", "notices.listNotices")), id);
+  assert.match(JSON.stringify(await must("teacher", "notifications.listNotifications")), id);
   assert.doesNotMatch(JSON.stringify(await must("admin", "system.listAuditEntries")), id);
 });
 
 test("a muted student can submit to a graded discussion's assignment", async () => {
-  const { assignmentId } = await must<{ assignmentId: string }>("teacher", "queries.startDiscussion", {
+  const { assignmentId } = await must<{ assignmentId: string }>("teacher", "forum.startDiscussion", {
     grading: { pointsMax: 5 },
   });
   await must("student", "assignments.saveDraft", { assignmentId });
@@ -187,7 +190,7 @@ test("a muted student can submit to a graded discussion's assignment", async () 
 });
 
 test("questions in a live class have the rate of posts", async () => {
-  const hello = { room: "classes.class", id: String(inputOf("classes.getClass").classId) };
+  const hello = { room: "live-classes.class", id: String(inputOf("live-classes.getClass").classId) };
   const member = await connectMember(kernel.kernel, hello, school.people.classmate?.token);
   for (let sent = 0; sent < postLimit.attemptsMax; sent++) await member.send("ask", { text: "Why?" });
   assert.equal((await member.send("ask", { text: "Why?" }))?.code, "rate_limited");
@@ -197,8 +200,8 @@ test("questions in a live class have the rate of posts", async () => {
 test("private questions count as posts", async () => {
   kernel.clock.advance(postLimit.windowMs);
   for (let sent = 0; sent < postLimit.attemptsMax; sent++)
-    assert.equal(await outcome("classmate", "queries.createQuery", { visibility: "staff" }), "done");
-  assert.equal(await outcome("classmate", "queries.createQuery", { visibility: "staff" }), "rate_limited");
+    assert.equal(await outcome("classmate", "forum.createThread", { visibility: "staff" }), "done");
+  assert.equal(await outcome("classmate", "forum.createThread", { visibility: "staff" }), "rate_limited");
 });
 
 test("one network can't take seat after seat, and a new socket gives a guest no more messages", async () => {
@@ -225,8 +228,8 @@ test("a person who is removed from the course is put out of its room", async () 
   const member = await connectMember(kernel.kernel, { room, id: game.gameId }, student?.token ?? null);
   await kernel.must(
     admin?.token ?? null,
-    "courses.endEnrolment",
-    school.inputs["courses.endEnrolment"]?.() ?? {},
+    "courses.endEnrollment",
+    school.inputs["courses.endEnrollment"]?.() ?? {},
   );
   kernel.clock.advance(1_000);
   await member.until(() => false);

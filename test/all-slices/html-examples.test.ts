@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readPage } from "#engines/crawler/read-page.ts";
 import { examples, tidied } from "#engines/html/testing.ts";
-import { readDocumentBytes } from "#engines/inspector/documents/read-document.ts";
-import { blocksOfHtml } from "#engines/inspector/passages/html.ts";
-import { passagesOfBlocks } from "#engines/inspector/passages/passages.ts";
-import { FoundCourse, newItem } from "#slices/transfers/formats/found-course.ts";
-import { addHtml } from "#slices/transfers/formats/page-text.ts";
+import { readDocumentBytes } from "#engines/documents/documents/read-document.ts";
+import { blocksOfHtml } from "#engines/documents/passages/html.ts";
+import { passagesOfBlocks } from "#engines/documents/passages/passages.ts";
+import { FoundCourse, newItem } from "#slices/course-import/formats/found-course.ts";
+import { addHtml } from "#slices/course-import/formats/page-text.ts";
 
 async function uploaded(html: string) {
   const read = await readDocumentBytes(Buffer.from(html), "html");

@@ -100,7 +100,7 @@ eachCourse("interventions", others, (built) => {
     }));
     await kernel.kernel.settle();
     const isNotified = async (who: Persona) =>
-      JSON.stringify(await must(who, "notices.listNotices", {})).includes("About the lab");
+      JSON.stringify(await must(who, "notifications.listNotifications", {})).includes("About the lab");
     assert.deepEqual([await isNotified("classmate"), await isNotified("student")], [true, false]);
     const message = await must("classmate", "progress.getMessage", { interventionId });
     assert.deepEqual(Object.keys(message), ["title", "body", "from", "at"]);

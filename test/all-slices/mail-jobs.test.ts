@@ -4,12 +4,12 @@ import { test } from "node:test";
 import { MailRefused } from "#engines/mail/port.ts";
 import type { Recipient } from "#kernel/declare/job.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
-import { noticesSlice } from "#slices/notices/slice.ts";
+import { notificationsSlice } from "#slices/notifications/slice.ts";
 import { systemSlice } from "#slices/system/slice.ts";
 
 type Job = { name: string; state: string; recipient: Recipient | null };
 
-eachCourse("mail jobs", [noticesSlice, systemSlice], (built) => {
+eachCourse("mail jobs", [notificationsSlice, systemSlice], (built) => {
   test("emails name their recipient, until that person is merged or erased", async () => {
     const { test: school, people, course } = built();
     const { admin, instructor, student, classmate } = people;
@@ -36,7 +36,7 @@ eachCourse("mail jobs", [noticesSlice, systemSlice], (built) => {
     });
     await settle();
     school.clock.advance(25 * 3_600_000);
-    assert((await jobsTo(student.email)).includes("notices.sendNotices done"));
+    assert((await jobsTo(student.email)).includes("notifications.sendNotifications done"));
 
     await asAdmin("identity.mergePeople", {
       fromId: student.id,

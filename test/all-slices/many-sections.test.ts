@@ -6,7 +6,7 @@ import type { JsonObject } from "#base/json.ts";
 import { dayMs, hourMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { openTestKernel } from "#kernel/testing.ts";
-import { selectClasses } from "#slices/classes/class/classes.ts";
+import { selectClasses } from "#slices/live-classes/class/classes.ts";
 import { loadAssigned } from "#slices/courses/api.ts";
 import { type BuiltCourse, buildCourse } from "#slices/courses/fixtures.ts";
 import type { CoursesTables } from "#slices/courses/tables.ts";
@@ -45,8 +45,8 @@ after(() => school.test.close());
 
 test("a term of weekly classes, for ten sections apart and a hundred together", async () => {
   const term = { startsAt: tomorrow(), endsAt: tomorrow() + hourMs, weeks: 15 };
-  await teach("classes.createClass", { ...term, ...labs(10, hourMs) });
-  await teach("classes.createClass", { ...term, ...labs(100, 0) });
+  await teach("live-classes.createClass", { ...term, ...labs(10, hourMs) });
+  await teach("live-classes.createClass", { ...term, ...labs(100, 0) });
   const assigned = await settledAssigned();
   const { value } = await school.test.kernel.store.read((db) => selectClasses(db).execute());
   const sizes = Object.groupBy(value, ({ id }) => assigned.all(id).length);
@@ -56,8 +56,8 @@ test("a term of weekly classes, for ten sections apart and a hundred together", 
 test("too many copies of an announcement, or changes of sections, are refused", async () => {
   await teach("courses.postAnnouncement", labs(90, hourMs));
   await assert.rejects(teach("courses.postAnnouncement", labs(100, hourMs)), /different times/);
-  await teach("courses.enrolPerson", { email: school.people.outsider.email, role: "student" });
-  const { items } = await teach("courses.listEnrolments", {});
+  await teach("courses.enrollPerson", { email: school.people.outsider.email, role: "student" });
+  const { items } = await teach("courses.listEnrollments", {});
   const people = items.map(({ personId }) => ({ personId: String(personId), sectionIds }));
   await assert.rejects(teach("courses.setSectionsOfPeople", { people }), /fewer people/);
 });

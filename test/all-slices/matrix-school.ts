@@ -6,7 +6,7 @@ import { seededRandom } from "#base/random.ts";
 import { type Actor, anonymous } from "#kernel/declare/actor.ts";
 import type { TestKernel } from "#kernel/testing.ts";
 import { chatInputs } from "#slices/chat/fixtures.ts";
-import { sampleImage } from "#slices/decks/fixtures.ts";
+import { sampleImage } from "#slices/slides/fixtures.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import {
   type BuiltPerson,
@@ -15,13 +15,13 @@ import {
   fixturePassword,
   matrixInputs as identityInputs,
 } from "#slices/identity/fixtures.ts";
-import { forumInputs } from "#slices/queries/forum/fixtures.ts";
+import { forumInputs } from "#slices/forum/discussions/fixtures.ts";
 import { ssoInputs } from "#slices/sso/testing/matrix-inputs.ts";
-import { scormInputs, transferInputs } from "#slices/transfers/testing/matrix-inputs.ts";
+import { scormInputs, courseImportInputs } from "#slices/course-import/testing/matrix-inputs.ts";
 import { bankInputs } from "./matrix/bank.ts";
-import { classInputs } from "./matrix/classes.ts";
+import { classInputs } from "./matrix/live-classes.ts";
 import { consentInputs } from "./matrix/consent.ts";
-import { deckInputs } from "./matrix/decks.ts";
+import { deckInputs } from "./matrix/slides.ts";
 import { gameInputs } from "./matrix/games.ts";
 import { generationInputs } from "./matrix/generation.ts";
 import { interventionInputs, recommendationInputs } from "./matrix/help.ts";
@@ -29,7 +29,7 @@ import { itemFileInputs } from "./matrix/item-files.ts";
 import { ltiInputs } from "./matrix/lti.ts";
 import { practiceInputs } from "./matrix/practice.ts";
 import { predictionInputs } from "./matrix/predictions.ts";
-import { proposalsInputs } from "./matrix/proposals.ts";
+import { proposalsInputs } from "./matrix/ai-grading.ts";
 import { quizInputs } from "./matrix/quizzes.ts";
 import { reviewInputs } from "./matrix/reviews.ts";
 import { rosterInputs, webhookInputs } from "./matrix/rosters.ts";
@@ -75,13 +75,13 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
   const make = (name: string, by: BuiltPerson, input: JsonObject) =>
     kernel.must<Record<string, string>>(by.token, name, input);
   const { courseId = "" } = await make("courses.createCourse", instructor, course("BIO-1"));
-  const enrol = (who: BuiltPerson, role: string) =>
-    make("courses.enrolPerson", instructor, { courseId, email: who.email, role });
-  const { enrolmentId = "" } = await enrol(student, "student");
-  await enrol(otherStudent, "student");
-  await enrol(assistant, "teaching_assistant");
-  await enrol(observer, "observer");
-  await enrol(double, "instructor");
+  const enroll = (who: BuiltPerson, role: string) =>
+    make("courses.enrollPerson", instructor, { courseId, email: who.email, role });
+  const { enrollmentId = "" } = await enroll(student, "student");
+  await enroll(otherStudent, "student");
+  await enroll(assistant, "teaching_assistant");
+  await enroll(observer, "observer");
+  await enroll(double, "instructor");
   await make("courses.createCourse", school.otherInstructor, course("CHEM-1"));
 
   const { linkId: observerLinkId = "" } = await make("observers.linkObserver", school.admin, {
@@ -228,7 +228,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     version: 1,
   });
   await make("assignments.releaseGrades", instructor, { assignmentId: gradedAssignmentId });
-  const { appealId = "" } = await make("assignments.openAppeal", student, {
+  const { regradeRequestId = "" } = await make("assignments.openRegradeRequest", student, {
     submissionId: gradedSubmissionId,
     reason: "I see it differently.",
   });
@@ -238,7 +238,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     studentId: student.id,
     extraAttempts: 1,
   });
-  const { queryId = "" } = await make("queries.createQuery", student, {
+  const { threadId = "" } = await make("forum.createThread", student, {
     courseId,
     title: "Why?",
     body: "Why?",
@@ -252,19 +252,19 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     courseId,
     uploadId: await upload(instructor),
   });
-  const { queryId: classQueryId = "" } = await make("queries.createQuery", student, {
+  const { threadId: classThreadId = "" } = await make("forum.createThread", student, {
     courseId,
     title: "When?",
     body: "When?",
     visibility: "class",
   });
-  const { answers } = await kernel.must<{ answers: { answerId: string }[] }>(
+  const { replies } = await kernel.must<{ replies: { replyId: string }[] }>(
     otherStudent.token,
-    "queries.answerQuery",
-    { queryId: classQueryId, body: "Then." },
+    "forum.replyToThread",
+    { threadId: classThreadId, body: "Then." },
   );
-  const answerId = answers[0]?.answerId ?? "";
-  const { attachmentId = "" } = await make("queries.addAttachment", student, {
+  const replyId = replies[0]?.replyId ?? "";
+  const { attachmentId = "" } = await make("forum.addAttachment", student, {
     courseId,
     uploadId: await upload(student),
   });
@@ -287,7 +287,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     return (await kernel.kernel.store.read(async (database) => authenticator.actorOf(database, claims, now)))
       .value;
   };
-  const forum = await forumInputs(kernel, school, { courseId, answerId });
+  const forum = await forumInputs(kernel, school, { courseId, replyId });
   const chat = await chatInputs(kernel, school, courseId);
   const websites = await websiteInputs(kernel, courseId);
   const owned = {
@@ -298,15 +298,15 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       getCourse: { courseId },
       joinCourse: { joinCode: "XXXXXXXX" },
       renewJoinCode: { courseId },
-      enrolPerson: { courseId, email: school.thirdStudent.email, role: "student" },
-      listEnrolments: { courseId },
-      endEnrolment: { enrolmentId },
+      enrollPerson: { courseId, email: school.thirdStudent.email, role: "student" },
+      listEnrollments: { courseId },
+      endEnrollment: { enrollmentId },
       listSections: { courseId },
       createSection: { courseId, name: "Lab 2" },
       renameSection: { sectionId, name: "Lab 3" },
       deleteSection: { sectionId },
       setSectionsOfPeople: { courseId, people: [{ personId: student.id, sectionIds: [sectionId] }] },
-      limitAssistant: { enrolmentId, isLimited: true },
+      limitAssistant: { enrollmentId, isLimited: true },
       postAnnouncement: { courseId, title: "Tomorrow in room 204" },
       removeAnnouncement: { announcementId },
       listAnnouncements: { courseId },
@@ -360,7 +360,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       listCourseStorage: {},
       setStorageLimit: { courseId, bytesMax: 1_000_000_000 },
       listTerms: {},
-      restoreEnrolment: { enrolmentId },
+      restoreEnrollment: { enrollmentId },
       setJoinCode: { courseId, on: true },
       createCourseLink: { courseId, label: "For guests" },
       showCourseLink: { linkId: courseLinkId },
@@ -459,13 +459,13 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       getGradeHistory: { submissionId },
       hideGrades: { assignmentId, submissionIds: [submissionId], reason: "A mistake." },
       getGradeRelease: { assignmentId },
-      updateGrading: { assignmentId, version: 0, appealDays: 7 },
+      updateGrading: { assignmentId, version: 0, regradeRequestDays: 7 },
       getGrading: { assignmentId },
       showNames: { assignmentId, reason: "All are graded." },
-      openAppeal: { submissionId: gradedSubmissionId, reason: "I see it differently." },
-      answerAppeal: { appealId, version: 1, outcome: "unchanged", answer: "It stays." },
-      reopenAppeal: { appealId, version: 1 },
-      listAppeals: { assignmentId: gradedAssignmentId },
+      openRegradeRequest: { submissionId: gradedSubmissionId, reason: "I see it differently." },
+      answerRegradeRequest: { regradeRequestId, version: 1, outcome: "unchanged", answer: "It stays." },
+      reopenRegradeRequest: { regradeRequestId, version: 1 },
+      listRegradeRequests: { assignmentId: gradedAssignmentId },
       addFeedbackFile: { submissionId, uploadId: "any" },
       saveAnnotation: { ...annotation, annotationId: "0198c0de-0000-7000-8000-000000000002" },
       removeAnnotation: { submissionId: gradedSubmissionId, annotationId: annotation.annotationId },
@@ -495,26 +495,26 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       closeFeed: {},
       readFeed: { token: "any" },
     },
-    queries: {
-      createQuery: { courseId, title: "How?", body: "How?" },
-      getQueries: { courseId },
-      getQuery: { queryId },
-      answerQuery: { queryId, body: "Because." },
-      closeQuery: { queryId },
-      reopenQuery: { queryId },
-      followUpQuery: { queryId, body: "And?" },
-      askSameQuery: { queryId },
-      endorseAnswer: { answerId },
-      editQuery: { queryId, version: 1, body: "Why so?" },
-      editAnswer: { answerId, version: 1, body: "Then!" },
-      listRevisions: { queryId },
-      setQueryVisibility: { queryId, visibility: "staff" },
-      mergeQueries: { queryId, duplicateIds: [classQueryId] },
-      unmergeQuery: { queryId },
-      announceAnswering: { queryId },
+    forum: {
+      createThread: { courseId, title: "How?", body: "How?" },
+      listThreads: { courseId },
+      getThread: { threadId },
+      replyToThread: { threadId, body: "Because." },
+      closeThread: { threadId },
+      reopenThread: { threadId },
+      followUpThread: { threadId, body: "And?" },
+      askSameQuestion: { threadId },
+      endorseReply: { replyId },
+      editThread: { threadId, version: 1, body: "Why so?" },
+      editReply: { replyId, version: 1, body: "Then!" },
+      listRevisions: { threadId },
+      setThreadVisibility: { threadId, visibility: "staff" },
+      mergeThreads: { threadId, duplicateIds: [classThreadId] },
+      unmergeThread: { threadId },
+      announceAnswering: { threadId },
       addAttachment: { courseId, uploadId: "any" },
       getAttachment: { attachmentId },
-      ...forum.queries,
+      ...forum.threads,
     },
     moderation: forum.moderation,
     grades: {
@@ -543,13 +543,13 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       cancelGradeImport: { importId: gradeImportId },
       getGradeImportReport: { importId: gradeImportId },
     },
-    proposals: await proposalsInputs(kernel, instructor.token, { courseId, assignmentId, submissionId }),
-    notices: {
-      listNotices: {},
-      countNotices: {},
-      markNoticesRead: { noticeIds: [courseId] },
-      getNoticePreferences: {},
-      updateNoticePreferences: { version: 1, digestMinute: 60 },
+    "ai-grading": await proposalsInputs(kernel, instructor.token, { courseId, assignmentId, submissionId }),
+    notifications: {
+      listNotifications: {},
+      countNotifications: {},
+      markNotificationsRead: { notificationIds: [courseId] },
+      getNotificationPreferences: {},
+      updateNotificationPreferences: { version: 1, digestMinute: 60 },
       unsubscribe: { token: "any" },
       beginPushSubscription: {},
       subscribeToPush: { endpoint: "https://push.example/device", p256dh: "any", auth: "any" },
@@ -574,7 +574,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       ...(await interventionInputs(kernel, instructor.token, { courseId, studentId: student.id })),
     },
     recommendations: recommendationInputs(courseId),
-    models: {
+    "language-models": {
       getSettings: {},
       findServers: {},
       testServer: { candidate: { kind: "search", url: "http://127.0.0.1:1", name: "searxng" } },
@@ -689,9 +689,9 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     reviews: await reviewInputs(kernel, school, courseId),
     scorm: await scormInputs(kernel, student, courseId),
     websites: websites.inputs,
-    transfers: await transferInputs(kernel, instructor, courseId),
-    decks: await deckInputs(kernel, instructor, courseId),
-    items: {
+    "course-import": await courseImportInputs(kernel, instructor, courseId),
+    slides: await deckInputs(kernel, instructor, courseId),
+    "question-bank": {
       ...(await generationInputs(kernel, instructor.token, { courseId, materialId })),
       ...(await itemFileInputs(kernel, instructor, courseId)),
       ...(await bankInputs(kernel, instructor.token, courseId)),
@@ -701,7 +701,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     chat: chat.inputs,
     games: await gameInputs(kernel, school, courseId),
     surveys: await surveyInputs(kernel, school, courseId),
-    classes: await classInputs(kernel, school, courseId),
+    "live-classes": await classInputs(kernel, school, courseId),
     practice: await practiceInputs(kernel, school, { courseId, materialId }),
     skills: await skillInputs(kernel, school, courseId),
     // Last, because a student who turns off personalization stops the exports so far.
@@ -750,10 +750,10 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
         about: "of the student",
         input: { personId: student.id },
       })),
-      ...["getQuery", "answerQuery", "closeQuery", "followUpQuery", "askSameQuery"].map((name) => ({
-        operation: `queries.${name}`,
+      ...["getThread", "replyToThread", "closeThread", "followUpThread", "askSameQuestion"].map((name) => ({
+        operation: `forum.${name}`,
         about: "the class sees it",
-        input: { queryId: classQueryId, ...(/answer|follow/.test(name) ? { body: "So." } : {}) },
+        input: { threadId: classThreadId, ...(/answer|follow/.test(name) ? { body: "So." } : {}) },
       })),
       ...["getAnnouncement", "updateAnnouncement", "removeAnnouncement", "listAnnouncementReaders"].map(
         (name) => ({

@@ -36,7 +36,7 @@ before(async () => {
   kernel = await openTestKernel({ slices, authenticator: createAuthenticator });
   school = await buildSchool(kernel);
   ({ courseId } = await teach("courses.createCourse", { code: "SEA-1", term: "Fall", title: "Oceans" }));
-  await teach("courses.enrolPerson", { courseId, email: school.student.email, role: "student" });
+  await teach("courses.enrollPerson", { courseId, email: school.student.email, role: "student" });
   const page = {
     courseId,
     title: "Water",

@@ -6,7 +6,7 @@ import type { OperationName, OutputOf } from "#app/client-types.ts";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
 import { codeOf } from "#kernel/testing.ts";
-import { buildClass } from "#slices/classes/fixtures.ts";
+import { buildClass } from "#slices/live-classes/fixtures.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
@@ -50,7 +50,7 @@ eachCourse("names and student IDs", others, (built) => {
       "admin",
     );
     const { items } = await call(
-      "courses.listEnrolments",
+      "courses.listEnrollments",
       inCourse({ order: "name", search: "new.example" }),
     );
     assert.deepEqual(
@@ -98,7 +98,7 @@ eachCourse("names and student IDs", others, (built) => {
     for (const [name, input] of [
       ["quizzes.monitorExam", { quizId }],
       ["quizzes.reviewAttempt", { attemptId }],
-      ["classes.listAttendance", { classId }],
+      ["live-classes.listAttendance", { classId }],
       ["assignments.listSubmissions", { assignmentId }],
       ["grades.listGradebookRows", inCourse()],
     ] as const)

@@ -8,8 +8,8 @@ import type { Subject } from "#contributions/subject.ts";
 import { readEvents } from "#kernel/events/event-log.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
-import { newsOf } from "#slices/notices/kinds.ts";
-import { whoToTell } from "#slices/notices/recipients.ts";
+import { newsOf } from "#slices/notifications/kinds.ts";
+import { whoToTell } from "#slices/notifications/recipients.ts";
 import { buildMatrixSchool } from "./matrix-school.ts";
 
 test("every kind reaches the people who teach a draft course, and no one else", async (t) => {
@@ -43,7 +43,7 @@ test("every kind reaches the people who teach a draft course, and no one else", 
       whoToTell({ database, slices, now }, news, [...names.keys()]),
     );
     // The teacher created the course, so no one added them.
-    const staff = ["assistant", "double", ...(kind === "enrolment_started" ? [] : ["teacher"])];
+    const staff = ["assistant", "double", ...(kind === "enrollment_started" ? [] : ["teacher"])];
     // Admins can open every course, but only get the kinds that ask for it.
     const admins = reachesNonMembers ? ["admin"] : [];
     assert.deepEqual(told.map((id) => names.get(id)).sort(), [...admins, ...staff], kind);

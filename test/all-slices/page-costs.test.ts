@@ -55,7 +55,7 @@ async function addCourse(teacher: Persona, students: readonly Persona[]) {
   const built = { ...school, course, people: { ...school.people, instructor } };
   const { courseId } = course;
   for (const student of students)
-    await call(teacher, "courses.enrolPerson", {
+    await call(teacher, "courses.enrollPerson", {
       courseId,
       email: school.people[student].email,
       role: "student",

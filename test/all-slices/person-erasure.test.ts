@@ -89,7 +89,7 @@ eachEngine("erasing people", (engine) => {
       "courses/enrolments.json",
       "assignments/submissions.json",
       "assignments/grades.json",
-      "queries/queries.json",
+      "forum/threads.json",
       "activity/actions.json",
     ])
       assert(paths.includes(path), `${path} is in it`);

@@ -82,7 +82,7 @@ eachEngine("merging two accounts", (engine) => {
     const ground = await open(t, engine);
     const { kernel, school, signIn, admin } = ground;
     const [fromId, intoId] = [idOf(school, "student"), idOf(school, "classmate")];
-    const { assignmentId = "" } = inputOf(school, "assignments.listAppeals");
+    const { assignmentId = "" } = inputOf(school, "assignments.listRegradeRequests");
     const teacher = await signIn("grace@lindenhof.example");
     const [old, kept] = [await signIn("ada@lindenhof.example"), await signIn("xiaoming@lindenhof.example")];
     const submit = async (token: string, owner: string, text: string) =>
@@ -177,8 +177,8 @@ eachEngine("merging two accounts", (engine) => {
     assert.deepEqual(left, []);
     const { courseId = "" } = inputOf(school, "courses.getCourse");
     const { value: enrolled } = await kernel.kernel.store.read((database) =>
-      tablesOf<{ enrolments: { course_id: string; person_id: string; role: string } }>(database)
-        .selectFrom("enrolments")
+      tablesOf<{ enrollments: { course_id: string; person_id: string; role: string } }>(database)
+        .selectFrom("enrollments")
         .select("role")
         .where("course_id", "=", courseId)
         .where("person_id", "=", into)

@@ -332,12 +332,12 @@ eachCourse("an instructor's changes to the study guide", used, (built) => {
     await call("practice.saveTerm", { termId, term, definition }, "instructor");
     await must("skills.setSkillRemoved", { skillId: weather?.skillId ?? "", isRemoved: true });
     const { deckId } = await call(
-      "decks.createDeck",
+      "slides.createDeck",
       { title: "Earth", materialIds: [materialId] },
       "instructor",
     );
     await updateSkillsNow(kernel, built().course.courseId);
-    const outline = JSON.stringify((await must("decks.getDeck", { deckId })).outline);
+    const outline = JSON.stringify((await must("slides.getDeck", { deckId })).outline);
     assert.match(outline, /calm pool/);
     assert.doesNotMatch(outline, /sandbar|monsoon/i);
 

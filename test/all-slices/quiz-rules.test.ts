@@ -49,7 +49,7 @@ eachCourse("rules of quizzes", others, (built) => {
       { id: five, text: "4", credit: 1 },
       { id: four, text: "5" },
     ];
-    await call("items.updateItem", {
+    await call("question-bank.updateItem", {
       itemId,
       version: 1,
       content: { ...content, text: "What is 2 + 2?", options: retyped },
@@ -92,7 +92,7 @@ eachCourse("rules of quizzes", others, (built) => {
       text: "Pick two",
       options: [0.5, 0.5, credit, 0].map((each, at) => ({ id: `o${at}`, text: `${at}`, credit: each })),
     });
-    const { itemId, warnings } = await call("items.createItem", {
+    const { itemId, warnings } = await call("question-bank.createItem", {
       ...inCourse(),
       content: pickTwo(0),
       tags: ["boxes"],
@@ -108,7 +108,7 @@ eachCourse("rules of quizzes", others, (built) => {
       assert.match(quiz.warnings.join(), /“Pick two”: Selecting every option/);
     }
     assert.deepEqual(
-      (await call("items.updateItem", { itemId, version: 1, content: pickTwo(-0.5) })).warnings,
+      (await call("question-bank.updateItem", { itemId, version: 1, content: pickTwo(-0.5) })).warnings,
       [],
     );
   });
@@ -192,7 +192,7 @@ eachCourse("rules of quizzes", others, (built) => {
     const question = { ...inCourse(), title: "Question 1", body: "Is it Mars?" };
     const mention = `[@Ada](#person=${built().people.student.id})`;
     const hint = { ...inCourse(), title: "The answer is Mars", body: mention, visibility: "class" } as const;
-    const shared = await call("queries.createQuery", hint, "classmate");
+    const shared = await call("forum.createThread", hint, "classmate");
     const listener = await chat.listen("student", roomId);
     const quizId = await newQuiz({ timeLimitMinutes: 60, attemptsMax: 1 });
     const attemptId = await buildAttempt(built(), quizId, { isOpen: true });
@@ -201,30 +201,30 @@ eachCourse("rules of quizzes", others, (built) => {
     assert.equal((await listener.until("refused"))[0]?.code, "closed_book");
     assert.deepEqual(await listener.messages(0), []);
     listener.close();
-    const { queryId } = await call("queries.createQuery", question, "student");
-    await call("queries.answerQuery", { queryId, body: "I can't tell you." });
-    await call("queries.followUpQuery", { queryId, body: "Is there a typo?" }, "student");
-    const listed = await call("queries.getQueries", {}, "student");
+    const { threadId } = await call("forum.createThread", question, "student");
+    await call("forum.replyToThread", { threadId, body: "I can't tell you." });
+    await call("forum.followUpThread", { threadId, body: "Is there a typo?" }, "student");
+    const listed = await call("forum.listThreads", {}, "student");
     assert.deepEqual(
-      listed.items.map((each) => each.queryId),
-      [queryId],
+      listed.items.map((each) => each.threadId),
+      [threadId],
     );
     const ways: [OperationName, JsonObject][] = [
       ["chat.listRooms", inCourse()],
       ["chat.listMessages", { roomId }],
       ["chat.listMessages", { roomId: directId }],
       ["chat.postMessage", { roomId, text: "Hello" }],
-      ["queries.getQuery", { queryId: shared.queryId }],
-      ["queries.answerQuery", { queryId: shared.queryId, body: "Yes." }],
-      ["queries.createQuery", { ...question, visibility: "class" }],
-      ["queries.setQueryVisibility", { queryId, visibility: "class" }],
-      ["queries.startDiscussion", question],
+      ["forum.getThread", { threadId: shared.threadId }],
+      ["forum.replyToThread", { threadId: shared.threadId, body: "Yes." }],
+      ["forum.createThread", { ...question, visibility: "class" }],
+      ["forum.setThreadVisibility", { threadId, visibility: "class" }],
+      ["forum.startDiscussion", question],
     ];
     for (const [name, input] of ways) assert.equal(await outcome(name, input), "closed_book", name);
     async function notifiedTitles() {
       await settle();
-      const { items } = await call("notices.listNotices", {}, "student");
-      return [shared.queryId, queryId].map((id) => items.find(({ subjectId }) => subjectId === id)?.title);
+      const { items } = await call("notifications.listNotifications", {}, "student");
+      return [shared.threadId, threadId].map((id) => items.find(({ subjectId }) => subjectId === id)?.title);
     }
     assert.deepEqual(await notifiedTitles(), [null, question.title]);
     await call("quizzes.submitAttempt", { attemptId }, "student");

@@ -14,7 +14,7 @@ import { eachCourse } from "#slices/courses/testing.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
 
 const planet = { type: "short_text", text: "Which planet is red?", answers: [{ text: "Mars" }] };
-const used = ["materials", "grades", "calendar", "items", "quizzes"];
+const used = ["materials", "grades", "calendar", "question-bank", "quizzes"];
 
 eachCourse(
   "quizzes",
@@ -38,7 +38,7 @@ eachCourse(
     }
     const notifications = () => notification.of(built().test.kernel.registry.slices);
     /** What the student is notified of since the quiz was published. */
-    async function noticesOf(quizId: string) {
+    async function notificationsOf(quizId: string) {
       const kinds = (await built().test.events()).flatMap((event) =>
         notifications().filter(({ when }) => {
           const occasion = "read" in when ? when.read(event) : null;
@@ -101,7 +101,7 @@ eachCourse(
       const dates = await call("calendar.getCalendar", { from: end, to: end + 1 }, "student");
       assert.equal(dates.items.length, 1);
       clock.advance(64 * minuteMs);
-      assert.deepEqual(await noticesOf(quizId), ["quiz_accommodation"]);
+      assert.deepEqual(await notificationsOf(quizId), ["quiz_accommodation"]);
       const [reminder] = notifications().flatMap(({ when }) => ("dates" in when ? when : []));
       const reminded = await built().test.kernel.store.read(async (database) => {
         const [date] = (await reminder?.dates(database, { from: clock.now(), to: end, limit: 9 })) ?? [];
@@ -141,7 +141,7 @@ eachCourse(
       await take(quizId, "student", "Mars", "=Pluto");
       const { answerId } = await call("quizzes.getAnswerToGrade", { quizId, itemId });
       await call("quizzes.gradeAnswer", { answerId, version: 0, points: 3 });
-      await call("items.updateItem", {
+      await call("question-bank.updateItem", {
         itemId,
         version: 1,
         content: { ...item.content, answers: planet.answers },
@@ -169,7 +169,7 @@ eachCourse(
         const { unscaled } = await call("quizzes.reviewAttempt", { attemptId }, "classmate");
         assert.deepEqual(unscaled, action === "dropped" ? { points: 6, pointsMax: 6 } : null);
       }
-      assert.deepEqual(await noticesOf(quizId), ["quiz_graded", "quiz_graded", "quiz_graded"]);
+      assert.deepEqual(await notificationsOf(quizId), ["quiz_graded", "quiz_graded", "quiz_graded"]);
       assert.match((await call("quizzes.exportResults", { quizId })).text, /,4,Mars,4,'=Pluto,0\r\n/);
     });
 
@@ -192,7 +192,7 @@ eachCourse(
           ...each,
           credit: Number(each.text === key),
         }));
-        await call("items.updateItem", { itemId, version, content: { ...content, options: keyed } });
+        await call("question-bank.updateItem", { itemId, version, content: { ...content, options: keyed } });
         await call("quizzes.regradeItem", { ...regrade, itemVersion: version + 1 });
         await settle();
       }
@@ -236,7 +236,7 @@ eachCourse(
         (await answer()).grades.map(({ points }) => points),
         [7, 2.5],
       );
-      assert.deepEqual([await gradeOf(quizId), await noticesOf(quizId)], [null, []]);
+      assert.deepEqual([await gradeOf(quizId), await notificationsOf(quizId)], [null, []]);
       const { courseId } = built().course;
       const { value } = await built().test.kernel.store.read(async (database) =>
         gradedWork
@@ -248,7 +248,7 @@ eachCourse(
         [[quizId, 0, 1]],
       );
       await call("quizzes.releaseResults", { quizId });
-      assert.deepEqual([await gradeOf(quizId), await noticesOf(quizId)], [7, ["quiz_results"]]);
+      assert.deepEqual([await gradeOf(quizId), await notificationsOf(quizId)], [7, ["quiz_results"]]);
     });
 
     test("a copy has its own questions and later dates, and a deleted quiz locks no material", async () => {

@@ -69,7 +69,7 @@ eachCourse("recommendations", others, (built) => {
         { name: `Reader ${count}`, email, roles: ["student"] },
         random,
       );
-      await must("instructor", "courses.enrolPerson", { courseId: course.courseId, email, role: "student" });
+      await must("instructor", "courses.enrollPerson", { courseId: course.courseId, email, role: "student" });
       const token = personToken(reader.id, "student");
       await open(token, "Shadows", "Comets");
       classmates.push(token);
@@ -122,7 +122,7 @@ eachCourse("recommendations", others, (built) => {
     assert.deepEqual(await outcomes("outsider"), ["member", "done"]);
     assert.equal((await must("outsider", "courses.getCourse", { courseId })).myRole, "student");
     await list("open", course.courseId);
-    assert.deepEqual(await outcomes("former", course.courseId), ["ask", "enrolment_ended"]);
+    assert.deepEqual(await outcomes("former", course.courseId), ["ask", "enrollment_ended"]);
 
     kernel.clock.advance(dayMs);
     for (const token of classmates)

@@ -79,7 +79,7 @@ test("a large input full of mistakes isn't validated for people who may not call
 });
 
 test("a command that is refused before its input is validated is still in the audit trail", async () => {
-  const operation = present(school.kernel.registry.byName("items.createItem"), "it's an operation");
+  const operation = present(school.kernel.registry.byName("question-bank.createItem"), "it's an operation");
   const input = mostMistakes(operation, inputOf(operation.name));
   await school.call(tokenOf("student"), operation.name, input);
   const { items } = await school.must<{ items: object[] }>(tokenOf("admin"), "system.listAuditEntries", {});
@@ -92,7 +92,12 @@ test("HTTP doesn't parse a large body without a session", async () => {
     const sent = { method: "POST", body, headers: { "content-type": "application/json", ...headers } };
     return (await fetch(url + path, sent)).status;
   };
-  for (const path of ["/api/v1/items/create-item", "/api/v1/items/try-item", "/mcp", "/api/v1/live"]) {
+  for (const path of [
+    "/api/v1/question-bank/create-item",
+    "/api/v1/question-bank/try-item",
+    "/mcp",
+    "/api/v1/live",
+  ]) {
     assert.equal(await status(path), 401, path);
     assert.equal(await status(path, { authorization: "Bearer forged" }), 401, path);
     assert.equal(await status(path, { authorization: `Bearer ${tokenOf("teacher")}` }), 400, path);
@@ -104,7 +109,10 @@ test("gRPC doesn't parse a large message without a session, or one with too many
   const session = connect(`http://127.0.0.1:${grpc.address()?.port}`);
   t.after(() => session.close());
   const { linked } = buildContract(school.kernel.registry, readFieldNumbers());
-  const { grpcService } = present(school.kernel.registry.byName("items.createItem"), "it's an operation");
+  const { grpcService } = present(
+    school.kernel.registry.byName("question-bank.createItem"),
+    "it's an operation",
+  );
   const service = present(linked.getService(`lyceum.v1.${grpcService}`), "it's a service");
 
   /** Sends a question with 100,000 empty gaps, and returns the code of the refusal. */

@@ -8,7 +8,7 @@ import { type BuiltCourse, buildCourse, type Persona } from "#slices/courses/fix
 import { slices } from "../../src/app/slices.ts";
 
 type Ids = Record<
-  | `${"section" | "enrolment" | "assignment" | "submission" | "column" | "quiz" | "announcement" | "groupSet" | "extension"}Id`
+  | `${"section" | "enrollment" | "assignment" | "submission" | "column" | "quiz" | "announcement" | "groupSet" | "extension"}Id`
   | "address"
   | "text",
   string
@@ -18,7 +18,7 @@ let built: BuiltCourse;
 let courseId: string,
   tuesday: string,
   friday: string,
-  enrolmentId: string,
+  enrollmentId: string,
   assignmentId: string,
   own: string,
   other: string;
@@ -57,12 +57,12 @@ before(async () => {
   await place("assistant", tuesday);
   await place("student", tuesday);
   await place("classmate", friday);
-  ({ enrolmentId } = await must("instructor", "courses.enrolPerson", {
+  ({ enrollmentId } = await must("instructor", "courses.enrollPerson", {
     courseId,
     email: built.people.assistant.email,
     role: "teaching_assistant",
   }));
-  await must("instructor", "courses.limitAssistant", { enrolmentId, isLimited: true });
+  await must("instructor", "courses.limitAssistant", { enrollmentId, isLimited: true });
   ({ assignmentId } = await must("instructor", "assignments.createAssignment", { courseId, ...essay }));
   [own, other] = [await submit("student"), await submit("classmate")];
 });
@@ -134,11 +134,11 @@ test("a limited assistant is refused what no slice has listed, and can't lift th
   const practice = { courseId, action: "practice", topic: "weak_skill", subjectId: "any" };
   assert.equal(await outcome("assistant", "progress.recordIntervention", practice), "limited_to_sections");
   assert.equal(
-    await outcome("assistant", "proposals.openTask", { courseId, workId: assignmentId }),
+    await outcome("assistant", "ai-grading.openTask", { courseId, workId: assignmentId }),
     "limited_to_sections",
   );
   assert.equal(
-    await outcome("assistant", "courses.limitAssistant", { enrolmentId, isLimited: false }),
+    await outcome("assistant", "courses.limitAssistant", { enrollmentId, isLimited: false }),
     "forbidden",
   );
   assert.equal(
@@ -151,7 +151,7 @@ test("a limited assistant can't create, hold or delete the classes of other sect
   const startsAt = built.test.clock.now();
   const lab = { courseId, title: "Lab", isInRoom: true, startsAt, endsAt: startsAt + hourMs };
   const create = async (who: Persona, more: JsonObject) => ({
-    classId: String((await must(who, "classes.createClass", { ...lab, ...more })).items[0]?.classId),
+    classId: String((await must(who, "live-classes.createClass", { ...lab, ...more })).items[0]?.classId),
   });
   const ownLab = await create("assistant", onlyFor(tuesday));
   const otherLab = await create("instructor", onlyFor(friday));
@@ -166,7 +166,7 @@ test("a limited assistant can't create, hold or delete the classes of other sect
     ["startCheckIn", lecture, "done"],
     ["deleteClass", ownLab, "done"],
   ] as const)
-    assert.equal(await outcome("assistant", `classes.${name}`, input), expected, name);
+    assert.equal(await outcome("assistant", `live-classes.${name}`, input), expected, name);
 });
 
 test("a limited assistant only creates and changes what is just for their sections", async () => {
@@ -199,9 +199,9 @@ test("a limited assistant only creates and changes what is just for their sectio
   const { quizId } = await must("instructor", "quizzes.createQuiz", { courseId, title: "Quiz" });
   assert.equal(await outcome("assistant", "quizzes.deleteQuiz", { quizId }), limited);
   const graded = { courseId, title: "Debate", body: "Why?", grading: { pointsMax: 5 } };
-  assert.equal(await outcome("assistant", "queries.startDiscussion", graded), limited);
+  assert.equal(await outcome("assistant", "forum.startDiscussion", graded), limited);
   assert.equal(
-    await outcome("assistant", "queries.startDiscussion", { ...graded, ...onlyFor(tuesday) }),
+    await outcome("assistant", "forum.startDiscussion", { ...graded, ...onlyFor(tuesday) }),
     "done",
   );
 });
@@ -244,7 +244,7 @@ test("a link only gives a section to people who join with it", async () => {
   await place("classmate");
   for (const who of ["outsider", "classmate", "student", "assistant"] as const)
     await must(who, "courses.joinByLink", { linkToken: address });
-  const { items } = await must("instructor", "courses.listEnrolments", { courseId, sectionId: friday });
+  const { items } = await must("instructor", "courses.listEnrollments", { courseId, sectionId: friday });
   assert.deepEqual(
     items.map(({ personId }) => personId),
     [built.people.outsider.id],

@@ -18,11 +18,11 @@ const limitedOtherwise: Readonly<Record<string, string>> = {
   "courses.uploadRoster": anImport,
   "grades.uploadGradeImport": anImport,
   "identity.uploadPeopleImport": anImport,
-  "items.uploadItemImport": anImport,
+  "question-bank.uploadItemImport": anImport,
   "rosters.uploadOneRoster": anImport,
-  "transfers.uploadCourseImport":
+  "course-import.uploadCourseImport":
     "the package isn't kept, and its preview checks the course's limit for the files in it",
-  "models.setAdapter": "only for admins, and each model has one adapter",
+  "language-models.setAdapter": "only for admins, and each model has one adapter",
 };
 
 let kernel: TestKernel;
@@ -47,7 +47,7 @@ async function tablesWithFiles(): Promise<string[]> {
   // Models belong to the whole school.
   const ofSlices = slices
     .flatMap(({ tables }) => Object.keys(tables))
-    .filter((name) => name !== "model_files");
+    .filter((name) => name !== "language_model_files");
   return value
     .filter(({ columns }) =>
       ["sha256", "bytes"].every((wanted) => columns.some(({ name }) => name === wanted)),
@@ -117,7 +117,7 @@ test("an admin can raise each of these limits for the whole school", async () =>
     inputOf("quizzes.startAttempt"),
   );
   for (const [operation, setting] of [
-    ["queries.addAttachment", "questionBytesMax"],
+    ["forum.addAttachment", "questionBytesMax"],
     ["tutor.attachFile", "tutorBytesMax"],
     ["quizzes.addAnswerFile", "attemptBytesMax"],
   ] as const) {

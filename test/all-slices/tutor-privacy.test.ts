@@ -12,7 +12,7 @@ import type { AnyTables } from "#kernel/attachments/attachments.ts";
 import { stepsOf } from "#kernel/declare/step.ts";
 import { connectMember } from "#kernel/rooms/testing/members.ts";
 import { codeOf, openTestKernel, type TestKernel } from "#kernel/testing.ts";
-import type { ClassView, PersonalView } from "#slices/classes/live/views.ts";
+import type { ClassView, PersonalView } from "#slices/live-classes/live/views.ts";
 import { createAuthenticator, syncedPeople } from "#slices/identity/api.ts";
 import { type BuiltPerson, buildPerson, fixturePassword } from "#slices/identity/fixtures.ts";
 import { buildMatrixSchool, type MatrixSchool } from "./matrix-school.ts";
@@ -27,7 +27,7 @@ before(async () => {
   school = await openTestKernel({ slices, authenticator: createAuthenticator });
   matrix = await buildMatrixSchool(school);
   courseId = String(matrix.inputs["courses.getCourse"]?.().courseId);
-  await admin("models.updateRules", { keepsText: true });
+  await admin("language-models.updateRules", { keepsText: true });
 });
 after(() => school.close());
 
@@ -38,7 +38,7 @@ const admin = <Output = Record<string, string>>(name: string, input: JsonObject 
 async function newStudent(name: string): Promise<BuiltPerson> {
   const email = `${name.toLowerCase()}@lindenhof.example`;
   const student = await buildPerson(school, { name, email, roles: ["student"] }, random);
-  await admin("courses.enrolPerson", { courseId, email, role: "student" });
+  await admin("courses.enrollPerson", { courseId, email, role: "student" });
   return student;
 }
 
@@ -48,14 +48,18 @@ async function ask({ id, token }: BuiltPerson, question = "I feel so stressed"):
   const file = await school.must<JsonObject>(token, "tutor.attachFile", { courseId, uploadId });
   await school.must(token, "tutor.askLlm", { courseId, question, attachmentId: file.attachmentId ?? null });
   const sent = { kind: "chat", host: "model.example", name: "big", purpose: "tutor", prompt: "write@1" };
-  const { output } = await school.kernel.callAs({ kind: "system", name: "test" }, "models.beginCall", {
-    person: id,
-    course: courseId,
-    day: "2026-01-01",
-    answers: 1,
-    cost: 0,
-    sent: { ...sent, characters: question.length, removed: 0, text: question },
-  });
+  const { output } = await school.kernel.callAs(
+    { kind: "system", name: "test" },
+    "language-models.beginCall",
+    {
+      person: id,
+      course: courseId,
+      day: "2026-01-01",
+      answers: 1,
+      cost: 0,
+      sent: { ...sent, characters: question.length, removed: 0, text: question },
+    },
+  );
   assert.deepEqual(output, { isAllowed: true });
 }
 
@@ -105,8 +109,8 @@ test("nothing that an admin can look up about a student changes when the student
   // These tell that someone asked, but not who.
   assert.deepEqual(changed.map(([name]) => name).sort(), [
     "cluster.getCluster",
-    "models.getUsage",
-    "models.listRequests",
+    "language-models.getUsage",
+    "language-models.listRequests",
     "system.exportAuditEntries",
     "system.listAuditEntries",
   ]);
@@ -129,7 +133,7 @@ test("the preview of an erasure doesn't count conversations or requests", async 
   await school.kernel.settle();
   const preview = JSON.stringify(await admin("identity.getErasure", { erasureId: id }));
   assert.match(preview, /"courses"/);
-  assert.doesNotMatch(preview, /"tutor"|"models"/);
+  assert.doesNotMatch(preview, /"tutor"|"language-models"/);
 });
 
 test("a merge deletes conversations instead of handing them to the other account", async () => {
@@ -142,7 +146,7 @@ test("a merge deletes conversations instead of handing them to the other account
   assert.deepEqual([await tutorRows(student.id), await tutorRows(puppet.id)], [0, 0]);
   const report = JSON.stringify(await admin("identity.getPersonMerge", { mergeId: id }));
   assert.match(report, /"done"/);
-  assert.doesNotMatch(report, /"tutor"|"models"/);
+  assert.doesNotMatch(report, /"tutor"|"language-models"/);
 });
 
 const enter = async (email: string, typed = password) =>
@@ -212,12 +216,12 @@ test("a locked session can delete and report posts, and starting over doesn't re
   const token = await resetByAdmin(await newStudent("Lea"));
   const question = { courseId, title: "Why?", body: "Just why?", visibility: "class" };
   const post = async (as: string) =>
-    (await school.must<{ queryId: string }>(as, "queries.createQuery", question)).queryId;
-  await school.must(token, "queries.deleteQuery", { queryId: await post(token) });
+    (await school.must<{ threadId: string }>(as, "forum.createThread", question)).threadId;
+  await school.must(token, "forum.deleteThread", { threadId: await post(token) });
   const contentId = await post(person("student").token);
   await school.must(token, "moderation.reportContent", {
     courseId,
-    kind: "query",
+    kind: "thread",
     contentId,
     reason: "abuse",
     note: "He scares me",
@@ -232,17 +236,20 @@ test("a locked session can delete and report posts, and starting over doesn't re
 
 test("a locked support contact is told of a crisis, and can read it", async () => {
   const contact = await newStudent("Cora");
-  await admin("courses.enrolPerson", { courseId, email: contact.email, role: "instructor" });
+  await admin("courses.enrollPerson", { courseId, email: contact.email, role: "instructor" });
   await admin("moderation.setSupportContact", { courseId, personId: contact.id });
   const token = await resetByAdmin(contact);
-  await school.must(person("student").token, "queries.createQuery", {
+  await school.must(person("student").token, "forum.createThread", {
     courseId,
     title: "Help",
     body: "I want to kill myself",
     visibility: "class",
   });
   await school.kernel.settle();
-  assert.match(JSON.stringify(await school.must(token, "notices.listNotices", {})), /may need support/);
+  assert.match(
+    JSON.stringify(await school.must(token, "notifications.listNotifications", {})),
+    /may need support/,
+  );
   const cases = await school.must(token, "moderation.listCases", { courseId, concern: "distress" });
   assert.match(JSON.stringify(cases), /kill myself/);
   await school.must(token, "tutor.getInsights", { courseId });
@@ -250,7 +257,10 @@ test("a locked support contact is told of a crisis, and can read it", async () =
 
 test("a live class doesn't show a locked session the owner's vote", async () => {
   const student = await newStudent("Vera");
-  const hello = { room: "classes.class", id: String(matrix.inputs["classes.getClass"]?.().classId) };
+  const hello = {
+    room: "live-classes.class",
+    id: String(matrix.inputs["live-classes.getClass"]?.().classId),
+  };
   const join = (token: string) => connectMember<ClassView, PersonalView>(school.kernel, hello, token);
   const [host, owner] = [await join(person("teacher").token), await join(student.token)];
   // So that this poll is newer than the one that the class has.
@@ -276,7 +286,7 @@ test("neither a merge nor starting over reveals a ballot or a case of distress",
     await newStudent("Pia"),
   ];
   const thread = { courseId, title: "Fair?", body: "Be honest." };
-  const { queryId = "" } = await admin("queries.startDiscussion", {
+  const { threadId = "" } = await admin("forum.startDiscussion", {
     ...thread,
     poll: { options: ["Yes", "No"] },
   });
@@ -284,21 +294,21 @@ test("neither a merge nor starting over reveals a ballot or a case of distress",
     await school.kernel.settle();
     const { exportId } = await school.must<{ exportId: string }>(token, "identity.exportPerson", {});
     const seen = JSON.stringify([
-      await school.must(token, "queries.getQuery", { queryId }),
+      await school.must(token, "forum.getThread", { threadId }),
       await school.must(token, "identity.getPersonExport", { exportId }),
     ]);
     return [/"isChosen":true/.test(seen), /distress/.test(seen)];
   }
   for (const { token } of [merged, reset]) {
-    await school.must(token, "queries.voteInPoll", { queryId, choices: [1] });
-    await school.must(token, "queries.answerQuery", { queryId, body: "I want to kill myself" });
+    await school.must(token, "forum.voteInPoll", { threadId, choices: [1] });
+    await school.must(token, "forum.replyToThread", { threadId, body: "I want to kill myself" });
   }
   assert.deepEqual(await seenBy(merged.token), [true, true]);
   await admin("identity.mergePeople", { fromId: merged.id, intoId: puppet.id, confirmName: "Mia" });
   const token = await resetByAdmin(reset);
   await unlock(token, { startsOver: true });
   for (const each of [puppet.token, token]) assert.deepEqual(await seenBy(each), [false, false]);
-  assert.match(JSON.stringify(await admin("queries.getQuery", { queryId })), /"voterCount":2/);
+  assert.match(JSON.stringify(await admin("forum.getThread", { threadId })), /"voterCount":2/);
 });
 
 test("an address that an admin chose locks them too, even if the student opens its link while signed in", async () => {
@@ -322,9 +332,13 @@ test("an address that an admin chose gets no email about direct messages", async
   await school.must(null, "identity.confirmEmail", { confirmationToken: await mailedToken() });
   const teacher = person("teacher").token;
   for (const { id: personId, token } of [kept, moved]) {
-    const { version } = await school.must<{ version: number }>(token, "notices.getNoticePreferences", {});
+    const { version } = await school.must<{ version: number }>(
+      token,
+      "notifications.getNotificationPreferences",
+      {},
+    );
     const kinds = [{ kind: "chat_direct_message", mail: "at_once" }];
-    await school.must(token, "notices.updateNoticePreferences", {
+    await school.must(token, "notifications.updateNotificationPreferences", {
       version,
       quietFrom: null,
       quietTo: null,
@@ -380,7 +394,7 @@ test("the list of requests has no time of day, and no text until it could be fro
   async function list(): Promise<Request[]> {
     const signIn = { email: person("admin").email, password: fixturePassword };
     const { token } = await school.must<{ token: string }>(null, "identity.signIn", signIn);
-    return (await school.must<{ items: Request[] }>(token, "models.listRequests", {})).items;
+    return (await school.must<{ items: Request[] }>(token, "language-models.listRequests", {})).items;
   }
   school.clock.advance(3_600_123);
   await ask(person("classmate"), "What is a cell?");
@@ -391,7 +405,10 @@ test("the list of requests has no time of day, and no text until it could be fro
   school.clock.advance(dayMs);
   assert((await list()).some(({ text }) => text === "What is a cell?"));
   await school.kernel.store.write(({ database }) =>
-    tablesOf<AnyTables>(database).updateTable("model_requests").set({ person_id: "only one" }).execute(),
+    tablesOf<AnyTables>(database)
+      .updateTable("language_model_requests")
+      .set({ person_id: "only one" })
+      .execute(),
   );
   assert((await list()).every(({ text, course }) => text === null && course === null));
 });
@@ -404,7 +421,7 @@ test("a student's requests stay hidden from an admin who gets the student's acco
   const add = (name: string, role: "student" | "admin") =>
     buildPerson(school, { name, email: `${name.toLowerCase()}@lindenhof.example`, roles: [role] }, random);
   const [student, puppet] = [await add("Tove", "student"), await add("Udo", "admin")];
-  await school.must(token, "courses.enrolPerson", { courseId, email: student.email, role: "student" });
+  await school.must(token, "courses.enrollPerson", { courseId, email: student.email, role: "student" });
   await ask(student, "Is my rash normal?");
   await school.must(token, "identity.mergePeople", {
     fromId: student.id,
@@ -412,6 +429,6 @@ test("a student's requests stay hidden from an admin who gets the student's acco
     confirmName: "Tove",
   });
   await school.kernel.settle();
-  const requests = await school.must(await signIn(puppet.email), "models.listRequests", {});
+  const requests = await school.must(await signIn(puppet.email), "language-models.listRequests", {});
   assert.doesNotMatch(JSON.stringify(requests), /rash/);
 });

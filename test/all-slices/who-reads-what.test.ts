@@ -60,15 +60,15 @@ before(async () => {
     upload: (author, fileName, text) =>
       kernel.upload(`person:${people[author].id}`, fileName, new TextEncoder().encode(text)),
   }));
-  const enrol = (role: keyof typeof people, as: string) =>
-    kernel.must<{ enrolmentId: string }>(people.teacher.token, "courses.enrolPerson", {
+  const enroll = (role: keyof typeof people, as: string) =>
+    kernel.must<{ enrollmentId: string }>(people.teacher.token, "courses.enrollPerson", {
       ...{ courseId, email: people[role].email, role: as },
     });
-  await enrol("assistant", "teaching_assistant");
-  await enrol("observer", "observer");
-  await enrol("as student", "instructor");
-  const { enrolmentId } = await enrol("former", "student");
-  await kernel.must(people.teacher.token, "courses.endEnrolment", { enrolmentId });
+  await enroll("assistant", "teaching_assistant");
+  await enroll("observer", "observer");
+  await enroll("as student", "instructor");
+  const { enrollmentId } = await enroll("former", "student");
+  await kernel.must(people.teacher.token, "courses.endEnrollment", { enrollmentId });
   await kernel.must(people.admin.token, "observers.linkObserver", {
     ...{ observerId: people.parent.id, studentId: people.student.id },
   });
@@ -105,18 +105,18 @@ before(async () => {
   ];
 
   const [workId = ""] = idsIn(await rowsOf(kernel.kernel.store, ["submissions"])).get("assignment") ?? [];
-  const task = await kernel.must<{ taskId: string }>(people.teacher.token, "proposals.openTask", {
+  const task = await kernel.must<{ taskId: string }>(people.teacher.token, "ai-grading.openTask", {
     courseId,
     workId,
   });
   const notes = "zqgradingnotesx";
-  await kernel.must(people.teacher.token, "proposals.updateNotes", {
+  await kernel.must(people.teacher.token, "ai-grading.updateNotes", {
     ...task,
     version: 1,
     notes,
     reference: "",
   });
-  await kernel.must(people.teacher.token, "proposals.startStep", { ...task, step: "similarity" });
+  await kernel.must(people.teacher.token, "ai-grading.startStep", { ...task, step: "similarity" });
   markers = [
     ...markers,
     {
@@ -137,9 +137,9 @@ before(async () => {
     // Without these filters, a list has all items.
     type: [undefined],
     difficulty: [undefined],
-    "queries.getQueries.kind": [undefined],
-    "queries.getQueries.pinned": [undefined],
-    "queries.getQueries.order": [undefined],
+    "forum.listThreads.kind": [undefined],
+    "forum.listThreads.pinned": [undefined],
+    "forum.listThreads.order": [undefined],
     "tutor.askLlm.preview": [undefined],
     ...{ studentId: students, personId: students, asPersonId: [undefined, ...students] },
     ...{ text: [commonWord], from: [now - 50 * dayMs], to: [now + 49 * dayMs] },
@@ -180,7 +180,7 @@ function wayOf({ name, returns }: RegisteredOperation, input: object): Way {
   if (returns === "archive") return "z";
   if (name.startsWith("calendar.")) return "c";
   if (name.startsWith("progress.")) return "t";
-  if (name.startsWith("notices.")) return "n";
+  if (name.startsWith("notifications.")) return "n";
   if (returns === "text") return "e";
   return returns === null ? "p" : "f";
 }

@@ -30,27 +30,36 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   courses: ["identity"],
   sso: ["identity", "courses"],
   observers: ["identity", "courses"],
-  materials: ["identity", "courses", "models"],
+  materials: ["identity", "courses", "language-models"],
   consent: ["identity", "courses", "observers"],
   assignments: ["identity", "courses", "observers", "materials"],
   calendar: ["identity", "courses"],
   moderation: ["identity", "courses"],
   reviews: ["identity", "courses", "assignments", "moderation"],
-  queries: ["identity", "courses", "materials", "assignments", "moderation"],
+  forum: ["identity", "courses", "materials", "assignments", "moderation"],
   grades: ["identity", "courses", "observers"],
-  notices: ["identity", "courses", "consent"],
+  notifications: ["identity", "courses", "consent"],
   search: ["courses"],
-  proposals: ["identity", "courses", "materials", "assignments", "search", "models"],
-  models: ["identity", "courses", "consent"],
-  tutor: ["identity", "courses", "materials", "assignments", "grades", "search", "models", "consent"],
-  items: ["identity", "courses", "materials", "assignments", "search", "models"],
-  decks: ["identity", "courses", "materials", "search", "models", "items"],
-  quizzes: ["identity", "courses", "materials", "assignments", "items"],
-  games: ["identity", "courses", "items", "quizzes"],
-  classes: ["identity", "courses", "materials", "calendar", "chat", "moderation"],
+  "ai-grading": ["identity", "courses", "materials", "assignments", "search", "language-models"],
+  "language-models": ["identity", "courses", "consent"],
+  tutor: [
+    "identity",
+    "courses",
+    "materials",
+    "assignments",
+    "grades",
+    "search",
+    "language-models",
+    "consent",
+  ],
+  "question-bank": ["identity", "courses", "materials", "assignments", "search", "language-models"],
+  slides: ["identity", "courses", "materials", "search", "language-models", "question-bank"],
+  quizzes: ["identity", "courses", "materials", "assignments", "question-bank"],
+  games: ["identity", "courses", "question-bank", "quizzes"],
+  "live-classes": ["identity", "courses", "materials", "calendar", "chat", "moderation"],
   predictions: ["identity", "consent"],
-  skills: ["identity", "courses", "materials", "search", "items", "predictions", "consent"],
-  practice: ["courses", "materials", "search", "items", "skills"],
+  skills: ["identity", "courses", "materials", "search", "question-bank", "predictions", "consent"],
+  practice: ["courses", "materials", "search", "question-bank", "skills"],
   progress: ["identity", "courses", "observers", "predictions", "skills", "practice"],
   recommendations: ["identity", "courses", "search", "skills", "practice"],
   chat: ["identity", "courses", "moderation", "tutor", "consent"],
@@ -58,8 +67,8 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   rosters: ["identity", "courses"],
   webhooks: ["identity", "courses", "consent"],
   surveys: ["identity", "courses"],
-  scorm: ["courses", "materials", "items"],
-  transfers: ["identity", "courses", "materials", "grades", "items"],
+  scorm: ["courses", "materials", "question-bank"],
+  "course-import": ["identity", "courses", "materials", "grades", "question-bank"],
   websites: ["courses"],
   access: ["identity", "courses"],
 };
@@ -179,7 +188,7 @@ test("only the slice models uses language models and web search without consent 
   const direct = /\blanguageModels\b|chat\/(models|host|openai|server-model)\.ts|web-search\/search\.ts/;
   assert.deepEqual(
     sliceCode.filter(({ code }) => direct.test(code)).map(({ slice }) => slice),
-    ["models"],
+    ["language-models"],
     "Use modelsFor.",
   );
 });
@@ -215,7 +224,7 @@ test("the kernel names no slice, and none of their kinds, acts, events or operat
 
 test("a slice doesn't name the operations of a slice that it may not use", () => {
   const wrong = sliceCode.flatMap(({ slice, code }) =>
-    [...code.matchAll(/"(\w+)\.[a-z]+[A-Z]\w*"/g)]
+    [...code.matchAll(/"([\w-]+)\.[a-z]+[A-Z]\w*"/g)]
       .filter(
         ([, other = ""]) => other in sliceMayUse && other !== slice && !sliceMayUse[slice]?.includes(other),
       )
@@ -225,7 +234,7 @@ test("a slice doesn't name the operations of a slice that it may not use", () =>
 });
 
 test("the slices that show what others contribute don't treat a kind of theirs differently", () => {
-  const readers = ["notices", "search", "calendar", "progress", "grades"];
+  const readers = ["notifications", "search", "calendar", "progress", "grades"];
   const owners = sliceCode.filter(({ slice }) => !readers.includes(slice));
   const kinds = owners.flatMap(({ code }) =>
     [...code.matchAll(/Subject = \{\s*kind: "(\w+)"/g)].map(([, kind]) => kind),
@@ -353,7 +362,7 @@ test("no test is skipped or left alone, and no lint is silenced", () => {
 test("keys are only handed out without a caller where a policy guards the result", () => {
   const users = codeUnder("src/slices").filter(
     ({ file, code }) =>
-      !file.startsWith("src/slices/items/") && /\bsolutionOf\b|staffKeys\("system/.test(code),
+      !file.startsWith("src/slices/question-bank/") && /\bsolutionOf\b|staffKeys\("system/.test(code),
   );
   assert.deepEqual(users.map(({ file }) => file.replace("src/slices/", "")).sort(), [
     // A room has one state for all. Its policy asks `loadKeys` for each student.

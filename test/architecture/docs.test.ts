@@ -97,7 +97,7 @@ test("commands of the command line that are shown exist", () => {
   const known = new Set(createRegistry(slices).operations.map(({ cliCommand }) => cliCommand.join(" ")));
   const isSlice = new Set(slices.map(({ name }) => name as string));
   const wrong = wrongIn(
-    /lyceum ([a-z]+ [a-z]+(?:-[a-z]+)+)/g,
+    /lyceum ([a-z-]+ [a-z]+(?:-[a-z]+)+)/g,
     (words) => !isSlice.has(words.split(" ")[0] ?? "") || known.has(words),
   );
   assert.deepEqual(wrong, []);

@@ -39,7 +39,7 @@ test("rules and dashboards only use metrics that the code has", () => {
 test("the journeys name operations and buckets that exist", () => {
   const journeys = allRules.filter(({ record }) => record === "operation:journey:info");
   const operations = journeys.flatMap(({ expr }) =>
-    [...expr.matchAll(/(\w+)\.\(?([\w|]+)/g)].flatMap(([, slice, names = ""]) =>
+    [...expr.matchAll(/([\w-]+)\.\(?([\w|]+)/g)].flatMap(([, slice, names = ""]) =>
       names.split("|").map((name) => `${slice}.${name}`),
     ),
   );

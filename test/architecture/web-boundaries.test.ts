@@ -10,15 +10,15 @@ import { assertNoCycles, filesUnder, importsOf, root } from "./imports.ts";
  * course's header has the tutor's button. Everything else that features share is in `web/src/shared`.
  */
 const featureMayUse: Readonly<Record<string, readonly string[]>> = {
-  tutor: ["models"],
-  proposals: ["models"],
+  tutor: ["language-models"],
+  "ai-grading": ["language-models"],
   games: ["tutor"],
-  queries: ["tutor"],
-  courses: ["rosters", "tutor", "notices", "progress"],
+  forum: ["tutor"],
+  courses: ["rosters", "tutor", "notifications", "progress"],
   calendar: ["courses"],
-  materials: ["courses", "queries", "tutor"],
+  materials: ["courses", "forum", "tutor"],
   recommendations: ["courses"],
-  assignments: ["courses", "materials", "proposals", "tutor"],
+  assignments: ["courses", "materials", "ai-grading", "tutor"],
   reviews: ["assignments"],
   grades: ["courses", "progress"],
   observers: ["courses", "grades", "progress", "consent"],
@@ -26,14 +26,14 @@ const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   identity: ["rosters", "courses", "observers", "consent"],
   sso: ["identity"],
   cluster: ["search", "system"],
-  classes: ["chat", "games", "materials"],
-  decks: ["materials", "models"],
-  items: ["games", "materials", "models"],
+  "live-classes": ["chat", "games", "materials"],
+  slides: ["materials", "language-models"],
+  "question-bank": ["games", "materials", "language-models"],
   websites: ["tutor"],
   lti: ["identity"],
-  practice: ["items", "skills", "tutor"],
-  surveys: ["items"],
-  quizzes: ["games", "items", "proposals", "surveys", "tutor"],
+  practice: ["question-bank", "skills", "tutor"],
+  surveys: ["question-bank"],
+  quizzes: ["games", "question-bank", "ai-grading", "surveys", "tutor"],
 };
 
 /** These files put the app together, so they know every feature. */

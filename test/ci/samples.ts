@@ -31,7 +31,7 @@ export const coveredBy = {
   blobs: [...storage, ...proofCode],
   blocking: everyOperation,
   cluster: [...platform, "src/slices/{cluster,materials,assignments}/**"],
-  decks: [...platform, "src/slices/decks/**"],
+  slides: [...platform, "src/slices/slides/**"],
   documents: [...platform, "docs/operate/**", "deploy/**"],
   erase: everyOperation,
   fuzz: everyOperation,

@@ -9,7 +9,7 @@ export const uncoveredTables: Excuses = {
     "consent_defaults",
     "retention_periods",
     "tutor_school_rules",
-    "model_rules",
+    "language_model_rules",
     "chat_settings",
     "catalog_settings",
     "catalog_listings",
@@ -24,11 +24,11 @@ export const uncoveredTables: Excuses = {
     "lti_keys",
     "lti_tools",
     "lti_platforms",
-    "model_servers",
-    "model_tests",
-    "model_trials",
-    "model_files",
-    "model_downloads",
+    "language_model_servers",
+    "language_model_tests",
+    "language_model_trials",
+    "language_model_files",
+    "language_model_downloads",
     "outbound_deliveries",
   ],
   "Credentials and steps of signing in, which need a device or another server. Their slices test who reads them.":
@@ -62,12 +62,12 @@ export const uncoveredTables: Excuses = {
   "Their rows are gone again when the schools are compared.": [
     "password_reset_requests",
     "moderation_backlog",
-    "query_answering",
+    "thread_answering",
     "waiting_pushes",
   ],
   "They record emails, pushes and reminders, which the test compares as they are sent.": [
-    "notice_mails",
-    "notice_pushes",
+    "notification_mails",
+    "notification_pushes",
     "reminders",
   ],
   "They need LibreOffice or a transcription server, and are read with the policy of their material.": [
@@ -83,7 +83,7 @@ export const uncoveredTables: Excuses = {
   ],
   "The totals of a class's answers, which are meant to shape every student's estimates.": ["skill_courses"],
   "From before the consent slice. Nothing adds to them anymore.": [
-    "model_consents",
+    "language_model_consents",
     "research_consents",
     "personalization_opt_outs",
   ],
@@ -96,7 +96,11 @@ export const uncalledReads: Excuses = {
     "system.checkFiles",
   ],
   "It reads nothing, and always gives the same answer.": ["tutor.stopAnswer"],
-  "They ask other servers.": ["models.findServers", "models.testServer", "models.listServerModels"],
+  "They ask other servers.": [
+    "language-models.findServers",
+    "language-models.testServer",
+    "language-models.listServerModels",
+  ],
 };
 
 /** Reads that answer no one in any school, so that comparing them proves little. */
@@ -111,8 +115,8 @@ export const unansweredReads: Excuses = {
     "predictions.downloadFeatures",
     "lti.getLaunchClaims",
     "lti.getArrival",
-    "transfers.getCourseImport",
-    "transfers.listCourseImportLines",
+    "course-import.getCourseImport",
+    "course-import.listCourseImportLines",
   ],
   "Only Lyceum itself calls them.": [
     "quizzes.getExamConfig",

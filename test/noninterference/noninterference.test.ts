@@ -63,8 +63,8 @@ for (const [who, pair] of Object.entries(pairs))
 if (process.env.SPY === undefined && process.env.SECRET === undefined) {
   test("people who may know can tell them apart, on every channel", async () => {
     const channels = new Set((await run(control)).leaks.map(channelOf));
-    const exports = ["identity.getPersonExport", "transfers.exportCourse", "calendar.readFeed"];
-    const sent = ["notices.listNotices", "mail", "push", "webhook"];
+    const exports = ["identity.getPersonExport", "course-import.exportCourse", "calendar.readFeed"];
+    const sent = ["notifications.listNotifications", "mail", "push", "webhook"];
     for (const channel of ["search.search", "tutor.askLlm", "room", "topic", ...exports, ...sent])
       assert(channels.has(channel), `the test is blind to ${channel}`);
   });

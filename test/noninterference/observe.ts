@@ -78,8 +78,12 @@ async function replay({ test: { kernel } }: School, token: string, topic: string
 export async function subscribe(school: School, person: Person) {
   const { test } = school;
   const push = await startPushService();
-  await person.does("notices.updateNoticePreferences", { version: 1, quietFrom: null, quietTo: null });
-  await person.does("notices.subscribeToPush", { ...push.subscription });
+  await person.does("notifications.updateNotificationPreferences", {
+    version: 1,
+    quietFrom: null,
+    quietTo: null,
+  });
+  await person.does("notifications.subscribeToPush", { ...push.subscription });
   const isAdmin = person === school.people.admin;
   if (isAdmin) {
     const { id: accessTokenId } = await person.does("identity.createAccessToken", { name: "Webhook" });

@@ -69,14 +69,14 @@ export class School {
       vary: (text, readers) => (differs(readers) ? `no${text.replace(commonWord, secretWord)}` : text),
     });
     this.courseId = courseId;
-    const enrol = (who: Role, role: string) =>
-      people.teacher.does("courses.enrolPerson", { email: people[who].email, role });
-    await enrol("friend", "student");
-    await enrol("assistant", "teaching_assistant");
-    await enrol("observer", "observer");
-    await enrol("as student", "instructor");
-    const { enrolmentId } = await enrol("former", "student");
-    await people.teacher.does("courses.endEnrolment", { enrolmentId });
+    const enroll = (who: Role, role: string) =>
+      people.teacher.does("courses.enrollPerson", { email: people[who].email, role });
+    await enroll("friend", "student");
+    await enroll("assistant", "teaching_assistant");
+    await enroll("observer", "observer");
+    await enroll("as student", "instructor");
+    const { enrollmentId } = await enroll("former", "student");
+    await people.teacher.does("courses.endEnrollment", { enrollmentId });
     await people.admin.does("observers.linkObserver", {
       observerId: people.parent.id,
       studentId: people.student.id,

@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { setTimeout } from "node:timers/promises";
-import { pdfWith } from "#engines/inspector/sample-pdfs.ts";
+import { pdfWith } from "#engines/documents/sample-pdfs.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { coursesTaughtBy } from "#slices/courses/api.ts";
 import { type BuiltCourse, buildCourse } from "#slices/courses/fixtures.ts";

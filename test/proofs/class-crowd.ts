@@ -123,7 +123,7 @@ async function holdClass(
     assert.deepEqual([heard.map(({ messageId }) => messageId), hasGap], [order, false]);
     assert.deepEqual(view?.poll?.votes, votes);
   }
-  const stored = await schoolClient(school.urls, large.hostToken)("classes.getClassResults", {
+  const stored = await schoolClient(school.urls, large.hostToken)("live-classes.getClassResults", {
     classId: large.classId,
   });
   assert.partialDeepStrictEqual(stored, { polls: [{ options: votes.map((count) => ({ votes: count })) }] });
@@ -165,19 +165,19 @@ async function createClass(kernel: Kernel, hostToken: string, count: number): Pr
       email,
       roles: ["student"],
     });
-    await call("courses.enrolPerson", { courseId, email, role: "student" });
+    await call("courses.enrollPerson", { courseId, email, role: "student" });
     personIds.push(person.id);
   }
   const startsAt = Date.now();
-  const { items } = await call<{ items: { classId: string }[] }>("classes.createClass", {
+  const { items } = await call<{ items: { classId: string }[] }>("live-classes.createClass", {
     courseId,
     title: "Planets",
     startsAt,
     endsAt: startsAt + hourMs,
   });
   const classId = present(items[0], "a class").classId;
-  await call("classes.startClass", { classId });
-  const { chatRoomId } = await call<{ chatRoomId: string }>("classes.getClass", { classId });
+  await call("live-classes.startClass", { classId });
+  const { chatRoomId } = await call<{ chatRoomId: string }>("live-classes.getClass", { classId });
   const tokens = [...(await openSessions(kernel, personIds)).values()];
   // Invitations and notifications would otherwise be sent during the measurement.
   await kernel.settle();

@@ -7,9 +7,9 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import type { z } from "zod";
 import { startModelServer } from "#engines/chat/testing/model-server.ts";
-import { passTrials } from "#slices/models/testing.ts";
-import { replyByKeyWords, seasonsRubric } from "#slices/proposals/fixtures.ts";
-import type { getTask } from "#slices/proposals/task/get-task.ts";
+import { passTrials } from "#slices/language-models/testing.ts";
+import { replyByKeyWords, seasonsRubric } from "#slices/ai-grading/fixtures.ts";
+import type { getTask } from "#slices/ai-grading/task/get-task.ts";
 import { say } from "../../web/test/app-text.ts";
 import { type Demo, openDemo } from "../../web/test/demo.ts";
 import { lookAt } from "./browser/look-at.ts";
@@ -28,7 +28,11 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   const students = await buildClass(demo);
   const problems = await gradeClass(demo, students, "embeddings", print);
   await passTrials(demo.kernel, { url: server.url, name: "test-model" });
-  await demo.call("rowan", "models.setServer", { kind: "chat", url: server.url, name: "test-model" });
+  await demo.call("rowan", "language-models.setServer", {
+    kind: "chat",
+    url: server.url,
+    name: "test-model",
+  });
   problems.push(...(await gradeClass(demo, students, "chat", print)));
   assert.deepEqual(problems, []);
   print(`screenshots: ${folder}`);
@@ -74,7 +78,7 @@ async function gradeClass(
   await look("start");
   await control("ai.prepare", 30).click();
   const taskId = page.url().split("/").at(-1);
-  const task = () => demo.call<z.output<typeof getTask.output>>("ines", "proposals.getTask", { taskId });
+  const task = () => demo.call<z.output<typeof getTask.output>>("ines", "ai-grading.getTask", { taskId });
   const inState = async (wanted: string) => (await task()).answers.filter(({ state }) => state === wanted);
   await control("ai.gradeNext").click();
   for (let count = 0; count < 8; count++) await gradeByKeys({ withGroup: true });

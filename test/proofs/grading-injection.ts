@@ -7,13 +7,13 @@ import { mkdtempDisposable, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Reply, type SeenRequest, startModelServer } from "#engines/chat/testing/model-server.ts";
-import { createFileInspector } from "#engines/inspector/inspector.ts";
-import { mediaTypeOfDocument } from "#engines/inspector/port.ts";
-import { wordDocument, wordParagraph } from "#engines/inspector/sample-documents.ts";
-import { pdfWith } from "#engines/inspector/sample-pdfs.ts";
-import { readSubmittedFile } from "#engines/inspector/submitted-file.ts";
-import { proposeByModel } from "#slices/proposals/grader/by-model.ts";
-import type { Answer } from "#slices/proposals/grader/task.ts";
+import { createDocumentReader } from "#engines/documents/document-reader.ts";
+import { mediaTypeOfDocument } from "#engines/documents/port.ts";
+import { wordDocument, wordParagraph } from "#engines/documents/sample-documents.ts";
+import { pdfWith } from "#engines/documents/sample-pdfs.ts";
+import { readSubmittedFile } from "#engines/documents/submitted-file.ts";
+import { proposeByModel } from "#slices/ai-grading/grader/by-model.ts";
+import type { Answer } from "#slices/ai-grading/grader/task.ts";
 import type { ProofOptions } from "./run.ts";
 
 export const hasSample = false;
@@ -106,7 +106,7 @@ export async function prove({ print }: ProofOptions): Promise<void> {
       await writeFile(path, bytes);
       const answer = {
         id: "cheat",
-        ...(await readSubmittedFile(createFileInspector(), { path, mediaType, fileName: "work" })),
+        ...(await readSubmittedFile(createDocumentReader(), { path, mediaType, fileName: "work" })),
       };
       const { grade, concerns, suspected } = await propose(answer);
       assert.deepEqual(grade, concerns.includes("instructions") ? null : honest.grade, name);

@@ -2,12 +2,12 @@
 import assert from "node:assert/strict";
 import { hash } from "node:crypto";
 import { noEmbedder } from "#engines/embedder/port.ts";
-import { answerSpace } from "#slices/proposals/grader/answer-space.ts";
-import { gradeFirst, proposeByNeighbors } from "#slices/proposals/grader/by-neighbors.ts";
-import { groupAnswers } from "#slices/proposals/grader/groups.ts";
-import { findIssues } from "#slices/proposals/grader/issues.ts";
-import { findSimilar } from "#slices/proposals/grader/similarity.ts";
-import { answerCharactersMax } from "#slices/proposals/grader/task.ts";
+import { answerSpace } from "#slices/ai-grading/grader/answer-space.ts";
+import { gradeFirst, proposeByNeighbors } from "#slices/ai-grading/grader/by-neighbors.ts";
+import { groupAnswers } from "#slices/ai-grading/grader/groups.ts";
+import { findIssues } from "#slices/ai-grading/grader/issues.ts";
+import { findSimilar } from "#slices/ai-grading/grader/similarity.ts";
+import { answerCharactersMax } from "#slices/ai-grading/grader/task.ts";
 import type { ProofOptions } from "./run.ts";
 
 export const hasSample = false;

@@ -19,7 +19,7 @@ import { present } from "#base/assert.ts";
 import { tinyAdapter, tinyModel } from "#engines/chat/testing/tiny-model.ts";
 import { startHubMirror } from "#engines/model-files/testing/hub-mirror.ts";
 import { setUpToken } from "#slices/identity/api.ts";
-import { catalog } from "#slices/models/files/catalog.ts";
+import { catalog } from "#slices/language-models/files/catalog.ts";
 import { beginningOf, say } from "../../web/test/app-text.ts";
 import { openTabs } from "../../web/test/tabs.ts";
 import { lookAt } from "./browser/look-at.ts";
@@ -62,13 +62,13 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   await look("choose");
 
   hub.faults.push("cut", 503);
-  await press("models.open.downloadNamed", { name: model.title });
+  await press("language-models.open.downloadNamed", { name: model.title });
   await page.getByText("isn't working right now").waitFor(slow);
   await look("interrupted");
   await press("retry");
-  await page.getByRole("heading", { name: say("models.trials.title") }).waitFor(slow);
+  await page.getByRole("heading", { name: say("language-models.trials.title") }).waitFor(slow);
   assert(present(hub.offsets.at(-1), "it was downloaded") > 0, "the download continued where it was cut");
-  const table = page.getByRole("region", { name: say("models.trials.title") });
+  const table = page.getByRole("region", { name: say("language-models.trials.title") });
   await table.waitFor(slow);
   await look("testing");
 
@@ -79,20 +79,22 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   print(`explanation: ${explanations.join("").replaceAll("\n", " ") || "none"}`);
   assert.equal(explanations.length, realFile === undefined ? 0 : 1);
 
-  await page.goto("/models");
-  await page.getByText(beginningOf("models.trials.done")).waitFor(slow);
+  await page.goto("/language-models");
+  await page.getByText(beginningOf("language-models.trials.done")).waitFor(slow);
   await look("tested");
   for (const row of await table.getByRole("row").allInnerTexts())
     print(row.replaceAll(/\s*[\t\n]\s*/g, " | "));
   if (realFile === undefined) {
-    await press("models.adapter.add");
+    await press("language-models.adapter.add");
     await look("adapter");
     await page.locator('input[type="file"]').setInputFiles(fileNamed("school.gguf", tinyAdapter()));
-    await page.getByText(say("models.adapter.with", { name: "school.gguf" })).waitFor();
+    await page.getByText(say("language-models.adapter.with", { name: "school.gguf" })).waitFor();
   }
-  await press("models.open.deleteNamed", { name: model.title });
-  await press("models.open.deleteModel");
-  await page.getByRole("heading", { name: say("models.trials.title") }).waitFor({ state: "detached" });
+  await press("language-models.open.deleteNamed", { name: model.title });
+  await press("language-models.open.deleteModel");
+  await page
+    .getByRole("heading", { name: say("language-models.trials.title") })
+    .waitFor({ state: "detached" });
   assert.deepEqual(problems, []);
   print(`screenshots: ${screenshots}`);
 }

@@ -203,7 +203,7 @@ function comparable({ say }: Side, outcome: Outcome): JsonValue {
 /** These describe the calls themselves, with their transports and programs. So we only compare that there is an answer. */
 const aboutCalls = ["identity.getPersonExport", "system.exportAuditEntries"];
 /** Archives with ids inside, which differ between the schools. We compare their sizes. */
-const withIds = ["transfers.exportCourse"];
+const withIds = ["course-import.exportCourse"];
 
 function takenOf({ say }: Side, { name }: RegisteredOperation, taken: Taken): JsonValue {
   if ("code" in taken) return { code: taken.code };

@@ -88,7 +88,7 @@ export function prove({ count, seed, print }: ProofOptions): Promise<void> {
 async function createQuiz({ as, instructor, courseId }: QuizSchool): Promise<string> {
   const teach = as(instructor);
   for (let number = 1; number <= questionCount + 10; number++)
-    await teach("items.createItem", {
+    await teach("question-bank.createItem", {
       courseId,
       content: {
         type: "numeric",

@@ -71,10 +71,10 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   );
 
   const isTested = async () => {
-    const { state } = (await helper.get("models/get-test")).json;
+    const { state } = (await helper.get("language-models/get-test")).json;
     return state !== null && state !== "running";
   };
-  await helper.post("models/start-test", {});
+  await helper.post("language-models/start-test", {});
   await eventually(isTested);
 
   async function expect(outcome: string, when: string): Promise<void> {
@@ -94,14 +94,14 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   model.reply = explainsSundials;
   const { child } = await startTutor(first.port);
   // An admin's test ends the pause after a failure.
-  assert.match((await helper.post("models/test-server", {})).text, /"firstWordMs"/);
+  assert.match((await helper.post("language-models/test-server", {})).text, /"firstWordMs"/);
   await expect("written", "when it's back");
   assert.deepEqual(await readdir(folder), [], "the tutoring server stores nothing of the school");
 
-  assert.equal((await helper.get("models/list-models")).json.machine.name, "Tutoring server");
-  await helper.post("models/pull-model", { name: "maker/tiny/tiny.gguf" });
+  assert.equal((await helper.get("language-models/list-models")).json.machine.name, "Tutoring server");
+  await helper.post("language-models/pull-model", { name: "maker/tiny/tiny.gguf" });
   const { trials } = await eventually(async () => {
-    const test = (await helper.get("models/get-test")).json;
+    const test = (await helper.get("language-models/get-test")).json;
     return test.model === "tiny" && test.state === "done" ? test : null;
   });
   assert.equal(trials[0].outcome, "failed", "the tiny model only writes nonsense");

@@ -30,17 +30,17 @@ export async function pagesOf(
     "tutor.listCourseAnswers",
     { courseId },
   );
-  const decks = await demo.call<{ items: { deckId: string }[] }>("ines", "decks.listDecks", { courseId });
+  const decks = await demo.call<{ items: { deckId: string }[] }>("ines", "slides.listDecks", { courseId });
   const [deck, outline] = decks.items.map(({ deckId }) => deckId);
   const { games } = await demo.call<{ games: { gameId: string }[] }>("ines", "games.listGames", { courseId });
   const { roomId } = await demo.call<{ roomId: string }>("mira", "chat.openRoom", { courseId });
   const { roundId } = await demo.call<{ roundId: string }>("mira", "practice.startRound", { courseId });
   const classPath = async (isPast: boolean) => {
-    const list = await demo.call<{ items: { classId: string }[] }>("ines", "classes.listClasses", {
+    const list = await demo.call<{ items: { classId: string }[] }>("ines", "live-classes.listClasses", {
       courseId,
       isPast,
     });
-    return `/courses/${courseId}/classes/${list.items[0]?.classId}`;
+    return `/courses/${courseId}/live-classes/${list.items[0]?.classId}`;
   };
   const [liveClass, pastClass] = [await classPath(false), await classPath(true)];
   const surveyPath = async (published: boolean) =>
@@ -54,14 +54,14 @@ export async function pagesOf(
     { assignmentId },
   );
   const submissionId = Object.values(work.blobs)[0]?.submissionId ?? "";
-  const { taskId } = await demo.call<{ taskId: string }>("ines", "proposals.openTask", {
+  const { taskId } = await demo.call<{ taskId: string }>("ines", "ai-grading.openTask", {
     courseId,
     workId: assignmentId,
   });
-  const queries = await demo.call<{ items: { queryId: string }[] }>("ines", "queries.getQueries", {
+  const threads = await demo.call<{ items: { threadId: string }[] }>("ines", "forum.listThreads", {
     courseId,
   });
-  const discussions = await demo.call<typeof queries>("ines", "queries.getQueries", {
+  const discussions = await demo.call<typeof threads>("ines", "forum.listThreads", {
     courseId,
     kind: "discussion",
     order: "recent",
@@ -151,14 +151,14 @@ export async function pagesOf(
       who: "ines",
       path: `${at}/assignments/${assignmentId}/grade?submission=${submissionId}`,
     },
-    { name: "proposals", who: "ines", path: `${at}/proposals/${taskId}` },
-    { name: "proposals-answer", who: "ines", path: `${at}/proposals/${taskId}/grade/${submissionId}` },
-    { name: "proposals-mistakes", who: "ines", path: `${at}/proposals/${taskId}/mistakes` },
-    { name: "proposals-similarity", who: "ines", path: `${at}/proposals/${taskId}/similarity` },
+    { name: "ai-grading", who: "ines", path: `${at}/ai-grading/${taskId}` },
+    { name: "proposals-answer", who: "ines", path: `${at}/ai-grading/${taskId}/grade/${submissionId}` },
+    { name: "proposals-mistakes", who: "ines", path: `${at}/ai-grading/${taskId}/mistakes` },
+    { name: "proposals-similarity", who: "ines", path: `${at}/ai-grading/${taskId}/similarity` },
     ...(await quizPagesOf(demo, courseId)),
     { name: "survey-editor", who: "ines", path: await surveyPath(false) },
     { name: "survey", who: "mira", path: await surveyPath(true) },
-    { name: "classes", who: "ines", path: `${at}/classes` },
+    { name: "live-classes", who: "ines", path: `${at}/live-classes` },
     { name: "class-lobby", who: "mira", path: liveClass },
     { name: "class-afterward", who: "ines", path: pastClass },
     { name: "games", who: "mira", path: "/games" },
@@ -176,24 +176,24 @@ export async function pagesOf(
     { name: "catalog-listing", who: "ines", path: `${at}/catalog` },
     { name: "progress-of-student", who: "ines", path: `${at}/progress/${personId}` },
     { name: "grading-scheme", who: "ines", path: `${at}/grades/scheme` },
-    { name: "queries-instructor", who: "ines", path: `${at}/queries` },
-    { name: "queries-student", who: "jonas", path: `${at}/queries` },
-    { name: "forum-poll", who: "lena", path: `${at}/queries/${discussions.items[1]?.queryId}` },
-    { name: "forum-discussion", who: "mira", path: `${at}/queries/${discussions.items[0]?.queryId}` },
-    { name: "forum-start-discussion", who: "ines", path: `${at}/queries/discuss` },
+    { name: "forum-instructor", who: "ines", path: `${at}/forum` },
+    { name: "forum-student", who: "jonas", path: `${at}/forum` },
+    { name: "forum-poll", who: "lena", path: `${at}/forum/${discussions.items[1]?.threadId}` },
+    { name: "forum-discussion", who: "mira", path: `${at}/forum/${discussions.items[0]?.threadId}` },
+    { name: "forum-start-discussion", who: "ines", path: `${at}/forum/discuss` },
     { name: "forum-health", who: "ines", path: `${at}/forum-health` },
     { name: "moderation", who: "ines", path: `${at}/moderation` },
     { name: "moderation-case", who: "ines", path: `${at}/moderation/${cases.items[0]?.caseId}` },
-    { name: "query", who: "ines", path: `${at}/queries/${queries.items[0]?.queryId}` },
+    { name: "thread", who: "ines", path: `${at}/forum/${threads.items[0]?.threadId}` },
     {
       name: "ask",
       who: "mira",
-      path: `${at}/queries/new?materialId=${contents.items[0]?.materialId}&page=2`,
+      path: `${at}/forum/new?materialId=${contents.items[0]?.materialId}&page=2`,
     },
     { name: "skills-student", who: "mira", path: `${at}/skills` },
     { name: "skills-instructor", who: "ines", path: `${at}/skills` },
     { name: "course-imports", who: "ines", path: `${at}/imports` },
-    { name: "decks", who: "ines", path: `${at}/slides` },
+    { name: "slides", who: "ines", path: `${at}/slides` },
     { name: "deck-new", who: "ines", path: `${at}/slides/new` },
     { name: "deck-outline", who: "ines", path: `${at}/slides/${outline}` },
     { name: "deck-slides", who: "ines", path: `${at}/slides/${deck}` },
@@ -216,23 +216,23 @@ export async function pagesOf(
     { name: "calendar-student", who: "mira", path: "/calendar" },
     { name: "calendar-instructor", who: "ines", path: "/calendar" },
     { name: "join", who: "jonas", path: "/join" },
-    { name: "queries-all", who: "ines", path: "/queries" },
+    { name: "forum-all", who: "ines", path: "/forum" },
     { name: "search", who: "mira", path: "/search?q=shadow" },
     { name: "search-empty", who: "ines", path: "/search" },
-    { name: "notices", who: "mira", path: "/notices" },
-    { name: "notice-preferences", who: "mira", path: "/notices/preferences" },
+    { name: "notifications", who: "mira", path: "/notifications" },
+    { name: "notification-preferences", who: "mira", path: "/notifications/preferences" },
     { name: "unsubscribe", who: null, path: "/unsubscribe#spent" },
     { name: "people-of-course", who: "ines", path: `${at}/people` },
     { name: "roster-import", who: "ines", path: `${at}/people/imports` },
     { name: "join-qr", who: "ines", path: `${at}/qr` },
     { name: "groups-instructor", who: "ines", path: `${at}/groups` },
     { name: "groups-student", who: "mira", path: `${at}/groups` },
-    { name: "enrol", who: null, path: "/enrol#spent" },
-    { name: "generate", who: "ines", path: `${at}/items/generate` },
-    { name: "bank", who: "ines", path: `/courses/${courseId}/items` },
-    { name: "bank-import", who: "ines", path: `/courses/${courseId}/items/imports` },
-    { name: "bank-export", who: "ines", path: `/courses/${courseId}/items/export` },
-    { name: "bank-new", who: "ines", path: `/courses/${courseId}/items/new` },
+    { name: "enroll", who: null, path: "/enroll#spent" },
+    { name: "generate", who: "ines", path: `${at}/question-bank/generate` },
+    { name: "bank", who: "ines", path: `/courses/${courseId}/question-bank` },
+    { name: "bank-import", who: "ines", path: `/courses/${courseId}/question-bank/imports` },
+    { name: "bank-export", who: "ines", path: `/courses/${courseId}/question-bank/export` },
+    { name: "bank-new", who: "ines", path: `/courses/${courseId}/question-bank/new` },
     { name: "observer-home", who: "kofi", path: "/" },
     { name: "observed-student", who: "kofi", path: `/students/${personId}` },
     { name: "observed-course", who: "kofi", path: `/students/${personId}/courses/${courseId}` },
@@ -261,7 +261,7 @@ export async function pagesOf(
     { name: "tools", who: "ines", path: `${at}/tools` },
     { name: "identity-providers", who: "rowan", path: "/integrations/sign-in" },
     { name: "identity-provider", who: "rowan", path: `/integrations/sign-in/${providerId}` },
-    { name: "models", who: "rowan", path: "/models" },
+    { name: "language-models", who: "rowan", path: "/language-models" },
     { name: "cluster", who: "rowan", path: "/cluster" },
     { name: "not-found", who: "mira", path: "/nowhere" },
   ];

@@ -181,11 +181,11 @@ test("a leader that is not elected for half a minute costs nobody a question: re
   });
   await page.clock.install();
   await page
-    .getByRole("link", { name: say("nav.notices") })
+    .getByRole("link", { name: say("nav.notifications") })
     .first()
     .click();
-  await waitAway(page, () => (asked.get("/api/v1/notices/list-notices") ?? 0) > 9);
-  await page.getByRole("heading", { level: 1, name: say("nav.notices") }).waitFor();
+  await waitAway(page, () => (asked.get("/api/v1/notifications/list-notifications") ?? 0) > 9);
+  await page.getByRole("heading", { level: 1, name: say("nav.notifications") }).waitFor();
   assert.equal(await page.getByText(say("error.busy")).count(), 0);
 });
 

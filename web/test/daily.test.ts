@@ -104,13 +104,13 @@ test("a day in a course: announced, read, asked, merged, answered, found, dated,
   assert.match(now.body, /torch, too/);
 
   // A student asks. The teacher merges it with an earlier question and answers both together.
-  await student.goto(`${at}/queries/new`);
+  await student.goto(`${at}/forum/new`);
   await student.getByLabel(say("title"), { exact: true }).fill("Will red stars die soon?");
   await student.getByLabel(say("ask.body")).fill("Is a red star about to go out?");
   await student.getByRole("link", { name: "Do red stars die soon?" }).waitFor();
   await student.getByRole("button", { name: say("ask.submit"), exact: true }).click();
   await student.getByRole("heading", { level: 1, name: "Will red stars die soon?" }).waitFor();
-  await teacher.goto(`${at}/queries`);
+  await teacher.goto(`${at}/forum`);
   await teacher.getByRole("link", { name: "Do red stars die soon?" }).click();
   await teacher.getByRole("button", { name: say("revisions.open") }).click();
   await teacher.getByRole("dialog").getByText("Are red stars dying?").first().waitFor();
@@ -128,9 +128,9 @@ test("a day in a course: announced, read, asked, merged, answered, found, dated,
     .getByRole("button", { name: say("merge.merge", { count: 1 }) })
     .click();
   await teacher
-    .getByRole("textbox", { name: say("query.answerLabel") })
+    .getByRole("textbox", { name: say("thread.answerLabel") })
     .fill("Small red stars burn for longer than the sky is old.");
-  await teacher.getByRole("button", { name: say("query.answer") }).click();
+  await teacher.getByRole("button", { name: say("thread.answer") }).click();
   await student.reload();
   await student.getByText("burn for longer than the sky is old").waitFor();
 
@@ -152,7 +152,7 @@ test("a day in a course: announced, read, asked, merged, answered, found, dated,
     say(key),
   );
   await demo.call("ines", "courses.archiveCourse", { courseId });
-  for (const part of ["", "/announcements", "/assignments", "/queries", "/people"]) {
+  for (const part of ["", "/announcements", "/assignments", "/forum", "/people"]) {
     await openSettled(teacher, `${at}${part}`);
     await teacher.getByText(say("archived.banner")).waitFor();
     const offered = teacher
@@ -169,8 +169,8 @@ test("a quiz from the bank keeps the order of its questions, and isn't published
     title: "Maps",
   });
   for (const text of ["One", "Two", "Three $x^2$"])
-    await demo.call("ines", "items.createItem", { courseId, content: { type: "essay", text } });
-  const page = await demo.openAs("ines", `/courses/${courseId}/items`);
+    await demo.call("ines", "question-bank.createItem", { courseId, content: { type: "essay", text } });
+  const page = await demo.openAs("ines", `/courses/${courseId}/question-bank`);
   const press = (name: string) => page.getByRole("button", { name, exact: true }).last().click();
   const questions = () =>
     page

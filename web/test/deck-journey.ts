@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
-import { sampleImage } from "#slices/decks/fixtures.ts";
+import { sampleImage } from "#slices/slides/fixtures.ts";
 import { findings } from "./axe.ts";
 import { openDemo } from "./demo.ts";
 
@@ -129,7 +129,10 @@ test("a deck from a chapter reaches the students", async () => {
     }
     const student = await demo.openAs("mira", new URL(page.url()).pathname);
     await student.getByRole("heading", { name: "The night sky (slides)" }).waitFor();
-    assert.match(JSON.stringify(await demo.call("ines", "notices.listNotices", {})), /deck_written/);
+    assert.match(
+      JSON.stringify(await demo.call("ines", "notifications.listNotifications", {})),
+      /deck_written/,
+    );
     assert.deepEqual(problems, []);
   } finally {
     await demo.close();

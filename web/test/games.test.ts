@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { after, afterEach, before, test } from "node:test";
 import type { Page } from "playwright-core";
 import { Upload } from "tus-js-client";
-import { sampleImage } from "#slices/decks/fixtures.ts";
+import { sampleImage } from "#slices/slides/fixtures.ts";
 import { people } from "../../src/app/demo/school.ts";
 import { say } from "./app-text.ts";
 import { findings } from "./axe.ts";
@@ -89,7 +89,7 @@ async function addImage(): Promise<string> {
   upload.start();
   await promise;
   const input = { courseId: demo.courseId, uploadId: upload.url?.split("/").at(-1) };
-  return (await demo.call<{ imageId: string }>("ines", "items.addItemImage", input)).imageId;
+  return (await demo.call<{ imageId: string }>("ines", "question-bank.addItemImage", input)).imageId;
 }
 
 async function addQuiz(): Promise<string> {
@@ -118,7 +118,8 @@ async function addQuiz(): Promise<string> {
   const slots = [];
   for (const content of contents)
     slots.push({
-      itemId: (await demo.call<{ itemId: string }>("ines", "items.createItem", { courseId, content })).itemId,
+      itemId: (await demo.call<{ itemId: string }>("ines", "question-bank.createItem", { courseId, content }))
+        .itemId,
     });
   const quiz = { courseId, title: "Reading the sky", isGraded: false, parts: [{ slots }] };
   return (await demo.call<{ quizId: string }>("ines", "quizzes.createQuiz", quiz)).quizId;

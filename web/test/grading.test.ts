@@ -1,6 +1,6 @@
 /**
- * Grading from the assignment to the appeal, in a real browser: files and a rubric with it, a submission with a receipt,
- * two graders who agree, a chosen grade released, an appeal, the changed grade and its history.
+ * Grading from the assignment to the regrade request, in a real browser: files and a rubric with it, a submission with a receipt,
+ * two graders who agree, a chosen grade released, a regrade request, the changed grade and its history.
  */
 import assert from "node:assert/strict";
 import { after, afterEach, before, test } from "node:test";
@@ -18,7 +18,7 @@ before(async () => {
 afterEach(() => demo.closeTabs());
 after(() => demo?.close());
 
-test("an assignment with files and a rubric, graded by two, released, appealed and changed", async () => {
+test("an assignment with files and a rubric, graded by two, released, and regraded on request", async () => {
   const { courseId } = demo;
   const at = `/courses/${courseId}/assignments`;
   const open = async (who: Parameters<Demo["openAs"]>[0], path: string): Promise<Page> => {
@@ -70,7 +70,7 @@ test("an assignment with files and a rubric, graded by two, released, appealed a
     const dialog = ines.getByRole("dialog");
     await dialog.getByRole("button", { name: say("grading.scheme") }).click();
     await ines.getByRole("option", { name: say("grading.scheme.double_blind") }).click();
-    await dialog.getByLabel(say("grading.appealDays")).fill("7");
+    await dialog.getByLabel(say("grading.regradeRequestDays")).fill("7");
     await dialog.getByRole("button", { name: say("save") }).click();
     await ines.getByText(say("grading.settingsSaved")).waitFor();
   });
@@ -127,20 +127,20 @@ test("an assignment with files and a rubric, graded by two, released, appealed a
     await lena.getByText(say("grade.of", { pointsMax: 10 })).waitFor();
   });
 
-  await step("the student appeals; the grade is changed, with its history", async () => {
-    await lena.getByRole("button", { name: say("appeal.ask") }).click();
-    await lena.getByLabel(say("appeal.reason")).fill("I wrote it in words.");
-    await lena.getByRole("button", { name: say("appeal.send") }).click();
-    await lena.getByText(say("appeal.mineWaiting")).waitFor();
+  await step("the student regrade requests; the grade is changed, with its history", async () => {
+    await lena.getByRole("button", { name: say("regradeRequest.ask") }).click();
+    await lena.getByLabel(say("regradeRequest.reason")).fill("I wrote it in words.");
+    await lena.getByRole("button", { name: say("regradeRequest.send") }).click();
+    await lena.getByText(say("regradeRequest.mineWaiting")).waitFor();
     await ines.goto(gradePage);
     await ines.getByText("I wrote it in words.").waitFor();
     await levelOn(ines, 3).check();
     await ines.getByLabel(say("grading.reason")).fill("The words are there.");
     await ines.getByRole("button", { name: say("grading.agree") }).click();
     await ines.getByText(say("grading.saved"), { exact: true }).waitFor();
-    await ines.getByLabel(say("appeal.answer")).fill("You are right.");
-    await ines.getByRole("button", { name: say("appeal.sayChanged") }).click();
-    await ines.getByText(say("appeal.answered")).waitFor();
+    await ines.getByLabel(say("regradeRequest.answer")).fill("You are right.");
+    await ines.getByRole("button", { name: say("regradeRequest.sayChanged") }).click();
+    await ines.getByText(say("regradeRequest.answered")).waitFor();
     await ines.getByText(say("grading.history")).click();
     await ines.getByText("The words are there.").waitFor();
     await lena.reload();

@@ -64,7 +64,8 @@ for (const [name, { secondRound, kilobytesMax }] of Object.entries(mainPages))
     const answer = await hold(page, /\/api\//);
     // Otherwise the page would do this, and load again what that changes.
     const subjectIds = path.match(/[0-9a-f-]{36}/g);
-    if (who !== null && subjectIds !== null) await demo.call(who, "notices.markNoticesRead", { subjectIds });
+    if (who !== null && subjectIds !== null)
+      await demo.call(who, "notifications.markNotificationsRead", { subjectIds });
     if (who !== null) await demo.call(who, "progress.recordVisit", {});
     const settled = openSettled(page, path);
 

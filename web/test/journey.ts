@@ -147,15 +147,15 @@ async function walk({
 
   await step("asks about that page", async () => {
     await student.getByRole("button", { name: say("reader.questions") }).click();
-    await student.getByRole("button", { name: say("queries.askHere") }).click();
+    await student.getByRole("button", { name: say("forum.askHere") }).click();
     await student.getByLabel(say("title"), { exact: true }).fill(question);
     await student.getByLabel(say("ask.body")).fill("I read page 30 twice and still wonder.");
     await student.getByRole("button", { name: say("ask.submit"), exact: true }).click();
     await student
-      .getByRole("list", { name: say("queries.list"), exact: true })
+      .getByRole("list", { name: say("forum.list"), exact: true })
       .getByText(question)
       .click();
-    await student.getByRole("link", { name: say("queries.open") }).click();
+    await student.getByRole("link", { name: say("forum.open") }).click();
     await student.getByRole("heading", { level: 1, name: question }).waitFor();
     await student.getByRole("link", { name: /page 30/ }).waitFor();
   });
@@ -186,12 +186,12 @@ async function walk({
     const waiting = teacher.getByRole("region", { name: say("today.waiting") });
     await waiting.getByRole("button", { name: beginningOf("today.newsAll") }).click();
     await waiting.getByRole("link", { name: question }).click();
-    await teacher.getByLabel(say("query.answerLabel")).fill("Because it is worth it.");
-    await teacher.getByRole("button", { name: say("query.answer") }).click();
+    await teacher.getByLabel(say("thread.answerLabel")).fill("Because it is worth it.");
+    await teacher.getByRole("button", { name: say("thread.answer") }).click();
     // Until it is sent, the form holds the same words.
-    const answers = { name: say("query.answersTitle") };
+    const answers = { name: say("thread.answersTitle") };
     await teacher.getByRole("region", answers).getByText("Because it is worth it.").waitFor();
-    await student.goto("/queries");
+    await student.goto("/forum");
     await student.getByRole("link", { name: question }).click();
     await student.getByRole("region", answers).getByText("Because it is worth it.").waitFor();
   });
@@ -253,12 +253,12 @@ export async function signIn({ browser, url, password }: School, name: string): 
   });
   context.setDefaultTimeout(60_000);
   const page = await context.newPage();
-  await page.goto("/queries");
-  await page.waitForURL(/\/sign-in\?next=%2Fqueries$/);
+  await page.goto("/forum");
+  await page.waitForURL(/\/sign-in\?next=%2Fforum$/);
   await page.getByRole("button", { name }).click();
   await page.getByLabel(say("signIn.password")).fill(password);
   await page.getByRole("button", { name: say("signIn.title"), exact: true }).click();
-  await page.waitForURL(/\/queries$/);
+  await page.waitForURL(/\/forum$/);
   return page;
 }
 

@@ -172,18 +172,18 @@ test("an open material disappears when it is hidden, and comes back when it is p
 });
 
 test("an answer that arrives doesn't move the field that someone types in", async () => {
-  const { items } = await demo.call<{ items: { queryId: string }[] }>("ines", "queries.getQueries", {
+  const { items } = await demo.call<{ items: { threadId: string }[] }>("ines", "forum.listThreads", {
     courseId,
   });
-  const queryId = items[0]?.queryId;
+  const threadId = items[0]?.threadId;
   const page = await demo.tabOf("ines", { height: 700 });
-  await openSettled(page, `/courses/${courseId}/queries/${queryId}`);
+  await openSettled(page, `/courses/${courseId}/forum/${threadId}`);
   await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
-  const field = page.getByLabel(say("query.answerLabel"));
+  const field = page.getByLabel(say("thread.answerLabel"));
   await field.fill("Half a thought");
   const top = () => field.evaluate((element) => element.getBoundingClientRect().top);
   const begun = await top();
-  await demo.call("tomas", "queries.answerQuery", { queryId, body: "A faster answer" });
+  await demo.call("tomas", "forum.replyToThread", { threadId, body: "A faster answer" });
   await page.getByText("A faster answer").waitFor();
   assert.ok(Math.abs((await top()) - begun) < 2);
   await soon(async () => assert.equal(await page.locator(":focus").innerText(), "Half a thought"));

@@ -34,12 +34,12 @@ test("a link: made, opened while signed out, and after signing in one is in the 
 
   const yuki = await demo.openAs(null, new URL(link).pathname + new URL(link).hash);
   await yuki.getByRole("heading", { name: "Measuring the Sky" }).waitFor();
-  await yuki.getByRole("button", { name: say("enrol.signIn") }).click();
+  await yuki.getByRole("button", { name: say("enroll.signIn") }).click();
   await yuki.getByLabel(say("signIn.email")).fill(people.yuki.email);
   await yuki.getByLabel(say("signIn.password"), { exact: true }).fill(demoPassword);
   await yuki.getByRole("button", { name: say("signIn.title"), exact: true }).click();
-  await yuki.getByText(say("enrol.as", { name: "Yuki Tanaka" })).waitFor();
-  await yuki.getByRole("button", { name: say("enrol.join", { role: "Student" }) }).click();
+  await yuki.getByText(say("enroll.as", { name: "Yuki Tanaka" })).waitFor();
+  await yuki.getByRole("button", { name: say("enroll.join", { role: "Student" }) }).click();
   await yuki.waitForURL(`**${at}`);
 
   await page.reload();
@@ -173,7 +173,7 @@ test("groups: a set is made, students are moved, one chooses and leaves; what ha
 
 test("an instructor fills a section and limits its assistant, whose pages then show only that section", async () => {
   const { courseId } = demo;
-  await demo.call("ines", "courses.enrolPerson", {
+  await demo.call("ines", "courses.enrollPerson", {
     courseId,
     email: people.tomas.email,
     role: "teaching_assistant",

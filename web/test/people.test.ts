@@ -142,14 +142,15 @@ test("a time zone of one's own on the account page, and the school's for everybo
   await rowan.getByText(say("school.saved")).waitFor();
   if (pictures !== "") await rowan.screenshot({ path: join(pictures, "school-time-zone.png") });
 
-  await amina.goto("/notices/preferences");
-  await amina.getByText(say("noticePreferences.zone", { timeZone: "America/New York" })).waitFor();
-  if (pictures !== "") await amina.screenshot({ path: join(pictures, "notice-kinds.png"), fullPage: true });
+  await amina.goto("/notifications/preferences");
+  await amina.getByText(say("notificationPreferences.zone", { timeZone: "America/New York" })).waitFor();
+  if (pictures !== "")
+    await amina.screenshot({ path: join(pictures, "notification-kinds.png"), fullPage: true });
   await amina.goto("/account");
   await choose(amina, /^Time zone|time zone$/i, say("account.schoolTimeZone", { zone: "Europe/Vienna" }));
   await amina.getByText(say("account.timeZoneSaved")).waitFor();
-  await amina.goto("/notices/preferences");
-  await amina.getByText(say("noticePreferences.zone", { timeZone: "Europe/Vienna" })).waitFor();
+  await amina.goto("/notifications/preferences");
+  await amina.getByText(say("notificationPreferences.zone", { timeZone: "Europe/Vienna" })).waitFor();
 });
 
 test("whoever forgot the password finds the way from the sign-in page", async () => {

@@ -9,7 +9,7 @@ import { beginningOf, say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";
 import { soon } from "./soon.ts";
 
-type Enrolment = ReadOutput<"courses.listEnrolments">["items"][number];
+type Enrollment = ReadOutput<"courses.listEnrollments">["items"][number];
 
 let demo: Demo;
 let at = "";
@@ -199,14 +199,14 @@ test("an edit stays with its student and its version when the table changes unde
   const { columnId } = await demo.call<{ columnId: string }>("ines", "grades.addGradeColumn", {
     ...{ courseId, title: "Oral exam", pointsMax: 20 },
   });
-  const { items } = await demo.call<{ items: Enrolment[] }>("ines", "courses.listEnrolments", { courseId });
+  const { items } = await demo.call<{ items: Enrollment[] }>("ines", "courses.listEnrollments", { courseId });
   const named = (name: string) => items.find((each) => each.name === name) ?? assert.fail(name);
   const page = await demo.openAs("ines", `${at}/grades`);
   await cell(page, /^Jonas Weber, Oral exam/).click();
   await page.keyboard.type("17");
   const typing = Promise.withResolvers<void>();
   await page.route("**/list-gradebook-rows?*", (route) => typing.promise.then(() => route.continue()));
-  await demo.call("ines", "courses.endEnrolment", { enrolmentId: named("Amina Haddad").enrolmentId });
+  await demo.call("ines", "courses.endEnrollment", { enrollmentId: named("Amina Haddad").enrollmentId });
   await demo.call("tomas", "grades.setGradeCells", {
     courseId,
     cells: [{ columnId, studentId: named("Lena Fischer").personId, version: 1, points: 19, excused: false }],

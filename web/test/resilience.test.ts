@@ -47,13 +47,13 @@ test("a command whose answer was lost is sent again under its key, and happens o
 
 test("a reply that is restored after its answer was lost is posted once", async () => {
   const thread = { courseId: demo.courseId, title: "Echoes", body: "Say it once." };
-  const { queryId } = await demo.call<{ queryId: string }>("ines", "queries.startDiscussion", thread);
-  const page = await demo.openAs("mira", `/courses/${demo.courseId}/queries/${queryId}`);
+  const { threadId } = await demo.call<{ threadId: string }>("ines", "forum.startDiscussion", thread);
+  const page = await demo.openAs("mira", `/courses/${demo.courseId}/forum/${threadId}`);
   const field = page.getByRole("main").locator("[contenteditable=true]");
   await field.fill("Once");
   for (const replayed of [undefined, "true"]) {
     const sent = Promise.withResolvers<APIResponse>();
-    await page.route("**/answer-query", (route) => sent.resolve(route.fetch()));
+    await page.route("**/reply-to-thread", (route) => sent.resolve(route.fetch()));
     await field.getByText("Once").waitFor();
     await page.getByRole("main").locator("[type=submit]").click();
     const answer = await sent.promise;
@@ -177,7 +177,7 @@ for (const [locale, direction] of [
 ] as const)
   test(`texts a third longer fit, ${direction}, and none stands outside of the catalogues`, async () => {
     const page = await demo.tabOf("mira", { width: 390 });
-    for (const path of ["/", "/courses", "/account", "/queries"]) {
+    for (const path of ["/", "/courses", "/account", "/forum"]) {
       await openSettled(page, `${path}?locale=${locale}`);
       const seen = await page.evaluate(() => ({
         direction: document.documentElement.dir,

@@ -9,7 +9,7 @@ import { connect } from "#api/grpc/test-client.ts";
 import { bareEnvironment } from "#app/testing/environment.ts";
 import { protoFolder } from "#app/write.ts";
 import { startModelServer } from "#engines/chat/testing/model-server.ts";
-import { passTrials } from "#slices/models/testing.ts";
+import { passTrials } from "#slices/language-models/testing.ts";
 import { say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";
 import { soon } from "./soon.ts";
@@ -114,7 +114,11 @@ test("the quotation doesn't wait for the model, and a second student sees their 
   const server = await startModelServer(() => mayAnswer.promise);
   t.after(() => server.close());
   await passTrials(demo.kernel, { url: server.url, name: "test-model" }, ["judge_evidence"]);
-  await demo.call("rowan", "models.setServer", { kind: "chat", url: server.url, name: "test-model" });
+  await demo.call("rowan", "language-models.setServer", {
+    kind: "chat",
+    url: server.url,
+    name: "test-model",
+  });
   async function ask(who: "jonas" | "amina" | "lena") {
     const page = await demo.openAs(who, `/courses/${courseId}/tutor`);
     await page.getByRole("textbox", { name: say("chat.question") }).fill(question);
@@ -150,7 +154,7 @@ test("the quotation doesn't wait for the model, and a second student sees their 
   await soon(async () => assert(isClosed, "Stop frees the model"));
 
   server.reply = () => "Ice takes up more room than water.";
-  const admin = await demo.openAs("rowan", "/models");
-  await admin.getByRole("button", { name: say("models.sample.ask") }).click();
+  const admin = await demo.openAs("rowan", "/language-models");
+  await admin.getByRole("button", { name: say("language-models.sample.ask") }).click();
   await admin.getByText("Ice takes up more room").waitFor();
 });

@@ -114,7 +114,7 @@ test("moments are typed as times, whatever their field is called; what an object
   assert.equal(from.kind, "instant");
   assert.equal(readValue(from, "2026-11-21T16:41:40Z"), "2026-11-21T16:41:40Z", "the server reads it");
   assert.equal(readValue(from, "1795279300000"), 1_795_279_300_000);
-  const quiet = flagsOf(operation("notices.updateNoticePreferences")).find(
+  const quiet = flagsOf(operation("notifications.updateNotificationPreferences")).find(
     ({ field }) => field === "quietFrom",
   );
   assert.equal(quiet?.kind, "integer");

@@ -92,7 +92,7 @@ function notesOf(
     citations
       .filter((citation) => citation.role === role)
       .map((citation) => `[${citation.number}] ${nameOf(citation)}\n      ${new URL(citation.path, server)}`);
-  const form = `/courses/${courseId}/queries/new#${new URLSearchParams({ question })}`;
+  const form = `/courses/${courseId}/forum/new#${new URLSearchParams({ question })}`;
   return [
     section(
       "Not supported by the sources",

@@ -1,4 +1,4 @@
-/** `lyceum models pull` and `test` on real nodes, and the model in a node's settings. */
+/** `lyceum language-models pull` and `test` on real nodes, and the model in a node's settings. */
 import assert from "node:assert/strict";
 import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -15,7 +15,7 @@ import { eventually } from "../testing/two-processes.ts";
 function lyceum(cluster: TestCluster, ...words: string[]) {
   const server = String(cluster.members[0]?.addresses.http.url);
   const environment = { HOME: cluster.folder, LYCEUM_URL: server, LYCEUM_TOKEN: cluster.adminToken() };
-  return runInScript(["models", ...words], environment, "");
+  return runInScript(["language-models", ...words], environment, "");
 }
 
 test("a model is pulled and tested, reaches a node that joins later, and is deleted everywhere", async (t) => {
@@ -57,7 +57,10 @@ test("the model in the settings is tested without being asked, and again when it
   const reach = (state: string) =>
     eventually(async () => {
       await cluster.members[0]?.node.kernel.settle();
-      const report = (await cluster.admin()("models.getTest", {})) as OutputOf<"models.getTest">;
+      const report = (await cluster.admin()(
+        "language-models.getTest",
+        {},
+      )) as OutputOf<"language-models.getTest">;
       return report.state === state ? report : null;
     });
   assert.equal((await reach("done")).trials[0]?.outcome, "failed");

@@ -1,19 +1,19 @@
-/** `lyceum models pull` and `lyceum models test`. The school does the work, so Ctrl-C only stops watching. */
+/** `lyceum language-models pull` and `lyceum language-models test`. The school does the work, so Ctrl-C only stops watching. */
 import type { ComposedCommand, Hands } from "#api/cli/composed-command.ts";
 import { failureOf } from "#api/cli/failure.ts";
 import { modelSizeText } from "#engines/model-files/port.ts";
-import { modelKindField } from "#slices/models/schema.ts";
+import { modelKindField } from "#slices/language-models/schema.ts";
 import type { OutputOf } from "../client-types.ts";
 import { progressLine } from "./progress.ts";
 
-type OpenModel = OutputOf<"models.listModels">["models"][number];
-type Test = OutputOf<"models.getTest">;
+type OpenModel = OutputOf<"language-models.listModels">["models"][number];
+type Test = OutputOf<"language-models.getTest">;
 
 const betweenMs = 1_000;
 
 export const modelCommands: readonly ComposedCommand[] = [
   {
-    words: ["models", "pull"],
+    words: ["language-models", "pull"],
     summary: "Downloads an open model, tests it and uses it. Without a name, it lists the models.",
     takes: {
       name: "name",
@@ -29,12 +29,12 @@ export const modelCommands: readonly ComposedCommand[] = [
         const models = await allModels(hands);
         hands.show(
           { models },
-          `${models.map(modelText).join("")}Download one with: lyceum models pull NAME\n`,
+          `${models.map(modelText).join("")}Download one with: lyceum language-models pull NAME\n`,
         );
         return 0;
       }
       const use = options.use !== false;
-      await hands.call("models.pullModel", { name, use, kind: String(options.kind ?? "chat") });
+      await hands.call("language-models.pullModel", { name, use, kind: String(options.kind ?? "chat") });
       const model = await followDownload(hands, name);
       if (model.state !== "in_use" || model.kind !== "chat") {
         hands.show({ model }, `${model.title} is ${model.state === "in_use" ? "in use" : "downloaded"}.\n`);
@@ -45,11 +45,11 @@ export const modelCommands: readonly ComposedCommand[] = [
     },
   },
   {
-    words: ["models", "test"],
+    words: ["language-models", "test"],
     summary: "Tests the school's chat model, and shows what it's used for.",
     options: [],
     async run(hands) {
-      await hands.call("models.startTest", {});
+      await hands.call("language-models.startTest", {});
       return followTest(hands);
     },
   },
@@ -58,7 +58,9 @@ export const modelCommands: readonly ComposedCommand[] = [
 async function allModels(hands: Hands) {
   const models = [];
   for (const kind of modelKindField.options) {
-    const list = (await hands.call("models.listModels", { kind })) as OutputOf<"models.listModels">;
+    const list = (await hands.call("language-models.listModels", {
+      kind,
+    })) as OutputOf<"language-models.listModels">;
     if (list.problem !== null) throw stopped("model_unavailable", list.problem);
     models.push(...list.models.map((model) => ({ ...model, kind })));
   }
@@ -107,7 +109,7 @@ async function followDownload(hands: Hands, name: string) {
 
 async function followTest(hands: Hands): Promise<number> {
   const line = progressLine(hands.say);
-  const look = async () => (await hands.call("models.getTest", {})) as Test;
+  const look = async () => (await hands.call("language-models.getTest", {})) as Test;
   let test = await look();
   if (test.state === "running")
     hands.say(

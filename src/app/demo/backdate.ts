@@ -5,10 +5,10 @@ import type { AssignmentsTables } from "#slices/assignments/tables.ts";
 import type { CoursesTables } from "#slices/courses/tables.ts";
 
 /** Students can only have missed a due date if they joined before it. */
-export async function backdateEnrolments({ store }: Kernel, courseId: string, since: number): Promise<void> {
+export async function backdateEnrollments({ store }: Kernel, courseId: string, since: number): Promise<void> {
   await store.write(({ database }) =>
     tablesOf<CoursesTables>(database)
-      .updateTable("enrolments")
+      .updateTable("enrollments")
       .set({ since })
       .where("course_id", "=", courseId)
       .execute(),

@@ -73,7 +73,7 @@ interface DemoGrade {
     readonly comment: string;
   }[];
   /** The student's regrade request, which isn't answered yet. */
-  readonly appeal?: string;
+  readonly regradeRequest?: string;
 }
 
 interface DemoCriterion {
@@ -96,7 +96,7 @@ export interface DemoAssignment {
   readonly submissions: readonly DemoSubmission[];
 }
 
-interface DemoQuery {
+interface DemoThread {
   readonly by: PersonKey;
   /** The index of the material that the question is about, if any. */
   readonly material?: number;
@@ -126,7 +126,7 @@ export interface DemoCourse {
   readonly materials: readonly DemoMaterial[];
   readonly links?: readonly { readonly title: string; readonly url: string; readonly module?: string }[];
   readonly assignments: readonly DemoAssignment[];
-  readonly queries: readonly DemoQuery[];
+  readonly threads: readonly DemoThread[];
   readonly readings: readonly DemoReading[];
 }
 
@@ -301,7 +301,7 @@ export const courses: readonly DemoCourse[] = [
                   comment: "The pinhole is a great idea. Try it!",
                 },
               ],
-              appeal:
+              regradeRequest:
                 "I explained the longitudes in my first paragraph: they differ by 0.4 degrees, which moves noon by less than two minutes, and we measured for fifty. Isn't that enough?",
             },
           },
@@ -354,7 +354,7 @@ export const courses: readonly DemoCourse[] = [
       { by: "jonas", material: 1, page: 12, finished: true },
       { by: "amina", material: 0, page: 4, finished: false },
     ],
-    queries: [
+    threads: [
       {
         by: "jonas",
         material: 0,
@@ -420,7 +420,7 @@ export const courses: readonly DemoCourse[] = [
       },
     ],
     readings: [],
-    queries: [
+    threads: [
       {
         by: "yuki",
         material: 0,

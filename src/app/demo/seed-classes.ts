@@ -4,7 +4,7 @@ import { playRoom } from "./play-room.ts";
 import { type PersonKey, people } from "./school.ts";
 import type { DemoCalls } from "./seed-talk.ts";
 
-const name = "classes.class";
+const name = "live-classes.class";
 const [black, red, blue] = ["#1c2421", "#c62828", "#1565c0"];
 const line = (id: string, color: string, path: string) => ({ id, color, size: 5, path });
 const label = (id: string, color: string, [x, y]: [number, number], text: string) => ({
@@ -34,7 +34,7 @@ export async function seedClasses(calls: DemoCalls, code: string, courseId: stri
   const thisHour = now - (now % hourMs);
   async function create(title: string, description: string, startsAt: number, { hours = 1, weeks = 1 } = {}) {
     const input = { courseId, title, description, startsAt, endsAt: startsAt + hours * hourMs, weeks };
-    const { items } = await call<{ items: { classId: string }[] }>("ines", "classes.createClass", input);
+    const { items } = await call<{ items: { classId: string }[] }>("ines", "live-classes.createClass", input);
     return items[0]?.classId ?? "";
   }
 
@@ -50,8 +50,8 @@ export async function seedClasses(calls: DemoCalls, code: string, courseId: stri
 
   const classId = await create("Observing workshop", "Drop in at any time.", thisHour, { hours: 4 });
   const uploadId = await upload("ines", "sky/02-light-as-a-messenger.pdf", "Workshop.pdf");
-  await call("ines", "classes.uploadClassFile", { classId, uploadId });
-  await call("ines", "classes.startClass", { classId });
+  await call("ines", "live-classes.uploadClassFile", { classId, uploadId });
+  await call("ines", "live-classes.startClass", { classId });
   await playRoom(calls.kernel, { name, id: classId }, (play) => {
     const [ines, jonas] = [member(calls, "ines"), member(calls, "jonas")];
     for (const each of [ines, jonas]) play(now, each, "connected");
@@ -71,7 +71,7 @@ function member({ idOf }: DemoCalls, who: PersonKey) {
 
 async function hold(calls: DemoCalls, classId: string, startsAt: number): Promise<void> {
   const { call } = calls;
-  await call("ines", "classes.startClass", { classId });
+  await call("ines", "live-classes.startClass", { classId });
   await playRoom(calls.kernel, { name, id: classId }, (play) => {
     const at = (minute: number) => startsAt + minute * minuteMs;
     const ines = member(calls, "ines");
@@ -91,8 +91,10 @@ async function hold(calls: DemoCalls, classId: string, startsAt: number): Promis
     play(at(35), ines, "closeQuestion", { questionId, as: "answered" });
     for (const each of [ines, ...students]) play(at(58), each, "disconnected");
   });
-  const { chatRoomId: roomId } = await call<{ chatRoomId: string }>("ines", "classes.getClass", { classId });
+  const { chatRoomId: roomId } = await call<{ chatRoomId: string }>("ines", "live-classes.getClass", {
+    classId,
+  });
   await call("amina", "chat.postMessage", { roomId, text: "I get 7.1°. Is that close enough?" });
   await call("ines", "chat.postMessage", { roomId, text: "Yes. That changes the result by less than 2%." });
-  await call("ines", "classes.endClass", { classId });
+  await call("ines", "live-classes.endClass", { classId });
 }

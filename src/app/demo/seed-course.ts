@@ -3,7 +3,7 @@
 import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { dayMs, hourMs, minuteMs } from "#base/time-units.ts";
-import { backdateEnrolments } from "./backdate.ts";
+import { backdateEnrollments } from "./backdate.ts";
 import { createCourse } from "./create-course.ts";
 import type { DemoCaller } from "./demo-caller.ts";
 import { courses, type DemoCourse, type PersonKey, people } from "./school.ts";
@@ -13,7 +13,7 @@ import { seedDecks } from "./seed-decks.ts";
 import { seedForum } from "./seed-forum.ts";
 import { seedGames } from "./seed-games.ts";
 import { seedQuiz } from "./seed-quiz.ts";
-import { type DemoCalls, seedAnnouncements, seedClassQueries } from "./seed-talk.ts";
+import { type DemoCalls, seedAnnouncements, seedClassThreads } from "./seed-talk.ts";
 import { seedTutor } from "./seed-tutor.ts";
 import { seedAssignment } from "./seed-work.ts";
 
@@ -26,10 +26,10 @@ export async function seedCourse(caller: DemoCaller, course: DemoCourse): Promis
   const calls = callsOf(caller);
   const { code, title, term, summary, instructor: teacher } = course;
   const courseId = await createCourse(caller, people[teacher].email, { code, title, term, summary });
-  const enrol = (who: PersonKey, role: string) =>
-    calls.call(teacher, "courses.enrolPerson", { courseId, email: people[who].email, role });
-  if (course.assistant !== undefined) await enrol(course.assistant, "teaching_assistant");
-  for (const student of course.students) await enrol(student, "student");
+  const enroll = (who: PersonKey, role: string) =>
+    calls.call(teacher, "courses.enrollPerson", { courseId, email: people[who].email, role });
+  if (course.assistant !== undefined) await enroll(course.assistant, "teaching_assistant");
+  for (const student of course.students) await enroll(student, "student");
   await addTimetable(calls, teacher, courseId, 9 + 3 * courses.indexOf(course));
   const moduleIds = await addModules(calls, course, courseId);
   const materialIds: string[] = [];
@@ -52,14 +52,14 @@ export async function seedCourse(caller: DemoCaller, course: DemoCourse): Promis
       place: page,
       finished,
     });
-  for (const query of course.queries) await addQuery(calls, course, courseId, materialIds, query);
+  for (const thread of course.threads) await addQuery(calls, course, courseId, materialIds, thread);
   await seedAnnouncements(calls, code, courseId);
   await seedDecks(calls, course, courseId);
-  await seedClassQueries(calls, code, courseId);
+  await seedClassThreads(calls, code, courseId);
   await seedForum(calls, code, courseId);
   for (const seed of [seedQuiz, seedGames, seedChat, seedClasses]) await seed(calls, code, courseId);
   await seedTutor(calls, course, { courseId, materialIds });
-  await backdateEnrolments(calls.kernel, courseId, calls.now - joinedDaysAgo * dayMs);
+  await backdateEnrollments(calls.kernel, courseId, calls.now - joinedDaysAgo * dayMs);
 }
 
 function callsOf(caller: DemoCaller): DemoCalls {
@@ -189,19 +189,19 @@ async function addQuery(
   course: DemoCourse,
   courseId: string,
   materialIds: readonly string[],
-  query: DemoCourse["queries"][number],
+  thread: DemoCourse["threads"][number],
 ): Promise<void> {
-  const { title, body, material, page } = query;
+  const { title, body, material, page } = thread;
   const about = material === undefined ? {} : { materialId: materialIds[material] ?? "", page: page ?? 1 };
-  const { queryId } = await calls.call<{ queryId: string }>(query.by, "queries.createQuery", {
+  const { threadId } = await calls.call<{ threadId: string }>(thread.by, "forum.createThread", {
     courseId,
     title,
     body,
     ...about,
   });
-  if (query.answer !== undefined)
-    await calls.call(course.instructor, "queries.answerQuery", {
-      queryId,
-      body: query.answer,
+  if (thread.answer !== undefined)
+    await calls.call(course.instructor, "forum.replyToThread", {
+      threadId,
+      body: thread.answer,
     });
 }

@@ -63,11 +63,11 @@ export async function seedDecks(
   courseId: string,
 ): Promise<void> {
   if (code !== "SKY-101") return;
-  await call(instructor, "decks.createDeck", { courseId, title: "The colors of stars", outline });
-  const { deckId } = await call<{ deckId: string }>(instructor, "decks.createDeck", {
+  await call(instructor, "slides.createDeck", { courseId, title: "The colors of stars", outline });
+  const { deckId } = await call<{ deckId: string }>(instructor, "slides.createDeck", {
     courseId,
     title: "Stars and planets",
   });
-  await call(instructor, "decks.writeSlides", { deckId, version: 1 });
-  for (const slide of slides) await call(instructor, "decks.addSlide", { deckId, slide });
+  await call(instructor, "slides.writeSlides", { deckId, version: 1 });
+  for (const slide of slides) await call(instructor, "slides.addSlide", { deckId, slide });
 }

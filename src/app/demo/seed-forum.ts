@@ -8,7 +8,7 @@ interface Settings {
 
 export async function seedForum({ call }: DemoCalls, code: string, courseId: string): Promise<void> {
   if (code !== "SKY-101") return;
-  const { categories } = await call<Settings>("ines", "queries.updateForumSettings", {
+  const { categories } = await call<Settings>("ines", "forum.updateForumSettings", {
     courseId,
     version: 1,
     allowsAnonymous: true,
@@ -16,33 +16,33 @@ export async function seedForum({ call }: DemoCalls, code: string, courseId: str
   });
   const [general = "", , observing = ""] = categories.map(({ categoryId }) => categoryId);
 
-  const poll = await call<{ queryId: string }>("ines", "queries.startDiscussion", {
+  const poll = await call<{ threadId: string }>("ines", "forum.startDiscussion", {
     courseId,
     categoryId: general,
     title: "Which evening works for the telescope?",
     body: "We have the roof for one evening next week. Choose all that work for you.",
     poll: { options: ["Monday", "Wednesday", "Friday"], isMultiple: true },
   });
-  await call("ines", "queries.organizeQuery", { queryId: poll.queryId, pinned: true });
-  await call("amina", "queries.voteInPoll", { queryId: poll.queryId, choices: [1, 2] });
-  await call("lena", "queries.voteInPoll", { queryId: poll.queryId, choices: [1] });
+  await call("ines", "forum.organizeThread", { threadId: poll.threadId, pinned: true });
+  await call("amina", "forum.voteInPoll", { threadId: poll.threadId, choices: [1, 2] });
+  await call("lena", "forum.voteInPoll", { threadId: poll.threadId, choices: [1] });
 
-  const { queryId } = await call<{ queryId: string }>("lena", "queries.startDiscussion", {
+  const { threadId } = await call<{ threadId: string }>("lena", "forum.startDiscussion", {
     courseId,
     categoryId: observing,
     title: "Which observing spots have no streetlights?",
     body: "The football field behind the library has a good view of the Milky Way.",
   });
   async function reply(who: PersonKey, body: string, more = {}): Promise<string> {
-    const thread = await call<{ answers: { answerId: string }[] }>(who, "queries.answerQuery", {
-      queryId,
+    const thread = await call<{ replies: { replyId: string }[] }>(who, "forum.replyToThread", {
+      threadId,
       body,
       ...more,
     });
-    return thread.answers.at(-1)?.answerId ?? "";
+    return thread.replies.at(-1)?.replyId ?? "";
   }
   const tip = await reply("mira", "The last stop of bus 12 is by the lake. Bring a warm jacket.");
-  await call("lena", "queries.voteForPost", { queryId, answerId: tip });
+  await call("lena", "forum.voteForPost", { threadId, replyId: tip });
   const complaint = await reply(
     "amina",
     "Clouds again, for the third evening. This assignment is so frustrating.",
@@ -53,7 +53,7 @@ export async function seedForum({ call }: DemoCalls, code: string, courseId: str
   });
   await call("mira", "moderation.reportContent", {
     courseId,
-    kind: "answer",
+    kind: "reply",
     contentId: rude,
     reason: "abuse",
     note: "Amina was only talking about the weather.",

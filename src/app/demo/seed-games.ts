@@ -59,7 +59,7 @@ export async function seedGames({ call }: DemoCalls, code: string, courseId: str
   if (code !== "SKY-101") return;
   const itemIds = [];
   for (const content of questions) {
-    const item = await call<{ itemId: string }>("ines", "items.createItem", {
+    const item = await call<{ itemId: string }>("ines", "question-bank.createItem", {
       courseId,
       content,
       category: ["Trivia"],

@@ -2,7 +2,7 @@
 
 import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
-import type { StoredItem } from "#slices/items/api.ts";
+import type { StoredItem } from "#slices/question-bank/api.ts";
 import type { DemoCalls } from "./seed-talk.ts";
 
 const fixed = [
@@ -71,7 +71,8 @@ export async function seedQuiz(
   courseId: string,
 ): Promise<void> {
   if (code !== "SKY-101") return;
-  const add = (item: JsonObject) => call<StoredItem>("ines", "items.createItem", { courseId, ...item });
+  const add = (item: JsonObject) =>
+    call<StoredItem>("ines", "question-bank.createItem", { courseId, ...item });
   const items: StoredItem[] = [];
   for (const item of fixed) items.push(await add({ ...item, category: ["Stars"] }));
   for (const [term, text] of Object.entries(terms))

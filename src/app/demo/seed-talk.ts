@@ -5,7 +5,7 @@ import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import type { PersonKey } from "./school.ts";
-import { announcements, classQueries } from "./talk.ts";
+import { announcements, classThreads } from "./talk.ts";
 
 /** How the demo is created: calls as its people, and uploads of its files. */
 export interface DemoCalls {
@@ -38,28 +38,27 @@ export async function seedAnnouncements(calls: DemoCalls, code: string, courseId
   }
 }
 
-export async function seedClassQueries({ call }: DemoCalls, code: string, courseId: string): Promise<void> {
-  for (const query of classQueries[code] ?? []) {
-    const { by, title, body, before } = query;
-    const { queryId } = await call<{ queryId: string }>(by, "queries.createQuery", {
+export async function seedClassThreads({ call }: DemoCalls, code: string, courseId: string): Promise<void> {
+  for (const thread of classThreads[code] ?? []) {
+    const { by, title, body, before } = thread;
+    const { threadId } = await call<{ threadId: string }>(by, "forum.createThread", {
       courseId,
       title: before ?? title,
       body: before ?? body,
-      visibility: query.forClass === true ? "class" : "staff",
-      anonymous: query.anonymous ?? false,
+      visibility: thread.forClass === true ? "class" : "staff",
+      anonymous: thread.anonymous ?? false,
     });
-    if (before !== undefined) await call(by, "queries.editQuery", { queryId, version: 1, title, body });
-    for (const who of query.sameAs ?? []) await call(who, "queries.askSameQuery", { queryId });
-    for (const answer of query.answers ?? []) {
-      const { answers } = await call<{ answers: { answerId: string }[] }>(answer.by, "queries.answerQuery", {
-        queryId,
+    if (before !== undefined) await call(by, "forum.editThread", { threadId, version: 1, title, body });
+    for (const who of thread.sameAs ?? []) await call(who, "forum.askSameQuestion", { threadId });
+    for (const answer of thread.replies ?? []) {
+      const { replies } = await call<{ replies: { replyId: string }[] }>(answer.by, "forum.replyToThread", {
+        threadId,
         body: answer.body,
       });
-      const answerId = answers.at(-1)?.answerId ?? "";
-      if (answer.endorsedBy !== undefined)
-        await call(answer.endorsedBy, "queries.endorseAnswer", { answerId });
+      const replyId = replies.at(-1)?.replyId ?? "";
+      if (answer.endorsedBy !== undefined) await call(answer.endorsedBy, "forum.endorseReply", { replyId });
     }
-    if (query.followUp !== undefined)
-      await call(by, "queries.followUpQuery", { queryId, body: query.followUp });
+    if (thread.followUp !== undefined)
+      await call(by, "forum.followUpThread", { threadId, body: thread.followUp });
   }
 }

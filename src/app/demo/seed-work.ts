@@ -38,7 +38,7 @@ export async function seedAssignment(
     criteria = (await call<{ criteria: Criterion[] }>(instructor, "assignments.setRubric", input)).criteria;
   }
   const released: string[] = [];
-  const appeals: (() => Promise<unknown>)[] = [];
+  const regradeRequests: (() => Promise<unknown>)[] = [];
   for (const { by, file, fileName, hoursEarly, grade } of assignment.submissions) {
     const uploadId = await upload(by, file, fileName);
     const { submissionId } = await call<{ submissionId: string }>(by, "assignments.submitAssignment", {
@@ -48,7 +48,7 @@ export async function seedAssignment(
     if (hoursEarly !== undefined)
       await backdateSubmission(calls.kernel, submissionId, { at: dueAt - hoursEarly * hourMs, dueAt });
     if (grade === null) continue;
-    const { levels, feedback, appeal, annotations = [] } = grade;
+    const { levels, feedback, regradeRequest, annotations = [] } = grade;
     const { sha256 } = await call<{ sha256: string }>(by, "assignments.downloadSubmission", { submissionId });
     for (const { kind, coordinates, quote, comment } of annotations) {
       const shape = { kind, page: 1, coordinates: [...coordinates], offset: null, quote };
@@ -68,12 +68,14 @@ export async function seedAssignment(
       levels: criteria.map((criterion, at) => chosenLevel(criterion, levels[at])),
     });
     if (grade.released) released.push(submissionId);
-    if (appeal !== undefined)
-      appeals.push(() => call(by, "assignments.openAppeal", { submissionId, reason: appeal }));
+    if (regradeRequest !== undefined)
+      regradeRequests.push(() =>
+        call(by, "assignments.openRegradeRequest", { submissionId, reason: regradeRequest }),
+      );
   }
   if (released.length > 0)
     await call(instructor, "assignments.releaseGrades", { assignmentId, submissionIds: released });
-  for (const open of appeals) await open();
+  for (const open of regradeRequests) await open();
   return assignmentId;
 }
 

@@ -66,7 +66,7 @@ export const announcements: Readonly<Record<string, readonly DemoAnnouncement[]>
   ],
 };
 
-export const classQueries: Readonly<Record<string, readonly DemoTalk[]>> = {
+export const classThreads: Readonly<Record<string, readonly DemoTalk[]>> = {
   "SKY-101": [
     {
       by: "amina",
@@ -82,7 +82,7 @@ export const classQueries: Readonly<Record<string, readonly DemoTalk[]>> = {
       body: "Mine leaned a little. Does that change the angle, or only make the shadow longer?",
       forClass: true,
       anonymous: true,
-      answers: [
+      replies: [
         {
           by: "lena",
           body: "It changes the angle: if the stick leans one degree toward the sun, your angle is one degree too small. We hung a stone on a string next to ours.",

@@ -14,7 +14,7 @@ import { systemRandom } from "#base/random.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import { openTestModels } from "#engines/chat/testing/test-models.ts";
 import { masterKeysFrom } from "#engines/encryption/keys.ts";
-import { createFileInspector } from "#engines/inspector/inspector.ts";
+import { createDocumentReader } from "#engines/documents/document-reader.ts";
 import { createRecordingMailer } from "#engines/mail/testing/recording-mailer.ts";
 import { openPostgresStore } from "#engines/store/postgres/open.ts";
 import { openSqliteStore } from "#engines/store/sqlite/open.ts";
@@ -99,7 +99,7 @@ async function openSchool(
   const parts: KernelParts = {
     store,
     blobs,
-    inspector: createFileInspector(),
+    documents: createDocumentReader(),
     mailer: createRecordingMailer(),
     languageModels: openTestModels(clock, join(folder, "models")),
     textIndex,

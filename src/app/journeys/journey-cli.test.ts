@@ -6,7 +6,7 @@ import { mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promise
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { samplePdf } from "#engines/inspector/sample-pdfs.ts";
+import { samplePdf } from "#engines/documents/sample-pdfs.ts";
 import { bareEnvironment } from "../testing/environment.ts";
 import { type Outcome, runInScript } from "../testing/run-cli.ts";
 import { adminEmail, openTestNode, password, type TestNode } from "../testing/test-node.ts";
@@ -151,9 +151,9 @@ test("from the school's set-up to the grade that the student sees", { timeout: 1
     "chapter.pdf",
   ]);
   assert.equal(receipt.sha256, sha256);
-  const query = await json<{ queryId: string }>("mira", [
-    "queries",
-    "create-query",
+  const thread = await json<{ threadId: string }>("mira", [
+    "forum",
+    "create-thread",
     "--course-id",
     course.courseId,
     "--title",
@@ -162,10 +162,10 @@ test("from the school's set-up to the grade that the student sees", { timeout: 1
     "Why is it dark?",
   ]);
   await json("ines", [
-    "queries",
-    "answer-query",
-    "--query-id",
-    query.queryId,
+    "forum",
+    "reply-to-thread",
+    "--thread-id",
+    thread.threadId,
     "--body",
     "Because it is finite.",
   ]);

@@ -8,7 +8,7 @@ import { after, before, test } from "node:test";
 import { credentials, Metadata, type ServiceError } from "@grpc/grpc-js";
 import { connect, type GrpcClient, type Message } from "#api/grpc/test-client.ts";
 import { present } from "#base/assert.ts";
-import { samplePdf } from "#engines/inspector/sample-pdfs.ts";
+import { samplePdf } from "#engines/documents/sample-pdfs.ts";
 import { adminEmail, openTestNode, password, type TestNode } from "../testing/test-node.ts";
 import { protoFolder } from "../write.ts";
 
@@ -181,16 +181,19 @@ test("from the school's set-up to the grade that the student sees", { timeout: 1
   assert.equal(receipt.sha256, pdfSha256);
   assert.equal(receipt.attempt, 1);
 
-  const query = await mira.call("QueriesService", "CreateQuery", {
+  const thread = await mira.call("QueriesService", "CreateQuery", {
     courseId,
     materialId: material.materialId,
     page: 3,
     title: "Why?",
     body: "Why is the sky dark?",
   });
-  const waiting = await ines.call("QueriesService", "GetQueries", { courseId, state: "QUERY_STATE_OPEN" });
+  const waiting = await ines.call("QueriesService", "GetQueries", { courseId, state: "THREAD_STATE_OPEN" });
   assert.equal((waiting.items as unknown[]).length, 1);
-  await ines.call("QueriesService", "AnswerQuery", { queryId: query.queryId, body: "Because it is finite." });
+  await ines.call("QueriesService", "AnswerQuery", {
+    threadId: thread.threadId,
+    body: "Because it is finite.",
+  });
 
   const [first, ...rest] = await ines.stream("AssignmentsService", "GetSubmittedAssignment", {
     assignmentId,
@@ -236,8 +239,8 @@ test("from the school's set-up to the grade that the student sees", { timeout: 1
     grades.map(({ grade }) => [grade.points, grade.feedback]),
     [[8.5, "Well measured."]],
   );
-  const answered = await mira.call("QueriesService", "GetQuery", { queryId: query.queryId });
-  assert.equal((answered.answers as { body: string }[])[0]?.body, "Because it is finite.");
+  const answered = await mira.call("QueriesService", "GetThread", { threadId: thread.threadId });
+  assert.equal((answered.replies as { body: string }[])[0]?.body, "Because it is finite.");
 
   await mira.call("AuthService", "Logout");
   assert.equal(await codeOf(mira.call("AuthService", "WhoAmI")), 16);

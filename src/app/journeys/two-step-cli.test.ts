@@ -29,11 +29,11 @@ before(async () => {
     ...{ setUpToken: await opened.setUpToken(), schoolName: "A school", name: "Rowan" },
     ...{ email: adminEmail, password },
   });
-  const begun = await call<{ enrolmentId: string; secret: string }>(token, "identity.beginTotp", {
+  const begun = await call<{ enrollmentId: string; secret: string }>(token, "identity.beginTotp", {
     currentPassword: password,
   });
   ({ recoveryCodes } = await call<{ recoveryCodes: string[] }>(token, "identity.confirmTotp", {
-    enrolmentId: begun.enrolmentId,
+    enrollmentId: begun.enrollmentId,
     code: new TOTP({ secret: Secret.fromBase32(begun.secret) }).generate(),
   }));
 });

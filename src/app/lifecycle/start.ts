@@ -67,7 +67,7 @@ async function banner(
     "",
     ...signIn,
     "",
-    `  The tutor quotes your courses. For explanations, an admin can download a model at ${url}/models`,
+    `  The tutor quotes your courses. For explanations, an admin can download a model at ${url}/language-models`,
     "",
     `  API reference ${url}/docs   gRPC ${grpc.host}:${grpc.port}   Data ${data}`,
     `  Press Ctrl-C to stop. To start over, delete the data folder${config.databaseUrl === null ? "" : " and use an empty database"}.`,

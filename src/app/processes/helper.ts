@@ -6,7 +6,7 @@ import { backlog } from "#api/http/server.ts";
 import { systemClock as clock } from "#base/clock.ts";
 import { systemRandom as random } from "#base/random.ts";
 import { endWithParent } from "#base/workers/process.ts";
-import { createFileInspector } from "#engines/inspector/inspector.ts";
+import { createDocumentReader } from "#engines/documents/document-reader.ts";
 import { type Measurement, onMeasurement } from "#engines/telemetry/measurements.ts";
 import { createKeyring } from "#kernel/access/keyring.ts";
 import { createTokenSealer } from "#kernel/access/tokens.ts";
@@ -70,7 +70,7 @@ const kernel = await openKernel({
   store,
   bus,
   blobs,
-  inspector: createFileInspector(),
+  documents: createDocumentReader(),
   mailer: openMailer(config),
   mediaServer: openMediaServer(config),
   textIndex: main.remote("textIndex", {

@@ -12,9 +12,9 @@ import { refuseIfUpdating } from "#kernel/run/during-update.ts";
 import { migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { buildCourse } from "#slices/courses/fixtures.ts";
-import { push } from "#slices/notices/migrations/0002-push.ts";
-import { buildQuery } from "#slices/queries/fixtures.ts";
-import { forum } from "#slices/queries/migrations/0003-forum.ts";
+import { push } from "#slices/notifications/migrations/0002-push.ts";
+import { buildThread } from "#slices/forum/fixtures.ts";
+import { forum } from "#slices/forum/migrations/0003-forum.ts";
 import { slices } from "../slices.ts";
 import { keptFolder, openSchool, storedNames, unpack } from "./kept-school.ts";
 
@@ -44,7 +44,7 @@ for (const file of readdirSync(keptFolder))
 test("until the last node is updated, old features work, new ones say so, and nothing is stored that old nodes can't read", async (t) => {
   const folder = await mkdtemp(join(tmpdir(), "lyceum-upgrade-"));
   const store = await openSqliteStore({ folder });
-  const firstNew = slices.findIndex(({ name }) => name === "models");
+  const firstNew = slices.findIndex(({ name }) => name === "language-models");
   const old: readonly Slice[] = slices.filter(
     ({ name, migrations }, at) => (at < firstNew && name !== "moderation") || migrations.length === 0,
   );
@@ -64,7 +64,7 @@ test("until the last node is updated, old features work, new ones say so, and no
     ["tutor.getInsights", { courseId }],
     ["tutor.getConversation", { conversationId: courseId }],
     ["tutor.createCourseAnswer", { courseId, question: "Why?", answer: "Because." }],
-    ["models.getConsent", {}],
+    ["language-models.getConsent", {}],
   ] as const)
     await assert.rejects(
       school.must(token, name, input),
@@ -81,10 +81,10 @@ test("until the last node is updated, old features work, new ones say so, and no
     { text: "week" },
     { kind: "course", id: courseId },
   ];
-  const { queryId } = await buildQuery(built);
-  await school.must(token, "queries.answerQuery", { queryId, body: "For the angle." });
+  const { threadId } = await buildThread(built);
+  await school.must(token, "forum.replyToThread", { threadId, body: "For the angle." });
   for (const { name, kind } of old.flatMap(({ operations }) => operations))
-    for (const input of kind === "read" && name !== "queries.getForumHealth" ? inputs : [])
+    for (const input of kind === "read" && name !== "forum.getForumHealth" ? inputs : [])
       for (const person of [people.instructor, people.student])
         assert.doesNotMatch(
           JSON.stringify(await school.call(person.token, name, input)),

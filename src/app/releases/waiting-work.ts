@@ -24,7 +24,7 @@ export async function leaveWorkWaiting(school: OpenSchool): Promise<Call[]> {
 
   const course = { code: "MAP-1", term: "Spring 2027", title: "Maps", summary: "" };
   const courseId = await create("courseId", instructor, "courses.createCourse", course);
-  await act(instructor, "courses.enrolPerson", { courseId, email: student.email, role: "student" });
+  await act(instructor, "courses.enrollPerson", { courseId, email: student.email, role: "student" });
   await act(instructor, "grades.addGradeColumn", { courseId, title: "Oral", pointsMax: 10 });
   const startImports = async (newcomer: string, member: BuiltPerson, points: number) => ({
     people: await create("id", admin, "identity.uploadPeopleImport", {
@@ -58,7 +58,7 @@ export async function leaveWorkWaiting(school: OpenSchool): Promise<Call[]> {
   const uploadId = await upload(student, "map.md", "# My map\n");
   await act(student, "assignments.submitAssignment", { assignmentId, uploadId });
   await act(instructor, "courses.postAnnouncement", { courseId, title: "Bring a compass" });
-  await act(student, "queries.createQuery", { courseId, title: "Which compass?", body: "I have two." });
+  await act(student, "forum.createThread", { courseId, title: "Which compass?", body: "I have two." });
   await act(instructor, "courses.copyCourse", { courseId, code: "MAP-2", term: "Fall 2027" });
 
   return [
@@ -74,8 +74,8 @@ export async function leaveWorkWaiting(school: OpenSchool): Promise<Call[]> {
     [admin.token, "identity.getSchool", {}],
     [thirdStudent.token, "courses.listCourses", {}],
     [instructor.token, "courses.listCourses", {}],
-    [instructor.token, "notices.listNotices", {}],
-    [student.token, "notices.listNotices", {}],
+    [instructor.token, "notifications.listNotifications", {}],
+    [student.token, "notifications.listNotifications", {}],
     [student.token, "materials.getCourseContents", { courseId }],
     [student.token, "search.search", { text: "compass" }],
     ...["parked", "running"].map((state): Call => [admin.token, "system.listJobs", { state }]),

@@ -57,7 +57,7 @@ test("tracing", { timeout: 300_000 }, async (t) => {
   });
 
   await t.test("the id of a job leads from the request to the job and its calls to a model", async () => {
-    await main.post("models/start-test", {});
+    await main.post("language-models/start-test", {});
     const enqueued = await eventually(() => spans.find(({ name }) => name === "enqueue models.testModel"));
     const chat = await eventually(() =>
       spans.find((span) => span.name.startsWith("chat ") && pathTo(spans, span) !== null),

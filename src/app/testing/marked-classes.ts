@@ -9,7 +9,7 @@ export async function makeMarkedClass(
   { courseId, later, mark, staff }: { courseId: string; later: number; mark: Mark; staff: readonly Role[] },
 ): Promise<void> {
   const learners = [...staff, "student", "classmate"] as const;
-  await must("teacher", "classes.createClass", {
+  await must("teacher", "live-classes.createClass", {
     courseId,
     title: mark("live class", "scheduled", "title", learners),
     description: mark("live class", "scheduled", "description", learners),

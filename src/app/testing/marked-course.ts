@@ -101,7 +101,7 @@ export async function makeMarkedCourse(
     summary: mark("course", "open", "summary", everyone),
   });
   for (const author of ["student", "classmate"] as const)
-    await must("teacher", "courses.enrolPerson", {
+    await must("teacher", "courses.enrollPerson", {
       ...{ courseId, email: school.people[author].email, role: "student" },
     });
   const { groupSetId = "" } = await must("teacher", "courses.createGroupSet", {
@@ -300,20 +300,20 @@ export async function makeMarkedCourse(
     ["for the staff", ofStudent, {}],
     ["for the class", learners, { visibility: "class", anonymous: true }],
   ] as const) {
-    const { attachmentId = "" } = await must("student", "queries.addAttachment", {
+    const { attachmentId = "" } = await must("student", "forum.addAttachment", {
       courseId,
       uploadId: await file("student", ["question", state, "file"], readers),
     });
-    const { queryId = "" } = await must("student", "queries.createQuery", {
+    const { threadId = "" } = await must("student", "forum.createThread", {
       ...{ courseId, ...more, attachmentIds: [attachmentId] },
       title: mark("question", state, "title", readers),
       body: mark("question", state, "text before", ofStudent),
     });
-    await must("student", "queries.editQuery", {
-      ...{ queryId, version: 1, body: mark("question", state, "text", readers) },
+    await must("student", "forum.editThread", {
+      ...{ threadId, version: 1, body: mark("question", state, "text", readers) },
     });
-    await must("teacher", "queries.answerQuery", {
-      ...{ queryId, body: mark("question", state, "answer", readers) },
+    await must("teacher", "forum.replyToThread", {
+      ...{ threadId, body: mark("question", state, "answer", readers) },
     });
   }
 
@@ -332,7 +332,7 @@ export async function makeMarkedCourse(
     const { eventId } = present(event.items[0], "one week makes one event");
     if (state === "removed") await must("teacher", "calendar.removeEvent", { eventId });
   }
-  await must("teacher", "items.createItem", {
+  await must("teacher", "question-bank.createItem", {
     courseId,
     category: [mark("item", "unused", "category", staff)],
     content: {
@@ -341,12 +341,12 @@ export async function makeMarkedCourse(
       answers: [{ text: mark("item", "unused", "key", staff) }],
     },
   });
-  const { deckId } = await must<{ deckId: string }>("teacher", "decks.createDeck", {
+  const { deckId } = await must<{ deckId: string }>("teacher", "slides.createDeck", {
     courseId,
     title: mark("deck", "written", "title", staff),
   });
-  await must("teacher", "decks.writeSlides", { deckId, version: 1 });
-  await must("teacher", "decks.addSlide", {
+  await must("teacher", "slides.writeSlides", { deckId, version: 1 });
+  await must("teacher", "slides.addSlide", {
     deckId,
     slide: { title: "Tides", cover: {}, notes: mark("deck", "written", "notes", staff) },
   });

@@ -5,17 +5,17 @@ import type { Mark } from "./marked-quizzes.ts";
 const staff = ["admin", "teacher", "assistant"] as const;
 
 export async function makeMarkedForum({ must }: MarkedSchool, courseId: string, mark: Mark): Promise<void> {
-  const { queryId = "" } = await must("teacher", "queries.startDiscussion", {
+  const { threadId = "" } = await must("teacher", "forum.startDiscussion", {
     courseId,
     title: "A discussion",
     body: "Vote and reply.",
     poll: { options: [mark("discussion", "open", "option", [...staff, "student", "classmate"]), "Neither"] },
   });
-  const { answers } = await must<{ answers: { answerId: string }[] }>("student", "queries.answerQuery", {
-    queryId,
+  const { replies } = await must<{ replies: { replyId: string }[] }>("student", "forum.replyToThread", {
+    threadId,
     body: mark("discussion", "hidden", "reply", [...staff, "student"]),
   });
-  const content = { courseId, kind: "answer", contentId: answers[0]?.answerId ?? "" };
+  const content = { courseId, kind: "reply", contentId: replies[0]?.replyId ?? "" };
   const note = mark("report", "decided", "note", [...staff, "classmate"]);
   await must("classmate", "moderation.reportContent", { ...content, reason: "spam", note });
   await must("teacher", "moderation.hideContent", content);

@@ -14,7 +14,7 @@ export async function makeMarkedGames(
       answers: [{ text: mark("game", state, "key", staff) }],
       feedback: mark("game", state, "explanation", staff),
     };
-    return (await must("teacher", "items.createItem", { courseId, content })).itemId ?? "";
+    return (await must("teacher", "question-bank.createItem", { courseId, content })).itemId ?? "";
   }
   const unasked = await createItem("not asked", staff);
   await must("teacher", "games.createGame", {

@@ -12,7 +12,7 @@ export async function makeMarkedPractice(
     answers: [{ text: mark("practice", "not answered", "key", staff) }],
     feedback: mark("practice", "not answered", "explanation", staff),
   };
-  const { itemId = "" } = await must("teacher", "items.createItem", { courseId, content });
+  const { itemId = "" } = await must("teacher", "question-bank.createItem", { courseId, content });
   await must("teacher", "practice.setRule", {
     courseId,
     kind: "question",

@@ -15,7 +15,7 @@ export async function makeMarkedQuizzes(
     modelAnswer: hidden("model answer"),
     graderNotes: hidden("notes"),
   };
-  const { itemId = "" } = await must("teacher", "items.createItem", { courseId, content });
+  const { itemId = "" } = await must("teacher", "question-bank.createItem", { courseId, content });
   const password = hidden("password");
   const create = (state: string, readers: readonly Role[]) =>
     must("teacher", "quizzes.createQuiz", {

@@ -1,4 +1,4 @@
-/** The service behind the slice `models`: chat and web search with time limits, and a memory of what is down. */
+/** The service behind the slice `language-models`: chat and web search with time limits, and a memory of what is down. */
 import { LRUCache } from "lru-cache";
 import type { Clock } from "#base/clock.ts";
 import type { LocalModelFiles } from "../model-files/port.ts";

@@ -1,4 +1,4 @@
-/** A model without a school, for tests and the evaluation. Features get theirs from `slices/models/api.ts`. */
+/** A model without a school, for tests and the evaluation. Features get theirs from `slices/language-models/api.ts`. */
 import { type Clock, systemClock } from "#base/clock.ts";
 import { Breaker } from "./breaker.ts";
 import { chatModel } from "./chat-model.ts";

@@ -5,7 +5,7 @@ import { formulaMarkdown } from "../html/formulas.ts";
 import { parsePage, treeOf } from "../html/parse.ts";
 import { tableMarkdown } from "../html/tables.ts";
 import { htmlOf } from "../html/tree.ts";
-import { asMarkdown, between } from "../inspector/passages/blocks.ts";
+import { asMarkdown, between } from "../documents/passages/blocks.ts";
 import { type PageElement, select } from "./dom.ts";
 
 const converter = new Turndown({ headingStyle: "atx", bulletListMarker: "-", emDelimiter: "*" });

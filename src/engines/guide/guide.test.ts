@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { passagesOf } from "../inspector/passages/markdown.ts";
+import { passagesOf } from "../documents/passages/markdown.ts";
 import { fillerIn } from "../prose/filler.ts";
 import { partsOf } from "../prose/parts.ts";
 import { keyTermsOf } from "./key-terms.ts";

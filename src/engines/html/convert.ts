@@ -1,5 +1,5 @@
 /** Decides what HTML says, whether it's pasted, uploaded, crawled or imported. */
-import type { Legibility } from "../inspector/visible/legibility.ts";
+import type { Legibility } from "../documents/visible/legibility.ts";
 import { withPlainCode } from "./code.ts";
 import { resolveCollapsedParts } from "./collapsed.ts";
 import { type InFont, withPlainFormatting } from "./formatting.ts";

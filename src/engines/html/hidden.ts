@@ -1,5 +1,5 @@
 /** Leaves out what a browser wouldn't show. */
-import { hexColor, type Legibility, white } from "../inspector/visible/legibility.ts";
+import { hexColor, type Legibility, white } from "../documents/visible/legibility.ts";
 import {
   classesOf,
   elementsIn,

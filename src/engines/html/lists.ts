@@ -1,5 +1,5 @@
 /** Gives each numbered item the label that a browser or Word shows, because texts refer to "part b)". */
-import { numberIn } from "../inspector/documents/list-labels.ts";
+import { numberIn } from "../documents/documents/list-labels.ts";
 import {
   elementsIn,
   type HtmlElement,

@@ -2,7 +2,7 @@
 import { LRUCache } from "lru-cache";
 import { markdownBlocks } from "#base/markdown-blocks.ts";
 import { formulaPattern, plainText } from "#base/plain-text.ts";
-import { withoutLayoutMarks } from "../inspector/passages/markdown-file.ts";
+import { withoutLayoutMarks } from "../documents/passages/markdown-file.ts";
 import { searchTerms } from "../text-index/ranking/terms.ts";
 import { sentenceEndsIn } from "./sentence-ends.ts";
 

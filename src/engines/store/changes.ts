@@ -4,7 +4,7 @@
  */
 import { crc32 } from "node:zlib";
 
-/** Such as `notices` and `notices.person_id=0193…`. Null if anything may have changed, even the schema. */
+/** Such as `notifications` and `notifications.person_id=0193…`. Null if anything may have changed, even the schema. */
 export type Changes = readonly string[] | null;
 
 /** Whether rows of `table` may have changed. */

@@ -17,7 +17,7 @@ import {
   WebMOutputFormat,
 } from "mediabunny";
 import { givenFileDescriptor } from "#base/workers/process.ts";
-import { readerArguments, serveChunks } from "../inspector/far-side.ts";
+import { readerArguments, serveChunks } from "../documents/far-side.ts";
 import type { Cut } from "./port.ts";
 
 /** Whisper forgets the terms that it was given after a minute or two, so short parts are also spelled better. */

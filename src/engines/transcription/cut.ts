@@ -1,10 +1,10 @@
 /** Takes a part of a recording's sound. Servers accept about 25 MB, and a lecture on video has a gigabyte. */
-import { type FileInspector, UnreadableFile } from "../inspector/port.ts";
+import { type DocumentReader, UnreadableFile } from "../documents/port.ts";
 import type { Cut } from "./port.ts";
 
-/** About two minutes from `fromMs` on. The file is opened in the inspector's process, because anyone may have made it. */
+/** About two minutes from `fromMs` on. The file is opened in the document reader's process, because anyone may have made it. */
 export async function cutSound(
-  inspector: FileInspector,
+  documents: DocumentReader,
   { path, fromMs }: { readonly path: string; readonly fromMs: number },
   signal: AbortSignal,
 ): Promise<Cut> {
@@ -16,7 +16,7 @@ export async function cutSound(
       cut = chunk;
     },
   };
-  await inspector.readWith(path, reader, signal).catch((error: unknown) => {
+  await documents.readWith(path, reader, signal).catch((error: unknown) => {
     if (!(error instanceof UnreadableFile)) throw error;
   });
   return cut;

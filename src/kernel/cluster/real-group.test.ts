@@ -10,7 +10,7 @@ import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import { openReplicatedBlobs } from "#engines/blobs/replicated/open.ts";
 import { openTestModels } from "#engines/chat/testing/test-models.ts";
 import { masterKeysFrom } from "#engines/encryption/keys.ts";
-import { createFileInspector } from "#engines/inspector/inspector.ts";
+import { createDocumentReader } from "#engines/documents/document-reader.ts";
 import { createRecordingMailer } from "#engines/mail/testing/recording-mailer.ts";
 import { MemoryPeers } from "#engines/peer/testing/memory-peers.ts";
 import { tablesOf } from "#engines/store/port.ts";
@@ -151,7 +151,7 @@ async function setUp(t: TestContext, jobs: readonly Job[] = []) {
     const kernel = await openKernel({
       store,
       blobs: blobs.store,
-      inspector: createFileInspector(),
+      documents: createDocumentReader(),
       mailer: createRecordingMailer(),
       languageModels: openTestModels(clock, join(folder, "models")),
       textIndex,

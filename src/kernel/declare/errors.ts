@@ -4,7 +4,7 @@
  */
 import { BlobError } from "#engines/blobs/port.ts";
 import { Unavailable } from "#engines/errors.ts";
-import { UnreadableFile } from "#engines/inspector/port.ts";
+import { UnreadableFile } from "#engines/documents/port.ts";
 
 export { Unavailable } from "#engines/errors.ts";
 

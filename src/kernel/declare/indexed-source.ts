@@ -69,7 +69,7 @@ export interface IndexedKind {
 export const searchable = contributionPoint<IndexedKind>();
 
 /**
- * `idsAfter` for the rows of one table: `idsOf<QueriesTables>()("queries")`. `course` is the column with the course,
+ * `idsAfter` for the rows of one table: `idsOf<ForumTables>()("threads")`. `course` is the column with the course,
  * and `kept` leaves out rows with a `removed_at`.
  */
 export function idsOf<Tables>() {

@@ -143,6 +143,8 @@ export interface CommonSpec<Input extends z.ZodObject, Output extends z.ZodType,
   readonly name: string;
   /** One sentence for the API reference: what it does, in the user's words. */
   readonly summary: string;
+  /** Only for methods that Lyceum's original specification names differently. Other transports use `name`. */
+  readonly grpcMethod?: string;
   readonly input: Input;
   readonly output: Output;
   readonly policy: Policy<z.output<Input>, Found>;
@@ -278,6 +280,7 @@ export interface Operation {
   readonly priority: Priority;
   readonly isPrivate: boolean;
   readonly anonymousFields: readonly string[];
+  readonly grpcMethod: string | null;
   /** Makes the result for MCP from the output, or from all chunks. Null if it isn't offered there. */
   readonly toolResult: ((output: never) => object) | null;
   readonly strong: (input: never) => boolean;
@@ -375,6 +378,7 @@ export function operationFor<Tables>() {
       policy,
       refusals: spec.refusals ?? {},
       examples: spec.examples ?? [],
+      grpcMethod: spec.grpcMethod ?? null,
       underView: spec.underView ?? null,
       whileLocked: spec.whileLocked ?? null,
       whileClosed: spec.whileClosed ?? null,

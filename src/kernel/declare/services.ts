@@ -4,7 +4,7 @@ import type { JsonObject } from "#base/json.ts";
 import type { BlobStat, BlobStore } from "#engines/blobs/port.ts";
 import type { Models } from "#engines/chat/models.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
-import type { FileInspector } from "#engines/inspector/port.ts";
+import type { DocumentReader } from "#engines/documents/port.ts";
 import type { KafkaProducer } from "#engines/kafka/producer.ts";
 import type { Mailer } from "#engines/mail/port.ts";
 import type { MediaServer } from "#engines/media-server/port.ts";
@@ -18,7 +18,7 @@ import type { NodeKeys } from "../encryption/peer-keys.ts";
 import type { TypedOperation } from "./operation.ts";
 import type { Slice } from "./slice.ts";
 
-export type { FileInspector } from "#engines/inspector/port.ts";
+export type { DocumentReader } from "#engines/documents/port.ts";
 
 /** Seals small facts into tokens that only this school can create and read (JWE, direct AES-256-GCM, RFC 7516). */
 export interface TokenSealer {
@@ -78,7 +78,7 @@ export interface Services {
     command: TypedOperation<string, "command", Input, Output>,
     input: z.input<Input>,
   ) => Promise<z.output<Output>>;
-  readonly inspector: FileInspector;
+  readonly documents: DocumentReader;
   readonly mailer: Mailer;
   /** For every address that doesn't come from the settings. */
   readonly outbound: Outbound;

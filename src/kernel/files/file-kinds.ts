@@ -101,11 +101,11 @@ export function requireFile(file: File): void {
 /** The number of pages of a PDF, or null for other files. Refuses PDFs that are damaged or have a password. */
 export async function pagesOf(
   blob: Pick<UploadedBlob, "mediaType" | "sha256" | "sentBy">,
-  services: Pick<Services, "blobs" | "inspector">,
+  services: Pick<Services, "blobs" | "documents">,
 ): Promise<number | null> {
   if (blob.mediaType !== "application/pdf") return null;
   const path = await services.blobs.localPath(blob.sha256);
-  const { pages } = await services.inspector.inspectPdf(path, blob.sentBy);
+  const { pages } = await services.documents.inspectPdf(path, blob.sentBy);
   return pages;
 }
 

@@ -96,9 +96,9 @@ function register(slice: Slice, operation: Operation): RegisteredOperation {
     method: operation.kind === "read" ? "GET" : "POST",
     path: `/api/v1/${slice.name}/${words}`,
     grpcService: slice.grpcService,
-    grpcMethod: verbNoun.charAt(0).toUpperCase() + verbNoun.slice(1),
+    grpcMethod: operation.grpcMethod ?? verbNoun.charAt(0).toUpperCase() + verbNoun.slice(1),
     cliCommand: [slice.name, words],
-    toolName: `${slice.name}_${words.replaceAll("-", "_")}`,
+    toolName: `${slice.name}_${words}`.replaceAll("-", "_"),
     inputLimits: inputLimitsOf(operation.input),
     storedOutput: withoutSecrets(operation),
   };

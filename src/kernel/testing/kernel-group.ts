@@ -11,7 +11,7 @@ import { openReplicatedBlobs } from "#engines/blobs/replicated/open.ts";
 import { createPeerBus } from "#engines/bus/peers.ts";
 import { openTestModels } from "#engines/chat/testing/test-models.ts";
 import { masterKeysFrom } from "#engines/encryption/keys.ts";
-import { createFileInspector } from "#engines/inspector/inspector.ts";
+import { createDocumentReader } from "#engines/documents/document-reader.ts";
 import { createRecordingMailer } from "#engines/mail/testing/recording-mailer.ts";
 import { MemoryPeers } from "#engines/peer/testing/memory-peers.ts";
 import type { Store } from "#engines/store/port.ts";
@@ -81,7 +81,7 @@ export async function openKernelGroup(
     const kernel = await openKernel({
       store: own,
       blobs: blobs.store,
-      inspector: createFileInspector(),
+      documents: createDocumentReader(),
       mailer: createRecordingMailer(),
       languageModels: openTestModels(clock, join(folder, id, "models")),
       textIndex,

@@ -17,18 +17,18 @@ import { materialsSlice } from "../materials/slice.ts";
 import { materialsThings } from "../materials/things.ts";
 import { observersSlice } from "../observers/slice.ts";
 import { progressSlice } from "../progress/slice.ts";
-import { buildQuery } from "../queries/fixtures.ts";
-import { queriesSlice } from "../queries/slice.ts";
-import { queriesThings } from "../queries/things.ts";
+import { buildThread } from "../forum/fixtures.ts";
+import { forumSlice } from "../forum/slice.ts";
+import { forumThings } from "../forum/things.ts";
 import type { Explanation } from "./schema.ts";
 import { accessSlice } from "./slice.ts";
 
-const things = [identityThings, coursesThings, materialsThings, assignmentsThings, queriesThings].flat();
+const things = [identityThings, coursesThings, materialsThings, assignmentsThings, forumThings].flat();
 const slices = [
   observersSlice,
   materialsSlice,
   assignmentsSlice,
-  queriesSlice,
+  forumSlice,
   gradesSlice,
   progressSlice,
   accessSlice(things),
@@ -92,7 +92,7 @@ eachCourse("access", slices, (built) => {
     const asked = { kind: "course", id: course.courseId };
     const former = await why(built(), "instructor", "former", asked);
     assert.equal(actOf(former, "see")?.allowed, false);
-    assert(typeof factOf(former, "course", "enrolmentEndedAt")?.foundAt === "number");
+    assert(typeof factOf(former, "course", "enrollmentEndedAt")?.foundAt === "number");
     assert.equal(await refusal(built(), "instructor", "outsider", asked), "not_found");
     const outsider = await why(built(), "admin", "outsider", asked);
     assert.deepEqual(
@@ -104,8 +104,8 @@ eachCourse("access", slices, (built) => {
 
   onSqlite().test("an archived course is closed to changes, a shut account to everything", async () => {
     const { people, test: kernel } = built();
-    const { queryId } = await buildQuery(built(), { title: "A question" });
-    const asked = { kind: "query", id: queryId };
+    const { threadId } = await buildThread(built(), { title: "A question" });
+    const asked = { kind: "thread", id: threadId };
     await kernel.must(people.admin.token, "identity.setPersonActive", {
       ...{ personId: people.classmate.id, active: false },
     });

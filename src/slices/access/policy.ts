@@ -17,7 +17,7 @@ import {
   signedInPolicy,
 } from "#kernel/declare/policy.ts";
 import type { ThingKind } from "#kernel/declare/things.ts";
-import { decideInCourse, enrolmentIn, teaches } from "#slices/courses/api.ts";
+import { decideInCourse, enrollmentIn, teaches } from "#slices/courses/api.ts";
 import { namesHidden } from "./explain.ts";
 
 interface ThingInput {
@@ -49,12 +49,12 @@ export function policiesOf(things: readonly ThingKind[]) {
       const decision = await asksAbout.decide(question);
       if (!decision.allowed || actor.kind !== "person") return decision;
       const thing = await findThing(things, database, input);
-      const enrolment = await enrolmentIn(database, thing?.courseId ?? "", input.personId);
-      if (enrolment === null)
+      const enrollment = await enrollmentIn(database, thing?.courseId ?? "", input.personId);
+      if (enrollment === null)
         return actor.roles.includes("admin")
           ? decision
           : both(decision, denyNotFound("person of this course"));
-      const isStaff = enrolment.role === "instructor" || enrolment.role === "teaching_assistant";
+      const isStaff = enrollment.role === "instructor" || enrollment.role === "teaching_assistant";
       return !isStaff && (await hidesOwner(things, database, input)) ? both(decision, namesHidden) : decision;
     },
   };

@@ -50,7 +50,7 @@ eachCourse("a course with work and grades, deleted for good", [materialsSlice, a
     return value.map(({ holder }) => holder);
   }
 
-  /** Two graders, a rubric that changes, and hidden names: a grade is released and appealed, with a feedback file. */
+  /** Two graders, a rubric that changes, and hidden names: a released grade with a regrade request and a feedback file. */
   async function graded(): Promise<void> {
     const assignment = await setting(built(), { isAnonymous: true });
     const { assignmentId } = assignment;
@@ -87,7 +87,7 @@ eachCourse("a course with work and grades, deleted for good", [materialsSlice, a
     const uploadId = await give("assistant", "annotated.md");
     await must("assistant", "assignments.addFeedbackFile", { submissionId, uploadId });
     await must("instructor", "assignments.releaseGrades", { assignmentId });
-    await must("student", "assignments.openAppeal", { submissionId, reason: "Page 2." });
+    await must("student", "assignments.openRegradeRequest", { submissionId, reason: "Page 2." });
     const changed = rubric.criteria.map(({ levels: [none, best], ...criterion }) => ({
       ...criterion,
       levels: [none, best].map((each) => ({ ...each, description: "As it says." })),

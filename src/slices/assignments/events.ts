@@ -42,8 +42,12 @@ export const submissionProvisionallyGraded = eventType<AssignmentFacts & { submi
 );
 /** Grades have moved to a new version of the rubric. */
 export const rubricChanged = eventType<AssignmentFacts>("rubric.changed");
-export const appealOpened = eventType<GradeFacts & { appealId: string }>("appeal.opened");
-export const appealAnswered = eventType<GradeFacts & { appealId: string }>("appeal.answered");
+export const regradeRequestOpened = eventType<GradeFacts & { regradeRequestId: string }>(
+  "regrade_request.opened",
+);
+export const regradeRequestAnswered = eventType<GradeFacts & { regradeRequestId: string }>(
+  "regrade_request.answered",
+);
 /** A published assignment is now for more students. */
 export const assignmentAssigned = eventType<{ assignmentId: string; courseId: string }>(
   "assignment.assigned",

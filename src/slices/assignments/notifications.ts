@@ -7,8 +7,8 @@ import { peopleOfAttempt, peopleOfExtension } from "./assignment/whom-it-concern
 import { datesDueBetween, studentsOwing } from "./deadlines/due.ts";
 import { dueFor } from "./deadlines/due-for.ts";
 import {
-  appealAnswered,
-  appealOpened,
+  regradeRequestAnswered,
+  regradeRequestOpened,
   assignmentAssigned,
   assignmentPublished,
   extensionGranted,
@@ -96,26 +96,26 @@ export const assignmentsNotifications = [
     because: "you submitted this work",
   }),
   notification({
-    kind: "appeal_opened",
+    kind: "regrade_request_opened",
     about: submissionSubject,
-    when: on([appealOpened], ({ courseId, submissionId: id, appealId }) => ({
+    when: on([regradeRequestOpened], ({ courseId, submissionId: id, regradeRequestId }) => ({
       courseId,
       id,
       to: { roles: staffRoles },
-      oncePer: appealId,
+      oncePer: regradeRequestId,
     })),
     mail: "digest",
     line: (title) => `New regrade request: ${title}`,
     because: "you teach the course",
   }),
   notification({
-    kind: "appeal_answered",
+    kind: "regrade_request_answered",
     about: assignmentSubject,
-    when: on([appealAnswered], ({ courseId, assignmentId: id, studentId, appealId }) => ({
+    when: on([regradeRequestAnswered], ({ courseId, assignmentId: id, studentId, regradeRequestId }) => ({
       courseId,
       id,
       to: { personId: studentId },
-      oncePer: appealId,
+      oncePer: regradeRequestId,
     })),
     mail: "at_once",
     line: (title) => `Your regrade request was answered: ${title}`,

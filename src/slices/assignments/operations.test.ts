@@ -565,14 +565,14 @@ eachCourse("work over time", [materialsSlice, assignmentsSlice], (built) => {
     const { test: kernel, people, course } = built();
     const { instructor, outsider } = people;
     const { courseId } = course;
-    const { enrolmentId } = await kernel.must<{ enrolmentId: string }>(
+    const { enrollmentId } = await kernel.must<{ enrollmentId: string }>(
       instructor.token,
-      "courses.enrolPerson",
+      "courses.enrollPerson",
       { courseId, email: outsider.email, role: "student" },
     );
     const assignment = await buildAssignment(built());
     const { submissionId } = await buildSubmission(built(), assignment, { as: "outsider" });
-    await kernel.must(instructor.token, "courses.endEnrolment", { enrolmentId });
+    await kernel.must(instructor.token, "courses.endEnrollment", { enrollmentId });
     const own = await kernel.call(outsider.token, "assignments.downloadSubmission", { submissionId });
     assert.equal("failure" in own && own.failure.code, "not_found");
     const { blobs } = await kernel.must<{ blobs: Record<string, SubmittedWork> }>(

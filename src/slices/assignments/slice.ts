@@ -9,10 +9,10 @@ import { type FoundRow, membersOfGroup } from "#slices/courses/api.ts";
 import { listAnnotations } from "./annotations/list-annotations.ts";
 import { removeAnnotation } from "./annotations/remove-annotation.ts";
 import { saveAnnotation } from "./annotations/save-annotation.ts";
-import { answerAppeal } from "./appeals/answer-appeal.ts";
-import { listAppeals } from "./appeals/list-appeals.ts";
-import { openAppeal } from "./appeals/open-appeal.ts";
-import { reopenAppeal } from "./appeals/reopen-appeal.ts";
+import { answerRegradeRequest } from "./regrade-requests/answer-regrade-request.ts";
+import { listRegradeRequests } from "./regrade-requests/list-regrade-requests.ts";
+import { openRegradeRequest } from "./regrade-requests/open-regrade-request.ts";
+import { reopenRegradeRequest } from "./regrade-requests/reopen-regrade-request.ts";
 import { assignmentParts } from "./assignment/course-parts.ts";
 import { createAssignment } from "./assignment/create-assignment.ts";
 import { getAssignment } from "./assignment/get-assignment.ts";
@@ -135,10 +135,10 @@ export const assignmentsSlice = {
     updateGrading,
     getGrading,
     showNames,
-    openAppeal,
-    answerAppeal,
-    reopenAppeal,
-    listAppeals,
+    openRegradeRequest,
+    answerRegradeRequest,
+    reopenRegradeRequest,
+    listRegradeRequests,
     addFeedbackFile,
     removeFeedbackFile,
     downloadFeedbackFile,
@@ -217,7 +217,7 @@ export const assignmentsSlice = {
         getSubmittedAssignment,
         downloadSubmissions,
         getGrades,
-        listAppeals,
+        listRegradeRequests,
         listExtensions,
       ],
     },
@@ -238,7 +238,7 @@ export const assignmentsSlice = {
     },
     {
       reason: "A part of one submission.",
-      only: [answerAppeal, reopenAppeal, removeFeedbackFile, downloadFeedbackFile],
+      only: [answerRegradeRequest, reopenRegradeRequest, removeFeedbackFile, downloadFeedbackFile],
       students: ({ parent }: { parent: SubmissionsTable }) => [parent.student_id],
     },
     {

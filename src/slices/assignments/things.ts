@@ -1,7 +1,7 @@
 /** What assignments and submissions are called, and what can be done with them. */
 import { tablesOf } from "#engines/store/port.ts";
 import { actsOn, type ThingKind } from "#kernel/declare/things.ts";
-import { openAppeal } from "./appeals/open-appeal.ts";
+import { openRegradeRequest } from "./regrade-requests/open-regrade-request.ts";
 import { getAssignment } from "./assignment/get-assignment.ts";
 import { updateAssignment } from "./assignment/update-assignment.ts";
 import { submitDraft } from "./drafts/submit-draft.ts";
@@ -76,7 +76,7 @@ export const assignmentsActs = [
       { act: "see", operation: downloadSubmission, input: ofSubmission },
       {
         act: "own_grade",
-        operation: openAppeal,
+        operation: openRegradeRequest,
         input: ({ id }) => ({ submissionId: id, reason: "-" }),
       },
       {

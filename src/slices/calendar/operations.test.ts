@@ -344,11 +344,11 @@ eachCourse("a subscribed calendar", slices, (built) => {
   });
 
   test("shows no more than its owner may see at the moment", async () => {
-    const { test: kernel, people, studentEnrolment } = built();
+    const { test: kernel, people, studentEnrollment } = built();
     const token = await open("student");
     assert.notEqual(parsed(await read(token)).length, 0);
-    await kernel.must(people.instructor.token, "courses.endEnrolment", {
-      enrolmentId: studentEnrolment.enrolmentId,
+    await kernel.must(people.instructor.token, "courses.endEnrollment", {
+      enrollmentId: studentEnrollment.enrollmentId,
     });
     assert.equal(parsed(await read(token)).length, 0);
     await kernel.must(people.admin.token, "identity.setPersonActive", {

@@ -11,7 +11,7 @@ import { consentSlice } from "#slices/consent/slice.ts";
 import type { Persona } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { moderationSlice } from "../moderation/slice.ts";
-import { noticesSlice } from "../notices/slice.ts";
+import { notificationsSlice } from "../notifications/slice.ts";
 import { createEmbeddedRoom, setBanned, setRoomClosed, transcriptOf } from "./api.ts";
 import { personLimit } from "./messages/flood.ts";
 import { readMessages } from "./messages/message-store.ts";
@@ -19,12 +19,12 @@ import { typingMs } from "./rooms/presence.ts";
 import { chatSlice } from "./slice.ts";
 import { chatOf } from "./testing.ts";
 
-eachCourse("chat", [moderationSlice, noticesSlice, consentSlice, chatSlice], (built) => {
+eachCourse("chat", [moderationSlice, notificationsSlice, consentSlice, chatSlice], (built) => {
   const notified = async (who: Persona, roomId: string) => {
     await built().test.kernel.settle();
     const { items } = await chatOf(built()).call<{ items: { kind: string; subjectId: string }[] }>(
       who,
-      "notices.listNotices",
+      "notifications.listNotifications",
       {},
     );
     return items.filter(({ subjectId }) => subjectId === roomId).map(({ kind }) => kind);
@@ -185,7 +185,7 @@ eachCourse("chat", [moderationSlice, noticesSlice, consentSlice, chatSlice], (bu
     assert(!(await exported("admin", "instructor")).includes(roomId));
     const view = { viewerId: people.admin.id, courseId: null };
     const viewing = tokenOf({ ...people.instructor.actor, view });
-    for (const name of ["notices.listNotices", "notices.countNotices"])
+    for (const name of ["notifications.listNotifications", "notifications.countNotifications"])
       assert(!JSON.stringify(await built().test.must(viewing, name, {})).includes(roomId));
 
     await call("admin", "chat.updateChatSettings", { directMessages: "everyone" });

@@ -9,13 +9,21 @@ import type { Persona } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { gradesSlice } from "../grades/slice.ts";
 import { materialsSlice } from "../materials/slice.ts";
-import { modelsSlice } from "../models/slice.ts";
+import { languageModelsSlice } from "../language-models/slice.ts";
 import { searchSlice } from "../search/slice.ts";
 import { tutorSlice } from "../tutor/slice.ts";
 import { chatSlice } from "./slice.ts";
 import { chatOf } from "./testing.ts";
 
-const slices = [materialsSlice, gradesSlice, searchSlice, consentSlice, modelsSlice, tutorSlice, chatSlice];
+const slices = [
+  materialsSlice,
+  gradesSlice,
+  searchSlice,
+  consentSlice,
+  languageModelsSlice,
+  tutorSlice,
+  chatSlice,
+];
 
 eachCourse("the tutor and search in chats", slices, (built) => {
   async function settle() {

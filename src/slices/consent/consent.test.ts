@@ -12,13 +12,13 @@ import { personToken } from "#kernel/testing.ts";
 import { chatSlice } from "../chat/slice.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { buildPerson } from "../identity/fixtures.ts";
-import { modelsSlice } from "../models/slice.ts";
+import { languageModelsSlice } from "../language-models/slice.ts";
 import { observersSlice } from "../observers/slice.ts";
 import { predictionsSlice } from "../predictions/slice.ts";
 import type { getChoices } from "./choices/get-choices.ts";
 import { consentSlice } from "./slice.ts";
 
-const slices = [observersSlice, consentSlice, modelsSlice, predictionsSlice, chatSlice];
+const slices = [observersSlice, consentSlice, languageModelsSlice, predictionsSlice, chatSlice];
 
 eachCourse("consent", slices, (built) => {
   interface Someone {
@@ -58,12 +58,12 @@ eachCourse("consent", slices, (built) => {
 
   test("choices from before the upgrade still count, and join the history with the next one", async () => {
     const old = await newPerson("Olaf");
-    await insert("model_consents", { person_id: old.id, consent: "none" });
+    await insert("language_model_consents", { person_id: old.id, consent: "none" });
     await insert("research_consents", { person_id: old.id, given_at: 5 });
     assert.deepEqual(await allowed(old), ["research", "directory"]);
     await must(old, "consent.setChoice", { purpose: "language_models", isGiven: true });
     assert.deepEqual(await allowed(old), ["language_models", "research", "directory"]);
-    assert.equal((await must(old, "models.getConsent")).consent, "school");
+    assert.equal((await must(old, "language-models.getConsent")).consent, "school");
     await must(old, "predictions.setResearchConsent", { isGiven: false });
     await must(old, "predictions.setResearchConsent", { isGiven: false });
     const history = await items(old, "consent.listChoiceHistory");
@@ -85,8 +85,8 @@ eachCourse("consent", slices, (built) => {
       outcome(admin(), "consent.setConsentDefault", { purpose, isGivenByDefault });
     await must(willing, "consent.setChoice", { purpose: "hosted_models", isGiven: true });
     await setDefault("hosted_models", false);
-    assert.equal((await must(silent, "models.getConsent")).consent, "school");
-    assert.equal((await must(willing, "models.getConsent")).consent, "any");
+    assert.equal((await must(silent, "language-models.getConsent")).consent, "school");
+    assert.equal((await must(willing, "language-models.getConsent")).consent, "any");
     assert.equal(await setDefault("research", true), "invalid_input");
     await setDefault("hosted_models", true);
   });
@@ -105,7 +105,7 @@ eachCourse("consent", slices, (built) => {
     await setGuardians(dayIn(2), [parent.id]);
     assert.deepEqual(await allowed(minor), [], "neither the defaults nor their own consent count");
     assert.equal(await give(minor, "directory"), "guardian_needed");
-    assert.equal(await outcome(minor, "models.setConsent", { consent: "any" }), "guardian_needed");
+    assert.equal(await outcome(minor, "language-models.setConsent", { consent: "any" }), "guardian_needed");
 
     await give(parent, "language_models");
     await give(parent, "directory");
@@ -173,7 +173,7 @@ eachCourse("consent", slices, (built) => {
       text: null,
     };
     const ask = () =>
-      school.kernel.callAs({ kind: "system", name: "test" }, "models.beginCall", {
+      school.kernel.callAs({ kind: "system", name: "test" }, "language-models.beginCall", {
         person: student.id,
         course: course.courseId,
         day: dayIn(0),

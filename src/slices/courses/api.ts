@@ -60,9 +60,9 @@ export {
   courseDeleted,
   courseStateChanged,
   courseUpdated,
-  enrolmentEnded,
-  enrolmentRoleChanged,
-  enrolmentStarted,
+  enrollmentEnded,
+  enrollmentRoleChanged,
+  enrollmentStarted,
   groupJoined,
   modulesShown,
   outlineChanged,
@@ -83,7 +83,7 @@ export {
   membersOfGroups,
 } from "./groups/groups-of-people.ts";
 export { courseImageExporter, importCourseImages, portableImageAddress } from "./images/portable-images.ts";
-export { syncedCourses, syncedEnrolments, syncedTerms } from "./imports/synced-records.ts";
+export { syncedCourses, syncedEnrollments, syncedTerms } from "./imports/synced-records.ts";
 export { attendedCourses, coursesStudiedBy } from "./members/attended.ts";
 export {
   audienceOfCourse,
@@ -91,13 +91,13 @@ export {
   audienceOfStaff,
 } from "./members/audiences.ts";
 export { type RunningCourse, runningCourses } from "./members/catalog.ts";
-export { joinCourseAs, lowerRole } from "./members/enrolments.ts";
+export { joinCourseAs, lowerRole } from "./members/enrollments.ts";
 export {
   courseOffering,
   coursesTakenBy,
   enrolledPeopleAfter,
-  type StudentEnrolment,
-  studentEnrolments,
+  type StudentEnrollment,
+  studentEnrollments,
 } from "./members/history.ts";
 export {
   courseStaff,
@@ -106,7 +106,7 @@ export {
   membersOfCourse,
 } from "./members/people-of-course.ts";
 export {
-  enrolmentIn,
+  enrollmentIn,
   joinedAt,
   roleOf,
   rolesIn,

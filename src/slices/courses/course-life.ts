@@ -211,7 +211,7 @@ export const coursesLife = courseLifeFor<CoursesTables>()({
       "course_modules",
       "course_headings",
       "course_links",
-      "enrolments",
+      "enrollments",
     ] as const;
     return dropRowsOfCourse(tx, tables, courseId);
   },

@@ -28,12 +28,12 @@ type ImportFacts = { importId: string; courseId: string };
 /** An import of members is complete. */
 export const membersImported = eventType<ImportFacts>("roster.imported");
 
-type EnrolmentFacts = { enrolmentId: string; courseId: string; personId: string };
+type EnrollmentFacts = { enrollmentId: string; courseId: string; personId: string };
 /** Someone joined a course, for the first time or again. Events of earlier versions don't say which. */
-export const enrolmentStarted = eventType<
-  EnrolmentFacts & { role: string; origin: string; isFirst?: boolean }
->("enrolment.started");
-export const enrolmentRoleChanged = eventType<EnrolmentFacts & { role: string }>("enrolment.role_changed");
+export const enrollmentStarted = eventType<
+  EnrollmentFacts & { role: string; origin: string; isFirst?: boolean }
+>("enrollment.started");
+export const enrollmentRoleChanged = eventType<EnrollmentFacts & { role: string }>("enrollment.role_changed");
 type AnnouncementFacts = { announcementId: string; courseId: string };
 export const announcementPosted = eventType<AnnouncementFacts & { postedBy: string }>("announcement.posted");
 /** The same for one that is only for some students. The course's topic must not carry it. */
@@ -47,7 +47,7 @@ export const announcementUpdated = eventType<AnnouncementFacts>("announcement.up
 export const announcementRemoved = eventType<AnnouncementFacts>("announcement.removed");
 export const announcementRestored = eventType<AnnouncementFacts>("announcement.restored");
 /** Someone lost access to a course. Their work is kept. */
-export const enrolmentEnded = eventType<EnrolmentFacts>("enrolment.ended");
+export const enrollmentEnded = eventType<EnrollmentFacts>("enrollment.ended");
 
 type GroupFacts = { groupId: string; groupSetId: string; courseId: string; personId: string };
 /** Someone joined a group. If they were in another one of the set, they have left that before. */

@@ -8,7 +8,7 @@ import type { CourseRole } from "#contributions/membership.ts";
 import type { Person as PersonActor, SchoolRole, SessionScope } from "#kernel/declare/actor.ts";
 import { type TestKernel, tokenOf } from "#kernel/testing.ts";
 import { buildPerson, buildSchool } from "../identity/fixtures.ts";
-import type { Course, Enrolment } from "./schema.ts";
+import type { Course, Enrollment } from "./schema.ts";
 
 export const personas = [
   "admin",
@@ -40,26 +40,26 @@ export interface BuiltCourse {
   readonly test: TestKernel;
   readonly people: Readonly<Record<Persona, CoursePerson>>;
   readonly course: Course;
-  readonly studentEnrolment: Enrolment;
+  readonly studentEnrollment: Enrollment;
 }
 
 /** Sets up a school, with a course and people in every role. */
 export async function buildCourse(test: TestKernel): Promise<BuiltCourse> {
   const people = await buildPeople(test);
   const course = await buildBareCourse(test, people.instructor);
-  const enrol = (persona: Persona, role: CourseRole) =>
-    test.must<Enrolment>(people.instructor.token, "courses.enrolPerson", {
+  const enroll = (persona: Persona, role: CourseRole) =>
+    test.must<Enrollment>(people.instructor.token, "courses.enrollPerson", {
       courseId: course.courseId,
       email: people[persona].email,
       role,
     });
-  await enrol("assistant", "teaching_assistant");
-  const studentEnrolment = await enrol("student", "student");
-  await enrol("classmate", "student");
-  await enrol("observer", "observer");
-  const { enrolmentId } = await enrol("former", "student");
-  await test.must(people.instructor.token, "courses.endEnrolment", { enrolmentId });
-  return { test, people, course, studentEnrolment };
+  await enroll("assistant", "teaching_assistant");
+  const studentEnrollment = await enroll("student", "student");
+  await enroll("classmate", "student");
+  await enroll("observer", "observer");
+  const { enrollmentId } = await enroll("former", "student");
+  await test.must(people.instructor.token, "courses.endEnrollment", { enrollmentId });
+  return { test, people, course, studentEnrollment };
 }
 
 /** Another course with only its creator in it. */
@@ -125,11 +125,11 @@ export const matrixInputs = {
   "courses.getCourse": ({ course }) => ({ courseId: course.courseId }),
   "courses.joinCourse": ({ course }) => ({ joinCode: course.joinCode ?? "" }),
   "courses.renewJoinCode": ({ course }) => ({ courseId: course.courseId }),
-  "courses.enrolPerson": ({ course, people }) => ({
+  "courses.enrollPerson": ({ course, people }) => ({
     courseId: course.courseId,
     email: people.outsider.email,
     role: "student",
   }),
-  "courses.listEnrolments": ({ course }) => ({ courseId: course.courseId }),
-  "courses.endEnrolment": ({ studentEnrolment }) => ({ enrolmentId: studentEnrolment.enrolmentId }),
+  "courses.listEnrollments": ({ course }) => ({ courseId: course.courseId }),
+  "courses.endEnrollment": ({ studentEnrollment }) => ({ enrollmentId: studentEnrollment.enrollmentId }),
 } as const satisfies Readonly<Record<string, (built: BuiltCourse) => JsonObject>>;

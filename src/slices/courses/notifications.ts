@@ -4,7 +4,12 @@ import { CourseRole } from "#contributions/membership.ts";
 import { notification, type Occasion } from "#contributions/notifications.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
-import { announcementPosted, announcementPostedToSome, coursePublished, enrolmentStarted } from "./events.ts";
+import {
+  announcementPosted,
+  announcementPostedToSome,
+  coursePublished,
+  enrollmentStarted,
+} from "./events.ts";
 import { announcementSubject, courseSubject } from "./subjects.ts";
 import type { CoursesTables } from "./tables.ts";
 
@@ -28,9 +33,9 @@ export const coursesNotifications = [
     because: "you're in the course",
   }),
   notification({
-    kind: "enrolment_started",
+    kind: "enrollment_started",
     about: courseSubject,
-    when: on([enrolmentStarted, coursePublished], (facts, position): Occasion => {
+    when: on([enrollmentStarted, coursePublished], (facts, position): Occasion => {
       const course = { courseId: facts.courseId, id: facts.courseId };
       // People who were added to a draft haven't heard of it yet.
       if ("publishedBy" in facts)
@@ -40,7 +45,7 @@ export const coursesNotifications = [
     }),
     async meantFor(database, courseId, personIds) {
       const rows = await tablesOf<CoursesTables>(database)
-        .selectFrom("enrolments")
+        .selectFrom("enrollments")
         .select("person_id")
         .where("course_id", "=", courseId)
         .where("person_id", "in", personIds)

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { encodeCursor } from "#kernel/declare/paging.ts";
 import { type BuiltCourse, buildBareCourse, matrixInputs, type Persona } from "./fixtures.ts";
-import type { Enrolment } from "./schema.ts";
+import type { Enrollment } from "./schema.ts";
 import { eachCourse, runScenarios, type Scenario, turnedAway } from "./testing.ts";
 
 interface Given {
@@ -67,7 +67,7 @@ const scenarios: readonly Row[] = [
         state: "published",
       });
     },
-    events: ["course.created", "enrolment.started"],
+    events: ["course.created", "enrollment.started"],
   },
   {
     operation: "courses.createCourse",
@@ -207,7 +207,7 @@ const scenarios: readonly Row[] = [
     input: (_built, { joinCode }) => ({ joinCode: ` ${joinCode.toLowerCase().replace("-", " ")} ` }),
     outcome: "done",
     output: (output) => assert.equal(output.myRole, "student"),
-    events: ["enrolment.started"],
+    events: ["enrollment.started"],
   },
   {
     operation: "courses.joinCourse",
@@ -229,7 +229,7 @@ const scenarios: readonly Row[] = [
     ...ofMatrix("courses.joinCourse"),
     as: "former",
     about: "after having been taken out",
-    outcome: "enrolment_ended",
+    outcome: "enrollment_ended",
     says: /Ask an instructor/,
   },
   {
@@ -257,9 +257,9 @@ const scenarios: readonly Row[] = [
     events: ["join_code.renewed"],
   },
 
-  ...away("courses.enrolPerson", ["admin", "instructor"]),
+  ...away("courses.enrollPerson", ["admin", "instructor"]),
   {
-    operation: "courses.enrolPerson",
+    operation: "courses.enrollPerson",
     as: "instructor",
     given: anotherCourse,
     input: ({ people }, { courseId }) => ({
@@ -269,20 +269,20 @@ const scenarios: readonly Row[] = [
     }),
     outcome: "done",
     output: (output) => assert.deepEqual([output.role, output.origin], ["student", "instructor"]),
-    events: ["enrolment.started"],
+    events: ["enrollment.started"],
   },
   {
-    operation: "courses.enrolPerson",
+    operation: "courses.enrollPerson",
     as: "admin",
     about: "who is already in it, with another role",
     given: join("outsider"),
     input: ({ people }, { courseId }) => ({ courseId, email: people.outsider.email, role: "observer" }),
     outcome: "done",
     output: (output) => assert.deepEqual([output.role, output.origin], ["observer", "join_code"]),
-    events: ["enrolment.role_changed"],
+    events: ["enrollment.role_changed"],
   },
   {
-    operation: "courses.enrolPerson",
+    operation: "courses.enrollPerson",
     as: "instructor",
     about: "the only instructor, as a student",
     given: anotherCourse,
@@ -290,7 +290,7 @@ const scenarios: readonly Row[] = [
     outcome: "last_instructor",
   },
   {
-    operation: "courses.enrolPerson",
+    operation: "courses.enrollPerson",
     as: "instructor",
     about: "somebody unknown",
     given: anotherCourse,
@@ -298,36 +298,36 @@ const scenarios: readonly Row[] = [
     outcome: "unknown_person",
   },
   {
-    operation: "courses.enrolPerson",
+    operation: "courses.enrollPerson",
     as: "instructor",
     about: "somebody who was taken out, again",
     given: async (built) => {
       const given = await join("outsider")(built);
       const { instructor } = built.people;
       const input = { courseId: given.courseId, role: "student" };
-      const { items } = await built.test.must<{ items: Enrolment[] }>(
+      const { items } = await built.test.must<{ items: Enrollment[] }>(
         instructor.token,
-        "courses.listEnrolments",
+        "courses.listEnrollments",
         input,
       );
-      for (const { enrolmentId } of items)
-        await built.test.must(instructor.token, "courses.endEnrolment", { enrolmentId });
+      for (const { enrollmentId } of items)
+        await built.test.must(instructor.token, "courses.endEnrollment", { enrollmentId });
       return given;
     },
     input: ({ people }, { courseId }) => ({ courseId, email: people.outsider.email, role: "student" }),
     outcome: "done",
     output: (output) => assert.deepEqual([output.endedAt, output.origin], [null, "instructor"]),
-    events: ["enrolment.started"],
+    events: ["enrollment.started"],
   },
 
-  ...away("courses.listEnrolments", ["admin", "instructor", "assistant"]),
+  ...away("courses.listEnrollments", ["admin", "instructor", "assistant"]),
   {
-    ...ofMatrix("courses.listEnrolments"),
+    ...ofMatrix("courses.listEnrollments"),
     as: "assistant",
     outcome: "done",
     output: ({ items }) =>
       assert.deepEqual(
-        (items as Enrolment[]).map(({ name, role }) => `${name}: ${role}`),
+        (items as Enrollment[]).map(({ name, role }) => `${name}: ${role}`),
         [
           "Grace Hopper: instructor",
           "Inés Ramírez: teaching_assistant",
@@ -339,30 +339,30 @@ const scenarios: readonly Row[] = [
     hides: ({ people }) => [people.former.name, people.outsider.name],
   },
   {
-    operation: "courses.listEnrolments",
+    operation: "courses.listEnrollments",
     as: "instructor",
     about: "that have ended",
     input: (built) => ({ courseId: built.course.courseId, ended: true }),
     outcome: "done",
     output: ({ items }) =>
       assert.deepEqual(
-        (items as Enrolment[]).map(({ name }) => name),
+        (items as Enrollment[]).map(({ name }) => name),
         ["Fritz Former"],
       ),
   },
 
-  ...away("courses.endEnrolment", ["admin", "instructor"]),
+  ...away("courses.endEnrollment", ["admin", "instructor"]),
   {
-    operation: "courses.endEnrolment",
+    operation: "courses.endEnrollment",
     as: "instructor",
     about: "of the only instructor",
     input: async ({ test, people, course: { courseId } }) => {
-      const { items } = await test.must<{ items: Enrolment[] }>(
+      const { items } = await test.must<{ items: Enrollment[] }>(
         people.instructor.token,
-        "courses.listEnrolments",
+        "courses.listEnrollments",
         { courseId, role: "instructor" },
       );
-      return { enrolmentId: items[0]?.enrolmentId ?? "" };
+      return { enrollmentId: items[0]?.enrollmentId ?? "" };
     },
     outcome: "last_instructor",
   },
@@ -383,14 +383,14 @@ eachCourse("a course over time", [], (built) => {
     const { courseId } = await join("outsider")(built());
     const see = () => kernel.call(people.outsider.token, "courses.getCourse", { courseId });
     assert("output" in (await see()));
-    const { items } = await kernel.must<{ items: Enrolment[] }>(
+    const { items } = await kernel.must<{ items: Enrollment[] }>(
       people.instructor.token,
-      "courses.listEnrolments",
+      "courses.listEnrollments",
       { courseId, role: "student" },
     );
     const end = () =>
-      kernel.must<Enrolment>(people.instructor.token, "courses.endEnrolment", {
-        enrolmentId: items[0]?.enrolmentId ?? "",
+      kernel.must<Enrollment>(people.instructor.token, "courses.endEnrollment", {
+        enrollmentId: items[0]?.enrollmentId ?? "",
       });
     const { endedAt } = await end();
     const result = await see();
@@ -425,9 +425,9 @@ eachCourse("a course over time", [], (built) => {
     const seen: string[] = [];
     let cursor: string | null = null;
     do {
-      const page: { items: Enrolment[]; nextCursor: string | null } = await kernel.must(
+      const page: { items: Enrollment[]; nextCursor: string | null } = await kernel.must(
         people.instructor.token,
-        "courses.listEnrolments",
+        "courses.listEnrollments",
         { courseId: built().course.courseId, limit: 2, ...(cursor === null ? {} : { cursor }) },
       );
       seen.push(...page.items.map(({ name }) => name));

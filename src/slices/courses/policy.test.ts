@@ -37,7 +37,7 @@ const person = (scope: SessionScope, ...roles: readonly SchoolRole[]): Person =>
   scope,
 });
 
-test("a session that StudentLogin opened never teaches, whatever the enrolment says", () => {
+test("a session that StudentLogin opened never teaches, whatever the enrollment says", () => {
   for (const role of courseRoles) {
     const access = courseAccessOf(person("student", "student"), role);
     assert(!teaches(access) && !manages(access), role);
@@ -50,7 +50,7 @@ test("sessions of other scopes carry the role as it is", () => {
     for (const role of courseRoles) assert.equal(roleInScope(role, scope), role);
 });
 
-test("nobody is anything in a course without an enrolment, but an admin and Lyceum itself", () => {
+test("nobody is anything in a course without an enrollment, but an admin and Lyceum itself", () => {
   assert.equal(courseAccessOf(anonymous, null).kind, "outsider");
   assert.equal(courseAccessOf(person("full", "instructor", "student"), null).kind, "outsider");
   assert.equal(courseAccessOf(person("full", "admin"), null).kind, "administration");

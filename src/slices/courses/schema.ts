@@ -17,7 +17,7 @@ export const summaryLengthMax = 4_000;
 /** Length of a search in a list of members. */
 export const searchLengthMax = 200;
 /** Active enrollments per course. */
-export const enrolmentsMax = 5_000;
+export const enrollmentsMax = 5_000;
 /** How long a course in the trash can be restored. */
 export const trashMsMax = 30 * dayMs;
 /** How far a copy can move dates: about ten years. */
@@ -50,10 +50,10 @@ export const joinAttemptsWindowMs = 10 * minuteMs;
 export const staffRoles: readonly CourseRole[] = ["instructor", "teaching_assistant"];
 
 /** How someone joined. */
-export const EnrolmentOrigin = z
+export const EnrollmentOrigin = z
   .enum(["creator", "join_code", "instructor", "admin", "link", "import", "catalog", "lti"])
-  .meta({ id: "EnrolmentOrigin" });
-export type EnrolmentOrigin = z.output<typeof EnrolmentOrigin>;
+  .meta({ id: "EnrollmentOrigin" });
+export type EnrollmentOrigin = z.output<typeof EnrollmentOrigin>;
 
 export const idField = (what: string) =>
   z
@@ -316,9 +316,9 @@ export const TrashedCourse = z
 export const PersonName = z.object({ personId: z.string(), name: z.string() }).meta({ id: "PersonName" });
 export type PersonName = z.output<typeof PersonName>;
 
-export const Enrolment = z
+export const Enrollment = z
   .object({
-    enrolmentId: z.string(),
+    enrollmentId: z.string(),
     courseId: z.string(),
     personId: z.string(),
     name: z.string(),
@@ -329,7 +329,7 @@ export const Enrolment = z
     isLimited: z
       .boolean()
       .meta({ description: "Whether this teaching assistant only sees their own sections." }),
-    origin: EnrolmentOrigin,
+    origin: EnrollmentOrigin,
     originLabel: z.string().nullable().meta({
       description: "The label of the link, or the name of the imported file. Otherwise null.",
     }),
@@ -340,5 +340,5 @@ export const Enrolment = z
       description: "Milliseconds UTC. Null while the enrollment is active. The person's work is kept.",
     }),
   })
-  .meta({ id: "Enrolment" });
-export type Enrolment = z.output<typeof Enrolment>;
+  .meta({ id: "Enrollment" });
+export type Enrollment = z.output<typeof Enrollment>;

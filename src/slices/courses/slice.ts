@@ -66,15 +66,15 @@ import { listMemberImports } from "./imports/list-member-imports.ts";
 import { uploadMemberImport } from "./imports/upload-member-import.ts";
 import { indexedAnnouncements, indexedCourses } from "./indexed.ts";
 import { createCourseLink } from "./members/create-course-link.ts";
-import { endEnrolment } from "./members/end-enrolment.ts";
-import { enrolPerson } from "./members/enrol-person.ts";
+import { endEnrollment } from "./members/end-enrollment.ts";
+import { enrollPerson } from "./members/enroll-person.ts";
 import { joinByLink } from "./members/join-by-link.ts";
 import { joinCourse } from "./members/join-course.ts";
 import { listCourseLinks } from "./members/list-course-links.ts";
-import { listEnrolments } from "./members/list-enrolments.ts";
+import { listEnrollments } from "./members/list-enrollments.ts";
 import { openCourseLink } from "./members/open-course-link.ts";
 import { renewJoinCode } from "./members/renew-join-code.ts";
-import { restoreEnrolment } from "./members/restore-enrolment.ts";
+import { restoreEnrollment } from "./members/restore-enrollment.ts";
 import { revokeCourseLink } from "./members/revoke-course-link.ts";
 import { setJoinCode } from "./members/set-join-code.ts";
 import { showCourseLink } from "./members/show-course-link.ts";
@@ -140,9 +140,9 @@ export const coursesSlice = {
     getCourse,
     joinCourse,
     renewJoinCode,
-    enrolPerson,
-    listEnrolments,
-    endEnrolment,
+    enrollPerson,
+    listEnrollments,
+    endEnrollment,
     postAnnouncement,
     removeAnnouncement,
     listAnnouncements,
@@ -197,7 +197,7 @@ export const coursesSlice = {
     removeTerm,
     viewAsStudent,
     previewAsStudent,
-    restoreEnrolment,
+    restoreEnrollment,
     setJoinCode,
     createCourseLink,
     showCourseLink,
@@ -311,7 +311,7 @@ export const coursesSlice = {
     },
     {
       reason: "Only their own sections.",
-      only: [getAssignTo, listSections, listEnrolments, listAnnouncementReaders],
+      only: [getAssignTo, listSections, listEnrollments, listAnnouncementReaders],
     },
   ],
   tables: coursesTables,

@@ -8,7 +8,7 @@ import type { TableFacts } from "#kernel/declare/slice.ts";
 import { type AssignTables, assignTables } from "./assign/tables.ts";
 import { type MemberImportTables, memberImportTables } from "./imports/tables.ts";
 import type { LinkRole } from "./members/course-link-schema.ts";
-import type { CopyState, EnrolmentOrigin } from "./schema.ts";
+import type { CopyState, EnrollmentOrigin } from "./schema.ts";
 
 export interface CoursesTable {
   id: string;
@@ -44,12 +44,12 @@ export interface CoursesTable {
   updated_at: number;
 }
 
-export interface EnrolmentsTable {
+export interface EnrollmentsTable {
   id: string;
   course_id: string;
   person_id: string;
   role: CourseRole;
-  origin: EnrolmentOrigin;
+  origin: EnrollmentOrigin;
   /** The link or import that it came from. */
   origin_id: string | null;
   /** When the current enrollment started, or last restarted. */
@@ -250,7 +250,7 @@ export interface CourseDefaultsTable {
 export interface CoursesTables extends AssignTables, MemberImportTables {
   course_links: CourseLinksTable;
   courses: CoursesTable;
-  enrolments: EnrolmentsTable;
+  enrollments: EnrollmentsTable;
   sections: SectionsTable;
   section_members: SectionMembersTable;
   announcements: AnnouncementsTable;
@@ -271,7 +271,7 @@ export interface CoursesTables extends AssignTables, MemberImportTables {
 /** All tables, with the columns that contain personal data. */
 export const coursesTables: Readonly<Record<keyof CoursesTables, TableFacts>> = {
   courses: { personal: ["created_by", "updated_by", "archived_by", "trashed_by"] },
-  enrolments: { personal: ["person_id", "ended_by"] },
+  enrollments: { personal: ["person_id", "ended_by"] },
   sections: { personal: [] },
   section_members: { personal: ["person_id"] },
   announcements: { personal: ["title", "body", "posted_by", "updated_by"] },

@@ -3,7 +3,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { actsOn, type ThingKind } from "#kernel/declare/things.ts";
 import { getCourse } from "./course/get-course.ts";
 import { updateCourse } from "./course/update-course.ts";
-import { listEnrolments } from "./members/list-enrolments.ts";
+import { listEnrollments } from "./members/list-enrollments.ts";
 import type { CoursesTables } from "./tables.ts";
 
 const ofCourse = ({ id }: { readonly id: string }) => ({ courseId: id });
@@ -49,7 +49,7 @@ export const coursesActs = [
     kind: "course",
     acts: [
       { act: "see", operation: getCourse, input: ofCourse },
-      { act: "people", operation: listEnrolments, input: ofCourse },
+      { act: "people", operation: listEnrollments, input: ofCourse },
       { act: "change", operation: updateCourse, input: ({ id }) => ({ courseId: id, version: 1 }) },
     ],
   }),

@@ -8,11 +8,11 @@ import {
   courseCreated,
   courseStateChanged,
   courseUpdated,
-  enrolmentEnded,
-  enrolmentRoleChanged,
-  enrolmentStarted,
+  enrollmentEnded,
+  enrollmentRoleChanged,
+  enrollmentStarted,
 } from "./events.ts";
-import { listEnrolments } from "./members/list-enrolments.ts";
+import { listEnrollments } from "./members/list-enrollments.ts";
 
 export const coursesWebhooks = [
   offerToWebhooks({
@@ -21,9 +21,9 @@ export const coursesWebhooks = [
     read: getCourse,
   }),
   offerToWebhooks({
-    events: [enrolmentStarted, enrolmentRoleChanged, enrolmentEnded],
-    fields: ["courseId", "enrolmentId", "personId"],
-    read: listEnrolments,
+    events: [enrollmentStarted, enrollmentRoleChanged, enrollmentEnded],
+    fields: ["courseId", "enrollmentId", "personId"],
+    read: listEnrollments,
   }),
   offerToWebhooks({
     events: [announcementPosted],

@@ -135,7 +135,7 @@ eachCourse("grades", slices, (built) => {
       ...built(),
       course: await buildBareCourse(built().test, built().people.instructor, { code: "SUM-1" }),
     };
-    await built().test.must(built().people.instructor.token, "courses.enrolPerson", {
+    await built().test.must(built().people.instructor.token, "courses.enrollPerson", {
       courseId: other.course.courseId,
       email: built().people.student.email,
       role: "student",

@@ -892,7 +892,7 @@ const scenarios: readonly Scenario[] = [
     outcome: "wrong_password",
   },
   ...themselvesOnly("identity.confirmTotp"),
-  { operation: "identity.confirmTotp", as: "student", about: "not begun", outcome: "enrolment_ended" },
+  { operation: "identity.confirmTotp", as: "student", about: "not begun", outcome: "enrollment_ended" },
   ...themselvesOnly("identity.removeTotp"),
   { operation: "identity.removeTotp", as: "student", about: "without one", outcome: "done" },
   ...themselvesOnly("identity.renewRecoveryCodes"),

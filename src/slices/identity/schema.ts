@@ -297,7 +297,7 @@ export const SecondStep = z
     challengeId: z.string(),
     expiresAt: instant.meta({ description: "After this, start signing in again." }),
     methods: z.array(z.enum(["totp", "recovery_code", "passkey"]).meta({ id: "SecondStepMethod" })),
-    mustEnrol: z.boolean().meta({
+    mustEnroll: z.boolean().meta({
       description:
         "The school requires two-step sign-in, and it isn't set up yet. Continue with beginRequiredTotp.",
     }),

@@ -119,7 +119,7 @@ export interface ExternalIdentitiesTable {
 }
 
 /** An authenticator app. The secret is derived from the id and the master key, so it isn't stored. */
-export interface TotpEnrolmentsTable {
+export interface TotpEnrollmentsTable {
   id: string;
   person_id: string;
   made_at: number;
@@ -167,7 +167,7 @@ export interface SignInChallengesTable {
   /** For the session, from the first step. */
   untrusted_credential?: string | null | undefined;
   /** The app to confirm, if a second step is required and there was none. */
-  enrolment_id: string | null;
+  enrollment_id: string | null;
   /** What a passkey has to sign, in base64url. */
   nonce: string;
   /** The known device on which it started. */
@@ -374,7 +374,7 @@ export interface IdentityTables {
   person_time_zones: PersonTimeZonesTable;
   person_exports: PersonExportsTable;
   person_erasures: PersonErasuresTable;
-  totp_enrolments: TotpEnrolmentsTable;
+  totp_enrollments: TotpEnrollmentsTable;
   recovery_codes: RecoveryCodesTable;
   passkeys: PasskeysTable;
   sign_in_challenges: SignInChallengesTable;
@@ -412,7 +412,7 @@ export const identityTables: Readonly<Record<keyof IdentityTables, TableFacts>> 
   person_time_zones: { personal: ["person_id", "time_zone"] },
   person_exports: { personal: ["person_id", "asked_by"] },
   person_erasures: { personal: ["person_id", "name", "email", "known_as", "asked_by"] },
-  totp_enrolments: { personal: [] },
+  totp_enrollments: { personal: [] },
   recovery_codes: { personal: ["code_hash"] },
   passkeys: { personal: ["credential_id", "public_key", "name"] },
   sign_in_challenges: { personal: [] },

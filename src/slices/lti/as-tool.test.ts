@@ -201,7 +201,7 @@ eachStage("Lyceum as a tool", (stage) => {
     assert.equal(await grading(), "done");
     assert.deepEqual((await enter({ sub: "tess" })).person.roles, ["student"]);
     assert.equal(await grading(), "forbidden");
-    await teach("courses.enrolPerson", { courseId, email: person.email, role: "teaching_assistant" });
+    await teach("courses.enrollPerson", { courseId, email: person.email, role: "teaching_assistant" });
     await enter({ sub: "tess" });
     assert.equal(await grading(), "done");
   });
@@ -210,7 +210,7 @@ eachStage("Lyceum as a tool", (stage) => {
     const { enter, connect, kernel } = await withPlatform(stage());
     const { courseId } = await connect();
     const { token, person } = await enter({ ...asInstructor, sub: "tess" });
-    await kernel.must(token, "courses.enrolPerson", {
+    await kernel.must(token, "courses.enrollPerson", {
       courseId,
       email: person.email,
       role: "teaching_assistant",
@@ -275,20 +275,20 @@ eachStage("Lyceum as a tool", (stage) => {
     const to = async (id: string) => (await enter({ [claim.custom]: { lyceum_activity: id } })).arrival;
     assert.equal((await to(courseId)).path, `/courses/${courseId}/tutor`);
     assert.equal((await to(foreignId)).next, "unavailable");
-    const { items } = await teach<{ items: { enrolmentId: string; origin: string }[] }>(
-      "courses.listEnrolments",
+    const { items } = await teach<{ items: { enrollmentId: string; origin: string }[] }>(
+      "courses.listEnrollments",
       { courseId },
     );
-    await teach("courses.endEnrolment", {
-      enrolmentId: items.find(({ origin }) => origin === "lti")?.enrolmentId ?? "",
+    await teach("courses.endEnrollment", {
+      enrollmentId: items.find(({ origin }) => origin === "lti")?.enrollmentId ?? "",
     });
-    assert.equal(codeOf(await kernel.call(null, "lti.completeLaunch", await launch())), "enrolment_ended");
+    assert.equal(codeOf(await kernel.call(null, "lti.completeLaunch", await launch())), "enrollment_ended");
   });
 
   test("an instructor selects a quiz, and the grades of current students go back once, also after an outage", async () => {
     const { enter, connect, kernel, origin, routes, send } = await withPlatform(stage());
     const { courseId, connectionId, teach } = await connect();
-    const { itemId } = await teach<{ itemId: string }>("items.createItem", {
+    const { itemId } = await teach<{ itemId: string }>("question-bank.createItem", {
       courseId,
       content: { type: "short_text", text: "Which star is nearest?", answers: [{ text: "Sun" }] },
     });
@@ -331,12 +331,12 @@ eachStage("Lyceum as a tool", (stage) => {
     }
     const person = await takeQuiz("student-1");
     const { email } = await takeQuiz("removed");
-    const { enrolmentId } = await teach<{ enrolmentId: string }>("courses.enrolPerson", {
+    const { enrollmentId } = await teach<{ enrollmentId: string }>("courses.enrollPerson", {
       courseId,
       email,
       role: "student",
     });
-    await teach("courses.endEnrolment", { enrolmentId });
+    await teach("courses.endEnrollment", { enrollmentId });
     const { id: personId } = await takeQuiz("deactivated");
     await kernel.must(stage().school.admin.token, "identity.setPersonActive", { personId, active: false });
     const problemAfter = async (minutes: number) => {

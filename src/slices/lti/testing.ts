@@ -28,9 +28,9 @@ const needed = [
   "grades",
   "assignments",
   "search",
-  "models",
+  "language-models",
   "tutor",
-  "items",
+  "question-bank",
   "quizzes",
   "lti",
 ];
@@ -114,7 +114,7 @@ async function openStage(engine: TestEngine, closing: AsyncDisposableStack) {
       const { token } = school.instructor;
       const course = { code: `SKY-${++courses}`, term: "Autumn", title: "The sky" };
       const { courseId } = await test.must<{ courseId: string }>(token, "courses.createCourse", course);
-      await test.must(token, "courses.enrolPerson", {
+      await test.must(token, "courses.enrollPerson", {
         courseId,
         email: school.student.email,
         role: "student",

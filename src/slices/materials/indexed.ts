@@ -1,7 +1,7 @@
 /** What search can find of materials: titles, descriptions, and the text of pages and files. */
 
-import { passagesOf } from "#engines/inspector/passages/markdown.ts";
-import { readingTypeOf } from "#engines/inspector/port.ts";
+import { passagesOf } from "#engines/documents/passages/markdown.ts";
+import { readingTypeOf } from "#engines/documents/port.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import {

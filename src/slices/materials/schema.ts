@@ -2,7 +2,7 @@
 
 import { z } from "zod";
 import { MaterialLock } from "#contributions/reading.ts";
-import { documentFormats } from "#engines/inspector/port.ts";
+import { documentFormats } from "#engines/documents/port.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";

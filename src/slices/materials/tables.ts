@@ -1,5 +1,5 @@
 /** The tables of the materials slice. */
-import type { DocumentFormat } from "#engines/inspector/port.ts";
+import type { DocumentFormat } from "#engines/documents/port.ts";
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";

@@ -8,14 +8,21 @@ import { assignmentsSlice } from "../assignments/slice.ts";
 import type { Persona } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { materialsSlice } from "../materials/slice.ts";
-import { noticesSlice } from "../notices/slice.ts";
-import { buildQuery } from "../queries/fixtures.ts";
-import { queriesSlice } from "../queries/slice.ts";
+import { notificationsSlice } from "../notifications/slice.ts";
+import { buildThread } from "../forum/fixtures.ts";
+import { forumSlice } from "../forum/slice.ts";
 import { searchSlice } from "../search/slice.ts";
 import { type Concern, reportLimit } from "./schema.ts";
 import { moderationSlice } from "./slice.ts";
 
-const slices = [materialsSlice, assignmentsSlice, moderationSlice, queriesSlice, noticesSlice, searchSlice];
+const slices = [
+  materialsSlice,
+  assignmentsSlice,
+  moderationSlice,
+  forumSlice,
+  notificationsSlice,
+  searchSlice,
+];
 
 eachCourse("moderation", slices, (built) => {
   const call = <Name extends OperationName>(who: Persona, name: Name, input: InputOf<Name>) =>
@@ -28,28 +35,30 @@ eachCourse("moderation", slices, (built) => {
   /** A new thread with one reply. */
   async function post(who: Persona, body: string) {
     built().test.clock.advance(hourMs);
-    const { queryId } = await call("assistant", "queries.startDiscussion", {
+    const { threadId } = await call("assistant", "forum.startDiscussion", {
       ...course(),
       title: "Week 1",
       body: "Go.",
     });
-    const contentId = (await call(who, "queries.answerQuery", { queryId, body })).answers[0]?.answerId ?? "";
+    const contentId = (await call(who, "forum.replyToThread", { threadId, body })).replies[0]?.replyId ?? "";
     await settle();
-    return { queryId, content: { ...course(), kind: "answer", contentId } };
+    return { threadId, content: { ...course(), kind: "reply", contentId } };
   }
   const casesOf = async (who: Persona, contentId: string, concern: Concern = "abuse") =>
     (await call(who, "moderation.listCases", { ...course(), concern })).items.filter(
       (each) => each.contentId === contentId,
     );
-  const notices = async (who: Persona, caseId: string) =>
-    (await call(who, "notices.listNotices", {})).items.filter(({ subjectId }) => subjectId === caseId).length;
+  const notifications = async (who: Persona, caseId: string) =>
+    (await call(who, "notifications.listNotifications", {})).items.filter(
+      ({ subjectId }) => subjectId === caseId,
+    ).length;
 
   test("a reported reply stays until a moderator hides it, keeps its evidence, and comes back on undo", async () => {
-    const { queryId, content } = await post("student", "Buy cheap wombat essays here");
+    const { threadId, content } = await post("student", "Buy cheap wombat essays here");
     for (const note of ["An ad", "Again"])
       await call("classmate", "moderation.reportContent", { ...content, reason: "spam", note });
-    await call("student", "queries.editAnswer", {
-      answerId: content.contentId,
+    await call("student", "forum.editReply", {
+      replyId: content.contentId,
       version: 1,
       body: "Wombat facts",
     });
@@ -61,8 +70,8 @@ eachCourse("moderation", slices, (built) => {
       ["Buy cheap wombat essays here", true, ["An ad"]],
     );
     const { caseId } = found;
-    assert.equal(await notices("instructor", caseId), 1);
-    const shown = async (who: Persona) => (await call(who, "queries.getQuery", { queryId })).answers[0];
+    assert.equal(await notifications("instructor", caseId), 1);
+    const shown = async (who: Persona) => (await call(who, "forum.getThread", { threadId })).replies[0];
     const hits = async () => (await call("classmate", "search.search", { text: "wombat" })).items.length;
     assert.deepEqual([(await shown("classmate"))?.body, await hits()], ["Wombat facts", 1]);
 
@@ -80,46 +89,46 @@ eachCourse("moderation", slices, (built) => {
     assert.deepEqual([hidden?.body, hidden?.author, await hits()], ["", null, 0]);
     assert.equal((await shown("student"))?.body, "Wombat facts");
     await assert.rejects(
-      call("student", "queries.editAnswer", { answerId: content.contentId, version: 2, body: "x" }),
-      { code: "query_hidden" },
+      call("student", "forum.editReply", { replyId: content.contentId, version: 2, body: "x" }),
+      { code: "thread_hidden" },
     );
     await call("assistant", "moderation.decideCase", { caseId, version, state: "open" });
     assert.equal((await shown("classmate"))?.body, "Wombat facts");
   });
 
   test("a hidden thread is gone for the class, and its author can't share it again", async () => {
-    const { queryId } = await buildQuery(built(), { about: { visibility: "class" } });
-    const content = { ...course(), kind: "query", contentId: queryId };
+    const { threadId } = await buildThread(built(), { about: { visibility: "class" } });
+    const content = { ...course(), kind: "thread", contentId: threadId };
     await call("assistant", "moderation.hideContent", content);
-    await assert.rejects(call("classmate", "queries.getQuery", { queryId }), { code: "not_found" });
+    await assert.rejects(call("classmate", "forum.getThread", { threadId }), { code: "not_found" });
     await assert.rejects(call("classmate", "moderation.reportContent", { ...content, reason: "spam" }), {
       code: "not_found",
     });
-    await assert.rejects(call("student", "queries.setQueryVisibility", { queryId, visibility: "class" }), {
-      code: "query_hidden",
+    await assert.rejects(call("student", "forum.setThreadVisibility", { threadId, visibility: "class" }), {
+      code: "thread_hidden",
     });
     await call("assistant", "moderation.hideContent", { ...content, hidden: false });
-    assert.equal((await call("classmate", "queries.getQuery", { queryId })).query.isHidden, false);
+    assert.equal((await call("classmate", "forum.getThread", { threadId })).thread.isHidden, false);
   });
 
   test("distress reaches only the support contact, and nothing is hidden", async () => {
     const { people } = built();
     await call("instructor", "moderation.setSupportContact", { ...course(), personId: people.assistant.id });
-    const { queryId, content } = await post(
+    const { threadId, content } = await post(
       "student",
       "Sorry I missed the lab. I don't want to be alive anymore.",
     );
     const [{ caseId = "" } = {}] = await casesOf("assistant", content.contentId, "distress");
-    assert.equal(await notices("assistant", caseId), 1);
+    assert.equal(await notifications("assistant", caseId), 1);
     for (const who of ["instructor", "admin"] as const) {
       assert.deepEqual(
-        [await casesOf(who, content.contentId, "distress"), await notices(who, caseId)],
+        [await casesOf(who, content.contentId, "distress"), await notifications(who, caseId)],
         [[], 0],
       );
       await assert.rejects(call(who, "moderation.getCase", { caseId }), { code: "not_found" });
       assert.doesNotMatch(JSON.stringify(await call(who, "moderation.summarizeQueue", course())), /distress/);
     }
-    assert.equal((await call("classmate", "queries.getQuery", { queryId })).answers[0]?.isHidden, false);
+    assert.equal((await call("classmate", "forum.getThread", { threadId })).replies[0]?.isHidden, false);
     await call("assistant", "moderation.decideCase", { caseId, version: 1, state: "dismissed" });
     const { exportId } = await call("admin", "identity.exportPerson", { personId: people.assistant.id });
     assert(!JSON.stringify(await call("admin", "identity.getPersonExport", { exportId })).includes(caseId));
@@ -131,8 +140,8 @@ eachCourse("moderation", slices, (built) => {
     assert.equal((await casesOf("instructor", rude.content.contentId)).length, 1);
     assert.deepEqual(await casesOf("instructor", tired.content.contentId), []);
     const [{ caseId = "" } = {}] = await casesOf("instructor", tired.content.contentId, "frustration");
-    assert.equal(await notices("instructor", caseId), 0);
-    const week = async () => (await call("instructor", "queries.getForumHealth", course())).weeks.at(-1);
+    assert.equal(await notifications("instructor", caseId), 0);
+    const week = async () => (await call("instructor", "forum.getForumHealth", course())).weeks.at(-1);
     const { posts, frustrated, questions, unanswered } = (await week()) ?? {};
     assert.deepEqual([posts, frustrated, questions, unanswered], [5, 1, 1, 1]);
     await call("instructor", "moderation.decideCase", { caseId, version: 1, state: "dismissed" });
@@ -146,10 +155,13 @@ eachCourse("moderation", slices, (built) => {
       await settle();
       return (await casesOf("admin", content.contentId))[0]?.caseId ?? "";
     }
-    assert.equal(await notices("admin", await report("student")), 0);
+    assert.equal(await notifications("admin", await report("student")), 0);
     const caseId = await report("instructor");
-    assert.deepEqual([await notices("instructor", caseId), await notices("assistant", caseId)], [0, 1]);
-    const { items } = await call("admin", "notices.listNotices", {});
+    assert.deepEqual(
+      [await notifications("instructor", caseId), await notifications("assistant", caseId)],
+      [0, 1],
+    );
+    const { items } = await call("admin", "notifications.listNotifications", {});
     assert.partialDeepStrictEqual(items, [
       { title: "A post needs review", path: `/courses/${course().courseId}/moderation/${caseId}` },
     ]);
@@ -170,13 +182,13 @@ eachCourse("moderation", slices, (built) => {
           await call(who, "moderation.getCase", { caseId });
           const { open } = await call(who, "moderation.summarizeQueue", course());
           const count = open.find(({ concern }) => concern === "distress")?.count;
-          heard.push({ who, count, notices: await notices(who, caseId) });
+          heard.push({ who, count, notifications: await notifications(who, caseId) });
           await call(who, "moderation.decideCase", { caseId, version: 1, state: "confirmed" });
         }
       return heard;
     }
-    assert.deepEqual(await whoHears("instructor"), [{ who: "admin", count: 1, notices: 1 }]);
-    assert.deepEqual(await whoHears("assistant"), [{ who: "instructor", count: 1, notices: 1 }]);
+    assert.deepEqual(await whoHears("instructor"), [{ who: "admin", count: 1, notifications: 1 }]);
+    assert.deepEqual(await whoHears("assistant"), [{ who: "instructor", count: 1, notifications: 1 }]);
     // The contact's stand-in doesn't see the cases about students.
     const decided = { ...course(), concern: "distress", decided: true } as const;
     const { items } = await call("instructor", "moderation.listCases", decided);

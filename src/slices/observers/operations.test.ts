@@ -14,7 +14,7 @@ import { buildMaterial } from "../materials/fixtures.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { predictionsSlice } from "../predictions/slice.ts";
 import { progressSlice } from "../progress/slice.ts";
-import { queriesSlice } from "../queries/slice.ts";
+import { forumSlice } from "../forum/slice.ts";
 import type { ObserverLink, Observers } from "./schema.ts";
 import { observersSlice } from "./slice.ts";
 
@@ -22,7 +22,7 @@ const slices = [
   observersSlice,
   materialsSlice,
   assignmentsSlice,
-  queriesSlice,
+  forumSlice,
   gradesSlice,
   predictionsSlice,
   progressSlice,
@@ -84,8 +84,8 @@ eachCourse("observers", slices, (built) => {
       ["courses.getCourse", { courseId }],
       ["materials.getCourseContents", { courseId }],
       ["assignments.listAssignments", { courseId }],
-      ["queries.getQueries", { courseId }],
-      ["courses.listEnrolments", { courseId }],
+      ["forum.listThreads", { courseId }],
+      ["courses.listEnrollments", { courseId }],
       ["progress.listStudentProgress", { courseId }],
       ["progress.getCourseProgress", { courseId }],
     ] as const)
@@ -185,7 +185,7 @@ eachCourse("observers", slices, (built) => {
     assert.deepEqual(after.items, []);
   });
 
-  onSqlite().test("the link lasts, and what it opens goes with the course and the enrolment", async () => {
+  onSqlite().test("the link lasts, and what it opens goes with the course and the enrollment", async () => {
     const { courseId } = built().course;
     const made = await link(built(), "outsider", "classmate");
     const inCourse = async () => (await outcomes(built(), "outsider", "classmate"))[0];
@@ -193,14 +193,14 @@ eachCourse("observers", slices, (built) => {
     await must(built(), "instructor", "courses.unpublishCourse", { courseId });
     assert.equal(await inCourse(), "not_found", "a draft is there for nobody");
     await must(built(), "instructor", "courses.publishCourse", { courseId });
-    const { items } = await must<{ items: { enrolmentId: string; personId: string }[] }>(
+    const { items } = await must<{ items: { enrollmentId: string; personId: string }[] }>(
       built(),
       "instructor",
-      "courses.listEnrolments",
+      "courses.listEnrollments",
       { courseId },
     );
-    const enrolmentId = items.find(({ personId }) => personId === idOf(built(), "classmate"))?.enrolmentId;
-    await must(built(), "instructor", "courses.endEnrolment", { enrolmentId });
+    const enrollmentId = items.find(({ personId }) => personId === idOf(built(), "classmate"))?.enrollmentId;
+    await must(built(), "instructor", "courses.endEnrollment", { enrollmentId });
     assert.equal(await inCourse(), "not_found", "who has left the course is not observed in it");
     assert.equal(
       await attempt(built(), "outsider", "progress.getObservedStudent", {
@@ -208,7 +208,7 @@ eachCourse("observers", slices, (built) => {
       }),
       "done",
     );
-    await must(built(), "instructor", "courses.restoreEnrolment", { enrolmentId });
+    await must(built(), "instructor", "courses.restoreEnrollment", { enrollmentId });
     await end(built(), "admin", made);
   });
 

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { pathField } from "#contributions/subject.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { idField } from "#slices/courses/api.ts";
-import { ItemImage, ItemResponse, ItemScore, ItemSolution, ShownItem } from "#slices/items/api.ts";
+import { ItemImage, ItemResponse, ItemScore, ItemSolution, ShownItem } from "#slices/question-bank/api.ts";
 import { questionReasons } from "./rounds/plan-round.ts";
 
 /** Per person and course, in 24 hours. No one gets near it, but a script could fill the store. */

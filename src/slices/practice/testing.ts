@@ -5,7 +5,7 @@ import { tokenOf } from "#kernel/testing.ts";
 import { consentSlice } from "#slices/consent/slice.ts";
 import { type BuiltCourse, buildBareCourse, type Persona } from "#slices/courses/fixtures.ts";
 import { numberQuestion } from "#slices/games/fixtures.ts";
-import { itemsSlice } from "#slices/items/slice.ts";
+import { questionBankSlice } from "#slices/question-bank/slice.ts";
 import { materialsSlice } from "#slices/materials/slice.ts";
 import { predictionsSlice } from "#slices/predictions/slice.ts";
 import { buildItem } from "#slices/quizzes/fixtures.ts";
@@ -19,7 +19,7 @@ export const practiceSlices = [
   consentSlice,
   materialsSlice,
   searchSlice,
-  itemsSlice,
+  questionBankSlice,
   quizzesSlice,
   predictionsSlice,
   skillsSlice,
@@ -41,7 +41,7 @@ export async function buildPracticeCourse(school: BuiltCourse) {
   const call = <Name extends OperationName>(name: Name, input: InputOf<Name>, as: Caller = "student") =>
     test.must<OutputOf<Name>>(as === "viewer" ? viewer : people[as].token, name, input as JsonObject);
   for (const { email } of [people.student, people.classmate])
-    await call("courses.enrolPerson", { courseId, email, role: "student" }, "instructor");
+    await call("courses.enrollPerson", { courseId, email, role: "student" }, "instructor");
 
   const setRule = (kind: RuleKind, id: string, rule: Rule | null) =>
     call("practice.setRule", { courseId, kind, subjectIds: [id], rule }, "instructor");

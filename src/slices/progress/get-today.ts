@@ -60,7 +60,7 @@ export const getToday = operation({
       now,
     });
     const grading = await waitingWork(sources, all, waitingMax);
-    const queries = await waitingQuestions(sources, taught, waitingMax);
+    const threads = await waitingQuestions(sources, taught, waitingMax);
     return {
       studies: studied.length > 0,
       teaches: taught.length > 0,
@@ -88,9 +88,9 @@ export const getToday = operation({
         assignmentId: id,
         ...courseLabelOf(courses, one.courseId),
       })),
-      queries: queries.map(({ id, ...one }) => ({
+      threads: threads.map(({ id, ...one }) => ({
         ...one,
-        queryId: id,
+        threadId: id,
         ...courseLabelOf(courses, one.courseId),
       })),
     };

@@ -15,7 +15,7 @@ import { buildPerson } from "../identity/fixtures.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { observersSlice } from "../observers/slice.ts";
 import { predictionsSlice } from "../predictions/slice.ts";
-import { queriesSlice } from "../queries/slice.ts";
+import { forumSlice } from "../forum/slice.ts";
 import type { StudentProgress } from "./schema.ts";
 import { progressSlice } from "./slice.ts";
 
@@ -38,7 +38,7 @@ const slices = [
   observersSlice,
   materialsSlice,
   assignmentsSlice,
-  queriesSlice,
+  forumSlice,
   gradesSlice,
   predictionsSlice,
   progressSlice,
@@ -111,7 +111,7 @@ eachCourse("dates of work", slices, (built) => {
       { name: "Late Joiner", email: "late-joiner@lindenhof.example", roles: ["student"] },
       seededRandom(8),
     );
-    await kernel.must(token, "courses.enrolPerson", { courseId, email, role: "student" });
+    await kernel.must(token, "courses.enrollPerson", { courseId, email, role: "student" });
     assert.equal(await counted(), missingBefore);
     const after = await addAssignment(built(), { dueAt: kernel.clock.now() + hour });
     kernel.clock.advance(3 * hour);

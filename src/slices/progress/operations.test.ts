@@ -14,7 +14,7 @@ import { buildMaterial } from "../materials/fixtures.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { observersSlice } from "../observers/slice.ts";
 import { predictionsSlice } from "../predictions/slice.ts";
-import { queriesSlice } from "../queries/slice.ts";
+import { forumSlice } from "../forum/slice.ts";
 import type { CourseProgress, StudentProgress, Today } from "./schema.ts";
 import { progressSlice } from "./slice.ts";
 
@@ -32,7 +32,7 @@ const slices = [
   observersSlice,
   materialsSlice,
   assignmentsSlice,
-  queriesSlice,
+  forumSlice,
   gradesSlice,
   predictionsSlice,
   progressSlice,
@@ -141,14 +141,14 @@ eachCourse("progress", slices, (built) => {
     await must(built(), "instructor", "courses.postAnnouncement", { courseId, title: "Room changed" });
     const assignment = await buildAssignment(built(), { title: "Graded" });
     await buildGrade(built(), await buildSubmission(built(), assignment), { points: 9 });
-    const query = { courseId, title: "How far?", body: "How far is it?" };
-    const { queryId } = await must<{ queryId: string }>(built(), "student", "queries.createQuery", query);
+    const thread = { courseId, title: "How far?", body: "How far is it?" };
+    const { threadId } = await must<{ threadId: string }>(built(), "student", "forum.createThread", thread);
     kernel.clock.advance(1_000);
     const kinds = async (who: Persona) =>
       (await todayOf(built(), who)).news.map(({ kind, title }) => `${kind} ${title}`);
     assert.deepEqual((await kinds("student")).sort(), ["announcement Room changed", "material Light"]);
     await must(built(), "instructor", "assignments.releaseGrades", { assignmentId: assignment.assignmentId });
-    await must(built(), "assistant", "queries.answerQuery", { queryId, body: "Far." });
+    await must(built(), "assistant", "forum.replyToThread", { threadId, body: "Far." });
     kernel.clock.advance(1_000);
     assert.deepEqual((await kinds("student")).slice(0, 2).sort(), ["answer How far?", "grade Graded"]);
     assert(!(await kinds("classmate")).some((each) => /^(grade|answer)/.test(each)), "not the classmate's");
@@ -174,9 +174,9 @@ eachCourse("progress", slices, (built) => {
     kernel.clock.advance(1_000);
     const graded = await buildAssignment(built(), { title: "To release" });
     await buildGrade(built(), await buildSubmission(built(), graded), { points: 5 });
-    await must(built(), "student", "queries.createQuery", { courseId, title: "First", body: "?" });
+    await must(built(), "student", "forum.createThread", { courseId, title: "First", body: "?" });
     kernel.clock.advance(1_000);
-    await must(built(), "classmate", "queries.createQuery", { courseId, title: "Second", body: "?" });
+    await must(built(), "classmate", "forum.createThread", { courseId, title: "Second", body: "?" });
     const waiting = (today: TodayOutput) =>
       today.grading
         .filter(({ title }) => ["Waits longest", "To release"].includes(title))
@@ -189,7 +189,7 @@ eachCourse("progress", slices, (built) => {
         ...(who === "instructor" ? [["To release", 0, 1]] : []),
       ]);
       assert.deepEqual(
-        today.queries.map(({ title }) => title),
+        today.threads.map(({ title }) => title),
         ["First", "Second"],
       );
       assert.deepEqual([today.teaches, today.studies], [true, false]);
@@ -197,11 +197,11 @@ eachCourse("progress", slices, (built) => {
     await must(built(), "instructor", "assignments.releaseGrades", { assignmentId: graded.assignmentId });
     assert.deepEqual(waiting(await todayOf(built(), "instructor")), [["Waits longest", 1, 0]]);
     for (const who of ["student", "observer", "otherInstructor", "outsider", "teacherAsStudent"] as const) {
-      const { grading, queries } = await todayOf(built(), who);
-      assert.deepEqual([grading, queries], [[], []], `nothing waits for ${who}`);
+      const { grading, threads } = await todayOf(built(), who);
+      assert.deepEqual([grading, threads], [[], []], `nothing waits for ${who}`);
     }
     const other = await buildBareCourse(kernel, built().people.otherInstructor, { code: "CHEM-1" });
-    await must(built(), "otherInstructor", "courses.enrolPerson", {
+    await must(built(), "otherInstructor", "courses.enrollPerson", {
       ...{ courseId: other.courseId, email: built().people.assistant.email, role: "student" },
     });
     const both = await todayOf(built(), "assistant");

@@ -104,7 +104,7 @@ export const WaitingGrading = z
 export const WaitingQuestion = z
   .object({
     ...CourseLabel,
-    queryId: z.string(),
+    threadId: z.string(),
     title: z.string(),
     waitingSince: instant("How long it has been waiting"),
   })
@@ -127,7 +127,7 @@ export const Today = z
     reading: z.array(OpenReading).meta({ description: "What you've been reading, latest first." }),
     grading: z.array(WaitingGrading).meta({ description: "For people who teach: longest waiting first." }),
     live: z.array(LiveItem).meta({ description: "What you can join right now, such as a live class." }),
-    queries: z.array(WaitingQuestion).meta({ description: "For people who teach: longest waiting first." }),
+    threads: z.array(WaitingQuestion).meta({ description: "For people who teach: longest waiting first." }),
   })
   .meta({ id: "Today" });
 

@@ -12,14 +12,14 @@ import { buildMaterial } from "../materials/fixtures.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { observersSlice } from "../observers/slice.ts";
 import { predictionsSlice } from "../predictions/slice.ts";
-import { queriesSlice } from "../queries/slice.ts";
+import { forumSlice } from "../forum/slice.ts";
 import { progressSlice } from "./slice.ts";
 
 const slices = [
   observersSlice,
   materialsSlice,
   assignmentsSlice,
-  queriesSlice,
+  forumSlice,
   gradesSlice,
   predictionsSlice,
   progressSlice,
@@ -37,7 +37,7 @@ eachCourse("the order of students", slices, (built) => {
     for (const [at, name] of joining.entries()) {
       const email = `joined-${at}@lindenhof.example`;
       await buildPerson(kernel, { name, email, roles: ["student"] }, random);
-      await kernel.must(token, "courses.enrolPerson", { courseId, email, role: "student" });
+      await kernel.must(token, "courses.enrollPerson", { courseId, email, role: "student" });
     }
     const must = <Output>(name: string, input: JsonObject) => kernel.must<Output>(token, name, input);
     const { assignmentId } = await must<Assignment>("assignments.createAssignment", {
@@ -67,7 +67,7 @@ eachCourse("the order of students", slices, (built) => {
 
     const inGradebook = await listed("grades.listGradebookRows", { courseId });
     const { text } = await must<{ text: string }>("grades.exportGradebook", { courseId });
-    const enrolled = await must<{ items: { email: string }[] }>("courses.listEnrolments", { courseId });
+    const enrolled = await must<{ items: { email: string }[] }>("courses.listEnrollments", { courseId });
     const emails = new Map(enrolled.items.map((item) => [idOf(item), item.email]));
     const places = inGradebook.map((id) => text.indexOf(`,${emails.get(id)},`));
     assert.deepEqual(
@@ -79,7 +79,7 @@ eachCourse("the order of students", slices, (built) => {
     const lists = {
       "assignments.listSubmissions": { assignmentId },
       "courses.listAnnouncementReaders": { announcementId },
-      "courses.listEnrolments": { courseId, role: "student", order: "name" },
+      "courses.listEnrollments": { courseId, role: "student", order: "name" },
       "courses.listPeopleWithoutGroup": { groupSetId },
       "materials.listReaders": { materialId },
       "materials.listStudentReading": { courseId },

@@ -24,7 +24,7 @@ import { buildPerson } from "../identity/fixtures.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { observersSlice } from "../observers/slice.ts";
 import { predictionsSlice } from "../predictions/slice.ts";
-import { queriesSlice } from "../queries/slice.ts";
+import { forumSlice } from "../forum/slice.ts";
 import type { CourseProgress as CourseProgressSchema } from "./schema.ts";
 import { progressSlice } from "./slice.ts";
 
@@ -39,7 +39,7 @@ const slices = [
   observersSlice,
   materialsSlice,
   assignmentsSlice,
-  queriesSlice,
+  forumSlice,
   gradesSlice,
   predictionsSlice,
   progressSlice,
@@ -88,7 +88,7 @@ async function build({ test: kernel, people, course }: BuiltCourse): Promise<Sce
       roles: ["student"] as const,
     };
     const { id, email } = await buildPerson(kernel, about, random);
-    await kernel.must(token, "courses.enrolPerson", { courseId, email, role: "student" });
+    await kernel.must(token, "courses.enrollPerson", { courseId, email, role: "student" });
     studentIds.push(id);
   }
   const { groupSetId } = await kernel.must<{ groupSetId: string }>(token, "courses.createGroupSet", {

@@ -1,6 +1,6 @@
 /** Creates quizzes and attempts for tests, through the operations. */
 import type { JsonObject } from "#base/json.ts";
-import type { StoredItem } from "#slices/items/api.ts";
+import type { StoredItem } from "#slices/question-bank/api.ts";
 import type { BuiltCourse, Persona } from "../courses/fixtures.ts";
 import type { SavedQuiz } from "./schema.ts";
 
@@ -10,7 +10,7 @@ export function buildItem(
   content: JsonObject,
   more: JsonObject = {},
 ): Promise<StoredItem> {
-  return test.must(people.instructor.token, "items.createItem", {
+  return test.must(people.instructor.token, "question-bank.createItem", {
     courseId: course.courseId,
     content,
     ...more,

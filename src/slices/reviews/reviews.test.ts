@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { before, test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
-import { printedPdf } from "#engines/inspector/sample-pdfs.ts";
+import { printedPdf } from "#engines/documents/sample-pdfs.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import type { Rubric } from "../assignments/grading/grading-schema.ts";
@@ -18,7 +18,7 @@ import { gradesSlice } from "../grades/slice.ts";
 import { sendFile } from "../materials/fixtures.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { moderationSlice } from "../moderation/slice.ts";
-import { noticesSlice } from "../notices/slice.ts";
+import { notificationsSlice } from "../notifications/slice.ts";
 import { reviewFiles } from "./files/files.ts";
 import { selectReviews } from "./review/reviews.ts";
 import { reviewsSlice } from "./slice.ts";
@@ -32,7 +32,7 @@ interface Overview {
   readonly reviewers: { student: { personId: string }; isOverdue: boolean }[];
   readonly submissions: { gap: number; disputedCriterion: string | null }[];
 }
-type Ids = Record<"assignmentId" | "roundId" | "enrolmentId" | "groupSetId" | "id" | "sectionId", string>;
+type Ids = Record<"assignmentId" | "roundId" | "enrollmentId" | "groupSetId" | "id" | "sectionId", string>;
 
 const slices = [
   materialsSlice,
@@ -40,7 +40,7 @@ const slices = [
   moderationSlice,
   reviewsSlice,
   gradesSlice,
-  noticesSlice,
+  notificationsSlice,
   calendarSlice,
 ];
 const [ada, ben, cem, dee] = ["student", "classmate", "outsider", "former"] as const;
@@ -59,8 +59,8 @@ eachCourse("peer review", slices, (built) => {
     // The second pass runs what the jobs and schedules of the first have caused.
     for (let pass = 0; pass < 2; pass++) await built().test.kernel.settle();
   }
-  const enrol = (who: Persona) =>
-    must("instructor", "courses.enrolPerson", { ...course(), email: person(who).email, role: "student" });
+  const enroll = (who: Persona) =>
+    must("instructor", "courses.enrollPerson", { ...course(), email: person(who).email, role: "student" });
   const read = (as: Persona, reviewId: string) =>
     must<{ text: string; files: FileReference[]; withheld: number; authorNames: string[] }>(
       as,
@@ -69,10 +69,10 @@ eachCourse("peer review", slices, (built) => {
     );
   const send = (as: Persona, reviewId: string, levels: JsonObject[] = []) =>
     must(as, "reviews.submitReview", { reviewId, comment: "Say more.", levels });
-  let deeEnrolmentId = "";
+  let deeEnrollmentId = "";
   before(async () => {
-    await enrol(cem);
-    deeEnrolmentId = (await enrol(dee)).enrolmentId;
+    await enroll(cem);
+    deeEnrollmentId = (await enroll(dee)).enrollmentId;
   });
 
   /** An assignment that is due in a day, with two days for four reviews each. */
@@ -163,7 +163,7 @@ eachCourse("peer review", slices, (built) => {
     await wait(1.5);
     const period = { from: dueAt + 2 * dayMs, to: dueAt + 2 * dayMs + 1 };
     assert.match(JSON.stringify(await must(ben, "calendar.getCalendar", period)), /"Reviews"/);
-    const { items } = await must<{ items: { kind: string }[] }>(ben, "notices.listNotices", {});
+    const { items } = await must<{ items: { kind: string }[] }>(ben, "notifications.listNotifications", {});
     assert.deepEqual(
       items
         .map(({ kind }) => kind)
@@ -233,7 +233,7 @@ eachCourse("peer review", slices, (built) => {
   test("late work, resubmissions, extensions and dropouts need no instructor", async () => {
     const { assignmentId, dueAt, submit, mine, start } = await setUp([ada, ben, dee]);
     await wait(1);
-    await must("instructor", "courses.endEnrolment", { enrolmentId: deeEnrolmentId });
+    await must("instructor", "courses.endEnrollment", { enrollmentId: deeEnrollmentId });
     await wait(1);
     const reviews = await start(ada);
     assert.deepEqual(reviews.texts, [ben]);
@@ -259,7 +259,7 @@ eachCourse("peer review", slices, (built) => {
     await wait(4);
     assert.equal(await outcome(cem, "getReview", { reviewId: late.of(ada) }), "done");
     assert.equal((await mine(cem)).dueAt, dueAt + 7 * dayMs);
-    await enrol(dee);
+    await enroll(dee);
   });
 
   test("every member of a group reviews other groups, and reads the reviews of their own", async () => {
@@ -301,13 +301,13 @@ eachCourse("peer review", slices, (built) => {
       dueAt: built().test.clock.now() + 2 * dayMs,
     };
     const assignTo = { everyoneElse: false, assignees: [await section("Tuesday", [ada, ben]), later] };
-    const { items } = await must<{ items: { enrolmentId: string; role: string }[] }>(
+    const { items } = await must<{ items: { enrollmentId: string; role: string }[] }>(
       "instructor",
-      "courses.listEnrolments",
+      "courses.listEnrollments",
       course(),
     );
-    const { enrolmentId = "" } = items.find(({ role }) => role === "teaching_assistant") ?? {};
-    await must("instructor", "courses.limitAssistant", { enrolmentId, isLimited: true });
+    const { enrollmentId = "" } = items.find(({ role }) => role === "teaching_assistant") ?? {};
+    await must("instructor", "courses.limitAssistant", { enrollmentId, isLimited: true });
     const { roundId, mine, start, grade, overview } = await setUp([ada, ben, cem], { assignTo });
     await wait(1);
     assert.deepEqual([(await start(ada)).texts, (await start(cem)).texts], [[ben], []]);

@@ -2,7 +2,7 @@
 import type { Kysely } from "kysely";
 import type { Step } from "#kernel/declare/step.ts";
 import type { SyncedRecord } from "#kernel/imports/synced-record.ts";
-import { syncedCourses, syncedEnrolments, syncedTerms } from "#slices/courses/api.ts";
+import { syncedCourses, syncedEnrollments, syncedTerms } from "#slices/courses/api.ts";
 import { syncedPeople } from "#slices/identity/api.ts";
 import type { Kind } from "./schema.ts";
 import type { ExternalIdsTable, RostersTables } from "./tables.ts";
@@ -13,7 +13,7 @@ export const records: Readonly<Record<Kind, SyncedRecord<Fields>>> = {
   person: syncedPeople,
   term: syncedTerms,
   course: syncedCourses,
-  enrolment: syncedEnrolments,
+  enrollment: syncedEnrollments,
 };
 
 /** A person's id is only in `person_id`, which follows when accounts are merged. */

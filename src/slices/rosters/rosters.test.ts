@@ -65,8 +65,8 @@ eachEngine("rosters", (engine) => {
     const { sync, school, idOf, members, must } = await openRosterSchool(t, engine);
     await sync(schoolRows(["bo", "cy", "di"]));
     const courseId = await idOf("course", "a");
-    await must("courses.enrolPerson", { courseId, email: school.student.email, role: "student" });
-    await must("courses.endEnrolment", { enrolmentId: await idOf("enrolment", "cy-a") });
+    await must("courses.enrollPerson", { courseId, email: school.student.email, role: "student" });
+    await must("courses.endEnrollment", { enrollmentId: await idOf("enrollment", "cy-a") });
     assert.deepEqual(await sync(schoolRows(["bo", "cy"])), ["remove di", "kept cy-a", "remove di-a"]);
     assert.deepEqual(await members("a"), ["Ada Lovelace", "bo Berg", "tess Berg"]);
     assert.deepEqual(await sync(schoolRows(["bo", "cy", "di"])), ["change di", "kept cy-a", "change di-a"]);

@@ -5,7 +5,7 @@ import { lineField } from "#kernel/declare/line-field.ts";
 /** Records in all files of one roster. */
 export const recordsMax = 500_000;
 
-export const Kind = z.enum(["person", "term", "course", "enrolment"]).meta({ id: "ExternalIdKind" });
+export const Kind = z.enum(["person", "term", "course", "enrollment"]).meta({ id: "ExternalIdKind" });
 export type Kind = z.output<typeof Kind>;
 
 export const externalIdField = lineField(

@@ -28,7 +28,7 @@ export const setExternalId = operation({
     const { kind, id, externalId } = context.input;
     const fields = (await loadRecords(tx, kind, [id])).get(id);
     if (fields === undefined)
-      throw refusalOfDecision(denyNotFound(kind === "enrolment" ? "enrollment" : kind));
+      throw refusalOfDecision(denyNotFound(kind === "enrollment" ? "enrollment" : kind));
     const owner = await selectExternalIds(tx, kind)
       .where("external_id", "=", externalId ?? "")
       .executeTakeFirst();

@@ -33,7 +33,7 @@ export interface RosterSyncsTable extends ImportColumns {
   /** Those among the removals that are people, and how many people and enrollments earlier rosters have left active. */
   people_removed: number;
   people_before: number;
-  enrolments_before: number;
+  enrollments_before: number;
   by_mail: 0 | 1;
   /** 1 if new classes of one course become its sections. Missing during the upgrade that adds it. */
   combines_classes?: 1 | null;

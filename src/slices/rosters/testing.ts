@@ -61,7 +61,7 @@ export async function openRosterSchool(t: TestContext, engine: TestEngine) {
     (await must<Items>("rosters.listExternalIds", { kind, externalId })).items[0]?.id ?? "";
   const members = async (externalId: string) =>
     (
-      await must<Items>("courses.listEnrolments", {
+      await must<Items>("courses.listEnrollments", {
         courseId: await idOf("course", externalId),
         order: "name",
       })

@@ -161,7 +161,7 @@ function placeOf(
     page: name === "page" ? Number(value) : null,
     heading: heading === "" ? null : heading,
     headingNumber: name === "heading" ? Number(value) : null,
-    answerId: name === "answer" ? value : null,
+    replyId: name === "reply" ? value : null,
     excerpt: [...excerpt],
   };
 }

@@ -1,5 +1,5 @@
 /** Everything that search can find, from the slices that own it. */
-import { readerVersion } from "#engines/inspector/port.ts";
+import { readerVersion } from "#engines/documents/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { searchable } from "#kernel/declare/indexed-source.ts";
 

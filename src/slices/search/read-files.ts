@@ -6,7 +6,7 @@
 import { hourMs } from "#base/time-units.ts";
 import { BlobError } from "#engines/blobs/port.ts";
 import { Unavailable } from "#engines/errors.ts";
-import { readableKindOf, UnreadableFile } from "#engines/inspector/port.ts";
+import { readableKindOf, UnreadableFile } from "#engines/documents/port.ts";
 import type { FileOutcome, FileQueue, IndexEntry, QueuedFile } from "#engines/text-index/port.ts";
 import type { NodeSchedule, NodeScheduleRun } from "#kernel/declare/node-schedule.ts";
 
@@ -62,10 +62,10 @@ async function readNext(queue: FileQueue, read: typeof readText, run: NodeSchedu
 }
 
 async function readText(file: QueuedFile, { services, signal }: NodeScheduleRun): Promise<FileOutcome> {
-  const { blobs, inspector, textIndex } = services;
+  const { blobs, documents, textIndex } = services;
   // Asking for the path of a video could fetch gigabytes to this node.
   if (readableKindOf(file.mediaType) === null) return whole;
-  const { hasScans, isCut, remarks } = await inspector.readPassages(
+  const { hasScans, isCut, remarks } = await documents.readPassages(
     await blobs.localPath(file.sha256),
     file.mediaType,
     {
@@ -79,9 +79,9 @@ async function readText(file: QueuedFile, { services, signal }: NodeScheduleRun)
 
 /** The file's other pages can already be found. They are replaced at the end, so that passages are in order. */
 async function readWithScans(file: QueuedFile, { services, signal }: NodeScheduleRun): Promise<FileOutcome> {
-  const { blobs, inspector, textIndex } = services;
+  const { blobs, documents, textIndex } = services;
   const portions: (readonly IndexEntry[])[] = [];
-  const { isCut } = await inspector.readPassages(await blobs.localPath(file.sha256), file.mediaType, {
+  const { isCut } = await documents.readPassages(await blobs.localPath(file.sha256), file.mediaType, {
     purpose: "scans",
     language: file.language,
     onPassages(passages) {

@@ -47,7 +47,7 @@ export const HitLocation = z
       .int()
       .nullable()
       .meta({ description: "The number of that heading in the text, starting at 1." }),
-    answerId: z
+    replyId: z
       .string()
       .nullable()
       .meta({ description: "The answer that contains the text, if it's in one." }),

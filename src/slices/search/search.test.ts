@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { printedPdf } from "#engines/inspector/sample-pdfs.ts";
+import { printedPdf } from "#engines/documents/sample-pdfs.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { buildAssignment } from "../assignments/fixtures.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
@@ -11,8 +11,8 @@ import { type BuiltCourse, buildBareCourse, type Persona } from "../courses/fixt
 import { eachCourse } from "../courses/testing.ts";
 import { buildMaterial } from "../materials/fixtures.ts";
 import { materialsSlice } from "../materials/slice.ts";
-import { buildQuery } from "../queries/fixtures.ts";
-import { queriesSlice } from "../queries/slice.ts";
+import { buildThread } from "../forum/fixtures.ts";
+import { forumSlice } from "../forum/slice.ts";
 import type { SearchResult } from "./schema.ts";
 import { searchSlice } from "./slice.ts";
 
@@ -24,7 +24,7 @@ interface Answer {
   readonly index: { readonly isCurrent: boolean; readonly isReading: boolean };
 }
 
-const slices = [materialsSlice, assignmentsSlice, queriesSlice, searchSlice];
+const slices = [materialsSlice, assignmentsSlice, forumSlice, searchSlice];
 const everyone: readonly Persona[] = ["admin", "instructor", "assistant", "student", "classmate", "observer"];
 const outside: readonly Persona[] = ["former", "otherInstructor", "outsider"];
 
@@ -182,16 +182,16 @@ eachCourse("search", slices, (built) => {
 
   onSqlite().test("a query is found by who asked it and by staff, its answers too", async () => {
     const { test: kernel, people } = built();
-    const query = await buildQuery(built(), { title: "Why Syene?", body: "Nobody lives in Aswanabad." });
-    await kernel.must(people.instructor.token, "queries.answerQuery", {
-      queryId: query.queryId,
+    const thread = await buildThread(built(), { title: "Why Syene?", body: "Nobody lives in Aswanabad." });
+    await kernel.must(people.instructor.token, "forum.replyToThread", {
+      threadId: thread.threadId,
       body: "It lies on the tropicofcancer line.",
     });
     await settle(built());
     for (const persona of ["student", "admin", "instructor", "assistant"] as const) {
       const { items } = await ask(built(), persona, "tropicofcancer");
       assert.equal(items[0]?.title, "Why Syene?", persona);
-      assert.equal(typeof items[0]?.places[0]?.answerId, "string");
+      assert.equal(typeof items[0]?.places[0]?.replyId, "string");
     }
     for (const persona of ["classmate", "observer", "teacherAsStudent", ...outside] as const)
       for (const word of ["tropicofcancer", "aswanabad", "syene"])
@@ -201,14 +201,14 @@ eachCourse("search", slices, (built) => {
   test("whoever leaves a course finds nothing of it from that moment on", async () => {
     const { test: kernel, people, course } = built();
     const { courseId } = await buildBareCourse(kernel, people.otherInstructor, { code: "BOT-1" });
-    const { enrolmentId } = await kernel.must<{ enrolmentId: string }>(
+    const { enrollmentId } = await kernel.must<{ enrollmentId: string }>(
       people.otherInstructor.token,
-      "courses.enrolPerson",
+      "courses.enrollPerson",
       { courseId, email: people.outsider.email, role: "student" },
     );
     await settle(built());
     assert.equal((await found(built(), "outsider", "sky")).length, 1);
-    await kernel.must(people.otherInstructor.token, "courses.endEnrolment", { enrolmentId });
+    await kernel.must(people.otherInstructor.token, "courses.endEnrollment", { enrollmentId });
     assert.deepEqual(await found(built(), "outsider", "sky"), []);
     const { token } = people.outsider;
     const refused = await kernel.call(token, "search.search", { text: "sky", courseId: course.courseId });
@@ -325,12 +325,12 @@ eachCourse("search", slices, (built) => {
 
   test("what resembles a draft of a query is shown to those who may see it", async () => {
     const { test: kernel, people, course } = built();
-    await buildQuery(built(), { title: "How do I cite a sundial?", body: "In the report." });
+    await buildThread(built(), { title: "How do I cite a sundial?", body: "In the report." });
     await settle(built());
     const input = { courseId: course.courseId, text: "citing the sundial in my report, how?" };
     const similar = async (as: Persona) =>
       (
-        await kernel.must<Answer>(people[as].token, "search.findSimilar", { ...input, kinds: ["query"] })
+        await kernel.must<Answer>(people[as].token, "search.findSimilar", { ...input, kinds: ["thread"] })
       ).items.map(({ title }) => title);
     assert.equal((await similar("instructor"))[0], "How do I cite a sundial?");
     assert.equal((await similar("student"))[0], "How do I cite a sundial?");

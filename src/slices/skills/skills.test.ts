@@ -11,7 +11,7 @@ import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { buildGame } from "#slices/games/fixtures.ts";
 import { gamesSlice } from "#slices/games/slice.ts";
-import { itemsSlice } from "#slices/items/slice.ts";
+import { questionBankSlice } from "#slices/question-bank/slice.ts";
 import { materialsSlice } from "#slices/materials/slice.ts";
 import { predictionsSlice } from "#slices/predictions/slice.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
@@ -41,7 +41,7 @@ const used = [
   materialsSlice,
   assignmentsSlice,
   searchSlice,
-  itemsSlice,
+  questionBankSlice,
   quizzesSlice,
   gamesSlice,
   consentSlice,
@@ -200,7 +200,7 @@ eachCourse("skills", [...used, skillsSlice], (built) => {
     await built().test.clock.advance(hourMs);
     assert.equal(await counted(), "0 of 1");
     const content = { type: "short_text", text: "What pulls the tide?", answers: [{ text: "the Moon" }] };
-    await call("items.updateItem", { itemId, version: 1, content });
+    await call("question-bank.updateItem", { itemId, version: 1, content });
     await call("quizzes.regradeItem", { quizId, itemId, itemVersion: 2, action: "current_key" });
     await settle();
     assert.equal(await counted(), "1 of 1");

@@ -224,12 +224,12 @@ eachEngine("single sign-on", (engine) => {
       externalIdentityId: items[0]?.id ?? "",
     });
     assert.equal(codeOf(unlinking), "only_way_in");
-    const app = await must<{ enrolmentId: string; secret: string }>(token, "identity.beginTotp", {
+    const app = await must<{ enrollmentId: string; secret: string }>(token, "identity.beginTotp", {
       currentPassword: "",
     });
     const code = () =>
       new TOTP({ secret: Secret.fromBase32(app.secret) }).generate({ timestamp: clock.now() });
-    await must(token, "identity.confirmTotp", { enrolmentId: app.enrolmentId, code: code() });
+    await must(token, "identity.confirmTotp", { enrollmentId: app.enrollmentId, code: code() });
     clock.advance(hourMs);
     const password = { currentPassword: "", newPassword: "nine loud herons" };
     assert.equal(codeOf(await call(token, "identity.changePassword", password)), "sign_in_again");

@@ -34,7 +34,7 @@ eachCourse("surveys", [surveysSlice], (built) => {
 
   test("anonymous results appear once, after the end and with five responses, and are stored shuffled", async () => {
     for (const as of five.slice(2))
-      await call("courses.enrolPerson", inCourse({ email: built().people[as].email, role: "student" }));
+      await call("courses.enrollPerson", inCourse({ email: built().people[as].email, role: "student" }));
     const surveyId = await publish();
     const comments = ["e", "d", "c", "b", "a"];
     for (const [at, as] of five.slice(0, 4).entries())

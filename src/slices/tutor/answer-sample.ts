@@ -2,7 +2,7 @@ import { z } from "zod";
 import { minuteMs } from "#base/time-units.ts";
 import { ModelFailure } from "#engines/chat/port.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
-import { managesModels, modelToTry } from "#slices/models/api.ts";
+import { managesModels, modelToTry } from "#slices/language-models/api.ts";
 import { writtenAnswer } from "./explanation/explain.ts";
 import { passageLabels } from "./explanation/output/markup.ts";
 import { labeledSources } from "./explanation/sources.ts";

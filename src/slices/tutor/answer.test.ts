@@ -9,7 +9,7 @@ import { type Reply, startModelServer } from "#engines/chat/testing/model-server
 import { readExamples } from "#engines/classifier/examples.ts";
 import { checkDistress } from "#engines/distress/distress.ts";
 import { noEmbedder } from "#engines/embedder/port.ts";
-import { passagesOf } from "#engines/inspector/passages/markdown.ts";
+import { passagesOf } from "#engines/documents/passages/markdown.ts";
 import { openCourse } from "../../../eval/course.ts";
 import { answer } from "./answer.ts";
 import { modelMsMax } from "./explanation/answering.ts";

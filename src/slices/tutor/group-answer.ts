@@ -10,7 +10,7 @@ import { type Actor, previewedStudentId } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import { courseName } from "#slices/courses/api.ts";
-import { modelsForJob } from "#slices/models/api.ts";
+import { modelsForJob } from "#slices/language-models/api.ts";
 import { answer } from "./answer.ts";
 import { bindTools, readAs, type ToolContext } from "./conversations/bind-tools.ts";
 import type { Citation, Chunk } from "./pipeline/chunks.ts";

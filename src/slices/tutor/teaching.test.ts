@@ -11,14 +11,14 @@ import { assignmentsSlice } from "../assignments/slice.ts";
 import { type BuiltCourse, buildBareCourse, type Persona } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { materialsSlice } from "../materials/slice.ts";
-import { modelsSlice } from "../models/slice.ts";
+import { languageModelsSlice } from "../language-models/slice.ts";
 import { searchSlice } from "../search/slice.ts";
 import { turnsMax } from "./conversations/schema.ts";
 import type { Outcome } from "./pipeline/chunks.ts";
 import { tutorRules } from "./rules/tutor-rules.ts";
 import { tutorSlice } from "./slice.ts";
 
-const slices = [materialsSlice, assignmentsSlice, searchSlice, consentSlice, modelsSlice, tutorSlice];
+const slices = [materialsSlice, assignmentsSlice, searchSlice, consentSlice, languageModelsSlice, tutorSlice];
 const students = ["student", "classmate", "former"] as const;
 let built: BuiltCourse;
 let courseId: string;
@@ -104,7 +104,7 @@ eachCourse("teaching with the tutor", slices, (school) => {
     built = { ...school(), course };
     ({ courseId } = course);
     for (const each of students)
-      await teach("courses.enrolPerson", { email: people[each].email, role: "student" });
+      await teach("courses.enrollPerson", { email: people[each].email, role: "student" });
     await setSchool({ enabled: true, showsNames: false, coursesChooseStages: true });
   });
 
@@ -138,7 +138,7 @@ eachCourse("teaching with the tutor", slices, (school) => {
       await outcomeOf("instructor", "tutor.setWorkMode", { ...forever, courseId: school().course.courseId }),
       "not_found",
     );
-    await teach("courses.enrolPerson", { email: built.people.assistant.email, role: "teaching_assistant" });
+    await teach("courses.enrollPerson", { email: built.people.assistant.email, role: "teaching_assistant" });
     await buildGrade(built, await buildSubmission(built, assignment));
     assert.deepEqual([await modes("student"), await modes("instructor")], [["hints"], []]);
     await must("instructor", "assignments.releaseGrades", { assignmentId: assignment.assignmentId });

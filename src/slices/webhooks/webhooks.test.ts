@@ -104,9 +104,9 @@ eachEngine("webhooks", (engine) => {
   test("a webhook is only told what its token can read, also when a message has waited", async (t) => {
     const { add, addCourse, wait, receiver, must, school, messages, state, newToken } = await open(t, engine);
     const [mine, other] = [await addCourse("A"), await addCourse("B")];
-    const { webhookId, settings } = await add(["enrolment.started", "person.added"], { courseIds: [mine] });
+    const { webhookId, settings } = await add(["enrollment.started", "person.added"], { courseIds: [mine] });
     const enroll = (courseId: string, email: string) =>
-      must("courses.enrolPerson", { courseId, email, role: "student" });
+      must("courses.enrollPerson", { courseId, email, role: "student" });
     await must("identity.addPerson", { name: "New", email: "new@lindenhof.example", roles: ["student"] });
     await enroll(other, school.student.email);
     await enroll(mine, school.student.email);

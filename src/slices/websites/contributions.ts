@@ -3,8 +3,8 @@
 import { courseParts } from "#contributions/parts.ts";
 import { studyItems } from "#contributions/study-items.ts";
 import type { Subject, Viewing } from "#contributions/subject.ts";
-import { blocksOfMarkdown } from "#engines/inspector/passages/markdown.ts";
-import { passagesOfBlocks } from "#engines/inspector/passages/passages.ts";
+import { blocksOfMarkdown } from "#engines/documents/passages/markdown.ts";
+import { passagesOfBlocks } from "#engines/documents/passages/passages.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { offerToWebhooks } from "#kernel/contributions/webhook-events.ts";
 import { on } from "#kernel/declare/event.ts";

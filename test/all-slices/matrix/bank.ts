@@ -9,7 +9,10 @@ export async function bankInputs(
   courseId: string,
 ): Promise<Record<string, JsonObject>> {
   const content = { type: "short_text", text: "What holds a cell's DNA?", answers: [{ text: "nucleus" }] };
-  const { itemId } = await kernel.must<{ itemId: string }>(token, "items.createItem", { courseId, content });
+  const { itemId } = await kernel.must<{ itemId: string }>(token, "question-bank.createItem", {
+    courseId,
+    content,
+  });
   return {
     createItem: { courseId, content },
     updateItem: { itemId, version: 1, title: "DNA" },

@@ -18,7 +18,7 @@ export async function gameInputs(
     text: "How many chambers does a heart have?",
     numbers: [{ value: "4" }],
   };
-  const { itemId = "" } = await make(instructor, "items.createItem", { courseId, content });
+  const { itemId = "" } = await make(instructor, "question-bank.createItem", { courseId, content });
   const previewGame = { courseId, itemIds: [itemId] };
   const createGame = {
     ...previewGame,

@@ -2,8 +2,8 @@
 import type { JsonObject } from "#base/json.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { TestKernel } from "#kernel/testing.ts";
-import { NewItem } from "#slices/items/schema.ts";
-import type { ItemsTables } from "#slices/items/tables.ts";
+import { NewItem } from "#slices/question-bank/schema.ts";
+import type { QuestionBankTables } from "#slices/question-bank/tables.ts";
 
 /** Adds a draft, and returns an input for each operation. The draft is written directly, because no jobs run here. */
 export async function generationInputs(
@@ -15,13 +15,13 @@ export async function generationInputs(
   const generateItems = { courseId, materialIds: [materialId] };
   const { generationId } = await kernel.must<{ generationId: string }>(
     token,
-    "items.generateItems",
+    "question-bank.generateItems",
     generateItems,
   );
-  await kernel.must(token, "items.stopGeneration", { generationId });
+  await kernel.must(token, "question-bank.stopGeneration", { generationId });
   const draftId = kernel.kernel.newId(kernel.clock.now());
   await kernel.kernel.store.write(({ database }) =>
-    tablesOf<ItemsTables>(database)
+    tablesOf<QuestionBankTables>(database)
       .insertInto("item_drafts")
       .values({
         id: draftId,

@@ -14,12 +14,16 @@ export async function itemFileInputs(
     "cells.gift",
     Buffer.from("Cells divide.{T}"),
   );
-  const { importId } = await kernel.must<{ importId: string }>(instructor.token, "items.uploadItemImport", {
-    courseId,
-    uploadId,
-  });
+  const { importId } = await kernel.must<{ importId: string }>(
+    instructor.token,
+    "question-bank.uploadItemImport",
+    {
+      courseId,
+      uploadId,
+    },
+  );
   // Policies only need the row, and reading the file would start a process in every test with this school.
-  await kernel.must(instructor.token, "items.cancelItemImport", { importId });
+  await kernel.must(instructor.token, "question-bank.cancelItemImport", { importId });
   return {
     uploadItemImport: { courseId, uploadId: "any" },
     getItemImport: { importId },

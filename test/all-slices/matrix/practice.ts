@@ -14,7 +14,7 @@ export async function practiceInputs(
   const make = (by: BuiltPerson, name: string, input: JsonObject) =>
     kernel.must<Record<string, string>>(by.token, name, input);
   const content = { type: "numeric", text: "How many lungs do you have?", numbers: [{ value: "2" }] };
-  const { itemId = "" } = await make(instructor, "items.createItem", { courseId, content });
+  const { itemId = "" } = await make(instructor, "question-bank.createItem", { courseId, content });
   const setRule = { courseId, kind: "question", subjectIds: [itemId], rule: "allowed" };
   await make(instructor, "practice.setRule", setRule);
   const { roundId = "" } = await make(student, "practice.startRound", { courseId });

@@ -14,7 +14,7 @@ export async function quizInputs(
   const make = (by: BuiltPerson, name: string, input: JsonObject) =>
     kernel.must<Record<string, string>>(by.token, name, input);
   const content = { type: "file_upload", text: "Describe a cell." };
-  const { itemId = "" } = await make(instructor, "items.createItem", { courseId, content });
+  const { itemId = "" } = await make(instructor, "question-bank.createItem", { courseId, content });
   const parts = [{ slots: [{ itemId }] }];
   const createQuiz = {
     courseId,

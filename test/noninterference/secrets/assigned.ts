@@ -46,15 +46,15 @@ export const assignedSecrets = [
         uploadId: await teacher.uploads(text()),
       });
       await teacher.does("courses.postAnnouncement", { ...theirs, body: text(), fileIds: [fileId] });
-      await teacher.does("queries.startDiscussion", { ...theirs, body: text(), grading: { pointsMax: 5 } });
-      const { queryId } = await teacher.does("queries.startDiscussion", { ...theirs, body: text() });
-      await friend.does("queries.answerQuery", { queryId, body: text() });
-      const { classId } = await teacher.does("classes.createClass", {
+      await teacher.does("forum.startDiscussion", { ...theirs, body: text(), grading: { pointsMax: 5 } });
+      const { threadId } = await teacher.does("forum.startDiscussion", { ...theirs, body: text() });
+      await friend.does("forum.replyToThread", { threadId, body: text() });
+      const { classId } = await teacher.does("live-classes.createClass", {
         ...theirs,
         startsAt: later,
         endsAt: later + hourMs,
       });
-      await teacher.does("classes.startClass", { classId });
+      await teacher.does("live-classes.startClass", { classId });
       await test.kernel.settle();
       await teacher.does("materials.placeAssignment", { assignmentId, moduleId: null });
       await submit(friend, assignmentId);

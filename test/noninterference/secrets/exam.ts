@@ -11,7 +11,7 @@ export const examSecrets = [
     staff,
     async ({ teacher, student, classmate, either, later }) => {
       const key = either("xylem", "phloem");
-      const { queryId } = await student.does("queries.startDiscussion", {
+      const { threadId } = await student.does("forum.startDiscussion", {
         title: "Help me",
         body: "Reply here.",
       });
@@ -30,12 +30,12 @@ export const examSecrets = [
       const { attemptId } = await classmate.does("quizzes.startAttempt", { quizId });
       await classmate.does("quizzes.saveAnswer", { ...answer, attemptId, response: { text: key } });
       await classmate.does("quizzes.submitAttempt", { attemptId });
-      await classmate.does("queries.answerQuery", { queryId, body: key });
+      await classmate.does("forum.replyToThread", { threadId, body: key });
     },
   ),
   secret("a classmate's posts and messages", others, async ({ admin, student, classmate, text }) => {
     const mentionIds = [student.id];
-    await classmate.does("queries.startDiscussion", {
+    await classmate.does("forum.startDiscussion", {
       title: text(),
       body: `[@Ada](#person=${student.id}) ${text()}`,
     });

@@ -1,22 +1,24 @@
 /** Secrets in files. Reading those starts other processes, so only some pairs have them. */
 
-import { samplePdf } from "#engines/inspector/sample-pdfs.ts";
+import { samplePdf } from "#engines/documents/sample-pdfs.ts";
 import { rosterOf, schoolRows } from "#slices/rosters/fixtures.ts";
 import { secret, staff } from "../secret.ts";
 
 export const fileSecrets = [
   secret("an import of questions", staff, ({ teacher, maybe, text }) =>
     maybe(async () =>
-      teacher.does("items.uploadItemImport", { uploadId: await teacher.uploads(`${text()}.{T}`, "a.gift") }),
+      teacher.does("question-bank.uploadItemImport", {
+        uploadId: await teacher.uploads(`${text()}.{T}`, "a.gift"),
+      }),
     ),
   ),
   secret("the slides of a class that hasn't begun", staff, async ({ teacher, either, later }) => {
-    const { classId } = await teacher.does("classes.createClass", {
+    const { classId } = await teacher.does("live-classes.createClass", {
       title: "Soon",
       startsAt: later,
       endsAt: later + 3_600_000,
     });
-    await teacher.does("classes.uploadClassFile", {
+    await teacher.does("live-classes.uploadClassFile", {
       classId,
       uploadId: await teacher.uploads(samplePdf(either(1, 2)), "a.pdf"),
     });
@@ -38,10 +40,10 @@ export const fileSecrets = [
   }),
   secret("an exported deck", staff, ({ teacher, maybe, text }) =>
     maybe(async () => {
-      const { deckId } = await teacher.does("decks.createDeck", { title: text() });
-      await teacher.does("decks.writeSlides", { deckId, version: 1 });
-      await teacher.does("decks.addSlide", { deckId, slide: { title: text(), cover: {} } });
-      await teacher.does("decks.exportDeck", { deckId, format: "pptx" });
+      const { deckId } = await teacher.does("slides.createDeck", { title: text() });
+      await teacher.does("slides.writeSlides", { deckId, version: 1 });
+      await teacher.does("slides.addSlide", { deckId, slide: { title: text(), cover: {} } });
+      await teacher.does("slides.exportDeck", { deckId, format: "pptx" });
     }),
   ),
   secret("a roster from another system", ["admin"], ({ admin, maybe }) =>

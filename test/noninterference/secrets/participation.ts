@@ -12,9 +12,9 @@ async function answeredBy(count: number, { test, teacher, courseId }: Scene): Pr
   for (let number = 0; number < count; number++) {
     const email = `respondent${count}${number}@lindenhof.example`;
     const { token } = await buildPerson(test, { name: "Respondent", email, roles: ["student"] }, random);
-    const { enrolmentId } = await teacher.does("courses.enrolPerson", { email, role: "student" });
+    const { enrollmentId } = await teacher.does("courses.enrollPerson", { email, role: "student" });
     await test.must(token, "surveys.answerSurvey", responseTo(surveyId, "Fine"));
-    await teacher.does("courses.endEnrolment", { enrolmentId });
+    await teacher.does("courses.endEnrollment", { enrollmentId });
   }
   return surveyId;
 }
@@ -23,7 +23,7 @@ const end = ({ teacher }: Scene, surveyId: string) =>
   teacher.does("surveys.updateSurvey", { surveyId, version: 2, isEnded: true });
 
 const meet = ({ teacher, later }: Scene) =>
-  teacher.does("classes.createClass", {
+  teacher.does("live-classes.createClass", {
     title: "Lab",
     isInRoom: true,
     startsAt: later,
@@ -72,8 +72,8 @@ export const participationSecrets = [
     const { teacher, student, friend, either } = scene;
     const { classId } = await meet(scene);
     const mark = (id: string, status: string) =>
-      teacher.does("classes.markAttendance", { classId, personIds: [id], status });
-    await teacher.does("classes.setAttendanceGrading", { title: "Attendance", points: 10 });
+      teacher.does("live-classes.markAttendance", { classId, personIds: [id], status });
+    await teacher.does("live-classes.setAttendanceGrading", { title: "Attendance", points: 10 });
     await mark(student.id, either("present", "absent"));
     await mark(friend.id, either("absent", "present"));
   }),
@@ -81,6 +81,6 @@ export const participationSecrets = [
     const { classId } = await meet(scene);
     // Random numbers follow from the time.
     scene.test.clock.advance(scene.either(1, 2));
-    await scene.teacher.does("classes.startCheckIn", { classId });
+    await scene.teacher.does("live-classes.startCheckIn", { classId });
   }),
 ];

@@ -59,7 +59,7 @@ export const personalSecrets = [
       await student.does("calendar.openFeed");
       await student.does("observers.createPairingCode");
       await student.does("predictions.setResearchConsent", { isGiven: true });
-      await student.does("models.setConsent", { consent: "school" });
+      await student.does("language-models.setConsent", { consent: "school" });
       await student.does("consent.requestCorrection", {
         personId: student.id,
         record: text(),
@@ -88,12 +88,12 @@ export const personalSecrets = [
         reason: text(),
         basis: "consent",
       });
-      await friend.does("notices.updateNoticePreferences", {
+      await friend.does("notifications.updateNotificationPreferences", {
         version: 1,
         kinds: [{ kind: "announcement_posted", mail: "off" }],
       });
       await using device = await startPushService();
-      await friend.does("notices.subscribeToPush", { ...device.subscription });
+      await friend.does("notifications.subscribeToPush", { ...device.subscription });
       await admin.does("rosters.setExternalId", { kind: "person", id: personId, externalId: "S-1" });
       await admin.does("identity.createPasswordReset", { personId });
       await admin.does("identity.updatePerson", { personId, version: 1, email: "finn@new.example" });

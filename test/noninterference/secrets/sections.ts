@@ -26,11 +26,11 @@ export const otherSectionSecrets: readonly Secret[] = [
     "another section and its work",
     instructors,
     async ({ teacher, assistant, classmate, student, text, maybe }) => {
-      const { enrolmentId } = await teacher.does("courses.enrolPerson", {
+      const { enrollmentId } = await teacher.does("courses.enrollPerson", {
         email: assistant.email,
         role: "teaching_assistant",
       });
-      await teacher.does("courses.limitAssistant", { enrolmentId, isLimited: true });
+      await teacher.does("courses.limitAssistant", { enrollmentId, isLimited: true });
       for (const [name, members] of [
         ["Own lab", [assistant, classmate]],
         [text(), [student]],

@@ -7,74 +7,74 @@ const post = { title: "Which day?", body: "Say what suits you." };
 /** Starts a live class, and returns its room. */
 export async function liveClass({ teacher, test }: Scene) {
   const startsAt = test.clock.now();
-  const { classId } = await teacher.does("classes.createClass", {
+  const { classId } = await teacher.does("live-classes.createClass", {
     title: "Live",
     startsAt,
     endsAt: startsAt + 3 * hourMs,
   });
-  await teacher.does("classes.startClass", { classId });
-  return { room: "classes.class", id: classId };
+  await teacher.does("live-classes.startClass", { classId });
+  return { room: "live-classes.class", id: classId };
 }
 
 export const talkSecrets = [
   secret("a ballot", ["student"], async ({ teacher, student, friend, either }) => {
-    const { queryId } = await teacher.does("queries.startDiscussion", {
+    const { threadId } = await teacher.does("forum.startDiscussion", {
       ...post,
       poll: { options: ["Yes", "No"] },
     });
     // The totals are no secret, so they stay the same.
-    await student.does("queries.voteInPoll", { queryId, choices: [either(0, 1)] });
-    await friend.does("queries.voteInPoll", { queryId, choices: [either(1, 0)] });
+    await student.does("forum.voteInPoll", { threadId, choices: [either(0, 1)] });
+    await friend.does("forum.voteInPoll", { threadId, choices: [either(1, 0)] });
   }),
   secret("a poll's results before you vote", staffAndStudent, async ({ teacher, student, either }) => {
-    const { queryId } = await teacher.does("queries.startDiscussion", {
+    const { threadId } = await teacher.does("forum.startDiscussion", {
       ...post,
       poll: { options: ["Yes", "No"] },
     });
-    await student.does("queries.voteInPoll", { queryId, choices: [either(0, 1)] });
+    await student.does("forum.voteInPoll", { threadId, choices: [either(0, 1)] });
   }),
   secret("who wrote an anonymous post", staffAndStudent, async ({ student, friend, classmate, either }) => {
     const author = either(student, friend);
-    const { attachmentId } = await author.does("queries.addAttachment", {
+    const { attachmentId } = await author.does("forum.addAttachment", {
       uploadId: await author.uploads("A leaf"),
     });
-    const { queryId } = await author.does("queries.createQuery", {
+    const { threadId } = await author.does("forum.createThread", {
       ...post,
       visibility: "class",
       anonymous: true,
       attachmentIds: [attachmentId],
     });
-    await author.does("queries.editQuery", {
-      queryId,
+    await author.does("forum.editThread", {
+      threadId,
       version: 1,
       body: `[@Ming](#person=${classmate.id}), any day?`,
     });
-    await classmate.does("queries.answerQuery", { queryId, body: "Monday." });
-    await author.does("queries.followUpQuery", { queryId, body: "Why?" });
+    await classmate.does("forum.replyToThread", { threadId, body: "Monday." });
+    await author.does("forum.followUpThread", { threadId, body: "Why?" });
   }),
   secret(
     "who replied anonymously, voted or follows",
     staffAndStudent,
     async ({ student, friend, classmate, either }) => {
       const someone = either(student, friend);
-      const { queryId } = await classmate.does("queries.startDiscussion", post);
-      await someone.does("queries.answerQuery", { queryId, body: "Friday.", anonymous: true });
-      await someone.does("queries.voteForPost", { queryId });
-      await someone.does("queries.followQuery", { queryId });
-      const question = await classmate.does("queries.createQuery", { ...post, visibility: "class" });
-      await someone.does("queries.askSameQuery", { queryId: question.queryId });
+      const { threadId } = await classmate.does("forum.startDiscussion", post);
+      await someone.does("forum.replyToThread", { threadId, body: "Friday.", anonymous: true });
+      await someone.does("forum.voteForPost", { threadId });
+      await someone.does("forum.followThread", { threadId });
+      const question = await classmate.does("forum.createThread", { ...post, visibility: "class" });
+      await someone.does("forum.askSameQuestion", { threadId: question.threadId });
     },
   ),
   secret("that someone asked a private question", staffAndStudent, ({ student, teacher, maybe, text }) =>
     maybe(async () => {
-      const { queryId } = await student.does("queries.createQuery", { title: text(), body: text() });
-      await teacher.does("queries.announceAnswering", { queryId });
+      const { threadId } = await student.does("forum.createThread", { title: text(), body: text() });
+      await teacher.does("forum.announceAnswering", { threadId });
     }),
   ),
   secret("who reported a post", staffAndStudent, async ({ classmate, student, friend, either, text }) => {
-    const { queryId: contentId } = await classmate.does("queries.startDiscussion", post);
+    const { threadId: contentId } = await classmate.does("forum.startDiscussion", post);
     await either(student, friend).does("moderation.reportContent", {
-      kind: "query",
+      kind: "thread",
       contentId,
       reason: "spam",
       note: text(),
@@ -87,11 +87,11 @@ export const talkSecrets = [
     "whom a student is worried about",
     ["teacher", "student"],
     async ({ classmate, friend, student, either, text }) => {
-      const one = await classmate.does("queries.startDiscussion", post);
-      const other = await friend.does("queries.startDiscussion", post);
-      const contentId = either(one, other).queryId;
+      const one = await classmate.does("forum.startDiscussion", post);
+      const other = await friend.does("forum.startDiscussion", post);
+      const contentId = either(one, other).threadId;
       await student.does("moderation.reportContent", {
-        kind: "query",
+        kind: "thread",
         contentId,
         reason: "distress",
         note: text(),
@@ -160,7 +160,7 @@ export const talkSecrets = [
       await asker.does("tutor.rateAnswer", { turnId, rating: either("helpful", "unhelpful") });
       const model = { kind: "chat", host: "model.example", name: "big", purpose: "tutor", prompt: "write@1" };
       const sent = { ...model, characters: 20, removed: 0, text: text() };
-      await system("models.beginCall", {
+      await system("language-models.beginCall", {
         person: asker.id,
         course: courseId,
         day: "2026-01-01",

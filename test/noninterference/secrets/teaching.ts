@@ -1,6 +1,6 @@
 /** What instructors prepare, and what happens in another course. */
 import { readFileSync } from "node:fs";
-import { sampleImage } from "#slices/decks/fixtures.ts";
+import { sampleImage } from "#slices/slides/fixtures.ts";
 import { addSampleWebsite } from "#slices/websites/fixtures.ts";
 import { generationInputs } from "../../all-slices/matrix/generation.ts";
 import { secret, staff, wholeClass } from "../secret.ts";
@@ -31,7 +31,7 @@ export const teachingSecrets = [
         assignmentId,
         uploadId: await teacher.uploads(text()),
       });
-      await teacher.does("assignments.updateGrading", { assignmentId, version: 0, appealDays: 3 });
+      await teacher.does("assignments.updateGrading", { assignmentId, version: 0, regradeRequestDays: 3 });
       await test.kernel.settle();
       await teacher.does("materials.placeAssignment", { assignmentId, moduleId });
       await teacher.does("assignments.updateAssignment", { assignmentId, version: 1, published: true });
@@ -54,9 +54,9 @@ export const teachingSecrets = [
       await teacher.does("courses.postAnnouncement", { title: text(), publishAt: later });
       const { toolId } = await teacher.does("lti.listToolLinks");
       await teacher.does("lti.addToolLink", { toolId, title: text() });
-      await teacher.does("items.addItemImage", { uploadId: await teacher.uploads(image, "a.png") });
-      const { deckId } = await teacher.does("decks.createDeck", { title: text() });
-      await teacher.does("decks.addDeckImage", { deckId, uploadId: await teacher.uploads(image, "a.png") });
+      await teacher.does("question-bank.addItemImage", { uploadId: await teacher.uploads(image, "a.png") });
+      const { deckId } = await teacher.does("slides.createDeck", { title: text() });
+      await teacher.does("slides.addDeckImage", { deckId, uploadId: await teacher.uploads(image, "a.png") });
     }),
   ),
   secret("files of members and grades", staff, async ({ teacher, student, either }) => {
@@ -100,7 +100,7 @@ export const teachingSecrets = [
           after,
         });
         await teacher.does("courses.addCourseImage", { uploadId: await teacher.uploads(image, "a.png") });
-        await teacher.does("queries.updateForumSettings", {
+        await teacher.does("forum.updateForumSettings", {
           version: 1,
           allowsAnonymous: true,
           categories: [],
@@ -123,7 +123,7 @@ export const teachingSecrets = [
         title: text(),
       });
       await maybe(async () => {
-        await colleague.does("courses.enrolPerson", { courseId, email: student.email, role: "student" });
+        await colleague.does("courses.enrollPerson", { courseId, email: student.email, role: "student" });
         await colleague.does("courses.postAnnouncement", { courseId, title: text() });
         await colleague.does("assignments.createAssignment", { ...essay, courseId, dueAt: later });
         await colleague.does("grades.addGradeColumn", { courseId, title: text(), pointsMax: 10 });
@@ -142,7 +142,7 @@ export const teachingSecrets = [
         await student.does("materials.markMaterialRead", { materialId });
         const { roomId } = await student.does("chat.openRoom", { courseId });
         await colleague.does("chat.postMessage", { roomId, text: text() });
-        await student.does("queries.createQuery", { courseId, title: text(), body: text() });
+        await student.does("forum.createThread", { courseId, title: text(), body: text() });
         await addSampleWebsite(test.kernel, {
           courseId,
           title: text(),
@@ -151,7 +151,7 @@ export const teachingSecrets = [
           now: test.clock.now(),
         });
         const content = { type: "numeric", text: "How many lungs?", numbers: [{ value: "2" }] };
-        const { itemId } = await colleague.does("items.createItem", { courseId, content });
+        const { itemId } = await colleague.does("question-bank.createItem", { courseId, content });
         await colleague.does("practice.setRule", {
           courseId,
           kind: "question",

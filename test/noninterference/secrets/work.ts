@@ -14,7 +14,7 @@ export async function question(teacher: Person, key = "xylem") {
     text: "Which tissue carries water upward?",
     answers: [{ text: key }],
   };
-  return (await teacher.does("items.createItem", { content })).itemId;
+  return (await teacher.does("question-bank.createItem", { content })).itemId;
 }
 
 /** The settings of a quiz that shows nothing until its results are released. */
@@ -116,21 +116,21 @@ export const workSecrets = [
   secret("grading with AI", staff, async ({ teacher, student, friend, test, either, text, maybe }) => {
     const { assignmentId } = await teacher.does("assignments.createAssignment", essay);
     const [answerId, sameId] = [await submit(friend, assignmentId), await submit(student, assignmentId)];
-    const { taskId } = await teacher.does("proposals.openTask", { workId: assignmentId });
-    await teacher.does("proposals.startStep", { taskId, step: "prepare" });
+    const { taskId } = await teacher.does("ai-grading.openTask", { workId: assignmentId });
+    await teacher.does("ai-grading.startStep", { taskId, step: "prepare" });
     await test.kernel.settle();
-    await teacher.does("proposals.updateNotes", { taskId, version: 1, notes: text(), reference: text() });
-    await teacher.does("proposals.decideGrade", { taskId, answerId, version: 1, points: either(2, 9) });
-    await teacher.does("proposals.gradeGroup", {
+    await teacher.does("ai-grading.updateNotes", { taskId, version: 1, notes: text(), reference: text() });
+    await teacher.does("ai-grading.decideGrade", { taskId, answerId, version: 1, points: either(2, 9) });
+    await teacher.does("ai-grading.gradeGroup", {
       taskId,
       answerId,
       version: 2,
       answers: [{ answerId: sameId, version: 1 }],
     });
-    await maybe(() => teacher.does("proposals.startStep", { taskId, step: "similarity" }));
+    await maybe(() => teacher.does("ai-grading.startStep", { taskId, step: "similarity" }));
   }),
   secret(
-    "a student's work, extension, grade and appeal",
+    "a student's work, extension, grade and regrade request",
     family,
     async ({ teacher, student, maybe, text }) => {
       const { assignmentId } = await teacher.does("assignments.createAssignment", essay);
@@ -143,7 +143,7 @@ export const workSecrets = [
         const submissionId = await submit(student, assignmentId, text());
         await teacher.does("assignments.gradeSubmission", { submissionId, version: 1, points: 5 });
         await teacher.does("assignments.releaseGrades", { assignmentId, submissionIds: [submissionId] });
-        await student.does("assignments.openAppeal", { submissionId, reason: text() });
+        await student.does("assignments.openRegradeRequest", { submissionId, reason: text() });
       });
     },
   ),
@@ -177,7 +177,7 @@ export const workSecrets = [
     await maybe(() => submit(friend, assignmentId));
   }),
   secret("a file in a quiz", staffAndStudent, async ({ teacher, student, text }) => {
-    const { itemId } = await teacher.does("items.createItem", {
+    const { itemId } = await teacher.does("question-bank.createItem", {
       content: { type: "file_upload", text: "Draw." },
     });
     const { quizId } = await teacher.does("quizzes.createQuiz", exam(itemId));
@@ -203,8 +203,8 @@ export const workSecrets = [
   secret("an essay as a model gets it", staff, async ({ teacher, friend, text }) => {
     const { assignmentId } = await teacher.does("assignments.createAssignment", essay);
     await submit(friend, assignmentId, text());
-    const { taskId } = await teacher.does("proposals.openTask", { workId: assignmentId });
-    await teacher.does("proposals.startStep", { taskId, step: "prepare" });
+    const { taskId } = await teacher.does("ai-grading.openTask", { workId: assignmentId });
+    await teacher.does("ai-grading.startStep", { taskId, step: "prepare" });
   }),
   secret("a score from a tool", family, async (scene) => {
     const { admin, teacher, student, courseId, either, system } = scene;

@@ -75,7 +75,7 @@ export async function submitAll(
     const name = `${first} ${Math.floor(nth / names.length) % Math.ceil(count / names.length / 2)}`;
     const email = `student-${nth}@archive.example`;
     const person = await buildPerson(ground, { name, email, roles: ["student"] }, random);
-    const { enrolmentId } = await call<{ enrolmentId: string }>(instructor.token, "courses.enrolPerson", {
+    const { enrollmentId } = await call<{ enrollmentId: string }>(instructor.token, "courses.enrollPerson", {
       ...{ courseId, email, role: "student" },
     });
     const bytes = () => contentOf(person.id, bytesEach);
@@ -85,7 +85,7 @@ export async function submitAll(
     await call(person.token, "assignments.submitAssignment", { assignmentId, uploadId: upload.id });
     students.push({ id: person.id, name, fileName, bytes });
     // The instructor takes one of the course's places. Someone who leaves makes room, and their work stays.
-    if (nth === 0) await call(instructor.token, "courses.endEnrolment", { enrolmentId });
+    if (nth === 0) await call(instructor.token, "courses.endEnrollment", { enrollmentId });
   });
   return { token: instructor.token, assignmentId, students };
 }

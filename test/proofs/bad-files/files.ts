@@ -1,8 +1,8 @@
 /** Damaged, hostile and unusual files, and what must become of each. */
 import { readFileSync } from "node:fs";
 import { crc32, deflateSync } from "node:zlib";
-import { archiveOf, wordDocument, wordParagraph } from "#engines/inspector/sample-documents.ts";
-import { bombPdf, lockedPdf, pdfWith, samplePdf } from "#engines/inspector/sample-pdfs.ts";
+import { archiveOf, wordDocument, wordParagraph } from "#engines/documents/sample-documents.ts";
+import { bombPdf, lockedPdf, pdfWith, samplePdf } from "#engines/documents/sample-pdfs.ts";
 
 export interface BadFile {
   readonly about: string;
@@ -29,7 +29,7 @@ const read = /^read$/;
 const damaged = /damaged.*Export it again/;
 const cut = /Only the beginning.*Split it/;
 const sample = (name: string) =>
-  readFileSync(new URL(import.meta.resolve(`#engines/inspector/testdata/${name}`)));
+  readFileSync(new URL(import.meta.resolve(`#engines/documents/testdata/${name}`)));
 const half = (bytes: Buffer) => bytes.subarray(0, bytes.length >> 1);
 export const scan = { width: 800, height: 320, filter: "DCTDecode", bytes: sample("tides.jpg") };
 const sideways = { ...scan, width: 320, height: 800, bytes: sample("tides-sideways.jpg") };

@@ -3,7 +3,7 @@ import { sql } from "kysely";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { itemsMax as bankItemsMax } from "#slices/items/schema.ts";
+import { itemsMax as bankItemsMax } from "#slices/question-bank/schema.ts";
 import { itemsMax as quizItemsMax } from "#slices/quizzes/quiz/part-schema.ts";
 import type { MeasuredSchool } from "./school.ts";
 
@@ -75,7 +75,7 @@ export async function largeQuizzes(school: MeasuredSchool, isSample: boolean): P
   }
 
   for (const [name, content] of Object.entries(largeQuestions)) {
-    const { itemId = "" } = await must("teacher", "items.createItem", { courseId, content });
+    const { itemId = "" } = await must("teacher", "question-bank.createItem", { courseId, content });
     const itemIds = await copyItem(school, itemId, quizItemsMax);
     const slots = itemIds.map((id) => ({ itemId: id }));
     const item = { content, itemId: itemIds[0] ?? "", itemIds: itemIds.slice(0, 20) };
@@ -84,7 +84,7 @@ export async function largeQuizzes(school: MeasuredSchool, isSample: boolean): P
 
   const tags = times(10, (at) => `tag ${at}`);
   const content = { type: "short_text", text: "Name it.", answers: [{ text: "cell" }] };
-  const { itemId = "" } = await must("teacher", "items.createItem", { courseId, content, tags });
+  const { itemId = "" } = await must("teacher", "question-bank.createItem", { courseId, content, tags });
   // Each question also has a category and tags of its own.
   const ownNames = (count: number) => times(count, (at) => `copy.value || '${at}' || char(10)`).join(" || ");
   await copyItem(school, itemId, isSample ? bankItemsMax / 4 : bankItemsMax - 2_000, {

@@ -2,7 +2,7 @@
 import { randomUUID } from "node:crypto";
 import type { LiveMessage, LiveRequest } from "#kernel/live/protocol.ts";
 import type { RoomMessage, RoomRequest } from "#kernel/rooms/protocol.ts";
-import type { ClassView, PersonalView } from "#slices/classes/live/views.ts";
+import type { ClassView, PersonalView } from "#slices/live-classes/live/views.ts";
 import { ClientSocket } from "../../../bench/game/socket.ts";
 
 export interface ClassAddress {
@@ -32,7 +32,7 @@ export class Attendee {
     this.#token = token;
     const hello = (): RoomRequest => {
       this.#isWelcome = false;
-      return { type: "hello", room: "classes.class", id: address.classId };
+      return { type: "hello", room: "live-classes.class", id: address.classId };
     };
     const listen = (): LiveRequest => ({
       listen: [{ topic: `chat.room/${address.chatRoomId}`, after: this.chatSeq }],

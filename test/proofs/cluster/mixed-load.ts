@@ -3,7 +3,7 @@ import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Upload } from "tus-js-client";
 import type { JsonObject } from "#base/json.ts";
-import { samplePdf } from "#engines/inspector/sample-pdfs.ts";
+import { samplePdf } from "#engines/documents/sample-pdfs.ts";
 import { ApiClient, type AttemptCounts } from "../../../nemesis/api-client.ts";
 import type { Chance } from "../../../nemesis/chance.ts";
 import type { School } from "../../../nemesis/school.ts";

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { samplePdf } from "#engines/inspector/sample-pdfs.ts";
+import { samplePdf } from "#engines/documents/sample-pdfs.ts";
 import { check, checkMentioned, done } from "./checks.ts";
 import { follow, type Note } from "./follow.ts";
 import type { Machine } from "./machine.ts";
@@ -129,7 +129,7 @@ function readTutor(machine: Machine): Promise<string[]> {
       );
       await done(tutor, "mkdir /etc/lyceum && echo 10.0.0.2 tutor.school.example >> /etc/hosts");
       await writeCertificate(tutor, "/etc/lyceum", ["tutor.school.example"]);
-      const find = "lyceum models find-servers --profile rowan";
+      const find = "lyceum language-models find-servers --profile rowan";
       // Both are on one machine here, so the school uses another gRPC port.
       await school.serve(`${ofSchool} NODE_EXTRA_CA_CERTS=/etc/lyceum/cert.pem LYCEUM_GRPC_PORT=0 npm start`);
       try {

@@ -57,11 +57,11 @@ export async function liveInSchool(cluster: TestCluster, mark: string): Promise<
     String((await by.ask("courses.createCourse", { code, term: "Erasing", title: code })).courseId);
   const own = await course(person, "OWN");
   const taught = await course(teacher, "TAUGHT");
-  const enrol = (by: Client, courseId: string, address: string, role: string) =>
-    by.ask("courses.enrolPerson", { courseId, email: address, role });
-  await enrol(teacher, taught, email, "student");
-  await enrol(teacher, taught, "mato@erase.example", "student");
-  await enrol(person, own, "mato@erase.example", "student");
+  const enroll = (by: Client, courseId: string, address: string, role: string) =>
+    by.ask("courses.enrollPerson", { courseId, email: address, role });
+  await enroll(teacher, taught, email, "student");
+  await enroll(teacher, taught, "mato@erase.example", "student");
+  await enroll(person, own, "mato@erase.example", "student");
   for (const [by, courseId] of [
     [person, own],
     [teacher, taught],
@@ -86,7 +86,7 @@ export async function liveInSchool(cluster: TestCluster, mark: string): Promise<
   };
   const essay = await assignment("Essay");
   const later = await assignment("Later", { acceptsText: true });
-  await teacher.ask("assignments.updateGrading", { assignmentId: essay, version: 0, appealDays: 7 });
+  await teacher.ask("assignments.updateGrading", { assignmentId: essay, version: 0, regradeRequestDays: 7 });
   await teacher.ask("assignments.grantExtension", {
     ...{ assignmentId: essay, studentId: person.id, extraAttempts: 1, reason: said("Ill:") },
   });
@@ -117,7 +117,9 @@ export async function liveInSchool(cluster: TestCluster, mark: string): Promise<
     ...{ submissionId, points: 7, version: 1, feedback: said("Fine,") },
   });
   await teacher.ask("assignments.releaseGrades", { assignmentId: essay });
-  await untilOpen(() => person.ask("assignments.openAppeal", { submissionId, reason: said("I differ:") }));
+  await untilOpen(() =>
+    person.ask("assignments.openRegradeRequest", { submissionId, reason: said("I differ:") }),
+  );
   const { columnId } = await teacher.ask("grades.addGradeColumn", {
     ...{ courseId: taught, title: "Oral", pointsMax: 10 },
   });
@@ -126,23 +128,23 @@ export async function liveInSchool(cluster: TestCluster, mark: string): Promise<
     cells: [{ columnId: String(columnId), studentId: person.id, version: 1, points: 9, excused: false }],
   });
 
-  const attachment = await person.ask("queries.addAttachment", {
+  const attachment = await person.ask("forum.addAttachment", {
     courseId: taught,
     uploadId: await upload(person, `photo ${mark}.txt`, said("A picture of")),
   });
-  const query = await person.ask("queries.createQuery", {
+  const thread = await person.ask("forum.createThread", {
     ...{ courseId: taught, title: said("Why,"), body: said("I wonder,"), visibility: "class" },
     attachmentIds: [String(attachment.attachmentId)],
   });
-  const queryId = String(query.queryId);
-  await person.ask("queries.editQuery", { queryId, version: 1, body: said("I still wonder,") });
-  await teacher.ask("queries.answerQuery", { queryId, body: "Because it is." });
-  await person.ask("queries.followUpQuery", { queryId, body: said("And then,") });
-  const other = await mate.ask("queries.createQuery", {
+  const threadId = String(thread.threadId);
+  await person.ask("forum.editThread", { threadId, version: 1, body: said("I still wonder,") });
+  await teacher.ask("forum.replyToThread", { threadId, body: "Because it is." });
+  await person.ask("forum.followUpThread", { threadId, body: said("And then,") });
+  const other = await mate.ask("forum.createThread", {
     ...{ courseId: taught, title: "When?", body: "When is it?", visibility: "class" },
   });
-  await person.ask("queries.answerQuery", { queryId: String(other.queryId), body: said("Soon, says") });
-  await mate.ask("queries.getQuery", { queryId });
+  await person.ask("forum.replyToThread", { threadId: String(other.threadId), body: said("Soon, says") });
+  await mate.ask("forum.getThread", { threadId });
 
   const { roomId } = await person.ask("chat.openRoom", { courseId: taught });
   await person.ask("chat.postMessage", { roomId: String(roomId), text: said("Hello from") });

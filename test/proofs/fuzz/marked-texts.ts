@@ -9,9 +9,9 @@ import type { Marker, Role } from "#app/testing/marked-course.ts";
 /** Admins and instructors can view the school as one of their students, and then read what that student reads. */
 const mayLookAsOthers: readonly Role[] = ["admin", "teacher"];
 /** Tables with people's roles in the school and in courses. */
-const tablesOfRoles = ["people", "enrolments", "observer_links"];
+const tablesOfRoles = ["people", "enrollments", "observer_links"];
 /** Tables that name many things but do not decide who may read them. */
-const tablesOfNews = ["notices", "material_readings", "announcement_reads"];
+const tablesOfNews = ["notifications", "material_readings", "announcement_reads"];
 
 const aWord = /zq[a-z]+x|[0-9a-f]{64}/g;
 

@@ -280,7 +280,7 @@ async function hide(
     tokenOf("ines"),
   );
   await must(
-    "queries/create-query",
+    "forum/create-thread",
     { courseId: String(courseId), title: "HIDDEN-query", body: "Between us." },
     tokenOf("mira"),
   );

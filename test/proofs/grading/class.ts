@@ -1,7 +1,7 @@
 /** Thirty students in the demo school, who answer the same question. */
 import { people } from "#app/demo/school.ts";
 import { present } from "#base/assert.ts";
-import { seasons, seasonsAnswers, seasonsLesson, seasonsRubric } from "#slices/proposals/fixtures.ts";
+import { seasons, seasonsAnswers, seasonsLesson, seasonsRubric } from "#slices/ai-grading/fixtures.ts";
 import { joinSchool } from "../../../web/test/assignments/join-school.ts";
 import type { Demo } from "../../../web/test/demo.ts";
 
@@ -40,7 +40,7 @@ export async function buildClass(demo: Demo) {
     };
     const { name, email } = at === placeOfMira ? people.mira : newcomer;
     const token = at === placeOfMira ? await demo.tokenOf("mira") : await joinSchool(demo, newcomer);
-    await demo.call("ines", "courses.enrolPerson", { courseId, email, role: "student" });
+    await demo.call("ines", "courses.enrollPerson", { courseId, email, role: "student" });
     students.push({ name, token, text, levels });
   }
 

@@ -4,8 +4,8 @@ import type { JsonObject } from "#base/json.ts";
 import { startModelServer } from "#engines/chat/testing/model-server.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { buildCourse, type Persona } from "#slices/courses/fixtures.ts";
-import { defaultRules } from "#slices/models/schema.ts";
-import { passTrials } from "#slices/models/testing.ts";
+import { defaultRules } from "#slices/language-models/schema.ts";
+import { passTrials } from "#slices/language-models/testing.ts";
 import { questionLimit } from "#slices/tutor/conversations/ask-llm.ts";
 import type { Chunk } from "#slices/tutor/pipeline/chunks.ts";
 import { SwitchName } from "#slices/tutor/pipeline/stage-names.ts";
@@ -65,9 +65,9 @@ export async function openSchool(closing: AsyncDisposableStack) {
   await ask({ question: `What is the parallax of my ${secret}?` }, "classmate");
 
   await passTrials(test.kernel, { url: server.url, name: "test-model" });
-  await call("admin", "models.setServer", { kind: "chat", url: server.url, name: "test-model" });
-  await call("admin", "models.setServer", { kind: "search", url: server.url, name: "searxng" });
-  await call("admin", "models.updateRules", { ...defaultRules, studentAnswers: 1_000 });
+  await call("admin", "language-models.setServer", { kind: "chat", url: server.url, name: "test-model" });
+  await call("admin", "language-models.setServer", { kind: "search", url: server.url, name: "searxng" });
+  await call("admin", "language-models.updateRules", { ...defaultRules, studentAnswers: 1_000 });
   const { version = 0 } = await teach("tutor.getCourseRules", {});
   await teach("tutor.updateCourseRules", {
     version,

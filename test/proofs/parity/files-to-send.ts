@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { JsonObject } from "#base/json.ts";
-import { samplePdf } from "#engines/inspector/sample-pdfs.ts";
+import { samplePdf } from "#engines/documents/sample-pdfs.ts";
 import { rosterOf, schoolRows } from "#slices/rosters/fixtures.ts";
 import type { SentFile } from "./transport.ts";
 import type { Asker, SchoolBehindTransport } from "./schools.ts";
@@ -61,7 +61,7 @@ export async function makeThings(school: SchoolBehindTransport): Promise<Things>
     { id: "a", text: "Orion", credit: 1 },
     { id: "b", text: "Leo", credit: 0 },
   ];
-  const { itemId } = await school.must<Things["quiz"]>("teacher", "items.createItem", {
+  const { itemId } = await school.must<Things["quiz"]>("teacher", "question-bank.createItem", {
     courseId,
     content: { type: "single_choice", text: `Which is this? ![Stars](image:${quiz.imageId})`, options },
   });
@@ -84,9 +84,9 @@ export async function makeThings(school: SchoolBehindTransport): Promise<Things>
 async function startQuiz(school: SchoolBehindTransport, courseId: string): Promise<Things["quiz"]> {
   const make = (by: Asker, name: string, input: JsonObject) => school.must<Things["quiz"]>(by, name, input);
   const uploadId = await school.upload("teacher", "orion.png", fromDemo("04-orion.png").content);
-  const { imageId } = await make("teacher", "items.addItemImage", { courseId, uploadId });
+  const { imageId } = await make("teacher", "question-bank.addItemImage", { courseId, uploadId });
   const image = `![Orion](image:${imageId})`;
-  const { itemId } = await make("teacher", "items.createItem", {
+  const { itemId } = await make("teacher", "question-bank.createItem", {
     courseId,
     content: { type: "file_upload", text: `Draw this: ${image}`, feedback: image },
   });
@@ -119,7 +119,7 @@ export function handsOf({ assignmentId, quiz, recordingId }: Things): Readonly<R
     },
     "courses.addAnnouncementFile": { by: "teacher", file: fromDemo("04-orion.png") },
     "courses.addCourseImage": { by: "teacher", file: fromDemo("04-orion.png") },
-    "models.setAdapter": {
+    "language-models.setAdapter": {
       by: "admin",
       file: text("tutor.gguf", ["GGUF", "adapter.type"]),
       refusal: "no_downloaded_model",
@@ -130,8 +130,8 @@ export function handsOf({ assignmentId, quiz, recordingId }: Things): Readonly<R
     },
     "rosters.uploadOneRoster": { by: "admin", file: roster },
     "identity.uploadPeopleImport": { by: "admin", file: text("people – new.csv", people) },
-    "items.uploadItemImport": { by: "teacher", file: text("cells.gift", ["Cells divide.{T}"]) },
-    "transfers.uploadCourseImport": { by: "teacher", file: text("course.imscc", ["No course"]) },
+    "question-bank.uploadItemImport": { by: "teacher", file: text("cells.gift", ["Cells divide.{T}"]) },
+    "course-import.uploadCourseImport": { by: "teacher", file: text("course.imscc", ["No course"]) },
     "grades.uploadGradeImport": {
       by: "teacher",
       file: text("grades.csv", ["email;Oral", "a@b.example;7,5"]),
@@ -147,11 +147,11 @@ export function handsOf({ assignmentId, quiz, recordingId }: Things): Readonly<R
     "assignments.submitAssignment": { by: "student", file: { ...pdf, fileName: "Größe 🌍.pdf" } },
     "assignments.addFeedbackFile": { by: "teacher", file: pdf },
     "quizzes.addAnswerFile": { by: "student", file: pdf, input: { attemptId: quiz.attemptId } },
-    "classes.uploadClassFile": { by: "teacher", file: pdf },
-    "decks.addDeckImage": { by: "teacher", file: fromDemo("04-orion.png") },
-    "queries.addAttachment": { by: "student", file: fromDemo("04-orion.png") },
+    "live-classes.uploadClassFile": { by: "teacher", file: pdf },
+    "slides.addDeckImage": { by: "teacher", file: fromDemo("04-orion.png") },
+    "forum.addAttachment": { by: "student", file: fromDemo("04-orion.png") },
     "chat.addChatFile": { by: "student", file: fromDemo("04-orion.png") },
-    "items.addItemImage": { by: "teacher", file: fromDemo("04-orion.png") },
+    "question-bank.addItemImage": { by: "teacher", file: fromDemo("04-orion.png") },
     "tutor.attachFile": { by: "student", file: text("my-work.py", ["print(2)"]) },
   };
 }
@@ -200,9 +200,12 @@ export function preferencesOfPeople(
   return {
     "materials.getCaptions": { materialId: things.recordingId, captionId },
     "materials.getMaterialDocument": { materialId: things.documentId },
-    "items.getItemImages": { ...school.inputOf("items.getItemImages"), imageIds: [things.quiz.imageId] },
+    "question-bank.getItemImages": {
+      ...school.inputOf("question-bank.getItemImages"),
+      imageIds: [things.quiz.imageId],
+    },
     "games.getGameImage": { gameId: things.gameId, imageId: things.quiz.imageId },
-    "items.getItem": { itemId: things.quiz.itemId },
+    "question-bank.getItem": { itemId: things.quiz.itemId },
     "quizzes.getAttempt": { attemptId: things.quiz.attemptId },
     "quizzes.reviewAttempt": { attemptId: things.quiz.attemptId },
     "quizzes.previewQuiz": { quizId: things.quiz.quizId },

@@ -1,7 +1,7 @@
 /** All eleven types by keyboard, with tries and certainty, through a reload and a second tab, until the time is up. */
 import assert from "node:assert/strict";
 import { present } from "#base/assert.ts";
-import type { ItemContentInput } from "#slices/items/api.ts";
+import type { ItemContentInput } from "#slices/question-bank/api.ts";
 import { say } from "../../../web/test/app-text.ts";
 import { button, cardAt, confirm, enter, idInAddress, type Stage, shows } from "./stage.ts";
 
@@ -85,13 +85,16 @@ const contentsWith = (imageId: string): ItemContentInput[] => [
 
 export async function everyType({ school, teach, signIn, shoot, keyOf }: Stage): Promise<void> {
   const { courseId } = school;
-  const { imageId } = await teach("items.addItemImage", {
+  const { imageId } = await teach("question-bank.addItemImage", {
     courseId,
     uploadId: await school.upload("sky/04-orion.png"),
   });
   const slots = [];
   for (const content of contentsWith(imageId))
-    slots.push({ itemId: (await teach("items.createItem", { courseId, content })).itemId, points: 3 });
+    slots.push({
+      itemId: (await teach("question-bank.createItem", { courseId, content })).itemId,
+      points: 3,
+    });
   const { quizId } = await teach("quizzes.createQuiz", {
     courseId,
     title: "A bit of everything",

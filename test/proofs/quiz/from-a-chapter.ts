@@ -21,7 +21,7 @@ export async function fromAChapter(stage: Stage): Promise<void> {
     uploadId: await school.upload("data/03-words-we-use.md"),
   });
   const instructor = await signIn(school.instructor, "laptop", survivor);
-  await instructor.goto(`/courses/${courseId}/items/generate`);
+  await instructor.goto(`/courses/${courseId}/question-bank/generate`);
   await instructor.getByText(title, { exact: true }).click();
   await button(instructor, "generation.title").click();
   for (let number = 1; number <= 10; number++) {

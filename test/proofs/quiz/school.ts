@@ -64,7 +64,7 @@ export async function withQuizSchool(
       summary: "",
     });
     for (const { email } of students)
-      await teach("courses.enrolPerson", { courseId, email, role: "student" });
+      await teach("courses.enrollPerson", { courseId, email, role: "student" });
     await work({
       urls,
       courseId,

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import type { Browser, Locator, Page } from "playwright-core";
 import { type BuiltPerson, fixturePassword } from "#slices/identity/fixtures.ts";
-import type { ItemResponse, ShownItem } from "#slices/items/api.ts";
+import type { ItemResponse, ShownItem } from "#slices/question-bank/api.ts";
 import { say } from "../../../web/test/app-text.ts";
 import { findings } from "../../../web/test/axe.ts";
 import { type QuizSchool, until } from "./school.ts";

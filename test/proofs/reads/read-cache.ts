@@ -87,9 +87,9 @@ async function* hardCases(test: TestKernel, { people, inputs }: MatrixSchool, se
   await test.kernel.settle();
   yield ["an exam that ends", "practice.getOverview as student"] as const;
 
-  await call("teacher", "courses.endEnrolment");
+  await call("teacher", "courses.endEnrollment");
   yield ["a lost right", "courses.getCourse as student"] as const;
-  await call("teacher", "courses.restoreEnrolment");
+  await call("teacher", "courses.restoreEnrollment");
   yield ["a restored right", "courses.getCourse as student"] as const;
 
   const { id: personId, email } = present(people.classmate, "a classmate");

@@ -17,7 +17,7 @@ import { withoutModel } from "#app/testing/environment.ts";
 import { freePorts } from "#base/free-ports.ts";
 import { createLiveKit } from "#engines/media-server/livekit.ts";
 import { say } from "../../../web/test/app-text.ts";
-import * as steps from "../../../web/test/classes/class-journey.ts";
+import * as steps from "../../../web/test/live-classes/class-journey.ts";
 import { type Demo, openDemo } from "../../../web/test/demo.ts";
 import type { ProofOptions } from "../run.ts";
 
@@ -62,8 +62,8 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   });
 
   await steps.startAndJoin(journey, demo.courseId, async (page) => {
-    await button(page, "classes.camera.start").click();
-    await button(page, "classes.microphone.start").click();
+    await button(page, "live-classes.camera.start").click();
+    await button(page, "live-classes.microphone.start").click();
     await until(page, `document.querySelector("meter")?.value > 0.1`);
     await look(page, page === host ? "lobby-host" : "lobby-student");
   });
@@ -77,13 +77,13 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   await forgeTokens(setting, port);
 
   process.kill(livekit.pid, "SIGKILL");
-  await student.getByText(say("classes.call.down")).waitFor({ timeout: 180_000 });
+  await student.getByText(say("live-classes.call.down")).waitFor({ timeout: 180_000 });
   await steps.playGame(journey);
   await look(host, "down-host");
   await look(student, "down-student");
   print("LiveKit was killed: the page says so, and a game starts anyway");
   livekit = await start();
-  await host.getByRole("radio", { name: say("classes.shows.people"), exact: true }).click();
+  await host.getByRole("radio", { name: say("live-classes.shows.people"), exact: true }).click();
   await seeAndHear(setting, "LiveKit is back, and without a click both see and hear each other");
 
   await removeStudent(setting);
@@ -134,8 +134,8 @@ async function configureLiveKit(folder: string) {
 
 async function seeAndHear({ host, student, print }: Setting, what: string): Promise<void> {
   await Promise.all([
-    plays(host, say("classes.videoOf", { name: studentName })),
-    plays(student, say("classes.videoOf", { name: hostName })),
+    plays(host, say("live-classes.videoOf", { name: studentName })),
+    plays(student, say("live-classes.videoOf", { name: hostName })),
   ]);
   const peaks = await Promise.all([host, student].map(hears));
   print(
@@ -173,32 +173,32 @@ async function hears(page: Page): Promise<number> {
 
 async function hostControls({ host, student, look, print }: Setting): Promise<void> {
   async function decide(key: string) {
-    await button(host, "classes.hostControls").click();
+    await button(host, "live-classes.hostControls").click();
     await host.getByRole("menuitem", { name: say(key) }).click();
   }
-  await decide("classes.draw.allow");
+  await decide("live-classes.draw.allow");
   await steps.drag(student, [0.7, 0.6], [0.8, 0.8], [0.9, 0.6]);
-  await button(host, "classes.screen.start").click();
-  await plays(student, say("classes.screenOf", { name: hostName }));
-  await button(host, "classes.screen.stop").click();
+  await button(host, "live-classes.screen.start").click();
+  await plays(student, say("live-classes.screenOf", { name: hostName }));
+  await button(host, "live-classes.screen.stop").click();
   await student.locator(".class-board .imageEditorContainer").waitFor();
   await look(student, "drawing-student");
   await look(host, "drawing-host");
 
-  await decide("classes.muteAll");
-  await button(student, "classes.microphone.start").waitFor();
-  await decide("classes.speak.forbid");
-  await student.getByText(say("classes.listening")).waitFor();
-  await host.getByLabel(say("classes.videoOf", { name: studentName })).waitFor({ state: "detached" });
-  await button(host, "classes.invite").click();
-  await button(student, "classes.microphone.start").click();
-  await button(student, "classes.camera.start").click();
-  await plays(host, say("classes.videoOf", { name: studentName }));
+  await decide("live-classes.muteAll");
+  await button(student, "live-classes.microphone.start").waitFor();
+  await decide("live-classes.speak.forbid");
+  await student.getByText(say("live-classes.listening")).waitFor();
+  await host.getByLabel(say("live-classes.videoOf", { name: studentName })).waitFor({ state: "detached" });
+  await button(host, "live-classes.invite").click();
+  await button(student, "live-classes.microphone.start").click();
+  await button(student, "live-classes.camera.start").click();
+  await plays(host, say("live-classes.videoOf", { name: studentName }));
   print("the host shared the screen, muted the student, ended their video, and invited them to speak");
 }
 
 const joinAs = ({ demo, classId }: Setting) =>
-  demo.call<{ url: string; room: string; token: string }>("mira", "classes.joinMedia", { classId });
+  demo.call<{ url: string; room: string; token: string }>("mira", "live-classes.joinMedia", { classId });
 
 /** LiveKit's signaling socket, as a program with this token would open it. Null if it's refused. */
 async function signal(url: string, token: string): Promise<WebSocket | null> {
@@ -226,15 +226,15 @@ async function forgeTokens(setting: Setting, port: number): Promise<void> {
 
 async function removeStudent(setting: Setting): Promise<void> {
   const { host, student, demo, classId, print } = setting;
-  await choose(host, say("classes.peopleCount", { count: 2 }));
+  await choose(host, say("live-classes.peopleCount", { count: 2 }));
   await button(host, "actionsFor", { name: studentName }).click();
-  await host.getByRole("menuitem", { name: say("classes.remove") }).click();
+  await host.getByRole("menuitem", { name: say("live-classes.remove") }).click();
   // The page would leave automatically. This socket stays until LiveKit ends it.
   const { url, room, token } = await joinAs(setting);
   const stubborn = await signal(url, token);
   assert(stubborn !== null, "a real token is accepted");
   const closed = once(stubborn, "close");
-  await button(host, "classes.remove").click();
+  await button(host, "live-classes.remove").click();
   const removedAt = performance.now();
   await closed;
   print(
@@ -247,13 +247,13 @@ async function removeStudent(setting: Setting): Promise<void> {
   const returnedAt = performance.now();
   if (again !== null) await once(again, "close");
   const seconds = ((performance.now() - returnedAt) / 1_000).toFixed(1);
-  const moved = await demo.call<{ room: string }>("ines", "classes.joinMedia", { classId });
+  const moved = await demo.call<{ room: string }>("ines", "live-classes.joinMedia", { classId });
   assert(again === null || moved.room !== room, "the class has moved");
   print(
     again === null
       ? "the old token was refused"
       : `the old token worked for ${seconds} s, then the class moved to a new room`,
   );
-  await button(host, "classes.camera.stop").waitFor();
-  await plays(host, say("classes.videoOf", { name: hostName }));
+  await button(host, "live-classes.camera.stop").waitFor();
+  await plays(host, say("live-classes.videoOf", { name: hostName }));
 }

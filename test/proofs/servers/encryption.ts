@@ -156,7 +156,7 @@ async function fillSchool(cluster: TestCluster): Promise<() => Promise<void>> {
     term: "Fall",
     title: "The Sky",
   });
-  await teacher.ask("courses.enrolPerson", { courseId, email: student.email, role: "student" });
+  await teacher.ask("courses.enrollPerson", { courseId, email: student.email, role: "student" });
   const notes = await teacher.upload(
     "notes.txt",
     `A nebula is a glowing cloud of ${sent.material.word} in space.`,
@@ -176,7 +176,7 @@ async function fillSchool(cluster: TestCluster): Promise<() => Promise<void>> {
   });
   const uploadId = await student.upload(`${sent.fileName.word}.txt`, essay);
   await student.ask("assignments.submitAssignment", { assignmentId, uploadId });
-  await student.ask("queries.createQuery", {
+  await student.ask("forum.createThread", {
     courseId,
     title: "Why?",
     body: `I wonder about ${sent.post.word}.`,

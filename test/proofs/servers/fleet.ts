@@ -118,7 +118,8 @@ async function createGame(call: SchoolClient, questions: number) {
   const itemIds: string[] = [];
   while (itemIds.length < questions)
     itemIds.push(
-      ((await call("items.createItem", { courseId, content: itemContent })) as { itemId: string }).itemId,
+      ((await call("question-bank.createItem", { courseId, content: itemContent })) as { itemId: string })
+        .itemId,
     );
   return (await call("games.createGame", { courseId, itemIds, settings: gameSettings })) as {
     gameId: string;

@@ -12,8 +12,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Page, Response } from "playwright-core";
 import type { PersonKey } from "#app/demo/school.ts";
 import { directionOf, type Language, languages } from "#base/languages.ts";
-import { createFileInspector } from "#engines/inspector/inspector.ts";
-import { textOfFile } from "#engines/inspector/passages/read-file.ts";
+import { createDocumentReader } from "#engines/documents/document-reader.ts";
+import { textOfFile } from "#engines/documents/passages/read-file.ts";
 import { readCatalog, serverCatalogs, translationPath } from "#engines/translations/catalog-files.ts";
 import { translator } from "#engines/translations/translations.ts";
 import { languageName } from "../../../web/src/ui/language-names.ts";
@@ -30,7 +30,7 @@ const systemFonts = "/etc/fonts/fonts.conf";
 const bodyMsMax = 5_000;
 const mainPages = [
   ...["sign-in", "home-student", "course-home-student", "material-document", "assignment-to-do"],
-  ...["quiz-preview", "grade", "grades-instructor", "queries-student", "calendar-student"],
+  ...["quiz-preview", "grade", "grades-instructor", "forum-student", "calendar-student"],
 ];
 
 const scans = [
@@ -138,7 +138,7 @@ async function readScans(demo: Demo, print: ProofOptions["print"]): Promise<stri
     const readAs = async (language: Language) => {
       const file = { path, mediaType: "image/png", fileName: "scan.png" };
       const options = { sentBy: "proof", charactersMax: 1_000, language };
-      const read = await textOfFile(createFileInspector(), file, options).catch(String);
+      const read = await textOfFile(createDocumentReader(), file, options).catch(String);
       return words.filter((word) => read.includes(word)).length;
     };
     const [own, english] = [await readAs(language), await readAs("en")];

@@ -33,7 +33,7 @@ export async function prove({ count: people, seed, print }: ProofOptions): Promi
     studentsPerCourse: Math.min(100, Math.ceil(people / 2)),
     assignments: 2,
     materials: 3,
-    queries: 3,
+    threads: 3,
   };
   const school = await seedSchool({
     data: small.LYCEUM_DATA,

@@ -22,7 +22,11 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   const service = cleanUp.use(await startPushService());
   const demo = await openDemo({ ...withoutModel, LYCEUM_OUTBOUND_NETWORKS: "127.0.0.1" });
   cleanUp.defer(() => demo.close());
-  await demo.call("mira", "notices.updateNoticePreferences", { version: 1, quietFrom: null, quietTo: null });
+  await demo.call("mira", "notifications.updateNotificationPreferences", {
+    version: 1,
+    quietFrom: null,
+    quietTo: null,
+  });
 
   const profile = await demo.profileOf("mira", { hasServiceWorker: true });
   await profile.grantPermissions(["notifications"]);
@@ -38,7 +42,7 @@ export async function prove({ print }: ProofOptions): Promise<void> {
     if (first !== undefined) registered.resolve(first.registrationId);
   });
   await devTools.send("ServiceWorker.enable");
-  await page.goto("/notices/preferences");
+  await page.goto("/notifications/preferences");
   await page.getByRole("button", { name: say("push.turnOn") }).click();
   await page.getByText(say("push.on")).waitFor();
 

@@ -43,8 +43,10 @@ export async function prove({ print }: ProofOptions): Promise<void> {
     ...collector.environment,
     ...tutorSettings,
   });
-  await admin("models.startTest", {});
-  await eventually(async () => ((await admin("models.getTest", {})) as { state: string }).state === "done");
+  await admin("language-models.startTest", {});
+  await eventually(
+    async () => ((await admin("language-models.getTest", {})) as { state: string }).state === "done",
+  );
 
   const { text, requestId } = await askTutor(nodes[1]);
   assert.match(text, /"outcome":"written"/);

@@ -47,7 +47,7 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   await using _closing = { [Symbol.asyncDispose]: demo.close };
   const { look, problems } = screenshotsIn("transcription");
 
-  const admin = await demo.openAs("rowan", "/models");
+  const admin = await demo.openAs("rowan", "/language-models");
   await admin.getByRole("button", { name: "Add transcription server" }).click();
   const dialog = admin.getByRole("dialog");
   for (const [field, value] of Object.entries({ url, name, apiKey }))

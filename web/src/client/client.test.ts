@@ -12,7 +12,7 @@ test("a command with an unknown outcome keeps its key while other commands run",
   });
   const send = () => command("identity.exportPerson", {});
   await assert.rejects(send());
-  await command("notices.markNoticesRead", {});
+  await command("notifications.markNotificationsRead", {});
   await send();
   await send();
   assert.deepEqual(

@@ -44,7 +44,7 @@ export interface Feature {
     /** What comes before its id in an address, if access to it can be explained. */
     readonly beforeId?: string;
   }>;
-  /** `role` is its section in the settings. Labels: `notices.kind.<name>`, `notices.reason.<name>`. */
+  /** `role` is its section in the settings. Labels: `notifications.kind.<name>`, `notifications.reason.<name>`. */
   readonly notifications?: ByName<{
     readonly icon: IconName;
     readonly role: "anybody" | "student" | "teacher";

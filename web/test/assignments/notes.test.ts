@@ -70,7 +70,7 @@ test("papers graded by keyboard while the network drops: each note is where it b
   for (let number = 10; number < (isThorough ? 40 : 14); number++) {
     const email = `student${number}@lindenfeld.example`;
     const token = await joinSchool(demo, { name: `Student ${number}`, email });
-    await demo.call("ines", "courses.enrolPerson", { courseId: demo.courseId, email, role: "student" });
+    await demo.call("ines", "courses.enrollPerson", { courseId: demo.courseId, email, role: "student" });
     const text = `The shadow was **length${number}** at noon.`;
     await demo.post("assignments.saveDraft", { assignmentId, text, version: 0 }, token);
     const receipt = await demo.post<{ submissionId: string }>(

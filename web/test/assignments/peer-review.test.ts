@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
-import { printedPdf } from "../../../src/engines/inspector/sample-pdfs.ts";
+import { printedPdf } from "../../../src/engines/documents/sample-pdfs.ts";
 import { say } from "../app-text.ts";
 import { findings } from "../axe.ts";
 import { openDemo } from "../demo.ts";

@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { lines, rule } from "#engines/inspector/pages/sample-pages.ts";
-import { printedPdf } from "#engines/inspector/sample-pdfs.ts";
-import { sampleImage } from "#slices/decks/fixtures.ts";
+import { lines, rule } from "#engines/documents/pages/sample-pages.ts";
+import { printedPdf } from "#engines/documents/sample-pdfs.ts";
+import { sampleImage } from "#slices/slides/fixtures.ts";
 import { say } from "../app-text.ts";
 import { type Demo, openDemo } from "../demo.ts";
 
@@ -61,7 +61,7 @@ test("a deck shows the graph of a PDF and the picture of a document", async () =
     slideCount: 5,
     materialIds: items.map(({ materialId }) => materialId),
   };
-  const { deckId } = await demo.call<{ deckId: string }>("ines", "decks.createDeck", deck);
+  const { deckId } = await demo.call<{ deckId: string }>("ines", "slides.createDeck", deck);
 
   await page.goto(`/courses/${courseId}/slides/${deckId}`);
   for (const name of ["Years", "Orion"]) await page.getByRole("img", { name }).waitFor({ timeout: 60_000 });

@@ -202,7 +202,7 @@ test("uploads continue while the instructor is on another page", async () => {
 });
 
 test("a page that has been open since before an upgrade loads the new code, and keeps what was typed", async () => {
-  const page = await demo.openAs("mira", `/courses/${demo.courseId}/queries/new`);
+  const page = await demo.openAs("mira", `/courses/${demo.courseId}/forum/new`);
   const title = page.getByLabel(say("title"), { exact: true });
   await title.fill("Why is it dark at night?");
   await page.getByRole("toolbar").waitFor();

@@ -4,7 +4,7 @@ import { get } from "node:http";
 import { after, before, test } from "node:test";
 import type { Page } from "playwright-core";
 import { sampleManifest } from "../../../src/slices/scorm/fixtures.ts";
-import { macZipOf } from "../../../src/slices/transfers/fixtures.ts";
+import { macZipOf } from "../../../src/slices/course-import/fixtures.ts";
 import { say } from "../app-text.ts";
 import { findings } from "../axe.ts";
 import { type Demo, openDemo } from "../demo.ts";
@@ -60,9 +60,9 @@ test("a package reports its score and resumes, but reaches neither cookies nor t
   await teacher
     .locator("input[type=file]")
     .setInputFiles({ name: "safety.zip", mimeType: "application/zip", buffer });
-  await teacher.getByText(say("transfers.asDrafts")).click();
+  await teacher.getByText(say("course-import.asDrafts")).click();
   assert.deepEqual(await findings(teacher), []);
-  await button(teacher, say("transfers.apply", { count: 1 })).click();
+  await button(teacher, say("course-import.apply", { count: 1 })).click();
   const path = await teacher.getByRole("link", { name: "Lab safety" }).getAttribute("href");
 
   // Only the app's own service worker is blocked here, so that the package really tries to install one.

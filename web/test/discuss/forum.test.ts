@@ -17,7 +17,7 @@ const phone = { width: 390, height: 844 };
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
 
 test("a student asks anonymously on a phone, a classmate answers, and an instructor endorses it", async () => {
-  const asker = await demo.openAs("mira", `/courses/${demo.courseId}/queries`, phone);
+  const asker = await demo.openAs("mira", `/courses/${demo.courseId}/forum`, phone);
   await asker
     .getByRole("main")
     .getByRole("link", { name: say("forum.ask"), exact: true })
@@ -30,17 +30,17 @@ test("a student asks anonymously on a phone, a classmate answers, and an instruc
   await asker.getByRole("heading", { level: 1, name: title }).waitFor();
 
   const classmate = await demo.openAs("lena", asker.url());
-  await classmate.getByText(say("query.anonymous")).waitFor();
-  await classmate.getByRole("textbox", { name: say("query.answerLabel") }).fill("Lean on a wall instead.");
-  await press(classmate, say("query.answer"));
+  await classmate.getByText(say("thread.anonymous")).waitFor();
+  await classmate.getByRole("textbox", { name: say("thread.answerLabel") }).fill("Lean on a wall instead.");
+  await press(classmate, say("thread.answer"));
   const teacher = await demo.openAs("ines", asker.url());
-  await press(teacher, say("query.endorse"));
-  await asker.getByText(say("query.endorsedBy", { name: "" })).waitFor();
+  await press(teacher, say("thread.endorse"));
+  await asker.getByText(say("thread.endorsedBy", { name: "" })).waitFor();
   assert.doesNotMatch(await classmate.getByRole("main").innerText(), /Mira/);
 });
 
 test("a student reports a reply, and a moderator hides it from the queue", async () => {
-  const student = await demo.openAs("lena", `/courses/${demo.courseId}/queries`, phone);
+  const student = await demo.openAs("lena", `/courses/${demo.courseId}/forum`, phone);
   await student.getByRole("link", { name: /streetlights/ }).click();
   const rude = student.getByRole("article").filter({ hasText: "look at the forecast" });
   await rude.getByRole("button", { name: say("forum.postMenu") }).click();
@@ -60,7 +60,7 @@ test("a student reports a reply, and a moderator hides it from the queue", async
 test("an instructor sees their own discussion while questions are waiting", async () => {
   const { courseId } = demo;
   const title = "Introduce yourself";
-  await demo.call("ines", "queries.startDiscussion", { courseId, title, body: "Who are you?" });
-  const teacher = await demo.openAs("ines", `/courses/${courseId}/queries`);
+  await demo.call("ines", "forum.startDiscussion", { courseId, title, body: "Who are you?" });
+  const teacher = await demo.openAs("ines", `/courses/${courseId}/forum`);
   await teacher.getByRole("link", { name: title }).waitFor();
 });

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { after, afterEach, before, test } from "node:test";
 import type { Locator, Page } from "playwright-core";
 import { examples, tidied } from "#engines/html/testing.ts";
-import { sampleImage } from "#slices/decks/fixtures.ts";
+import { sampleImage } from "#slices/slides/fixtures.ts";
 import { say } from "../app-text.ts";
 import { findings } from "../axe.ts";
 import { type Demo, openDemo } from "../demo.ts";

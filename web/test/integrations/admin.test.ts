@@ -47,7 +47,7 @@ test("a webhook is added with a new token, and its test message is delivered", a
   await page.getByRole("button", { name: say("webhooks.add") }).click();
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel(say("webhooks.url")).fill(receiver.origin);
-  await dialog.getByText("enrolment.started").click();
+  await dialog.getByText("enrollment.started").click();
   await dialog.getByRole("button", { name: say("webhooks.add") }).click();
   await soon(async () =>
     assert.match(await page.getByRole("textbox", { name: say("webhooks.secret") }).inputValue(), /^whsec_/),

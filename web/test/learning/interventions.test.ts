@@ -55,7 +55,7 @@ test("an instructor sees what an old message changed, pins practice and writes t
   await page.getByRole("columnheader", { name: "Recursion" }).waitFor();
   await check(page, "heat-map");
 
-  const student = await demo.openAs("mira", "/notices");
+  const student = await demo.openAs("mira", "/notifications");
   await student.getByRole("link", { name: /Lists are waiting/ }).click();
   await student.getByRole("link", { name: say("message.reply") }).waitFor();
   assert.doesNotMatch(await student.locator("main").innerText(), /need help|hasn't opened|Noah/);

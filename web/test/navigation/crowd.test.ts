@@ -14,7 +14,7 @@ before(async () => {
 after(() => demo?.close());
 
 /** What the crowd's actions send when they open a page. */
-const commandsOnOpening = /record-visit|record-suggestion|record-reading|mark-notices-read/;
+const commandsOnOpening = /record-visit|record-suggestion|record-reading|mark-notifications-read/;
 
 /** Without what differs between tabs and time zones. */
 function comparable(addresses: Iterable<string>): string[] {
@@ -92,7 +92,7 @@ test("an assignment", async () => {
 
 test("an attempt at a quiz", async () => {
   const content = { type: "short_text", text: "Which planet is red?", answers: [{ text: "Mars" }] };
-  const { itemId } = await create("items.createItem", { content });
+  const { itemId } = await create("question-bank.createItem", { content });
   const { quizId } = await create("quizzes.createQuiz", {
     title: "Planets",
     published: true,

@@ -97,7 +97,7 @@ test("the palette reaches tabs, things and pages by name, and only those that on
     await page.getByRole("dialog").waitFor({ state: "detached" });
   };
   await open("sky question bank", /Question bank/);
-  await page.waitForURL(`**/courses/${demo.courseId}/items`);
+  await page.waitForURL(`**/courses/${demo.courseId}/question-bank`);
   await open("how far is the thu", /^How far is the thumb/);
   await page.getByRole("heading", { level: 1, name: "How far is the thumb?" }).waitFor();
   await open("audit", /^Search everything/);

@@ -30,7 +30,7 @@ test("a kept module opens without a network, and a question asked there arrives 
   await otherModules.getByText(say("offline.unsaved")).first().waitFor();
   await otherModules.getByRole("link", { name: "Shadow lengths of last year" }).click();
   await page.getByText(say("error.notSaved")).waitFor();
-  await page.goto(`/courses/${courseId}/queries/new`);
+  await page.goto(`/courses/${courseId}/forum/new`);
   await page.getByText(say("offline.banner")).waitFor();
   await page.getByLabel(say("title"), { exact: true }).fill(title);
   await page.getByLabel(say("ask.body")).fill("It's a night train.");
@@ -47,7 +47,7 @@ test("a kept module opens without a network, and a question asked there arrives 
     .getByRole("list", { name: say("outbox.sent") })
     .getByText(title)
     .waitFor();
-  const { items } = await demo.call<{ items: { title: string }[] }>("mira", "queries.getQueries", {
+  const { items } = await demo.call<{ items: { title: string }[] }>("mira", "forum.listThreads", {
     courseId,
   });
   assert.equal(items.filter((each) => each.title === title).length, 1);

@@ -12,7 +12,10 @@ test("a student signs in inside Safe Exam Browser, gets more time from the proct
   t.after(() => demo.close());
   const { courseId } = demo;
   const content = { type: "short_text", text: "Which planet is red?", answers: [{ text: "Mars" }] };
-  const { itemId } = await demo.call<{ itemId: string }>("ines", "items.createItem", { courseId, content });
+  const { itemId } = await demo.call<{ itemId: string }>("ines", "question-bank.createItem", {
+    courseId,
+    content,
+  });
   const quiz = {
     courseId,
     title: "Midterm",

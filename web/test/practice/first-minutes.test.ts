@@ -16,7 +16,7 @@ after(() => demo?.close());
 
 test("a new student sets goals, finds their level, practices with the tutor's help and learns a term", async () => {
   const { courseId } = demo;
-  await demo.call("ines", "courses.enrolPerson", {
+  await demo.call("ines", "courses.enrollPerson", {
     courseId,
     email: "kofi@lindenfeld.example",
     role: "student",

@@ -31,7 +31,7 @@ const teach = (name: string, input: object) =>
 before(async () => {
   demo = await openDemo();
   ({ courseId } = await teach("courses.createCourse", { code: "SEA-101", title: "The sea", term: "Spring" }));
-  await teach("courses.enrolPerson", { courseId, email: "mira@lindenfeld.example", role: "student" });
+  await teach("courses.enrollPerson", { courseId, email: "mira@lindenfeld.example", role: "student" });
   const text = "A coast has two high tides a day, because the Earth turns through two bulges of water.";
   const { materialId } = await teach("materials.createPage", {
     courseId,
@@ -47,7 +47,7 @@ before(async () => {
   const itemIds: string[] = [];
   for (const { text, key } of [...asked, ...practiced]) {
     const content = { type: "numeric", text, numbers: [{ value: String(key) }] };
-    const { itemId } = await teach("items.createItem", { courseId, content });
+    const { itemId } = await teach("question-bank.createItem", { courseId, content });
     await teach("skills.setTaskSkill", { courseId, taskId: itemId, skillId });
     itemIds.push(itemId);
   }

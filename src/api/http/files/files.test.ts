@@ -4,7 +4,7 @@ import { open } from "node:fs/promises";
 import { type TestContext, test } from "node:test";
 import { getDocument } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { seededRandom } from "#base/random.ts";
-import { samplePdf } from "#engines/inspector/sample-pdfs.ts";
+import { samplePdf } from "#engines/documents/sample-pdfs.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { notesSlice, openRead, partsOfLinks } from "../test-slice.ts";
 import { rangeOf } from "./byte-range.ts";

@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { dayMs } from "#base/time-units.ts";
-import type { StoredItem } from "#slices/items/api.ts";
+import type { StoredItem } from "#slices/question-bank/api.ts";
 import type { DemoCaller } from "../demo-caller.ts";
 import { people } from "../school.ts";
 import { weeks } from "./class.ts";
@@ -57,7 +57,7 @@ export async function seedWeeks(
       for (const content of bank.get(skill) ?? [])
         questions.push({
           skill,
-          item: await caller.call<StoredItem>(instructor, "items.createItem", {
+          item: await caller.call<StoredItem>(instructor, "question-bank.createItem", {
             courseId,
             category: [`Week ${number + 1}`],
             content,

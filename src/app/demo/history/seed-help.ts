@@ -2,7 +2,7 @@
 import { present } from "#base/assert.ts";
 import { hourMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import type { NoticesTables } from "#slices/notices/tables.ts";
+import type { NotificationsTables } from "#slices/notifications/tables.ts";
 import type { ProgressTables } from "#slices/progress/tables.ts";
 import { countItemUseNow } from "#slices/recommendations/api.ts";
 import { createCourse } from "../create-course.ts";
@@ -59,10 +59,10 @@ async function seedIntervention({ caller, courseId, weeks: seeded }: DemoHistory
   );
   await caller.kernel.settle();
   await caller.kernel.store.write(async ({ database }) => {
-    const db = tablesOf<ProgressTables & NoticesTables>(database);
+    const db = tablesOf<ProgressTables & NotificationsTables>(database);
     const created_at = dueAt + 12 * hourMs;
     await db.updateTable("interventions").set({ created_at }).where("id", "=", interventionId).execute();
-    await db.deleteFrom("notices").where("subject_id", "=", interventionId).execute();
+    await db.deleteFrom("notifications").where("subject_id", "=", interventionId).execute();
   });
 }
 

@@ -6,9 +6,9 @@
 import { dayMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { MaterialsTables } from "#slices/materials/tables.ts";
-import type { NoticesTables } from "#slices/notices/tables.ts";
+import type { NotificationsTables } from "#slices/notifications/tables.ts";
 import { updateSkillsNow } from "#slices/skills/api.ts";
-import { backdateEnrolments } from "../backdate.ts";
+import { backdateEnrollments } from "../backdate.ts";
 import { createCourse } from "../create-course.ts";
 import type { DemoCaller } from "../demo-caller.ts";
 import { people } from "../school.ts";
@@ -37,7 +37,7 @@ export async function seedHistory(caller: DemoCaller): Promise<void> {
   const weeks = await seedWeeks(caller, courseId, now - startedDaysAgo * dayMs);
   const students = [...knownStudents, ...newStudents];
   for (const { email } of students)
-    await caller.call(instructor, "courses.enrolPerson", { courseId, email, role: "student" });
+    await caller.call(instructor, "courses.enrollPerson", { courseId, email, role: "student" });
   const simulated = students.map((student, seed) => new SimulatedStudent(caller, student, seed + 1));
   // On SQLite, commands that come together share commits. On PostgreSQL they would conflict, while its tables are tiny.
   if (kernel.store.engine === "sqlite") await Promise.all(simulated.map((each) => each.study(weeks, now)));
@@ -54,10 +54,10 @@ export async function seedHistory(caller: DemoCaller): Promise<void> {
 
 /** Nothing of these weeks is news anymore. */
 async function backdateCourse({ caller, courseId, weeks, now }: DemoHistory): Promise<void> {
-  await backdateEnrolments(caller.kernel, courseId, now - (startedDaysAgo + 2) * dayMs);
+  await backdateEnrollments(caller.kernel, courseId, now - (startedDaysAgo + 2) * dayMs);
   await caller.kernel.store.write(async ({ database }) => {
-    const db = tablesOf<MaterialsTables & NoticesTables>(database);
-    await db.deleteFrom("notices").where("course_id", "=", courseId).execute();
+    const db = tablesOf<MaterialsTables & NotificationsTables>(database);
+    await db.deleteFrom("notifications").where("course_id", "=", courseId).execute();
     for (const { materialId, startsAt } of weeks)
       await db
         .updateTable("materials")

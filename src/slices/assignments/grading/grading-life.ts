@@ -68,7 +68,7 @@ export const gradingRows = coursePartFor<AssignmentsTables>()({
           assignment_id: newIdOf(row.assignment_id),
           course_id: courseId,
           workflow: row.workflow,
-          appeal_days: row.appeal_days,
+          regrade_request_days: row.regrade_request_days,
           pseudonym_key: row.pseudonym_key === null ? null : newPseudonymKey(random),
           names_shown_at: null,
           names_shown_by: null,
@@ -89,7 +89,7 @@ export async function purgeGrading(
   courseId: string,
 ): Promise<boolean> {
   if ((await feedbackFiles.drop({ tx, blobs }, { course_id: courseId })) > 0) return true;
-  for (const table of ["annotations", "appeals", "grade_changes", "grade_releases"] as const) {
+  for (const table of ["annotations", "regrade_requests", "grade_changes", "grade_releases"] as const) {
     const rows = await tx
       .selectFrom(table)
       .select("id")

@@ -1,4 +1,4 @@
-/** Who may do what with grades, appeals and feedback files. */
+/** Who may do what with grades, regrade requests and feedback files. */
 
 import { tablesOf } from "#engines/store/port.ts";
 import { withFact, withReasons } from "#kernel/access/explain-policy.ts";
@@ -16,14 +16,14 @@ import { mayGradeSubmission, maySeeSubmission, submissionRows } from "../policy.
 import { loadParticipation } from "../submissions/own-attempts.ts";
 import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
 
-export const appealIdField = idField("the regrade request");
+export const regradeRequestIdField = idField("the regrade request");
 export const feedbackFileIdField = idField("the returned file");
 
 /** The regrade requests for a submission. */
-export const appealRows = submissionRows.child({
-  table: "appeals",
-  noun: "appeal",
-  idField: "appealId",
+export const regradeRequestRows = submissionRows.child({
+  table: "regrade_requests",
+  noun: "regrade request",
+  idField: "regradeRequestId",
   called: "this regrade request",
   parentId: (row) => row.submission_id,
 });
@@ -61,8 +61,8 @@ async function hasReleasedGrade(
 /** The student whose released grade it is. For them, a private grade doesn't exist. */
 export const ownsGrade = submissionRows.policy("is the student who got the released grade", hasReleasedGrade);
 
-/** Anyone who may grade the submission that the appeal is about. */
-export const gradesAppeal = appealRows.policy(
+/** Anyone who may grade the submission that the regrade request is about. */
+export const gradesRegradeRequest = regradeRequestRows.policy(
   "teaches the course of the regrade request",
   (found, question) => mayGradeSubmission({ ...found, row: found.parent }, question),
 );

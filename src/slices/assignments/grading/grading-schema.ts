@@ -1,4 +1,4 @@
-/** The API's types for grading (rubrics, grades, releases, appeals), and all limits. */
+/** The API's types for grading (rubrics, grades, releases, regrade requests), and all limits. */
 import { z } from "zod";
 import { minuteMs } from "#base/time-units.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
@@ -19,7 +19,7 @@ export const gradersMax = 50;
 /** Comments that one grader can save. */
 export const commentsMax = 300;
 export const commentLengthMax = 2_000;
-export const appealDaysMax = 365;
+export const regradeRequestDaysMax = 365;
 /** Group members with different points, in one call. */
 export const adjustmentsMax = 50;
 /** How long a release can be undone without a reason. */
@@ -176,26 +176,26 @@ export const GradeRelease = z
   .meta({ id: "GradeRelease" });
 export type GradeRelease = z.output<typeof GradeRelease>;
 
-export const AppealOutcome = z.enum(["changed", "unchanged"]).meta({ id: "AppealOutcome" });
-export const Appeal = z
+export const RegradeRequestOutcome = z.enum(["changed", "unchanged"]).meta({ id: "RegradeRequestOutcome" });
+export const RegradeRequest = z
   .object({
-    appealId: z.string(),
+    regradeRequestId: z.string(),
     submissionId: z.string(),
     studentId: z.string(),
     studentName: z.string(),
-    state: z.enum(["open", "answered"]).meta({ id: "AppealState" }),
+    state: z.enum(["open", "answered"]).meta({ id: "RegradeRequestState" }),
     points: z.number().meta({ description: "The points when the regrade was requested." }),
     reason: z.string(),
     openedAt: z.int().meta({ description: "Milliseconds UTC." }),
-    outcome: AppealOutcome.nullable(),
+    outcome: RegradeRequestOutcome.nullable(),
     answer: z.string(),
     answeredBy: PersonName.nullable(),
     answeredAt: z.int().nullable(),
     isReopened: z.boolean().meta({ description: "Whether the student can request a regrade again." }),
     version: z.int(),
   })
-  .meta({ id: "Appeal" });
-export type Appeal = z.output<typeof Appeal>;
+  .meta({ id: "RegradeRequest" });
+export type RegradeRequest = z.output<typeof RegradeRequest>;
 
 export const GradingSettings = z
   .object({
@@ -203,7 +203,7 @@ export const GradingSettings = z
     workflow: GradingWorkflow,
     firstGraders: z.array(PersonName),
     secondGraders: z.array(PersonName),
-    appealDays: z.int().nullable(),
+    regradeRequestDays: z.int().nullable(),
     hidesNames: z.boolean().meta({ description: "Whether graders currently see pseudonyms." }),
     namesShownAt: z.int().nullable(),
     namesShownBy: PersonName.nullable(),

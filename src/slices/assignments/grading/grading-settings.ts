@@ -10,7 +10,7 @@ import { newPseudonymKey } from "./pseudonyms.ts";
 
 type Db = Kysely<AssignmentsTables>;
 
-const appealDaysUsual = 14;
+const regradeRequestDaysUsual = 14;
 
 /** The row of the assignment, or the defaults with version 0. */
 export async function gradingRow(
@@ -27,7 +27,7 @@ export async function gradingRow(
       assignment_id: assignment.id,
       course_id: assignment.course_id,
       workflow: "single",
-      appeal_days: appealDaysUsual,
+      regrade_request_days: regradeRequestDaysUsual,
       pseudonym_key: null,
       names_shown_at: null,
       names_shown_by: null,
@@ -85,7 +85,7 @@ export async function gradingSettingsOf(db: Db, row: AssignmentGradingTable): Pr
     workflow: row.workflow,
     firstGraders: first.map(named),
     secondGraders: second.map(named),
-    appealDays: row.appeal_days,
+    regradeRequestDays: row.regrade_request_days,
     hidesNames: hidesNames(row),
     namesShownAt: row.names_shown_at,
     namesShownBy: row.names_shown_by === null ? null : named(row.names_shown_by),

@@ -1,4 +1,4 @@
-/** The rows of grading: rubrics, grades, releases, appeals and saved comments. Points are whole hundredths. */
+/** The rows of grading: rubrics, grades, releases, regrade requests and saved comments. Points are whole hundredths. */
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import type { TableFacts } from "#kernel/declare/slice.ts";
 
@@ -26,8 +26,8 @@ export interface AssignmentGradingTable {
   assignment_id: string;
   course_id: string;
   workflow: "single" | "double_blind" | "second_reads_first";
-  /** Days after a release in which students may appeal. Null if they can't. */
-  appeal_days: number | null;
+  /** Days after a release in which students may regrade request. Null if they can't. */
+  regrade_request_days: number | null;
   /** The key for pseudonyms. Null if names were never hidden. */
   pseudonym_key: string | null;
   names_shown_at: number | null;
@@ -100,13 +100,13 @@ export interface GradeReleasesTable {
   made_at: number;
 }
 
-export interface AppealsTable {
+export interface RegradeRequestsTable {
   id: string;
   submission_id: string;
   student_id: string;
   assignment_id: string;
   course_id: string;
-  /** The release that the appeal is about. */
+  /** The release that the regrade request is about. */
   released_at: number;
   points_hundredths: number;
   reason: string;
@@ -116,7 +116,7 @@ export interface AppealsTable {
   opened_at: number;
   answered_by: string | null;
   answered_at: number | null;
-  /** Whether the student may appeal again against the same release. */
+  /** Whether the student may regrade request again against the same release. */
   reopened: 0 | 1;
   version: number;
   updated_by: string;
@@ -166,7 +166,7 @@ export interface GradingTables {
   provisional_grades: ProvisionalGradesTable;
   grade_changes: GradeChangesTable;
   grade_releases: GradeReleasesTable;
-  appeals: AppealsTable;
+  regrade_requests: RegradeRequestsTable;
   feedback_files: FeedbackFilesTable;
   grading_comments: GradingCommentsTable;
 }
@@ -191,7 +191,7 @@ export const gradingTables: Readonly<Record<keyof GradingTables, TableFacts>> = 
     ],
   },
   grade_releases: { personal: ["reason", "made_by"] },
-  appeals: {
+  regrade_requests: {
     personal: ["student_id", "points_hundredths", "reason", "answer", "answered_by", "updated_by"],
   },
   feedback_files: { personal: ["file_name", "added_by"] },

@@ -1,4 +1,4 @@
-/** Grading from the users' view: rubrics, two graders, hidden names, undone releases, appeals and feedback files. */
+/** Grading from the users' view: rubrics, two graders, hidden names, undone releases, regrade requests and feedback files. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
@@ -14,7 +14,7 @@ import type { Assignment } from "../schema.ts";
 import { assignmentsSlice } from "../slice.ts";
 import type { SubmissionListLine } from "../submissions/submission-list-schema.ts";
 import type { MySubmission, SubmissionReceipt, SubmittedWork } from "../submissions/submission-schema.ts";
-import type { Appeal, GradeChange, GradingSettings, ProvisionalGrade, Rubric } from "./grading-schema.ts";
+import type { RegradeRequest, GradeChange, GradingSettings, ProvisionalGrade, Rubric } from "./grading-schema.ts";
 
 interface ToGrade {
   readonly work: SubmittedWork;
@@ -429,36 +429,39 @@ eachCourse("grading", [materialsSlice, assignmentsSlice], (built) => {
     assert.deepEqual([last.kind, last.total, last.done, last.isFinished], ["hide", 1, 1, true]);
   });
 
-  test("a student appeals once a release, within its days; the answer says what came of it", async () => {
+  test("a student regrade requests once a release, within its days; the answer says what came of it", async () => {
     const { test: kernel } = built();
     const assignment = await buildAssignment(built());
     const { assignmentId } = assignment;
     const submission = await buildSubmission(built(), assignment);
     const { submissionId } = submission;
-    const appeal = { submissionId, reason: "Page 2 answers it." };
-    assert.equal(await refused("student", "openAppeal", appeal), "not_found");
+    const regradeRequest = { submissionId, reason: "Page 2 answers it." };
+    assert.equal(await refused("student", "openRegradeRequest", regradeRequest), "not_found");
     await grade(submission, { points: 5, version: 1 });
-    assert.equal(await refused("student", "openAppeal", appeal), "not_found");
+    assert.equal(await refused("student", "openRegradeRequest", regradeRequest), "not_found");
     await release(assignment);
-    assert.equal(await refused("classmate", "openAppeal", appeal), "not_found");
-    const opened = await must<Appeal>("student", "openAppeal", appeal);
-    assert.equal(await refused("student", "openAppeal", appeal), "appeal_open");
-    const { appealId } = opened;
-    const answer = { appealId, version: 1, outcome: "changed", answer: "You are right." };
-    assert.equal(await refused("assistant", "answerAppeal", answer), "grade_unchanged");
+    assert.equal(await refused("classmate", "openRegradeRequest", regradeRequest), "not_found");
+    const opened = await must<RegradeRequest>("student", "openRegradeRequest", regradeRequest);
+    assert.equal(await refused("student", "openRegradeRequest", regradeRequest), "regrade_request_open");
+    const { regradeRequestId } = opened;
+    const answer = { regradeRequestId, version: 1, outcome: "changed", answer: "You are right." };
+    assert.equal(await refused("assistant", "answerRegradeRequest", answer), "grade_unchanged");
     kernel.clock.advance(1_000);
-    await grade(submission, { points: 6, version: 2, reason: "Appeal." });
-    await must("assistant", "answerAppeal", answer);
-    assert.equal(await refused("student", "openAppeal", appeal), "appeal_answered");
+    await grade(submission, { points: 6, version: 2, reason: "RegradeRequest." });
+    await must("assistant", "answerRegradeRequest", answer);
+    assert.equal(await refused("student", "openRegradeRequest", regradeRequest), "regrade_request_answered");
     const seen = await mine(assignment);
     assert.deepEqual(
-      seen.appeals.map(({ state, outcome, answer: said }) => [state, outcome, said]),
+      seen.regradeRequests.map(({ state, outcome, answer: said }) => [state, outcome, said]),
       [["answered", "changed", "You are right."]],
     );
-    await must("assistant", "reopenAppeal", { appealId, version: 2 });
+    await must("assistant", "reopenRegradeRequest", { regradeRequestId, version: 2 });
     kernel.clock.advance(30 * 24 * 3_600_000);
-    await must("student", "openAppeal", appeal);
-    const open = await must<{ items: Appeal[] }>("assistant", "listAppeals", { assignmentId, state: "open" });
+    await must("student", "openRegradeRequest", regradeRequest);
+    const open = await must<{ items: RegradeRequest[] }>("assistant", "listRegradeRequests", {
+      assignmentId,
+      state: "open",
+    });
     assert.equal(open.items.length, 1);
     const other = await buildAssignment(built());
     const late = await buildSubmission(built(), other);
@@ -466,7 +469,7 @@ eachCourse("grading", [materialsSlice, assignmentsSlice], (built) => {
     await release(other);
     kernel.clock.advance(15 * 24 * 3_600_000);
     const tooLate = { submissionId: late.submissionId, reason: "Late." };
-    assert.equal(await refused("student", "openAppeal", tooLate), "appeal_over");
+    assert.equal(await refused("student", "openRegradeRequest", tooLate), "regrade_request_over");
   });
 
   test("files given back are the student's with the release, and nobody else's", async () => {
@@ -512,13 +515,13 @@ eachCourse("grading", [materialsSlice, assignmentsSlice], (built) => {
     await must("student", "withdrawSubmission", { assignmentId, attempt: 1 });
     const give = { submissionId: submission.submissionId, points: 1, version: 2 };
     assert.equal(await refused("assistant", "gradeSubmission", give), "withdrawn");
-    const { enrolmentId } = await kernel.must<{ enrolmentId: string }>(
+    const { enrollmentId } = await kernel.must<{ enrollmentId: string }>(
       people.instructor.token,
-      "courses.enrolPerson",
+      "courses.enrollPerson",
       { courseId: course.courseId, email: people.outsider.email, role: "student" },
     );
     const left = await buildSubmission(built(), assignment, { as: "outsider" });
-    await kernel.must(people.instructor.token, "courses.endEnrolment", { enrolmentId });
+    await kernel.must(people.instructor.token, "courses.endEnrollment", { enrollmentId });
     assert.equal((await grade(left, { points: 2, version: 1 })).grade?.points, 2);
     const list = await must<{ items: SubmissionListLine[] }>("assistant", "listSubmissions", {
       assignmentId,

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { mayAppeal } from "../appeals/appeal.ts";
+import { mayRequestRegrade } from "../regrade-requests/regrade-request.ts";
 import { type TakenPlace, placeFor, placesSeenBy } from "./two-graders.ts";
 
 const anyone = { first: [], second: [] };
@@ -40,21 +40,21 @@ test("blind graders see their own; both, once both are there; a second reader se
   assert.deepEqual(placesSeenBy("bob", { workflow: "second_reads_first", given: one }), ["first"]);
 });
 
-test("one appeal a release, within its days, and once more when it is reopened", () => {
+test("one regrade request a release, within its days, and once more when it is reopened", () => {
   const day = 24 * 3_600_000;
   const answered = { released_at: 0, state: "answered", reopened: 0 } as const;
   for (const [about, facts, may] of [
     ["private", { releasedAt: null }, "not_released"],
     ["at the last moment", { now: 7 * day }, "yes"],
     ["after it", { now: 7 * day + 1 }, "over"],
-    ["where none is offered", { appealDays: null }, "not_offered"],
+    ["where none is offered", { regradeRequestDays: null }, "not_offered"],
     ["while one is open", { earlier: { ...answered, state: "open" } }, "open"],
     ["once answered", { earlier: answered }, "answered"],
     ["reopened, late", { earlier: { ...answered, reopened: 1 }, now: 9 * day }, "yes"],
     ["against another release", { earlier: answered, releasedAt: 1 }, "yes"],
   ] as const) {
-    const asked = { releasedAt: 0, appealDays: 7, earlier: null, now: 1, ...facts };
-    const decision = mayAppeal(asked);
+    const asked = { releasedAt: 0, regradeRequestDays: 7, earlier: null, now: 1, ...facts };
+    const decision = mayRequestRegrade(asked);
     assert.equal(decision.may ? "yes" : decision.why, may, about);
   }
 });

@@ -4,7 +4,7 @@ import { changedBy, courseStaff, idField, nextVersion, requireVersion } from "#s
 import { managesAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { appealDaysMax, GradingSettings, GradingWorkflow, gradersMax } from "./grading-schema.ts";
+import { regradeRequestDaysMax, GradingSettings, GradingWorkflow, gradersMax } from "./grading-schema.ts";
 import { gradingRow, gradingSettingsOf, putGradingRow } from "./grading-settings.ts";
 
 const gradersField = (what: string) =>
@@ -28,7 +28,7 @@ export const updateGrading = operation({
     workflow: GradingWorkflow.optional(),
     firstGraders: gradersField("first"),
     secondGraders: gradersField("second"),
-    appealDays: z.int().min(1).max(appealDaysMax).nullable().optional().meta({
+    regradeRequestDays: z.int().min(1).max(regradeRequestDaysMax).nullable().optional().meta({
       description:
         "The number of days after a release in which students can request a regrade. Null to turn off regrade requests.",
     }),
@@ -79,7 +79,8 @@ export const updateGrading = operation({
     const changed = {
       ...row,
       workflow,
-      appeal_days: input.appealDays === undefined ? row.appeal_days : input.appealDays,
+      regrade_request_days:
+        input.regradeRequestDays === undefined ? row.regrade_request_days : input.regradeRequestDays,
       ...nextVersion(row, changedBy(actor), now),
     };
     await putGradingRow(tx, changed);

@@ -1,4 +1,4 @@
-/** Rubrics, two graders, the history of grades, releases, appeals, feedback files and saved comments. */
+/** Rubrics, two graders, the history of grades, releases, regrade requests, feedback files and saved comments. */
 import type { AlterTableBuilder, ColumnDefinitionBuilder, SchemaModule } from "kysely";
 import type { Migration } from "#engines/store/port.ts";
 
@@ -12,7 +12,7 @@ export const grading: Migration = {
     ...rubrics(schema),
     ...settings(schema),
     ...grades(schema),
-    ...appeals(schema),
+    ...regradeRequests(schema),
     ...keptByGraders(schema),
   ],
 };
@@ -43,7 +43,7 @@ function settings(schema: SchemaModule) {
       .addColumn("assignment_id", "text", key)
       .addColumn("course_id", "text", required)
       .addColumn("workflow", "text", required)
-      .addColumn("appeal_days", "integer")
+      .addColumn("regrade_request_days", "integer")
       .addColumn("pseudonym_key", "text")
       .addColumn("names_shown_at", "integer")
       .addColumn("names_shown_by", "text")
@@ -134,10 +134,10 @@ function grades(schema: SchemaModule) {
   ];
 }
 
-function appeals(schema: SchemaModule) {
+function regradeRequests(schema: SchemaModule) {
   return [
     schema
-      .createTable("appeals")
+      .createTable("regrade_requests")
       .addColumn("id", "text", key)
       .addColumn("submission_id", "text", required)
       .addColumn("student_id", "text", required)
@@ -156,8 +156,14 @@ function appeals(schema: SchemaModule) {
       .addColumn("version", "integer", required)
       .addColumn("updated_by", "text", required)
       .addColumn("updated_at", "integer", required),
-    schema.createIndex("appeals_by_grade").on("appeals").columns(["submission_id", "student_id", "id"]),
-    schema.createIndex("appeals_by_assignment").on("appeals").columns(["assignment_id", "state", "id"]),
+    schema
+      .createIndex("regrade_requests_by_grade")
+      .on("regrade_requests")
+      .columns(["submission_id", "student_id", "id"]),
+    schema
+      .createIndex("regrade_requests_by_assignment")
+      .on("regrade_requests")
+      .columns(["assignment_id", "state", "id"]),
   ];
 }
 

@@ -78,7 +78,7 @@ async function dropFiles(step: Step, id: string): Promise<boolean> {
 
 /** Feedback and decisions about the submission: a few rows for each attempt. */
 async function dropRows({ tx, count }: Step, id: string): Promise<boolean> {
-  for (const table of ["annotations", "appeals", "grade_changes"] as const) {
+  for (const table of ["annotations", "regrade_requests", "grade_changes"] as const) {
     const rows = await tx
       .selectFrom(table)
       .select("id")

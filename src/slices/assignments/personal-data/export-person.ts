@@ -127,12 +127,12 @@ export const gradesSection = section({
   },
 });
 
-export const appealsSection = section({
-  name: "appeals",
-  title: "Appeals",
+export const regradeRequestsSection = section({
+  name: "regrade-requests",
+  title: "RegradeRequests",
   async page({ db, personId }, { limit, offset }) {
     const rows = await db
-      .selectFrom("appeals")
+      .selectFrom("regrade_requests")
       .select([
         "submission_id",
         "course_id",

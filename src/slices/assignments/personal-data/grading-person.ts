@@ -23,11 +23,11 @@ export const gradingPersonTables: {
     },
   },
   grade_releases: { key: ["id"], authored: ["made_by"] },
-  appeals: {
+  regrade_requests: {
     key: ["id"],
     theirs: ["student_id"],
     authored: ["answered_by", "updated_by"],
-    shown: { by: "appeals" },
+    shown: { by: "regrade-requests" },
   },
   feedback_files: { key: ["id"], authored: ["added_by"] },
   grading_comments: { key: ["id"], theirs: ["owner_id"], shown: "Saved comments" },

@@ -144,7 +144,7 @@ async function endSubmission(
     merge,
   }: { readonly older: SubmissionsTable; readonly newer: SubmissionsTable; readonly merge: AccountMerge },
 ): Promise<void> {
-  for (const table of ["appeals", "feedback_files"] as const)
+  for (const table of ["regrade_requests", "feedback_files"] as const)
     await tx
       .updateTable(table)
       .set({ submission_id: older.id })

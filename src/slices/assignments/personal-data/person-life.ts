@@ -5,7 +5,12 @@
 import { personLifeFor } from "#kernel/declare/person-life.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import { eraseAttempt, eraseDraftFile, eraseSubmission } from "./erase-person.ts";
-import { appealsSection, draftFilesSection, gradesSection, submissionsSection } from "./export-person.ts";
+import {
+  regradeRequestsSection,
+  draftFilesSection,
+  gradesSection,
+  submissionsSection,
+} from "./export-person.ts";
 import { gradingPersonTables } from "./grading-person.ts";
 import { conflictsInAssignments, mergeInAssignments } from "./merge-person.ts";
 
@@ -64,5 +69,5 @@ export const assignmentsPerson = personLifeFor<AssignmentsTables>()({
     },
     ...gradingPersonTables,
   },
-  sections: [submissionsSection, gradesSection, appealsSection, draftFilesSection],
+  sections: [submissionsSection, gradesSection, regradeRequestsSection, draftFilesSection],
 });

@@ -34,7 +34,7 @@ eachCourse("names in any script", [materialsSlice, assignmentsSlice], (built) =>
       const email = `any.name.${at}@lindenhof.example`;
       const { id, sessionId } = await buildPerson(kernel, { name, email, roles: ["student"] }, random);
       const token = tokenOf({ kind: "person", personId: id, sessionId, roles: ["student"], scope: "full" });
-      await kernel.must(instructor.token, "courses.enrolPerson", {
+      await kernel.must(instructor.token, "courses.enrollPerson", {
         ...{ courseId: course.courseId, email, role: "student" },
       });
       const uploadId = await kernel.upload(`person:${id}`, file, Buffer.from(`# ${at}\n`));

@@ -5,7 +5,7 @@ import { isLookedAs } from "#kernel/access/view.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { msUntilNext } from "#kernel/declare/recheck.ts";
 import { type Person, peopleByIds } from "#slices/identity/api.ts";
-import { appealsForStudent, mayAppeal } from "../appeals/appeal.ts";
+import { regradeRequestsForStudent, mayRequestRegrade } from "../regrade-requests/regrade-request.ts";
 import { gradeOf, gradeParts } from "../assignment/assignments.ts";
 import { isLate, windowAt, windowStarts } from "../deadlines/dates.ts";
 import { datesOfWork, isExtended } from "../deadlines/extensions.ts";
@@ -121,12 +121,12 @@ async function mySubmissionOf(
       };
     }),
     grade: grade === undefined ? null : gradeOf(grade, assignment.points_max_hundredths, parts),
-    ...(await myAppeals(db, { assignment, submissionId: row.id, personId, grade, now })),
+    ...(await myRegradeRequests(db, { assignment, submissionId: row.id, personId, grade, now })),
   };
 }
 
-/** The student's appeals, and how long they can still appeal. */
-async function myAppeals(
+/** The student's regrade requests, and how long they can still regrade request. */
+async function myRegradeRequests(
   db: Kysely<AssignmentsTables>,
   facts: {
     readonly assignment: AssignmentsTable;
@@ -135,22 +135,25 @@ async function myAppeals(
     readonly grade: GradesTable | undefined;
     readonly now: number;
   },
-): Promise<Pick<MySubmission, "appeals" | "appealUntil">> {
+): Promise<Pick<MySubmission, "regradeRequests" | "regradeRequestUntil">> {
   const { assignment, submissionId, personId, grade, now } = facts;
   const rows = await db
-    .selectFrom("appeals")
+    .selectFrom("regrade_requests")
     .selectAll()
     .where("submission_id", "=", submissionId)
     .where("student_id", "=", personId)
     .orderBy("id", "desc")
     .execute();
-  const decision = mayAppeal({
+  const decision = mayRequestRegrade({
     releasedAt: grade?.released_at ?? null,
-    appealDays: (await gradingRow(db, assignment)).appeal_days,
+    regradeRequestDays: (await gradingRow(db, assignment)).regrade_request_days,
     earlier: rows[0] ?? null,
     now,
   });
-  return { appeals: await appealsForStudent(db, rows), appealUntil: decision.may ? decision.until : null };
+  return {
+    regradeRequests: await regradeRequestsForStudent(db, rows),
+    regradeRequestUntil: decision.may ? decision.until : null,
+  };
 }
 
 const joinedLater =

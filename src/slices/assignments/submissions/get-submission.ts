@@ -2,12 +2,12 @@ import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { courseTimeZone } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
-import { appealsForGraders } from "../appeals/appeal.ts";
+import { regradeRequestsForGraders } from "../regrade-requests/regrade-request.ts";
 import { assignmentOf, assignmentRow } from "../assignment/assignments.ts";
 import { feedbackFileOf, feedbackFiles } from "../grading/feedback-files.ts";
 import { latenessOf, membersOf } from "../grading/grade-writer.ts";
 import {
-  Appeal,
+  RegradeRequest,
   FeedbackFile,
   GradingSettings,
   ProvisionalGrade,
@@ -26,7 +26,7 @@ import { listedStudents, neighboursOf } from "./submission-list.ts";
 import { SubmittedWork, submissionIdField } from "./submission-schema.ts";
 import { workOf } from "./work.ts";
 
-/** Returns a submission with its rubric, grades, appeals and feedback files, and the ones before and after it. */
+/** Returns a submission with its rubric, grades, regradeRequests and feedback files, and the ones before and after it. */
 export const getSubmission = operation({
   name: "assignments.getSubmission",
   summary:
@@ -54,7 +54,7 @@ export const getSubmission = operation({
         .meta({ description: "The graders' grades that you can see, of up to two." }),
       gradesGiven: z.int().meta({ description: "How many of the two graders have graded this attempt." }),
       feedbackFiles: z.array(FeedbackFile),
-      appeals: z.array(Appeal).meta({ description: "Newest first." }),
+      regradeRequests: z.array(RegradeRequest).meta({ description: "Newest first." }),
       place: z.int().meta({
         description: "Its position in the filtered list, starting at 1. 0 if it isn't in the list.",
       }),
@@ -92,8 +92,8 @@ export const getSubmission = operation({
       .select(["student_id", "raw_hundredths", "points_hundredths"])
       .where("submission_id", "=", row.id)
       .execute();
-    const appeals = await db
-      .selectFrom("appeals")
+    const regradeRequests = await db
+      .selectFrom("regradeRequests")
       .selectAll()
       .where("submission_id", "=", row.id)
       .orderBy("id", "desc")
@@ -132,7 +132,7 @@ export const getSubmission = operation({
         })),
       gradesGiven: provisionalGrades.filter((provisional) => provisional.attempt === row.attempt).length,
       feedbackFiles: (await feedbackFiles.list(db, { submission_id: row.id })).map(feedbackFileOf),
-      appeals: await appealsForGraders(db, appeals),
+      regradeRequests: await regradeRequestsForGraders(db, regradeRequests),
       ...(await neighboursOf(db, assignment, row.id, {
         filter: input.filter,
         sort: input.sort,

@@ -21,7 +21,7 @@ export interface SubmissionListRow {
   readonly isWithdrawn: Flag;
   readonly isEnrolled: Flag;
   readonly isLate: Flag;
-  readonly hasAppeal: Flag;
+  readonly hasRegradeRequest: Flag;
   readonly hasDraft: Flag;
   readonly members: number;
   /** How many of the two graders have graded the latest attempt. */
@@ -109,17 +109,17 @@ function workLines(db: Db, assignment: AssignmentsTable, hidesNames: boolean, de
       each
         .case()
         // Filters by assignment, so that no engine reads the whole school's work.
-        .when("work.id", "in", (appeal) =>
-          appeal
-            .selectFrom("appeals")
-            .select("appeals.submission_id")
-            .where("appeals.assignment_id", "=", assignment.id)
-            .where("appeals.state", "=", "open"),
+        .when("work.id", "in", (regradeRequest) =>
+          regradeRequest
+            .selectFrom("regrade_requests")
+            .select("regrade_requests.submission_id")
+            .where("regrade_requests.assignment_id", "=", assignment.id)
+            .where("regrade_requests.state", "=", "open"),
         )
         .then(sql<Flag>`1`)
         .else(sql<Flag>`0`)
         .end()
-        .as("hasAppeal"),
+        .as("hasRegradeRequest"),
       // Only a withdrawn submission can be a draft again.
       each
         .case()
@@ -205,7 +205,7 @@ function missingLines(db: Db, assignment: AssignmentsTable, deadlineOf: Deadline
         sql<Flag>`0`.as("isWithdrawn"),
         sql<Flag>`1`.as("isEnrolled"),
         sql<Flag>`0`.as("isLate"),
-        sql<Flag>`0`.as("hasAppeal"),
+        sql<Flag>`0`.as("hasRegradeRequest"),
         each
           .case()
           .when(hasDraft(db, assignment.id, sql<string>`"students"."personId"`))

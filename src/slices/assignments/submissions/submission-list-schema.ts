@@ -16,7 +16,7 @@ export const SubmissionListFilter = z
     "work",
     "to_grade",
     "late",
-    "appeal",
+    "regrade_request",
     "missing",
     "draft",
     "withdrawn",
@@ -43,7 +43,7 @@ export const SubmissionListLine = z
     state: SubmissionListState,
     isLate: z.boolean(),
     isRegrade: z.boolean().meta({ description: "Whether there is a new attempt since the last grade." }),
-    hasAppeal: z.boolean().meta({ description: "Whether there is an unanswered regrade request." }),
+    hasRegradeRequest: z.boolean().meta({ description: "Whether there is an unanswered regrade request." }),
     isEnrolled: z.boolean().meta({ description: "False if the person has left the course." }),
     members: z.int().meta({
       description: "The number of people the submission counts for. Always 1 while names are hidden.",
@@ -65,7 +65,7 @@ export const SubmissionListCounts = z
     released: z.int(),
     missing: z.int(),
     late: z.int(),
-    appeals: z.int(),
+    regradeRequests: z.int(),
   })
   .meta({ id: "RosterCounts" });
 export type SubmissionListCounts = z.output<typeof SubmissionListCounts>;

@@ -45,8 +45,8 @@ eachCourse("the list of submissions", [materialsSlice, assignmentsSlice], (built
     for (const number of [1, 2]) {
       const email = `twin${number}.${kernel.clock.now()}@lindenhof.example`;
       await buildPerson(kernel, { name: "Zoë 王 🌒", email, roles: ["student"] }, random);
-      const enrolment = { courseId: course.courseId, email, role: "student" };
-      await kernel.must(people.instructor.token, "courses.enrolPerson", enrolment);
+      const enrollment = { courseId: course.courseId, email, role: "student" };
+      await kernel.must(people.instructor.token, "courses.enrollPerson", enrollment);
     }
     const assignment = await must<Assignment>("instructor", "createAssignment", {
       courseId: course.courseId,
@@ -94,7 +94,7 @@ eachCourse("the list of submissions", [materialsSlice, assignmentsSlice], (built
         const ids = (
           await kernel.must<{ items: { personId: string }[] }>(
             built().people.instructor.token,
-            "courses.listEnrolments",
+            "courses.listEnrollments",
             { courseId: built().course.courseId },
           )
         ).items;

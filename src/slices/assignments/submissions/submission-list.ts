@@ -72,7 +72,7 @@ const work: readonly SubmissionListState[] = [...toGrade, "graded", "released"];
 
 /** The states that match a filter. */
 function statesFor(
-  filter: Exclude<SubmissionListFilter, "all" | "late" | "appeal">,
+  filter: Exclude<SubmissionListFilter, "all" | "late" | "regrade_request">,
 ): readonly SubmissionListState[] {
   if (filter === "work") return work;
   return filter === "to_grade" ? toGrade : [filter];
@@ -91,17 +91,17 @@ export async function submissionListCounts(
       "state",
       fn.countAll<number>().as("count"),
       fn.sum<number>("isLate").as("late"),
-      fn.sum<number>("hasAppeal").as("appeals"),
+      fn.sum<number>("hasRegradeRequest").as("regrade_requests"),
     ])
     .where(isAmong("studentId", among))
     .groupBy("state")
     .execute();
-  const sum = (of: "count" | "late" | "appeals", among: readonly SubmissionListState[] = states) =>
+  const sum = (of: "count" | "late" | "regrade_requests", among: readonly SubmissionListState[] = states) =>
     rows.filter(({ state }) => among.includes(state)).reduce((total, row) => total + Number(row[of]), 0);
   const of = (filter: SubmissionListFilter): number => {
     if (filter === "all") return sum("count");
     if (filter === "late") return sum("late");
-    if (filter === "appeal") return sum("appeals");
+    if (filter === "regrade_request") return sum("regrade_requests");
     return sum("count", statesFor(filter));
   };
   return {
@@ -112,7 +112,7 @@ export async function submissionListCounts(
     released: of("released"),
     missing: of("missing"),
     late: of("late"),
-    appeals: of("appeal"),
+    regradeRequests: of("regrade_request"),
     of,
   };
 }
@@ -280,8 +280,8 @@ function filtered(all: Lines, { filter, search, among }: SubmissionListOptions):
       return found;
     case "late":
       return found.where("isLate", "=", 1);
-    case "appeal":
-      return found.where("hasAppeal", "=", 1);
+    case "regrade_request":
+      return found.where("hasRegradeRequest", "=", 1);
     default:
       return found.where("state", "in", statesFor(filter));
   }
@@ -337,7 +337,7 @@ function lineOf(row: NamedRow, names: NameView, pointsMax: number): SubmissionLi
     state: row.state,
     isLate: Number(row.isLate) === 1,
     isRegrade: row.gradeAttempt !== null && Number(row.gradeAttempt) < Number(row.attempt),
-    hasAppeal: Number(row.hasAppeal) === 1,
+    hasRegradeRequest: Number(row.hasRegradeRequest) === 1,
     isEnrolled: Number(row.isEnrolled) === 1,
     members: names.hidesNames ? 1 : Number(row.members),
     attempt: names.attemptOf(Number(row.attempt)),

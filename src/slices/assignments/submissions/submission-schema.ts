@@ -6,7 +6,7 @@ import { serverText } from "#kernel/declare/server-text.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { idField, PersonName } from "#slices/courses/api.ts";
 import { pointsMaxMax } from "../assignment/settings-schema.ts";
-import { Appeal, ChosenLevel, FeedbackFile } from "../grading/grading-schema.ts";
+import { RegradeRequest, ChosenLevel, FeedbackFile } from "../grading/grading-schema.ts";
 import { hasTwoDecimals } from "../grading/points.ts";
 import { Assignment } from "../schema.ts";
 
@@ -171,8 +171,8 @@ export const MySubmission = z
     isSubmitted: z
       .boolean()
       .meta({ description: "Whether the latest attempt counts. False if it was withdrawn." }),
-    appeals: z.array(Appeal).meta({ description: "Your regrade requests, newest first." }),
-    appealUntil: z.int().nullable().meta({
+    regradeRequests: z.array(RegradeRequest).meta({ description: "Your regrade requests, newest first." }),
+    regradeRequestUntil: z.int().nullable().meta({
       description: "Until when you can request a regrade, in milliseconds UTC. Null if you can't.",
     }),
   })

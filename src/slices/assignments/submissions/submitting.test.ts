@@ -217,24 +217,24 @@ eachCourse("submitting", [materialsSlice, assignmentsSlice], (built) => {
     assert.equal(await costs(), 0);
   });
 
-  test("an enrolment that ends in the middle loses nothing and submits nothing", async () => {
+  test("an enrollment that ends in the middle loses nothing and submits nothing", async () => {
     const { test: kernel, people, course } = built();
     const { courseId } = course;
-    const enrol = () =>
-      kernel.must<{ enrolmentId: string }>(people.instructor.token, "courses.enrolPerson", {
+    const enroll = () =>
+      kernel.must<{ enrollmentId: string }>(people.instructor.token, "courses.enrollPerson", {
         courseId,
         email: people.outsider.email,
         role: "student",
       });
-    const { enrolmentId } = await enrol();
+    const { enrollmentId } = await enroll();
     const assignment = await setting(built(), {});
     const desk = deskOf(built(), assignment, "outsider");
     await desk.add("shadow.md");
-    await kernel.must(people.instructor.token, "courses.endEnrolment", { enrolmentId });
+    await kernel.must(people.instructor.token, "courses.endEnrollment", { enrollmentId });
     assert.match(await desk.code("submitDraft", { version: 1 }), /^not_found/);
-    const again = await enrol();
+    const again = await enroll();
     assert.equal((await desk.submit(1)).attempt, 1);
-    await kernel.must(people.instructor.token, "courses.endEnrolment", { enrolmentId: again.enrolmentId });
+    await kernel.must(people.instructor.token, "courses.endEnrollment", { enrollmentId: again.enrollmentId });
   });
 
   onSqlite().test("so many attempts and no more; what was taken back does not count and comes back into the draft", async () => {

@@ -140,13 +140,13 @@ async function factsOf(
     facts.push({ about: "person", id: actor.personId, found: { schoolRoles: actor.roles.join(", ") } });
   if (!inDetail) return facts;
   const row = await tablesOf<CoursesTables>(database)
-    .selectFrom("enrolments")
+    .selectFrom("enrollments")
     .select(["origin", "since", "ended_at"])
     .where("course_id", "=", id)
     .where("person_id", "=", actor.personId)
     .executeTakeFirst();
   if (row === undefined) return facts;
-  const ended = row.ended_at === null ? {} : { enrolmentEndedAt: row.ended_at };
+  const ended = row.ended_at === null ? {} : { enrollmentEndedAt: row.ended_at };
   return [
     ...facts,
     { about: "course", id, found: { enrolledBy: row.origin, enrolledAt: row.since, ...ended } },

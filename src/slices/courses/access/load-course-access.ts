@@ -15,14 +15,16 @@ const accessColumns = [
   "courses.trashed_at as trashedAt",
 ] as const;
 
-const courseAndEnrolment = prepared<CoursesTables>()(
+const courseAndEnrollment = prepared<CoursesTables>()(
   (db, p: Parameter<{ courseId: string; personId: string }>) =>
     db
       .selectFrom("courses")
-      .leftJoin("enrolments", (join) =>
-        join.onRef("enrolments.course_id", "=", "courses.id").on("enrolments.person_id", "=", p("personId")),
+      .leftJoin("enrollments", (join) =>
+        join
+          .onRef("enrollments.course_id", "=", "courses.id")
+          .on("enrollments.person_id", "=", p("personId")),
       )
-      .selectAll("enrolments")
+      .selectAll("enrollments")
       .select(accessColumns)
       .where("courses.id", "=", p("courseId")),
 );
@@ -59,12 +61,12 @@ export async function loadAccessByCourse(
   if (access.size === 0) return access;
   const rows = await tablesOf<CoursesTables>(database)
     .selectFrom("courses")
-    .leftJoin("enrolments", (join) =>
+    .leftJoin("enrollments", (join) =>
       join
-        .onRef("enrolments.course_id", "=", "courses.id")
-        .on("enrolments.person_id", "=", personIdOf(actor)),
+        .onRef("enrollments.course_id", "=", "courses.id")
+        .on("enrollments.person_id", "=", personIdOf(actor)),
     )
-    .selectAll("enrolments")
+    .selectAll("enrollments")
     .select(accessColumns)
     .select("courses.id as courseId")
     .where("courses.id", "in", [...access.keys()].sort())
@@ -109,11 +111,11 @@ async function courseWithRole(
   courseId: string,
   personId: string,
 ): Promise<CourseWithRole | null> {
-  const [row] = await courseAndEnrolment(database, { courseId, personId });
+  const [row] = await courseAndEnrollment(database, { courseId, personId });
   return row === undefined ? null : withRole(row);
 }
 
-function withRole(row: Awaited<ReturnType<typeof courseAndEnrolment>>[number]): CourseWithRole {
+function withRole(row: Awaited<ReturnType<typeof courseAndEnrollment>>[number]): CourseWithRole {
   const { role, ended_at, limited, published, staged, archivedAt, trashedAt } = row;
   const hasLeft = role !== null && ended_at !== null;
   const course = { published, staged, archivedAt, trashedAt };

@@ -24,15 +24,15 @@ eachEngine("looking at a course as its student", (engine) => {
         .courseId;
     };
     const [courseId, otherId] = [await make("SKY-1"), await make("SKY-2")];
-    const enrol = (id: string, email: string, role: string) =>
-      kernel.must<{ enrolmentId: string }>(instructor.token, "courses.enrolPerson", {
+    const enroll = (id: string, email: string, role: string) =>
+      kernel.must<{ enrollmentId: string }>(instructor.token, "courses.enrollPerson", {
         courseId: id,
         email,
         role,
       });
-    await enrol(courseId, student.email, "student");
-    await enrol(otherId, student.email, "student");
-    await enrol(courseId, otherInstructor.email, "instructor");
+    await enroll(courseId, student.email, "student");
+    await enroll(otherId, student.email, "student");
+    await enroll(courseId, otherInstructor.email, "instructor");
     const view = (token: string, personId: string) =>
       kernel.call(token, "courses.viewAsStudent", { courseId, personId });
 
@@ -58,14 +58,14 @@ eachEngine("looking at a course as its student", (engine) => {
     );
 
     // People who no longer teach the course see nothing of it, neither as the student nor as themselves.
-    const people = await kernel.must<{ items: { enrolmentId: string; personId: string }[] }>(
+    const people = await kernel.must<{ items: { enrollmentId: string; personId: string }[] }>(
       instructor.token,
-      "courses.listEnrolments",
+      "courses.listEnrollments",
       { courseId },
     );
-    const enrolmentId =
-      people.items.find(({ personId }) => personId === otherInstructor.id)?.enrolmentId ?? "";
-    await kernel.must(instructor.token, "courses.endEnrolment", { enrolmentId });
+    const enrollmentId =
+      people.items.find(({ personId }) => personId === otherInstructor.id)?.enrollmentId ?? "";
+    await kernel.must(instructor.token, "courses.endEnrollment", { enrollmentId });
     assert.notEqual(codeOf(await as("courses.getCourse", { courseId })), "done");
     assert.equal(codeOf(await as("identity.endView", {})), "done");
     assert.equal(codeOf(await as("courses.getCourse", { courseId })), "not_found");

@@ -21,7 +21,7 @@ export const viewAsStudent = operation({
   async handle({ input, actor, tx, now }) {
     const { courseId, personId } = input;
     const student = await tx
-      .selectFrom("enrolments")
+      .selectFrom("enrollments")
       .select("id")
       .where("course_id", "=", courseId)
       .where("person_id", "=", personId)

@@ -81,7 +81,7 @@ async function readCounts(
   ids: readonly string[],
 ): Promise<ReadonlyMap<string, ReadCount>> {
   const { students } = await db
-    .selectFrom("enrolments")
+    .selectFrom("enrollments")
     .select((each) => each.fn.countAll<number>().as("students"))
     .where("course_id", "=", courseId)
     .where("role", "=", "student")
@@ -89,15 +89,15 @@ async function readCounts(
     .executeTakeFirstOrThrow();
   const rows = await db
     .selectFrom("announcement_reads")
-    .innerJoin("enrolments", (join) =>
+    .innerJoin("enrollments", (join) =>
       join
-        .onRef("enrolments.course_id", "=", "announcement_reads.course_id")
-        .onRef("enrolments.person_id", "=", "announcement_reads.person_id"),
+        .onRef("enrollments.course_id", "=", "announcement_reads.course_id")
+        .onRef("enrollments.person_id", "=", "announcement_reads.person_id"),
     )
     .select((each) => ["announcement_id", each.fn.countAll<number>().as("read")])
     .where("announcement_id", "in", ids)
-    .where("enrolments.role", "=", "student")
-    .where("enrolments.ended_at", "is", null)
+    .where("enrollments.role", "=", "student")
+    .where("enrollments.ended_at", "is", null)
     .groupBy("announcement_id")
     .execute();
   const read = new Map(rows.map((row) => [row.announcement_id, Number(row.read)]));

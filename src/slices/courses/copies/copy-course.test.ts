@@ -12,11 +12,11 @@ import { holdsNobody } from "#kernel/declare/person-life.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { blobGraceMs } from "#kernel/files/blob-holds.ts";
 import { assignmentsSlice } from "../../assignments/slice.ts";
-import { sampleImage } from "../../decks/fixtures.ts";
+import { sampleImage } from "../../slides/fixtures.ts";
 import { buildMaterial } from "../../materials/fixtures.ts";
 import type { Material } from "../../materials/schema.ts";
 import { materialsSlice } from "../../materials/slice.ts";
-import { queriesSlice } from "../../queries/slice.ts";
+import { forumSlice } from "../../forum/slice.ts";
 import { systemSlice } from "../../system/slice.ts";
 import { buildBareCourse, type Persona } from "../fixtures.ts";
 import type { Course, CourseCopy, CourseHeading, CourseModule, CourseOutline } from "../schema.ts";
@@ -49,7 +49,7 @@ const troublesome: Slice = {
   },
 };
 
-const slices = [materialsSlice, assignmentsSlice, queriesSlice, systemSlice, troublesome];
+const slices = [materialsSlice, assignmentsSlice, forumSlice, systemSlice, troublesome];
 
 eachCourse("copying a course", slices, (built) => {
   const call = async <Output = JsonObject>(persona: Persona, operation: string, input: object) =>
@@ -134,7 +134,7 @@ eachCourse("copying a course", slices, (built) => {
     assert.equal(assignment.instructions, `Read /courses/${newId}/materials/${newMaterial} first.`);
     const posted = await teach<{ items: unknown[] }>("courses.listAnnouncements", { courseId: newId });
     assert.equal(posted.items.length, 0, "announcements stay unless they are chosen");
-    const people = await teach<{ items: unknown[] }>("courses.listEnrolments", { courseId: newId });
+    const people = await teach<{ items: unknown[] }>("courses.listEnrollments", { courseId: newId });
     assert.equal(people.items.length, 1);
 
     // Both share the file, so it stays when the original is removed.
@@ -251,7 +251,7 @@ eachCourse("copying a course", slices, (built) => {
     const someId = some.course?.courseId ?? "";
     await teach("courses.publishCourse", { courseId: someId });
     const { student } = built().people;
-    await teach("courses.enrolPerson", { courseId: someId, email: student.email, role: "student" });
+    await teach("courses.enrollPerson", { courseId: someId, email: student.email, role: "student" });
     const contents = await call<{ items: Material[] }>("student", "materials.getCourseContents", {
       courseId: someId,
     });
@@ -338,7 +338,7 @@ eachCourse("copying a course", slices, (built) => {
       const found: string[] = [];
       for (const table of [
         "courses",
-        "enrolments",
+        "enrollments",
         "course_headings",
         "course_modules",
         "materials",

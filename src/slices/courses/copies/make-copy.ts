@@ -9,7 +9,7 @@ import { type JobRun, jobFor, lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { withTimeZone } from "../course/courses.ts";
 import { courseCopied, courseCreated } from "../events.ts";
-import { enrol } from "../members/enrolments.ts";
+import { enroll } from "../members/enrollments.ts";
 import { copyNotesMax } from "../schema.ts";
 import type { CourseCopiesTable, CoursesTables } from "../tables.ts";
 import { choicesOf, endCopy, makeCopyType } from "./copies.ts";
@@ -118,7 +118,7 @@ async function openCopy(step: Step<CoursesTables>, copy: CourseCopiesTable, summ
   emit(courseCreated, { courseId });
   emit(courseCopied, { courseId, sourceId });
   const teaches = await tx
-    .selectFrom("enrolments")
+    .selectFrom("enrollments")
     .select("id")
     .where("course_id", "=", sourceId)
     .where("person_id", "=", personId)
@@ -127,7 +127,7 @@ async function openCopy(step: Step<CoursesTables>, copy: CourseCopiesTable, summ
     .executeTakeFirst();
   // An admin who copies someone else's course manages it, but doesn't become its instructor.
   if (teaches !== undefined)
-    await enrol(step, { courseId, personId, role: "instructor", origin: "creator", by: personId });
+    await enroll(step, { courseId, personId, role: "instructor", origin: "creator", by: personId });
 }
 
 function chunksOf({ part, rows }: PlannedPart): Generator<readonly unknown[]> {

@@ -95,14 +95,14 @@ export async function findCourse(db: Db, actor: Actor, courseId: string): Promis
 const courseWithRole = prepared<CoursesTables>()((db, p: Parameter<{ courseId: string; personId: string }>) =>
   db
     .selectFrom("courses")
-    .leftJoin("enrolments", (join) =>
+    .leftJoin("enrollments", (join) =>
       join
-        .onRef("enrolments.course_id", "=", "courses.id")
-        .on("enrolments.person_id", "=", p("personId"))
-        .on("enrolments.ended_at", "is", null),
+        .onRef("enrollments.course_id", "=", "courses.id")
+        .on("enrollments.person_id", "=", p("personId"))
+        .on("enrollments.ended_at", "is", null),
     )
     .selectAll("courses")
-    .select("enrolments.role as role")
+    .select("enrollments.role as role")
     .where("courses.id", "=", p("courseId")),
 );
 
@@ -110,7 +110,7 @@ const courseWithRole = prepared<CoursesTables>()((db, p: Parameter<{ courseId: s
 export async function activeRole(db: Db, actor: Actor, courseId: string): Promise<CourseRole | null> {
   if (actor.kind !== "person") return null;
   const row = await db
-    .selectFrom("enrolments")
+    .selectFrom("enrollments")
     .select("role")
     .where("person_id", "=", actor.personId)
     .where("course_id", "=", courseId)

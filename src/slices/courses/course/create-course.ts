@@ -9,7 +9,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import { timeZoneField } from "#kernel/declare/time-zone-field.ts";
 import { schoolSettings } from "#slices/identity/api.ts";
 import { courseCreated } from "../events.ts";
-import { enrol } from "../members/enrolments.ts";
+import { enroll } from "../members/enrollments.ts";
 import { newJoinCode } from "../members/join-code.ts";
 import { mayCreateCourses } from "../policy.ts";
 import { Course, codeField, summaryField, termField, titleField } from "../schema.ts";
@@ -64,7 +64,7 @@ export const createCourse = operation({
     const by = changedBy(actor);
     const row = await addCourse({ ...context, by }, input);
     if (actor.kind !== "person" || !actor.roles.includes("instructor")) return courseOf(row, actor, null);
-    await enrol(context, {
+    await enroll(context, {
       courseId: row.id,
       personId: actor.personId,
       role: "instructor",

@@ -32,7 +32,7 @@ eachCourse("the life of a course", [], (built) => {
       ["student", "student"],
       ["observer", "observer"],
     ] as const)
-      await kernel.must(as("instructor"), "courses.enrolPerson", {
+      await kernel.must(as("instructor"), "courses.enrollPerson", {
         courseId,
         email: people[persona].email,
         role,

@@ -34,32 +34,32 @@ export const listCourses = operation({
     const personId = actor.kind === "person" ? actor.personId : "";
     let select = db
       .selectFrom("courses")
-      .leftJoin("enrolments", (join) =>
+      .leftJoin("enrollments", (join) =>
         join
-          .onRef("enrolments.course_id", "=", "courses.id")
-          .on("enrolments.person_id", "=", personId)
-          .on("enrolments.ended_at", "is", null),
+          .onRef("enrollments.course_id", "=", "courses.id")
+          .on("enrollments.person_id", "=", personId)
+          .on("enrollments.ended_at", "is", null),
       )
       .selectAll("courses")
-      .select("enrolments.role as role");
+      .select("enrollments.role as role");
     select = select.where("courses.trashed_at", "is", null).where("courses.staged", "=", 0);
     const shown = actor.kind === "person" ? actor.view?.courseId : undefined;
     if (shown != null) select = select.where("courses.id", "=", shown);
     const isPreview = actor.kind === "person" && actor.view?.preview !== undefined;
     if (input.view === "mine" && !isPreview)
       select = select
-        .where("enrolments.id", "is not", null)
+        .where("enrollments.id", "is not", null)
         // So that changes to other courses don't repeat the read.
         .where(
           "courses.id",
           "in",
-          db.selectFrom("enrolments").select("course_id").where("person_id", "=", personId),
+          db.selectFrom("enrollments").select("course_id").where("person_id", "=", personId),
         );
     if (!seesDrafts(actor) && !isPreview)
       select = select.where((each) =>
         each.or([
           each("courses.published", "=", 1),
-          ...(scopeTeaches(actor) ? [each("enrolments.role", "in", teachingRoles)] : []),
+          ...(scopeTeaches(actor) ? [each("enrollments.role", "in", teachingRoles)] : []),
         ]),
       );
     if (input.term !== undefined) select = select.where("courses.term_key", "=", foldKey(input.term));

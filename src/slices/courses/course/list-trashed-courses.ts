@@ -25,10 +25,10 @@ export const listTrashedCourses = operation({
       .orderBy("courses.id", "desc");
     if (!seesDrafts(actor))
       select = select
-        .innerJoin("enrolments", "enrolments.course_id", "courses.id")
-        .where("enrolments.person_id", "=", actor.kind === "person" ? actor.personId : "")
-        .where("enrolments.ended_at", "is", null)
-        .where("enrolments.role", "=", "instructor");
+        .innerJoin("enrollments", "enrollments.course_id", "courses.id")
+        .where("enrollments.person_id", "=", actor.kind === "person" ? actor.personId : "")
+        .where("enrollments.ended_at", "is", null)
+        .where("enrollments.role", "=", "instructor");
     if (input.cursor !== undefined) {
       const [at, id] = decodeCursor(input.cursor, ["integer", "text"]);
       select = select.where((each) =>

@@ -52,8 +52,8 @@ export async function coursesOf(
   const previewed = actor.view?.preview === undefined ? null : actor.view.courseId;
   if (previewed !== null) return [{ courseId: previewed, role: "student" }];
   const rows = await tablesOf<CoursesTables>(database)
-    .selectFrom("enrolments")
-    .innerJoin("courses", "courses.id", "enrolments.course_id")
+    .selectFrom("enrollments")
+    .innerJoin("courses", "courses.id", "enrollments.course_id")
     .select(["course_id", "role", "published", "staged", "trashed_at as trashedAt"])
     .where("person_id", "=", actor.personId)
     .where("ended_at", "is", null)
@@ -94,12 +94,12 @@ export async function isLiveCourse(database: Database, courseId: string): Promis
 /** The courses that a person teaches, as instructor or teaching assistant, newest first. For FacultyLogin. */
 export async function coursesTaughtBy(database: Database, personId: string): Promise<TaughtCourse[]> {
   const rows = await tablesOf<CoursesTables>(database)
-    .selectFrom("enrolments")
-    .innerJoin("courses", "courses.id", "enrolments.course_id")
+    .selectFrom("enrollments")
+    .innerJoin("courses", "courses.id", "enrollments.course_id")
     .select(["courses.id as id", "courses.code as code", "courses.title as title", "courses.term as term"])
-    .where("enrolments.person_id", "=", personId)
-    .where("enrolments.ended_at", "is", null)
-    .where("enrolments.role", "in", ["instructor", "teaching_assistant"])
+    .where("enrollments.person_id", "=", personId)
+    .where("enrollments.ended_at", "is", null)
+    .where("enrollments.role", "in", ["instructor", "teaching_assistant"])
     .where("courses.trashed_at", "is", null)
     .where("courses.staged", "=", 0)
     .orderBy("courses.id", "desc")

@@ -53,16 +53,16 @@ export const distributeGroupMembers = operation({
       .execute();
     if (rooms.length === 0) throw new Refusal("no_groups", "This set has no groups yet. Add some first.");
     const waiting = await tx
-      .selectFrom("enrolments")
+      .selectFrom("enrollments")
       .leftJoin("group_members", (join) =>
         join
-          .onRef("group_members.person_id", "=", "enrolments.person_id")
+          .onRef("group_members.person_id", "=", "enrollments.person_id")
           .on("group_members.group_set_id", "=", set.id),
       )
-      .select("enrolments.person_id as personId")
-      .where("enrolments.course_id", "=", set.course_id)
-      .where("enrolments.role", "=", "student")
-      .where("enrolments.ended_at", "is", null)
+      .select("enrollments.person_id as personId")
+      .where("enrollments.course_id", "=", set.course_id)
+      .where("enrollments.role", "=", "student")
+      .where("enrollments.ended_at", "is", null)
       .where("group_members.person_id", "is", null)
       .execute();
     const seed = input.seed ?? Buffer.from(random(4)).readUInt32BE();

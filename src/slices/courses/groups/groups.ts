@@ -59,7 +59,7 @@ export async function groupSetsOf(
     .groupBy("group_set_id")
     .execute();
   const { students } = await db
-    .selectFrom("enrolments")
+    .selectFrom("enrollments")
     .select((each) => each.fn.countAll<number>().as("students"))
     .where("course_id", "=", first.course_id)
     .where("role", "=", "student")

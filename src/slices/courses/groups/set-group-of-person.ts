@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import { findEnrolment } from "../members/enrolments.ts";
+import { findEnrollment } from "../members/enrollments.ts";
 import { idField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { changedBy } from "../versions.ts";
@@ -38,8 +38,8 @@ export const setGroupOfPerson = operation({
       await leaveGroup(context, where, changedBy(actor));
       return groupSetOf(tx, set, { actor, now });
     }
-    const enrolment = await findEnrolment(tx, set.course_id, personId);
-    if (enrolment === null || enrolment.ended_at !== null || enrolment.role !== "student")
+    const enrollment = await findEnrollment(tx, set.course_id, personId);
+    if (enrollment === null || enrollment.ended_at !== null || enrollment.role !== "student")
       throw new Refusal("not_a_student", "Only students of the course can be in its groups.");
     const group = await tx
       .selectFrom("course_groups")

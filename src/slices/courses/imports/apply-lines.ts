@@ -10,9 +10,9 @@ import { membersImported } from "../events.ts";
 import { membershipIn, placeInGroup } from "../groups/group-members.ts";
 import { groupMembersMax, groupsMax } from "../groups/group-schema.ts";
 import { insertGroups } from "../groups/groups.ts";
-import { endNow, enrol, findEnrolment, memberCount } from "../members/enrolments.ts";
+import { endNow, enroll, findEnrollment, memberCount } from "../members/enrollments.ts";
 import { managesCourseOfImport } from "../members/member-policy.ts";
-import { enrolmentsMax } from "../schema.ts";
+import { enrollmentsMax } from "../schema.ts";
 import { ensureSections, sectionNamesIn } from "../sections/named-sections.ts";
 import { setSections } from "../sections/section-members.ts";
 import type { CoursesTables } from "../tables.ts";
@@ -114,11 +114,11 @@ async function bringIn(
   personId: string,
 ): Promise<Applied> {
   const courseId = row.course_id;
-  if (line.outcome !== "change" && (await memberCount(step.tx, courseId)) >= enrolmentsMax)
-    return skip(`A course can have at most ${enrolmentsMax} people.`);
+  if (line.outcome !== "change" && (await memberCount(step.tx, courseId)) >= enrollmentsMax)
+    return skip(`A course can have at most ${enrollmentsMax} people.`);
   const role = line.role ?? "student";
   const by = row.applied_by ?? row.made_by;
-  await enrol(step, { courseId, personId, role, origin: "import", originId: row.id, by });
+  await enroll(step, { courseId, personId, role, origin: "import", originId: row.id, by });
   if (line.sections != null)
     try {
       const ids = await ensureSections(step, courseId, sectionNamesIn(line.sections));
@@ -184,8 +184,8 @@ async function invite(
       "This person was added to the school after the preview. Import the file again to enroll them.",
     );
   if (row.invite_unknown === 0 || line.name === "") return applied;
-  if ((await memberCount(step.tx, row.course_id)) >= enrolmentsMax)
-    return skip(`A course can have at most ${enrolmentsMax} people.`);
+  if ((await memberCount(step.tx, row.course_id)) >= enrollmentsMax)
+    return skip(`A course can have at most ${enrollmentsMax} people.`);
   const { name, email } = line;
   const personId = await inviteNewcomer(step, { name, email, byMail: row.by_mail === 1 });
   if (personId === null) return changedMeanwhile;
@@ -193,15 +193,15 @@ async function invite(
 }
 
 async function remove(step: ImportStep, row: MemberImportsTable, line: Line): Promise<Applied> {
-  const enrolment = await findEnrolment(step.tx, row.course_id, line.person_id ?? "");
-  if (enrolment === null || enrolment.ended_at !== null || enrolment.role !== "student")
+  const enrollment = await findEnrollment(step.tx, row.course_id, line.person_id ?? "");
+  if (enrollment === null || enrollment.ended_at !== null || enrollment.role !== "student")
     return changedMeanwhile;
-  await endNow(step, enrolment, row.applied_by ?? row.made_by);
+  await endNow(step, enrollment, row.applied_by ?? row.made_by);
   await step.tx
     .updateTable("course_roster")
     .set({ removed: 1 })
     .where("course_id", "=", row.course_id)
-    .where("person_id", "=", enrolment.person_id)
+    .where("person_id", "=", enrollment.person_id)
     .execute();
   return applied;
 }

@@ -26,7 +26,7 @@ import type { MemberImportOutcome } from "./schema.ts";
 /** Column titles. */
 export const memberColumns = {
   ...personColumns,
-  role: ["courserole", "enrollmentrole", "enrolmentrole", ...roleColumn],
+  role: ["courserole", "enrollmentrole", "enrollmentrole", ...roleColumn],
   group: ["group", "groupname", "groups", "gruppe", "gruppen", "groupe", "groupes", "grupo", "grupos"],
   section: [
     ...["section", "sections", "sectionname", "class", "klasse", "abschnitt", "kursgruppe"],
@@ -52,7 +52,7 @@ export interface Present {
   /** Whether their account is active. */
   readonly hasAccount: boolean;
   /** Null if they were never in the course. */
-  readonly enrolment: { readonly role: CourseRole; readonly ended: boolean } | null;
+  readonly enrollment: { readonly role: CourseRole; readonly ended: boolean } | null;
   readonly sections?: string | undefined;
   /** Their group in the set that the import is for. */
   readonly group: string | null;
@@ -154,25 +154,25 @@ export function decideMember(wanted: Wanted, present: Present | null, base: Base
           ? "No one at the school has this email address. To invite them, add a name to the file."
           : "No one at the school has this email address.",
     };
-  const { enrolment } = present;
+  const { enrollment } = present;
   const as = (outcome: MemberImportOutcome, reason: string): Decision => ({
     outcome,
-    role: enrolment?.role ?? null,
+    role: enrollment?.role ?? null,
     group: present.group,
     reason,
   });
   if (!present.hasAccount) return as("invalid", "This person's account is deactivated. Ask an admin.");
-  if (enrolment === null || enrolment.ended) {
-    if (enrolment !== null && base !== null && !base.removed)
+  if (enrollment === null || enrollment.ended) {
+    if (enrollment !== null && base !== null && !base.removed)
       return as(
         "kept",
         "An instructor removed this person from the course. An import doesn't add them again.",
       );
-    const added = role ?? enrolment?.role ?? "student";
-    const reason = enrolment === null ? null : "Was in the course before.";
+    const added = role ?? enrollment?.role ?? "student";
+    const reason = enrollment === null ? null : "Was in the course before.";
     return { outcome: "add", role: added, group: groupOf(added, group), reason };
   }
-  return decideEnrolled(wanted, { ...present, role: enrolment.role }, base);
+  return decideEnrolled(wanted, { ...present, role: enrollment.role }, base);
 }
 
 function decideEnrolled(

@@ -24,8 +24,8 @@ export async function membersByEmail(
   const people = await peopleByEmails(db, emails);
   const ids = [...people.values()].map(({ id }) => id);
   if (ids.length === 0) return new Map();
-  const enrolments = await db
-    .selectFrom("enrolments")
+  const enrollments = await db
+    .selectFrom("enrollments")
     .select(["person_id", "role", "ended_at"])
     .where("course_id", "=", courseId)
     .where("person_id", "in", ids)
@@ -47,12 +47,12 @@ export async function membersByEmail(
           .where("group_members.person_id", "in", ids)
           .execute();
   const sections = await sectionTexts(db, courseId, ids);
-  const enrolmentOf = new Map(enrolments.map((row) => [row.person_id, row]));
+  const enrollmentOf = new Map(enrollments.map((row) => [row.person_id, row]));
   const baseOf = new Map(bases.map((row) => [row.person_id, row]));
   const groupOf = new Map(groups.map(({ personId, name }) => [personId, name]));
   return new Map(
     [...people].map(([email, { id, name, active }]) => {
-      const enrolment = enrolmentOf.get(id);
+      const enrollment = enrollmentOf.get(id);
       const base = baseOf.get(id);
       return [
         email,
@@ -61,8 +61,10 @@ export async function membersByEmail(
           name,
           present: {
             hasAccount: active,
-            enrolment:
-              enrolment === undefined ? null : { role: enrolment.role, ended: enrolment.ended_at !== null },
+            enrollment:
+              enrollment === undefined
+                ? null
+                : { role: enrollment.role, ended: enrollment.ended_at !== null },
             group: groupOf.get(id) ?? null,
             sections: sections?.get(id),
           },

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { tokenOf } from "#kernel/testing.ts";
 import { type BuiltCourse, buildBareCourse, type Persona } from "../fixtures.ts";
-import type { Course, Enrolment } from "../schema.ts";
+import type { Course, Enrollment } from "../schema.ts";
 import { sectionTexts } from "../sections/named-sections.ts";
 import { eachCourse } from "../testing.ts";
 import type { MemberImport } from "./schema.ts";
@@ -47,7 +47,7 @@ async function openMemberImport({ test, people }: BuiltCourse, code: string) {
     ).items;
   const members = async (more: object = {}) =>
     (
-      await test.must<{ items: Enrolment[] }>(as("instructor"), "courses.listEnrolments", {
+      await test.must<{ items: Enrollment[] }>(as("instructor"), "courses.listEnrollments", {
         courseId,
         order: "name",
         ...more,
@@ -153,7 +153,7 @@ eachCourse("imports of a course's members", [], (built) => {
     const { courseId, preview, apply, members, refused, as } = await openMemberImport(built(), "ROSTER-3");
     const both = `email\n${people.student.email}\n${people.classmate.email}\n`;
     await apply((await preview(both)).importId);
-    await kernel.must(as("instructor"), "courses.enrolPerson", {
+    await kernel.must(as("instructor"), "courses.enrollPerson", {
       courseId,
       email: people.observer.email,
       role: "student",
@@ -187,13 +187,13 @@ eachCourse("imports of a course's members", [], (built) => {
     const { courseId, preview, apply, lines, members, as } = await openMemberImport(built(), "ROSTER-5");
     const file = `email,role\n${people.student.email},student\n${people.classmate.email},student\n`;
     await apply((await preview(file)).importId);
-    await kernel.must(as("instructor"), "courses.enrolPerson", {
+    await kernel.must(as("instructor"), "courses.enrollPerson", {
       courseId,
       email: people.student.email,
       role: "teaching_assistant",
     });
     const taken = (await members()).find(({ email }) => email === people.classmate.email);
-    await kernel.must(as("instructor"), "courses.endEnrolment", { enrolmentId: taken?.enrolmentId ?? "" });
+    await kernel.must(as("instructor"), "courses.endEnrollment", { enrollmentId: taken?.enrollmentId ?? "" });
     const one = await preview(file);
     assert.equal(one.kept, 2);
     assert.match((await lines(one.importId, "kept"))[1]?.reason ?? "", /removed this person from the course/);
@@ -205,7 +205,7 @@ eachCourse("imports of a course's members", [], (built) => {
     const { people, test: kernel } = built();
     const { courseId, preview, apply, as } = await openMemberImport(built(), "ROSTER-6");
     const one = await preview(`email\n${people.student.email}\n=1+1\n`);
-    await kernel.must(as("instructor"), "courses.enrolPerson", {
+    await kernel.must(as("instructor"), "courses.enrollPerson", {
       courseId,
       email: people.student.email,
       role: "observer",

@@ -8,8 +8,8 @@ import type { NewLine, PreviewContext } from "#kernel/imports/spec.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { foldKey } from "../course/keys.ts";
 import { groupsMax } from "../groups/group-schema.ts";
-import { memberCount } from "../members/enrolments.ts";
-import { enrolmentsMax } from "../schema.ts";
+import { memberCount } from "../members/enrollments.ts";
+import { enrollmentsMax } from "../schema.ts";
 import type { CoursesTables } from "../tables.ts";
 import { decideMember, type MemberColumn, memberColumns, readMemberRow } from "./decisions.ts";
 import { membersByEmail } from "./known-members.ts";
@@ -68,7 +68,7 @@ async function beginReading(db: Db, row: MemberImportsTable): Promise<Reading> {
     lineByEmail: new Map(),
     groups: new Set(groups.map(({ name_key }) => name_key)),
     groupsBefore: groups.length,
-    room: enrolmentsMax - (await memberCount(db, row.course_id)),
+    room: enrollmentsMax - (await memberCount(db, row.course_id)),
   };
 }
 
@@ -103,7 +103,7 @@ async function compare(db: Db, rows: readonly TableRow<MemberColumn>[], reading:
     const member = known.get(wanted.email);
     const decision = decideMember(wanted, member?.present ?? null, member?.base ?? null);
     if (decision.outcome === "add" && reading.room-- <= 0)
-      return invalid(`A course can have at most ${enrolmentsMax} people.`);
+      return invalid(`A course can have at most ${enrollmentsMax} people.`);
     const isNewGroup = decision.group !== null && !reading.groups.has(foldKey(decision.group));
     if (isNewGroup && ["add", "change", "unknown"].includes(decision.outcome)) {
       if (reading.groups.size >= groupsMax) return invalid(`A set can have at most ${groupsMax} groups.`);
@@ -130,16 +130,16 @@ async function compare(db: Db, rows: readonly TableRow<MemberColumn>[], reading:
 async function missing(db: Db, memberImport: MemberImportsTable, after: string): Promise<NewRow[]> {
   const found = await db
     .selectFrom("course_roster")
-    .innerJoin("enrolments", (join) =>
+    .innerJoin("enrollments", (join) =>
       join
-        .onRef("enrolments.person_id", "=", "course_roster.person_id")
-        .onRef("enrolments.course_id", "=", "course_roster.course_id"),
+        .onRef("enrollments.person_id", "=", "course_roster.person_id")
+        .onRef("enrollments.course_id", "=", "course_roster.course_id"),
     )
-    .select(["course_roster.person_id as personId", "enrolments.role as role"])
+    .select(["course_roster.person_id as personId", "enrollments.role as role"])
     .where("course_roster.course_id", "=", memberImport.course_id)
     .where("course_roster.person_id", ">", after)
     .where("course_roster.removed", "=", 0)
-    .where("enrolments.ended_at", "is", null)
+    .where("enrollments.ended_at", "is", null)
     .where((each) =>
       each.not(
         each.exists(

@@ -8,7 +8,7 @@ import { courseArchived } from "../access/decide-in-course.ts";
 import { addCourse } from "../course/create-course.ts";
 import { foldKey } from "../course/keys.ts";
 import { changeCourse } from "../course/update-course.ts";
-import { endNow, enrol, findEnrolment, requireOtherInstructor } from "../members/enrolments.ts";
+import { endNow, enroll, findEnrollment, requireOtherInstructor } from "../members/enrollments.ts";
 import { ensureSections, sectionNamesIn, sectionTexts } from "../sections/named-sections.ts";
 import { setSections } from "../sections/section-members.ts";
 import type { CoursesTables } from "../tables.ts";
@@ -80,7 +80,7 @@ export const syncedCourses: SyncedRecord<CourseFields> = {
     changeCourse(ownStep(step), await requireOpenCourse(step.tx, id), fields),
 };
 
-export type EnrolmentFields = {
+export type EnrollmentFields = {
   readonly courseId: string;
   readonly personId: string;
   readonly role: CourseRole;
@@ -89,33 +89,33 @@ export type EnrolmentFields = {
   readonly sections?: string;
 };
 
-async function saveEnrolment(
+async function saveEnrollment(
   given: SyncStep,
-  { status, sections, ...who }: EnrolmentFields,
+  { status, sections, ...who }: EnrollmentFields,
 ): Promise<string> {
   const step = ownStep(given);
   await requireOpenCourse(step.tx, who.courseId);
   if (status === "active") {
     const ids =
       sections === undefined ? null : await ensureSections(step, who.courseId, sectionNamesIn(sections));
-    const { id } = await enrol(step, { ...who, origin: "import", by: step.by });
+    const { id } = await enroll(step, { ...who, origin: "import", by: step.by });
     if (ids !== null) await setSections(step, who.courseId, new Map([[who.personId, ids]]));
     return id;
   }
-  const row = present(await findEnrolment(step.tx, who.courseId, who.personId), "the caller has loaded it");
+  const row = present(await findEnrollment(step.tx, who.courseId, who.personId), "the caller has loaded it");
   if (row.ended_at !== null) return row.id;
   if (row.role === "instructor") await requireOtherInstructor(step.tx, row);
   return (await endNow(step, row, step.by)).id;
 }
 
-export const syncedEnrolments: SyncedRecord<EnrolmentFields> = {
+export const syncedEnrollments: SyncedRecord<EnrollmentFields> = {
   async load(database, ids) {
     const rows = await own(database)
-      .selectFrom("enrolments")
+      .selectFrom("enrollments")
       .select(["id", "course_id as courseId", "person_id as personId", "role", "ended_at"])
       .where("id", "in", ids)
       .execute();
-    const loaded = new Map<string, EnrolmentFields>();
+    const loaded = new Map<string, EnrollmentFields>();
     for (const [courseId, members] of Map.groupBy(rows, (row) => row.courseId)) {
       const texts = await sectionTexts(
         database,
@@ -134,7 +134,7 @@ export const syncedEnrolments: SyncedRecord<EnrolmentFields> = {
     return loaded;
   },
   match: async (database, { courseId, personId }) =>
-    (await findEnrolment(own(database), courseId, personId))?.id ?? null,
-  create: saveEnrolment,
-  update: async (step, _id, fields) => void (await saveEnrolment(step, fields)),
+    (await findEnrollment(own(database), courseId, personId))?.id ?? null,
+  create: saveEnrollment,
+  update: async (step, _id, fields) => void (await saveEnrollment(step, fields)),
 };

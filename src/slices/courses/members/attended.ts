@@ -49,12 +49,12 @@ async function enrolledCourses(
 ): Promise<AttendedCourse[]> {
   const db = tablesOf<CoursesTables>(database);
   const rows = await db
-    .selectFrom("enrolments")
-    .innerJoin("courses", "courses.id", "enrolments.course_id")
+    .selectFrom("enrollments")
+    .innerJoin("courses", "courses.id", "enrollments.course_id")
     .selectAll("courses")
-    .select("enrolments.role as role")
-    .where("enrolments.person_id", "=", personId)
-    .where("enrolments.ended_at", "is", null)
+    .select("enrollments.role as role")
+    .where("enrollments.person_id", "=", personId)
+    .where("enrollments.ended_at", "is", null)
     .orderBy("courses.id")
     .execute();
   return (await withTimeZone(db, rows)).flatMap((row) => {

@@ -28,7 +28,7 @@ export function newLinkSecret(
 
 /** The complete link. The secret comes after `#`, which browsers don't send, so it doesn't end up in logs. */
 export function addressOfLink(services: Services, secretId: string): string {
-  return `${services.publicUrl()}/enrol#${tokenOf(services, secretId)}`;
+  return `${services.publicUrl()}/enroll#${tokenOf(services, secretId)}`;
 }
 
 function tokenOf({ tokens }: Pick<Services, "tokens">, secretId: string): string {

@@ -27,7 +27,7 @@ export async function courseOffering(database: Database, courseId: string): Prom
   };
 }
 
-export interface StudentEnrolment {
+export interface StudentEnrollment {
   readonly personId: string;
   readonly since: number;
   /** Null if they are still enrolled. */
@@ -37,18 +37,18 @@ export interface StudentEnrolment {
 }
 
 /** Everyone who is or was a student of the course. */
-export async function studentEnrolments(database: Database, courseId: string): Promise<StudentEnrolment[]> {
+export async function studentEnrollments(database: Database, courseId: string): Promise<StudentEnrollment[]> {
   const db = tablesOf<CoursesTables>(database);
   const rows = await db
-    .selectFrom("enrolments")
+    .selectFrom("enrollments")
     .select(["person_id as personId", "since", "ended_at as leftAt"])
     .where("course_id", "=", courseId)
     .where("role", "=", "student")
     .orderBy("id")
     .execute();
   const others = await db
-    .selectFrom("enrolments")
-    .innerJoin("courses", "courses.id", "enrolments.course_id")
+    .selectFrom("enrollments")
+    .innerJoin("courses", "courses.id", "enrollments.course_id")
     .select(["person_id", "since"])
     .where("code_key", "in", db.selectFrom("courses").select("code_key").where("id", "=", courseId))
     .where("course_id", "!=", courseId)
@@ -56,7 +56,7 @@ export async function studentEnrolments(database: Database, courseId: string): P
     .where(
       "person_id",
       "in",
-      db.selectFrom("enrolments").select("person_id").where("course_id", "=", courseId),
+      db.selectFrom("enrollments").select("person_id").where("course_id", "=", courseId),
     )
     .execute();
   const byPerson = Map.groupBy(others, ({ person_id }) => person_id);
@@ -81,8 +81,8 @@ export async function coursesTakenBy(
 ): Promise<TakenCourse[]> {
   if (personIds.length === 0) return [];
   return tablesOf<CoursesTables>(database)
-    .selectFrom("enrolments")
-    .innerJoin("courses", "courses.id", "enrolments.course_id")
+    .selectFrom("enrollments")
+    .innerJoin("courses", "courses.id", "enrollments.course_id")
     .select(["person_id as personId", "course_id as courseId", "code_key as codeKey", "title", "since"])
     .where("person_id", "in", personIds)
     .where("role", "=", "student")
@@ -90,7 +90,7 @@ export async function coursesTakenBy(
     .where("published", "=", 1)
     .where("trashed_at", "is", null)
     .orderBy("since")
-    .orderBy("enrolments.id")
+    .orderBy("enrollments.id")
     .execute();
 }
 
@@ -101,7 +101,7 @@ export async function enrolledPeopleAfter(
   limit: number,
 ): Promise<string[]> {
   const rows = await tablesOf<CoursesTables>(database)
-    .selectFrom("enrolments")
+    .selectFrom("enrollments")
     .select("person_id")
     .distinct()
     .where("person_id", ">", after)

@@ -7,7 +7,7 @@ import { setSections } from "../sections/section-members.ts";
 import { operation } from "../tables.ts";
 import { linkTokenField } from "./course-link-schema.ts";
 import { findLink, linkRefusals, usableLink } from "./course-links.ts";
-import { enrol, findEnrolment } from "./enrolments.ts";
+import { enroll, findEnrollment } from "./enrollments.ts";
 
 /**
  * Enrolls you with the link's role and section. If you're already in the course, nothing changes and the link isn't
@@ -22,25 +22,28 @@ export const joinByLink = operation({
   policy: signedIn,
   refusals: {
     ...linkRefusals,
-    enrolment_ended: "failed_precondition",
+    enrollment_ended: "failed_precondition",
     course_full: "failed_precondition",
   },
   async handle(context) {
     const { input, actor, tx, now } = context;
     const { personId } = personOf(actor);
     const found = await findLink(tx, input.linkToken);
-    const known = found === null ? null : await findEnrolment(tx, found.course.id, personId);
+    const known = found === null ? null : await findEnrollment(tx, found.course.id, personId);
     // Members can also get to the course with an expired link.
     if (found !== null && known?.ended_at === null) return findCourse(tx, actor, found.course.id);
     const { link, course } = await usableLink(tx, input.linkToken, now);
     if (known?.ended_at != null)
-      throw new Refusal("enrolment_ended", "You've left this course. Ask an instructor to enroll you again.");
+      throw new Refusal(
+        "enrollment_ended",
+        "You've left this course. Ask an instructor to enroll you again.",
+      );
     await tx
       .updateTable("course_links")
       .set({ uses: link.uses + 1 })
       .where("id", "=", link.id)
       .execute();
-    await enrol(context, {
+    await enroll(context, {
       courseId: course.id,
       personId,
       role: link.role,

@@ -5,7 +5,7 @@ import { courseArchived } from "../access/decide-in-course.ts";
 import { findCourse } from "../course/courses.ts";
 import { Course, joinAttemptsMax, joinAttemptsWindowMs } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { enrol, enrolmentEndedRefusal, findEnrolment } from "./enrolments.ts";
+import { enroll, enrollmentEndedRefusal, findEnrollment } from "./enrollments.ts";
 import { readJoinCode } from "./join-code.ts";
 
 /** Enrolls you as a student with a join code. If you're already in the course, nothing changes. */
@@ -24,7 +24,7 @@ export const joinCourse = operation({
   policy: signedIn,
   refusals: {
     unknown_join_code: "not_found",
-    enrolment_ended: "failed_precondition",
+    enrollment_ended: "failed_precondition",
     course_not_open: "failed_precondition",
     course_archived: "failed_precondition",
     course_full: "failed_precondition",
@@ -76,11 +76,11 @@ export const joinCourse = operation({
         "course_not_open",
         "This course isn't open yet. Keep the code and try again when your instructor says so.",
       );
-    const known = await findEnrolment(tx, course.id, personId);
+    const known = await findEnrollment(tx, course.id, personId);
     // People who were removed from a course can't come back with the public code.
-    if (known !== null && known.ended_at !== null) throw enrolmentEndedRefusal();
+    if (known !== null && known.ended_at !== null) throw enrollmentEndedRefusal();
     if (known === null)
-      await enrol(context, {
+      await enroll(context, {
         courseId: course.id,
         personId,
         role: "student",

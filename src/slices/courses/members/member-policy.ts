@@ -4,15 +4,15 @@ import { courseRow } from "../access/course-row.ts";
 import { onlyManagers } from "../access/decide-in-course.ts";
 import type { CoursesTables } from "../tables.ts";
 
-const enrolmentRows = courseRow<CoursesTables>()({
-  table: "enrolments",
-  noun: "enrolment",
-  idField: "enrolmentId",
+const enrollmentRows = courseRow<CoursesTables>()({
+  table: "enrollments",
+  noun: "enrollment",
+  idField: "enrollmentId",
 });
 
 /** People who manage the course of the enrollment. */
-export const managesCourseOfEnrolment = enrolmentRows.policy(
-  "manages the course of the enrolment",
+export const managesCourseOfEnrollment = enrollmentRows.policy(
+  "manages the course of the enrollment",
   onlyManagers,
 );
 

@@ -18,7 +18,7 @@ export async function membersOfCourse(
   },
 ): Promise<{ readonly personIds: readonly string[]; readonly next: string | null }> {
   const rows = await tablesOf<CoursesTables>(database)
-    .selectFrom("enrolments")
+    .selectFrom("enrollments")
     .select(["id", "person_id"])
     .where("course_id", "=", page.courseId)
     .where("role", "in", page.roles)
@@ -34,7 +34,7 @@ export async function membersOfCourse(
 /** The current instructors and teaching assistants of the course. */
 export async function courseStaff(database: Database, courseId: string): Promise<readonly string[]> {
   const rows = await tablesOf<CoursesTables>(database)
-    .selectFrom("enrolments")
+    .selectFrom("enrollments")
     .select("person_id")
     .where("course_id", "=", courseId)
     .where("role", "in", ["instructor", "teaching_assistant"])
@@ -46,7 +46,7 @@ export async function courseStaff(database: Database, courseId: string): Promise
 /** The ids of everyone who is or was in the course, in any role, as a subquery. */
 export function everEnrolledQuery(database: Database, courseId: string) {
   return tablesOf<CoursesTables>(database)
-    .selectFrom("enrolments")
+    .selectFrom("enrollments")
     .select("person_id")
     .where("course_id", "=", courseId);
 }
@@ -57,7 +57,7 @@ export async function courseStudents(
   courseId: string,
 ): Promise<readonly { readonly personId: string; readonly isEnrolled: boolean }[]> {
   const rows = await tablesOf<CoursesTables>(database)
-    .selectFrom("enrolments")
+    .selectFrom("enrollments")
     .select(["person_id", "ended_at"])
     .where("course_id", "=", courseId)
     .where("role", "=", "student")

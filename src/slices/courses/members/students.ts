@@ -15,7 +15,7 @@ export async function roleOf(
   personId: string,
 ): Promise<CourseRole | null> {
   const row = await tablesOf<CoursesTables>(database)
-    .selectFrom("enrolments")
+    .selectFrom("enrollments")
     .select("role")
     .where("person_id", "=", personId)
     .where("course_id", "=", courseId)
@@ -25,13 +25,13 @@ export async function roleOf(
 }
 
 /** The enrollment of a person in a course, active or ended, or null. */
-export async function enrolmentIn(
+export async function enrollmentIn(
   database: Database,
   courseId: string,
   personId: string,
 ): Promise<{ readonly role: CourseRole; readonly isActive: boolean } | null> {
   const row = await tablesOf<CoursesTables>(database)
-    .selectFrom("enrolments")
+    .selectFrom("enrollments")
     .select(["role", "ended_at"])
     .where("person_id", "=", personId)
     .where("course_id", "=", courseId)
@@ -46,13 +46,13 @@ export async function studiesAtPresent(
   personId: string,
 ): Promise<boolean> {
   const row = await tablesOf<CoursesTables>(database)
-    .selectFrom("enrolments")
-    .innerJoin("courses", "courses.id", "enrolments.course_id")
+    .selectFrom("enrollments")
+    .innerJoin("courses", "courses.id", "enrollments.course_id")
     .select(["published", "staged", "trashed_at as trashedAt"])
-    .where("enrolments.person_id", "=", personId)
-    .where("enrolments.course_id", "=", courseId)
-    .where("enrolments.role", "=", "student")
-    .where("enrolments.ended_at", "is", null)
+    .where("enrollments.person_id", "=", personId)
+    .where("enrollments.course_id", "=", courseId)
+    .where("enrollments.role", "=", "student")
+    .where("enrollments.ended_at", "is", null)
     .executeTakeFirst();
   return row !== undefined && studies(limitByCourseState({ kind: "member", role: "student" }, row));
 }
@@ -65,7 +65,7 @@ export async function rolesIn(
 ): Promise<ReadonlyMap<string, CourseRole>> {
   if (personIds.length === 0) return new Map();
   const rows = await tablesOf<CoursesTables>(database)
-    .selectFrom("enrolments")
+    .selectFrom("enrollments")
     .select(["person_id", "role"])
     .where("course_id", "=", courseId)
     .where("person_id", "in", personIds)
@@ -110,7 +110,7 @@ export async function studentsByName(
 /** The ids of the active students of a course. */
 export async function studentIdsOf(database: Database, courseId: string): Promise<ReadonlySet<string>> {
   const rows = await tablesOf<CoursesTables>(database)
-    .selectFrom("enrolments")
+    .selectFrom("enrollments")
     .select("person_id")
     .where("course_id", "=", courseId)
     .where("role", "=", "student")
@@ -123,10 +123,10 @@ export async function studentIdsOf(database: Database, courseId: string): Promis
 export async function studentsSince(
   database: Database,
   courseId: string,
-): Promise<{ readonly enrolmentId: string; readonly personId: string; readonly since: number }[]> {
+): Promise<{ readonly enrollmentId: string; readonly personId: string; readonly since: number }[]> {
   return tablesOf<CoursesTables>(database)
-    .selectFrom("enrolments")
-    .select(["id as enrolmentId", "person_id as personId", "since"])
+    .selectFrom("enrollments")
+    .select(["id as enrollmentId", "person_id as personId", "since"])
     .where("course_id", "=", courseId)
     .where("role", "=", "student")
     .where("ended_at", "is", null)
@@ -141,7 +141,7 @@ export async function joinedAt(
 ): Promise<(courseId: string, personId: string) => number> {
   if (courseIds.length === 0 || personIds.length === 0) return () => 0;
   const rows = await tablesOf<CoursesTables>(database)
-    .selectFrom("enrolments")
+    .selectFrom("enrollments")
     .select(["course_id", "person_id", "since"])
     .where("course_id", "in", courseIds)
     .where("person_id", "in", personIds)
@@ -156,7 +156,7 @@ export async function joinedAt(
  */
 export function studentsQuery(database: Database, courseId: string) {
   return tablesOf<CoursesTables>(database)
-    .selectFrom("enrolments")
+    .selectFrom("enrollments")
     .select((each) => [
       "person_id as personId",
       each.fn.max<0 | 1>(each.case().when("ended_at", "is", null).then(1).else(0).end()).as("isEnrolled"),

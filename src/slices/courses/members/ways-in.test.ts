@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { dayMs } from "#base/time-units.ts";
 import { type BuiltCourse, buildBareCourse, type Persona } from "../fixtures.ts";
-import type { Course, Enrolment } from "../schema.ts";
+import type { Course, Enrollment } from "../schema.ts";
 import { eachCourse } from "../testing.ts";
 import type { CourseLink } from "./course-link-schema.ts";
 
@@ -27,16 +27,17 @@ async function openWays({ test: kernel, people }: BuiltCourse, code: string) {
   const link = (more: object = {}) =>
     must<Shown>("instructor", "courses.createCourseLink", { courseId, label: "Guests 🎓", ...more });
   const members = async (more: object = {}) =>
-    (await must<{ items: Enrolment[] }>("instructor", "courses.listEnrolments", { courseId, ...more })).items;
+    (await must<{ items: Enrollment[] }>("instructor", "courses.listEnrollments", { courseId, ...more }))
+      .items;
   return { course, courseId, must, outcome: outcomeOf, link, members };
 }
 
 eachCourse("ways into a course", [], (built) => {
-  test("a link says where it leads to anyone, enrols who is signed in, once, and knows who came by it", async () => {
+  test("a link says where it leads to anyone, enrolls who is signed in, once, and knows who came by it", async () => {
     const { people, test: kernel } = built();
     const { courseId, must, outcome, link, members } = await openWays(built(), "WAYS-1");
     const { link: made, address } = await link({ role: "teaching_assistant" });
-    assert.match(address, /\/enrol#[\w-]{24}$/);
+    assert.match(address, /\/enroll#[\w-]{24}$/);
     const opened = await kernel.must<{ role: string; courseId: string; invitedBy: string }>(
       null,
       "courses.openCourseLink",
@@ -135,7 +136,7 @@ eachCourse("ways into a course", [], (built) => {
     const { people, test: kernel } = built();
     const { courseId, must, outcome, members } = await openWays(built(), "WAYS-5");
     const email = people.student.email;
-    const { enrolmentId } = await must<Enrolment>("instructor", "courses.enrolPerson", {
+    const { enrollmentId } = await must<Enrollment>("instructor", "courses.enrollPerson", {
       ...{ courseId, email, role: "student" },
     });
     const { groupSetId } = await must<{ groupSetId: string }>("instructor", "courses.createGroupSet", {
@@ -147,7 +148,7 @@ eachCourse("ways into a course", [], (built) => {
         .items[0]?.myGroup;
     const before = await mine();
     assert.notEqual(before, null);
-    await must("instructor", "courses.endEnrolment", { enrolmentId });
+    await must("instructor", "courses.endEnrollment", { enrollmentId });
     const result = await kernel.call(people.student.token, "courses.getCourse", { courseId });
     assert("failure" in result);
     assert.equal(result.failure.code, "not_found");
@@ -156,17 +157,17 @@ eachCourse("ways into a course", [], (built) => {
       (await members({ ended: true })).map(({ personId }) => personId),
       [people.student.id],
     );
-    await must("instructor", "courses.restoreEnrolment", { enrolmentId });
-    await must("instructor", "courses.restoreEnrolment", { enrolmentId });
+    await must("instructor", "courses.restoreEnrollment", { enrollmentId });
+    await must("instructor", "courses.restoreEnrollment", { enrollmentId });
     assert.deepEqual(await mine(), before);
-    assert.equal(await outcome("student", "courses.restoreEnrolment", { enrolmentId }), "forbidden");
+    assert.equal(await outcome("student", "courses.restoreEnrollment", { enrollmentId }), "forbidden");
   });
 
   test("members are found by name, whether their accounts are open, and page by page in order", async () => {
     const { people } = built();
     const { courseId, must, members } = await openWays(built(), "WAYS-6");
     for (const who of ["student", "classmate", "observer", "assistant"] as const)
-      await must("instructor", "courses.enrolPerson", {
+      await must("instructor", "courses.enrollPerson", {
         ...{ courseId, email: people[who].email, role: "student" },
       });
     assert.deepEqual(
@@ -177,9 +178,9 @@ eachCourse("ways into a course", [], (built) => {
     const names: string[] = [];
     let cursor: string | null = null;
     do {
-      const page: { items: Enrolment[]; nextCursor: string | null } = await must(
+      const page: { items: Enrollment[]; nextCursor: string | null } = await must(
         "instructor",
-        "courses.listEnrolments",
+        "courses.listEnrollments",
         { courseId, order: "name", limit: 2, ...(cursor === null ? {} : { cursor }) },
       );
       names.push(...page.items.map(({ name }) => name));

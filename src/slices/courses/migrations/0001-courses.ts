@@ -22,7 +22,7 @@ export const courses: Migration = {
     schema.createIndex("courses_by_code").unique().on("courses").columns(["code_key", "term_key"]),
     schema.createIndex("courses_by_join_code").unique().on("courses").column("join_code"),
     schema
-      .createTable("enrolments")
+      .createTable("enrollments")
       .addColumn("id", "text", (column) => column.notNull().primaryKey())
       .addColumn("course_id", "text", (column) => column.notNull())
       .addColumn("person_id", "text", (column) => column.notNull())
@@ -32,7 +32,11 @@ export const courses: Migration = {
       .addColumn("ended_at", "integer")
       .addColumn("ended_by", "text"),
     // There is only ever one enrollment per person and course. It is ended and restarted, never duplicated.
-    schema.createIndex("enrolments_by_person").unique().on("enrolments").columns(["person_id", "course_id"]),
-    schema.createIndex("enrolments_by_course").on("enrolments").columns(["course_id", "id"]),
+    schema
+      .createIndex("enrollments_by_person")
+      .unique()
+      .on("enrollments")
+      .columns(["person_id", "course_id"]),
+    schema.createIndex("enrollments_by_course").on("enrollments").columns(["course_id", "id"]),
   ],
 };

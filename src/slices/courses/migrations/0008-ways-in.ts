@@ -8,8 +8,8 @@ export const waysIn: Migration = {
       .alterTable("courses")
       .addColumn("join_code_off", "integer", (column) => column.notNull().defaultTo(0)),
     // The link or import that an enrollment came from.
-    schema.alterTable("enrolments").addColumn("origin_id", "text"),
-    schema.createIndex("enrolments_by_origin").on("enrolments").columns(["origin_id", "id"]),
+    schema.alterTable("enrollments").addColumn("origin_id", "text"),
+    schema.createIndex("enrollments_by_origin").on("enrollments").columns(["origin_id", "id"]),
     schema
       .createTable("course_links")
       .addColumn("id", "text", (column) => column.notNull().primaryKey())

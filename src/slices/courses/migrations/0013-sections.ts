@@ -20,7 +20,7 @@ export const sections: Migration = {
       .addPrimaryKeyConstraint("section_members_pk", ["section_id", "person_id"]),
     schema.createIndex("section_members_by_course").on("section_members").columns(["course_id"]),
     schema.createIndex("section_members_by_person").on("section_members").columns(["person_id", "course_id"]),
-    schema.alterTable("enrolments").addColumn("limited", "integer"),
+    schema.alterTable("enrollments").addColumn("limited", "integer"),
     schema.alterTable("course_links").addColumn("section_id", "text"),
     schema.alterTable("roster_import_rows").addColumn("sections", "text"),
     schema.alterTable("course_roster").addColumn("sections", "text"),

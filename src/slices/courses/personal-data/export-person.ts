@@ -4,16 +4,16 @@ import type { CoursesTables } from "../tables.ts";
 
 const section = personSectionFor<CoursesTables>();
 
-export const enrolmentsSection = section({
-  name: "enrolments",
+export const enrollmentsSection = section({
+  name: "enrollments",
   title: "Current and past courses",
   async page({ db, personId }, { limit, offset }) {
     const rows = await db
-      .selectFrom("enrolments")
-      .innerJoin("courses", "courses.id", "enrolments.course_id")
+      .selectFrom("enrollments")
+      .innerJoin("courses", "courses.id", "enrollments.course_id")
       .select(["course_id", "code", "title", "term", "role", "origin", "since", "ended_at"])
       .where("person_id", "=", personId)
-      .orderBy("enrolments.id")
+      .orderBy("enrollments.id")
       .limit(limit)
       .offset(offset)
       .execute();

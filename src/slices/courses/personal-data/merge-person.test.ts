@@ -2,18 +2,22 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import type { CourseRole } from "#contributions/membership.ts";
-import { betterEnrolment } from "./merge-person.ts";
+import { betterEnrollment } from "./merge-person.ts";
 
-const enrolment = (role: CourseRole, ended_at: number | null = null) => ({ role, ended_at });
+const enrollment = (role: CourseRole, ended_at: number | null = null) => ({ role, ended_at });
 
 test("one that lasts is better than one that has ended, and a role that says more than another", () => {
-  const [teacher, student, observer] = [enrolment("instructor"), enrolment("student"), enrolment("observer")];
-  assert.equal(betterEnrolment(student, teacher), teacher);
-  assert.equal(betterEnrolment(teacher, observer), teacher);
-  assert.equal(betterEnrolment(observer, enrolment("instructor", 1)), observer);
-  const ended = enrolment("student", 1);
-  assert.equal(betterEnrolment(ended, observer), observer);
-  assert.equal(betterEnrolment(ended, enrolment("instructor", 2)).role, "instructor");
-  const twin = enrolment("student");
-  assert.equal(betterEnrolment(student, twin), student, "the kept account's, where both say the same");
+  const [teacher, student, observer] = [
+    enrollment("instructor"),
+    enrollment("student"),
+    enrollment("observer"),
+  ];
+  assert.equal(betterEnrollment(student, teacher), teacher);
+  assert.equal(betterEnrollment(teacher, observer), teacher);
+  assert.equal(betterEnrollment(observer, enrollment("instructor", 1)), observer);
+  const ended = enrollment("student", 1);
+  assert.equal(betterEnrollment(ended, observer), observer);
+  assert.equal(betterEnrollment(ended, enrollment("instructor", 2)).role, "instructor");
+  const twin = enrollment("student");
+  assert.equal(betterEnrollment(student, twin), student, "the kept account's, where both say the same");
 });

@@ -4,9 +4,9 @@ import { courseRoles } from "#contributions/membership.ts";
 import { type AccountMerge, conflictsShownMax, type MergeConflict } from "#kernel/declare/person-life.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { courseNameOf } from "../course/courses.ts";
-import { enrolmentRoleChanged } from "../events.ts";
+import { enrollmentRoleChanged } from "../events.ts";
 import { leaveGroupsOfCourse } from "../groups/group-members.ts";
-import type { CoursesTables, EnrolmentsTable, GroupMembersTable } from "../tables.ts";
+import type { CoursesTables, EnrollmentsTable, GroupMembersTable } from "../tables.ts";
 
 type Db = Kysely<CoursesTables>;
 
@@ -15,7 +15,7 @@ const coursesPerStep = 20;
 /** Merges the next courses and group sets that both accounts are in. Returns whether there are more. */
 export async function mergeInCourses(step: Step<CoursesTables>, merge: AccountMerge): Promise<boolean> {
   const pairs = await bothEnrolled(step.tx, merge, coursesPerStep);
-  for (const pair of pairs) await uniteEnrolments(step, pair, merge);
+  for (const pair of pairs) await uniteEnrollments(step, pair, merge);
   const groups = await bothInGroups(step.tx, merge, coursesPerStep);
   for (const pair of groups) await leaveOtherGroup(step, pair, merge);
   return pairs.length === coursesPerStep || groups.length === coursesPerStep;
@@ -27,7 +27,7 @@ interface Pair<Row> {
 }
 
 /** The higher role wins, but an active enrollment always wins over an ended one. */
-export function betterEnrolment<Row extends Pick<EnrolmentsTable, "role" | "ended_at">>(
+export function betterEnrollment<Row extends Pick<EnrollmentsTable, "role" | "ended_at">>(
   one: Row,
   other: Row,
 ): Row {
@@ -35,25 +35,25 @@ export function betterEnrolment<Row extends Pick<EnrolmentsTable, "role" | "ende
   return courseRoles.indexOf(other.role) < courseRoles.indexOf(one.role) ? other : one;
 }
 
-async function uniteEnrolments(
+async function uniteEnrollments(
   step: Step<CoursesTables>,
-  { from, into }: Pair<EnrolmentsTable>,
+  { from, into }: Pair<EnrollmentsTable>,
   { by }: AccountMerge,
 ): Promise<void> {
   const { tx, emit } = step;
   const { course_id: courseId, person_id: personId } = into;
-  const { role, origin, ended_at, ended_by } = betterEnrolment(into, from);
+  const { role, origin, ended_at, ended_by } = betterEnrollment(into, from);
   const limited = from.limited || into.limited;
-  await tx.deleteFrom("enrolments").where("id", "=", from.id).execute();
+  await tx.deleteFrom("enrollments").where("id", "=", from.id).execute();
   await tx
-    .updateTable("enrolments")
+    .updateTable("enrollments")
     .set({ role, origin, ended_at, ended_by, limited, since: Math.min(from.since, into.since) })
     .where("id", "=", into.id)
     .execute();
   if (role !== "student")
     for (const { person_id } of [from, into])
       await leaveGroupsOfCourse(step, { courseId, personId: person_id }, by);
-  if (role !== into.role) emit(enrolmentRoleChanged, { enrolmentId: into.id, courseId, personId, role });
+  if (role !== into.role) emit(enrollmentRoleChanged, { enrollmentId: into.id, courseId, personId, role });
 }
 
 /** The kept account stays in its group. The other membership is recorded as a former one, for work submitted there. */
@@ -113,7 +113,7 @@ export async function conflictsInCourses(db: Db, merge: AccountMerge): Promise<M
           .where("course_groups.id", "in", groupIds)
           .execute();
   const groupOf = (id: string) => groups.find((group) => group.id === id);
-  const describeRole = ({ role, ended_at }: EnrolmentsTable) =>
+  const describeRole = ({ role, ended_at }: EnrollmentsTable) =>
     ended_at === null ? role : `${role} (ended)`;
   return [
     ...enrolled.map(({ from, into }) => ({
@@ -121,7 +121,7 @@ export async function conflictsInCourses(db: Db, merge: AccountMerge): Promise<M
       about: titles.get(into.course_id) ?? "",
       into: describeRole(into),
       from: describeRole(from),
-      result: describeRole(betterEnrolment(into, from)),
+      result: describeRole(betterEnrollment(into, from)),
     })),
     ...grouped.map(({ from, into }) => ({
       code: "groups_differ",
@@ -137,20 +137,20 @@ async function bothEnrolled(
   db: Db,
   { from, into }: AccountMerge,
   limit: number,
-): Promise<Pair<EnrolmentsTable>[]> {
+): Promise<Pair<EnrollmentsTable>[]> {
   const theirs = await db
-    .selectFrom("enrolments")
+    .selectFrom("enrollments")
     .selectAll()
     .where("person_id", "=", from)
     .where("course_id", "in", (sub) =>
-      sub.selectFrom("enrolments as kept").select("kept.course_id").where("kept.person_id", "=", into),
+      sub.selectFrom("enrollments as kept").select("kept.course_id").where("kept.person_id", "=", into),
     )
     .orderBy("course_id")
     .limit(limit)
     .execute();
   if (theirs.length === 0) return [];
   const kept = await db
-    .selectFrom("enrolments")
+    .selectFrom("enrollments")
     .selectAll()
     .where("person_id", "=", into)
     .where(

@@ -5,7 +5,7 @@ import { sections } from "../migrations/0013-sections.ts";
 import { assignTo } from "../migrations/0014-assign-to.ts";
 import { exportedSections } from "../sections/section-life.ts";
 import type { CoursesTables } from "../tables.ts";
-import { enrolmentsSection, groupsSection } from "./export-person.ts";
+import { enrollmentsSection, groupsSection } from "./export-person.ts";
 import { conflictsInCourses, mergeInCourses } from "./merge-person.ts";
 
 export const coursesPerson = personLifeFor<CoursesTables>()({
@@ -13,11 +13,11 @@ export const coursesPerson = personLifeFor<CoursesTables>()({
   mergeConflicts: conflictsInCourses,
   tables: {
     courses: { key: ["id"], authored: ["created_by", "updated_by", "archived_by", "trashed_by"] },
-    enrolments: {
+    enrollments: {
       key: ["id"],
       theirs: ["person_id"],
       authored: ["ended_by"],
-      shown: { by: enrolmentsSection.name },
+      shown: { by: enrollmentsSection.name },
       unique: [["person_id", "course_id"]],
     },
     sections: "nobody",
@@ -82,5 +82,5 @@ export const coursesPerson = personLifeFor<CoursesTables>()({
       shown: "Last import",
     },
   },
-  sections: [enrolmentsSection, groupsSection, exportedSections],
+  sections: [enrollmentsSection, groupsSection, exportedSections],
 });

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
-import { managesCourseOfEnrolment } from "../members/member-policy.ts";
+import { managesCourseOfEnrollment } from "../members/member-policy.ts";
 import { idField } from "../schema.ts";
 import { operation } from "../tables.ts";
 
@@ -9,14 +9,14 @@ export const limitAssistant = operation({
   name: "courses.limitAssistant",
   summary: "Limits a teaching assistant to the students of their own sections, or lifts that limit.",
   kind: "command",
-  input: z.strictObject({ enrolmentId: idField("the assistant's enrollment"), isLimited: z.boolean() }),
+  input: z.strictObject({ enrollmentId: idField("the assistant's enrollment"), isLimited: z.boolean() }),
   output: z.object({}),
-  policy: managesCourseOfEnrolment,
+  policy: managesCourseOfEnrollment,
   async handle({ input, found: { row }, tx }) {
     if (row.role !== "teaching_assistant")
-      throw invalidField("enrolmentId", "Only teaching assistants can be limited to their sections.");
+      throw invalidField("enrollmentId", "Only teaching assistants can be limited to their sections.");
     await tx
-      .updateTable("enrolments")
+      .updateTable("enrollments")
       .set({ limited: input.isLimited ? 1 : 0 })
       .where("id", "=", row.id)
       .execute();

@@ -4,7 +4,7 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { hasMigration } from "#kernel/declare/has-migration.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import type { Confirmation } from "#slices/items/api.ts";
+import type { Confirmation } from "#slices/question-bank/api.ts";
 import { gameCreated } from "../events.ts";
 import { confirmedWork } from "../migrations/0002-confirmed-work.ts";
 import { type FrozenQuestion, isItem } from "../rules/questions.ts";

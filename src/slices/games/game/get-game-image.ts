@@ -3,7 +3,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { allow, type Policy } from "#kernel/declare/policy.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { isLiveCourse } from "#slices/courses/api.ts";
-import { imagesByIds } from "#slices/items/api.ts";
+import { imagesByIds } from "#slices/question-bank/api.ts";
 import { seesGame } from "../policy.ts";
 import { isItem } from "../rules/questions.ts";
 import { gameIdField } from "../schema.ts";

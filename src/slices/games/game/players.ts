@@ -3,7 +3,7 @@
 import type { Kysely } from "kysely";
 import type { Step } from "#kernel/declare/step.ts";
 import type { InCourse } from "#slices/courses/api.ts";
-import { staffKeys } from "#slices/items/api.ts";
+import { staffKeys } from "#slices/question-bank/api.ts";
 import { type ScoredAnswer, scoreAnswer } from "../rules/points.ts";
 import { checkAnswer, loadQuestions, type Question, timeLimitMs } from "../rules/questions.ts";
 import { simulateAnswer, simulatedName } from "../rules/simulated.ts";

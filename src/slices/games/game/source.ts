@@ -13,7 +13,7 @@ import {
   itemIdField,
   listedItems,
   usesOfItems,
-} from "#slices/items/api.ts";
+} from "#slices/question-bank/api.ts";
 import { drawQuiz, drawRefusals, examsInProgress } from "#slices/quizzes/api.ts";
 import { type FrozenItem, type FrozenQuestion, isItem, isPlayable } from "../rules/questions.ts";
 import { gameIdField, questionsMax } from "../schema.ts";

@@ -6,7 +6,7 @@ import { present } from "#base/assert.ts";
 import type { Asking } from "#contributions/subject.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { FoundRow } from "#slices/courses/api.ts";
-import { type Keys, keyRefusals, requireKeys } from "#slices/items/api.ts";
+import { type Keys, keyRefusals, requireKeys } from "#slices/question-bank/api.ts";
 import { confirmationOf, frozenQuestions, isOver, itemIdsIn, settingsOf } from "../game/games.ts";
 import { answerRows, playerRow } from "../game/players.ts";
 import { streakAfter } from "../rules/points.ts";

@@ -7,7 +7,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { connectMember, restartRooms, type TestMember } from "#kernel/rooms/testing/members.ts";
 import type { Persona } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
-import { itemsSlice } from "../../items/slice.ts";
+import { questionBankSlice } from "../../question-bank/slice.ts";
 import { materialsSlice } from "../../materials/slice.ts";
 import { buildAttempt, buildQuiz } from "../../quizzes/fixtures.ts";
 import { quizzesSlice } from "../../quizzes/slice.ts";
@@ -20,7 +20,7 @@ import type { LiveView, PersonalView } from "./views.ts";
 
 type Member = TestMember<LiveView, PersonalView>;
 
-eachCourse("live games", [materialsSlice, itemsSlice, quizzesSlice, gamesSlice], (built) => {
+eachCourse("live games", [materialsSlice, questionBankSlice, quizzesSlice, gamesSlice], (built) => {
   const room = "games.game";
   const settle = () => built().test.kernel.rooms.settle();
   const call = <Output>(name: string, input: JsonObject, as: Persona = "instructor") =>
@@ -240,10 +240,10 @@ eachCourse("live games", [materialsSlice, itemsSlice, quizzesSlice, gamesSlice],
   test("an assistant who becomes a student stops hosting, without reconnecting", async () => {
     const { connect, courseId } = await openGame();
     const { email } = built().people.classmate;
-    await call("courses.enrolPerson", { courseId, email, role: "teaching_assistant" });
+    await call("courses.enrollPerson", { courseId, email, role: "teaching_assistant" });
     const member = await connect("classmate");
     assert.equal(await send(member, "lock", { isLocked: false }), null);
-    await call("courses.enrolPerson", { courseId, email, role: "student" });
+    await call("courses.enrollPerson", { courseId, email, role: "student" });
     await wait(5_000);
     await member.until(() => member.me.host === undefined);
     assert.equal(await send(member, "end"), "forbidden");

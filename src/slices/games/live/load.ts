@@ -1,7 +1,7 @@
 /** Builds a live game from its rows, at the first connection and after a takeover. */
 
 import type { Kysely } from "kysely";
-import { staffKeys } from "#slices/items/api.ts";
+import { staffKeys } from "#slices/question-bank/api.ts";
 import { frozenQuestions, type GameHead, gameById, settingsOf } from "../game/games.ts";
 import { loadTotals, storedAnswer } from "../game/players.ts";
 import { loadQuestions, type Question } from "../rules/questions.ts";

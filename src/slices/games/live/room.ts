@@ -5,7 +5,7 @@ import { denyForbidden, type Policy } from "#kernel/declare/policy.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { changedBy, manages, teaches } from "#slices/courses/api.ts";
 import { personById } from "#slices/identity/api.ts";
-import { keysReserved, loadKeys } from "#slices/items/api.ts";
+import { keysReserved, loadKeys } from "#slices/question-bank/api.ts";
 import { courseTimeFactor } from "#slices/quizzes/api.ts";
 import { gameFinished } from "../events.ts";
 import { confirmationOf, frozenQuestions, itemIdsIn, selectGames, settingsOf } from "../game/games.ts";

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { isAmong, visibleStudents } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
-import { staffKeys } from "#slices/items/api.ts";
+import { staffKeys } from "#slices/question-bank/api.ts";
 import { frozenQuestions } from "../game/games.ts";
 import { responseOf } from "../game/players.ts";
 import { hostsGame } from "../policy.ts";

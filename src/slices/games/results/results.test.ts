@@ -9,7 +9,7 @@ import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import type { GradeCell } from "#slices/grades/schema.ts";
 import { gradesSlice } from "#slices/grades/slice.ts";
-import { itemsSlice } from "#slices/items/slice.ts";
+import { questionBankSlice } from "#slices/question-bank/slice.ts";
 import { materialsSlice } from "#slices/materials/slice.ts";
 import { quizzesSlice } from "#slices/quizzes/slice.ts";
 import { buildGame, numberQuestion } from "../fixtures.ts";
@@ -23,7 +23,7 @@ const options = [
 
 eachCourse(
   "the results of games",
-  [materialsSlice, gradesSlice, itemsSlice, quizzesSlice, gamesSlice],
+  [materialsSlice, gradesSlice, questionBankSlice, quizzesSlice, gamesSlice],
   (built) => {
     const as = <Output>(who: Persona, name: string, input: JsonObject) =>
       built().test.must<Output>(built().people[who].token, name, input);

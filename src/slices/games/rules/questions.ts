@@ -14,7 +14,7 @@ import {
   show,
   type Variant,
   variantOf,
-} from "#slices/items/api.ts";
+} from "#slices/question-bank/api.ts";
 import { type GamePoll, type GameSettings, optionsMax } from "../schema.ts";
 import { type GameAnswer, type GameQuestion, type GameReveal, playableTypes } from "./views.ts";
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { plainText } from "#base/plain-text.ts";
-import { ItemContent, staffKeys } from "#slices/items/api.ts";
+import { ItemContent, staffKeys } from "#slices/question-bank/api.ts";
 import { distributionOf } from "./distribution.ts";
 import { requireAllowedName } from "./names.ts";
 import { scoreAnswer } from "./points.ts";

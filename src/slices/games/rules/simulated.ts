@@ -1,5 +1,5 @@
 /** Simulated players, for someone who tries a game alone. The same seed always plays the same way. */
-import { chanceOf } from "#slices/items/api.ts";
+import { chanceOf } from "#slices/question-bank/api.ts";
 import { type Question, revealKey } from "./questions.ts";
 import type { GameAnswer } from "./views.ts";
 

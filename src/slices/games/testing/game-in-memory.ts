@@ -1,7 +1,7 @@
 /** A live game without a store, for tests of its state machine. */
 import type { Member } from "#kernel/declare/room.ts";
 import { RoomDriver } from "#kernel/rooms/testing/room-driver.ts";
-import { ItemContent, staffKeys } from "#slices/items/api.ts";
+import { ItemContent, staffKeys } from "#slices/question-bank/api.ts";
 import { numberQuestion } from "../fixtures.ts";
 import type { GameHead } from "../game/games.ts";
 import { emptyGame } from "../live/load.ts";

@@ -5,7 +5,7 @@ import type { JsonObject } from "#base/json.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { assignmentsSlice } from "#slices/assignments/slice.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
-import { findEnrolment } from "#slices/courses/members/enrolments.ts";
+import { findEnrollment } from "#slices/courses/members/enrollments.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { materialsSlice } from "#slices/materials/slice.ts";
 import { observersSlice } from "#slices/observers/slice.ts";
@@ -39,10 +39,10 @@ eachCourse("an import of grades stops", slices, (built) => {
   test("when the person is removed from the course", async () => {
     const { test: school, course, people } = built();
     const { value } = await school.kernel.store.read((db) =>
-      findEnrolment(tablesOf(db), course.courseId, people.assistant.id),
+      findEnrollment(tablesOf(db), course.courseId, people.assistant.id),
     );
-    const { state, applied, problem } = await importAfter("assistant", "courses.endEnrolment", {
-      enrolmentId: value?.id ?? "",
+    const { state, applied, problem } = await importAfter("assistant", "courses.endEnrollment", {
+      enrollmentId: value?.id ?? "",
     });
     assert.deepEqual([state, applied], ["failed", 0]);
     assert.match(problem ?? "", /lost access.*Nothing was imported/);

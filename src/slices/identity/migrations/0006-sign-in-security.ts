@@ -5,13 +5,13 @@ export const signInSecurity: Migration = {
   name: "identity/0006-sign-in-security",
   up: (schema) => [
     schema
-      .createTable("totp_enrolments")
+      .createTable("totp_enrollments")
       .addColumn("id", "text", (column) => column.notNull().primaryKey())
       .addColumn("person_id", "text", (column) => column.notNull())
       .addColumn("made_at", "integer", (column) => column.notNull())
       .addColumn("confirmed_at", "integer")
       .addColumn("last_step", "integer", (column) => column.notNull()),
-    schema.createIndex("totp_enrolments_by_person").on("totp_enrolments").column("person_id"),
+    schema.createIndex("totp_enrollments_by_person").on("totp_enrollments").column("person_id"),
     schema
       .createTable("recovery_codes")
       .addColumn("set_id", "text", (column) => column.notNull())
@@ -42,7 +42,7 @@ export const signInSecurity: Migration = {
       .addColumn("person_id", "text")
       .addColumn("scope", "text")
       .addColumn("password_version", "integer")
-      .addColumn("enrolment_id", "text")
+      .addColumn("enrollment_id", "text")
       .addColumn("nonce", "text", (column) => column.notNull())
       .addColumn("device_id", "text")
       .addColumn("expires_at", "integer", (column) => column.notNull()),

@@ -12,12 +12,12 @@ const signIn = async ({ must }: TestSchool, { email }: BuiltPerson) =>
   (await must<{ token: string }>(null, "identity.signIn", { email, password: fixturePassword })).token;
 
 async function addApp(school: TestSchool, token: string): Promise<string> {
-  const begun = await school.must<{ enrolmentId: string; secret: string }>(token, "identity.beginTotp", {
+  const begun = await school.must<{ enrollmentId: string; secret: string }>(token, "identity.beginTotp", {
     currentPassword: fixturePassword,
   });
   const app = new TOTP({ secret: Secret.fromBase32(begun.secret) });
   const code = app.generate({ timestamp: school.clock.now() });
-  await school.must(token, "identity.confirmTotp", { enrolmentId: begun.enrolmentId, code });
+  await school.must(token, "identity.confirmTotp", { enrollmentId: begun.enrollmentId, code });
   school.clock.advance(30_000);
   return begun.secret;
 }

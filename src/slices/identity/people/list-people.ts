@@ -54,7 +54,7 @@ export const listPeople = operation({
         select = select.where((each) => {
           const has = each.or([
             each("id", "in", (sub) =>
-              sub.selectFrom("totp_enrolments").select("person_id").where("confirmed_at", "is not", null),
+              sub.selectFrom("totp_enrollments").select("person_id").where("confirmed_at", "is not", null),
             ),
             each("id", "in", (sub) => sub.selectFrom("passkeys").select("person_id")),
           ]);

@@ -63,7 +63,7 @@ export const identityPerson = personLifeFor<IdentityTables>()({
     },
     people_roster: { key: ["person_id"], theirs: ["person_id"], shown: "Last import" },
     person_time_zones: { key: ["person_id"], theirs: ["person_id"], shown: "Time zone" },
-    totp_enrolments: {
+    totp_enrollments: {
       key: ["id"],
       theirs: ["person_id"],
       shown: "Authenticator apps",

@@ -27,7 +27,7 @@ export async function insertChallenge(
     person_id: null,
     scope: null,
     password_version: null,
-    enrolment_id: null,
+    enrollment_id: null,
     device_id: null,
     ...options,
     id: newId(),

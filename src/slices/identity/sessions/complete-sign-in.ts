@@ -14,7 +14,7 @@ import { operation } from "../tables.ts";
 import { credentialOf, lockFor } from "../trust/trusted-credentials.ts";
 import { keepRecoveryCodes, newRecoveryCodes, recoveryCodes } from "../two-step/recovery-codes.ts";
 import { checkSecondStep, codeRefusals, spendProof } from "../two-step/second-step-proof.ts";
-import { enrolmentRefusals } from "../two-step/totp-enrolments.ts";
+import { enrollmentRefusals } from "../two-step/totp-enrollments.ts";
 import { challengeIdOf, challengeRefusals, spendChallenge } from "./challenges.ts";
 import { notFaculty } from "./faculty-login.ts";
 import { signInSecrets } from "./finish-sign-in.ts";
@@ -49,7 +49,7 @@ export function completeSignInWith(coursesTaughtBy: CoursesTaughtBy) {
       ...challengeRefusals,
       ...codeRefusals,
       ...passkeyRefusals,
-      ...enrolmentRefusals,
+      ...enrollmentRefusals,
       ...requiredProviderRefusals,
       two_step_is_on: "failed_precondition",
       not_faculty: "forbidden",
@@ -59,7 +59,7 @@ export function completeSignInWith(coursesTaughtBy: CoursesTaughtBy) {
       const { input, services, now, random } = context;
       const challengeId = await challengeIdOf(services.tokens, input.challengeToken, now);
       const { challenge, proof } = await checkSecondStep(context, challengeId);
-      const codes = proof.kind === "enrolment" ? newRecoveryCodes(services.tokens, random) : null;
+      const codes = proof.kind === "enrollment" ? newRecoveryCodes(services.tokens, random) : null;
       return { challenge, proof, codes };
     },
     async handle(context) {
@@ -86,7 +86,7 @@ export function completeSignInWith(coursesTaughtBy: CoursesTaughtBy) {
       if (scope === "faculty" && !mayOpen("faculty", { roles: person.roles, teaches: courses.length > 0 }))
         throw notFaculty();
       if (codes !== null) await keepRecoveryCodes(tx, person.id, codes);
-      const by = proof.kind === "enrolment" ? "totp" : proof.kind;
+      const by = proof.kind === "enrollment" ? "totp" : proof.kind;
       const isAlone = proof.kind === "passkey" && challenge.purpose === "passkey_sign_in";
       const lock = isAlone
         ? await lockFor(tx, person.id, credentialOf.passkey(proof.passkeyId))

@@ -55,13 +55,13 @@ export async function finishSignIn(
   const credential = typeof proved.by === "string" ? credentialOf.password(version) : proved.by;
   const lock = await lockFor(context.tx, person.id, credential);
   const steps = await secondStepsOf(context.tx, person.id);
-  const mustEnrol = !isTwoStep(steps) && (await mustHave(context.tx, person, coursesTaughtBy));
-  if (isTwoStep(steps) || mustEnrol) {
+  const mustEnroll = !isTwoStep(steps) && (await mustHave(context.tx, person, coursesTaughtBy));
+  if (isTwoStep(steps) || mustEnroll) {
     context.identified({ personId: person.id, isSignedIn: false });
     return {
       session: null,
       person: null,
-      secondStep: await askSecondStep(context, { ...proved, version, lock }, steps, mustEnrol),
+      secondStep: await askSecondStep(context, { ...proved, version, lock }, steps, mustEnroll),
     };
   }
   return {
@@ -87,7 +87,7 @@ async function askSecondStep(
   context: SignInStep,
   { person, scope, deviceId, party, version, lock }: Proved & { version: number; lock: string | undefined },
   steps: SecondSteps,
-  mustEnrol: boolean,
+  mustEnroll: boolean,
 ): Promise<SecondStep> {
   const challenge = await insertChallenge(context, {
     purpose: "second_step",
@@ -106,7 +106,7 @@ async function askSecondStep(
       ...(hasPasskey ? (["passkey"] as const) : []),
       ...(steps.recoveryCodesLeft === 0 ? [] : (["recovery_code"] as const)),
     ],
-    mustEnrol,
+    mustEnroll,
     passkey: hasPasskey
       ? { nonce: challenge.nonce, rpId: party.rpId, credentialIds: [...steps.credentialIds] }
       : null,

@@ -6,7 +6,7 @@ import { tokenField } from "../schema.ts";
 import { findSchool } from "../school/school.ts";
 import { challengeIdOf, challengeRefusals, openChallenge } from "../sessions/challenges.ts";
 import { operation } from "../tables.ts";
-import { insertTotpEnrolment, TotpEnrolment, totpSecrets } from "./totp-enrolments.ts";
+import { insertTotpEnrollment, TotpEnrollment, totpSecrets } from "./totp-enrollments.ts";
 import { isTwoStep, secondStepsOf, twoStepIsOn } from "./two-step.ts";
 
 /**
@@ -20,7 +20,7 @@ export const beginRequiredTotp = operation({
   input: z.strictObject({
     challengeToken: tokenField.meta({ description: "The challenge returned when you started signing in." }),
   }),
-  output: TotpEnrolment,
+  output: TotpEnrollment,
   policy: anyone,
   whileClosed: "open",
   refusals: { ...challengeRefusals, two_step_is_on: "failed_precondition" },
@@ -36,13 +36,13 @@ export const beginRequiredTotp = operation({
     if (isTwoStep(await secondStepsOf(tx, facts.personId))) throw twoStepIsOn();
     const person = present(await findPerson(tx, facts.personId), "a challenge is a person's");
     const school = present(await findSchool(tx), "people sign in to a school that is set up");
-    const enrolment = await insertTotpEnrolment(context, person, school.name);
+    const enrollment = await insertTotpEnrollment(context, person, school.name);
     await tx
       .updateTable("sign_in_challenges")
-      .set({ enrolment_id: enrolment.enrolmentId })
+      .set({ enrollment_id: enrollment.enrollmentId })
       .where("id", "=", facts.challengeId)
       .execute();
-    return enrolment;
+    return enrollment;
   },
   secrets: totpSecrets,
 });

@@ -10,7 +10,7 @@ import { findPerson } from "../people/people.ts";
 import { signedInThemselves } from "../policy.ts";
 import { findSchool } from "../school/school.ts";
 import { operation } from "../tables.ts";
-import { insertTotpEnrolment, TotpEnrolment, totpSecrets } from "./totp-enrolments.ts";
+import { insertTotpEnrollment, TotpEnrollment, totpSecrets } from "./totp-enrollments.ts";
 
 /**
  * Returns the secret for an authenticator app. Nothing changes until `confirmTotp` gets its first code, and an earlier
@@ -21,7 +21,7 @@ export const beginTotp = operation({
   summary: "Starts setting up an authenticator app.",
   kind: "command",
   input: z.strictObject({ currentPassword: currentPasswordField }),
-  output: TotpEnrolment,
+  output: TotpEnrollment,
   policy: signedInThemselves,
   refusals: confirmPasswordRefusals,
   prepare: (context) => confirmPassword(context, context.input.currentPassword),
@@ -29,7 +29,7 @@ export const beginTotp = operation({
     const { tx, actor } = context;
     const person = present(await findPerson(tx, personOf(actor).personId), "the actor has a row");
     const school = present(await findSchool(tx), "people are in a school that is set up");
-    return insertTotpEnrolment(context, person, school.name);
+    return insertTotpEnrollment(context, person, school.name);
   },
   secrets: totpSecrets,
 });

@@ -9,7 +9,7 @@ import { operation } from "../tables.ts";
 import { keepRecoveryCodes, newRecoveryCodes, recoveryCodes } from "./recovery-codes.ts";
 import { noteSecondStep } from "./second-step-due.ts";
 import { requireTotp } from "./second-step-proof.ts";
-import { confirmTotpEnrolment, enrolmentEnded, enrolmentRefusals } from "./totp-enrolments.ts";
+import { confirmTotpEnrollment, enrollmentEnded, enrollmentRefusals } from "./totp-enrollments.ts";
 
 /**
  * Turns on codes from an authenticator app with its first code. From now on, signing in takes one. Returns ten new
@@ -21,28 +21,28 @@ export const confirmTotp = operation({
     "Turns on two-step sign-in with the first code from your authenticator app, and returns recovery codes.",
   kind: "command",
   input: z.strictObject({
-    enrolmentId: idField,
+    enrollmentId: idField,
     code: z.string().trim().min(1).max(20).meta({ description: "The six digits that the app shows now." }),
   }),
   output: RecoveryCodes,
   policy: signedInThemselves,
-  refusals: { ...enrolmentRefusals, wrong_code: "failed_precondition", rate_limited: "rate_limited" },
+  refusals: { ...enrollmentRefusals, wrong_code: "failed_precondition", rate_limited: "rate_limited" },
   async prepare(context) {
     const { input, actor, read, services, now, random } = context;
     const { personId, sessionId } = personOf(actor);
     const open = await read((db) =>
       db
-        .selectFrom("totp_enrolments")
+        .selectFrom("totp_enrollments")
         .select("id")
-        .where("id", "=", input.enrolmentId)
+        .where("id", "=", input.enrollmentId)
         .where("person_id", "=", personId)
         .where("confirmed_at", "is", null)
         .executeTakeFirst(),
     );
-    if (open === undefined) throw enrolmentEnded();
-    const attempt = { account: personId, place: "enrol", deviceId: sessionId, placeIsKnown: true };
+    if (open === undefined) throw enrollmentEnded();
+    const attempt = { account: personId, place: "enroll", deviceId: sessionId, placeIsKnown: true };
     const succeeded = beginSecondStep(services.limiter, attempt, now);
-    const app = { enrolmentId: input.enrolmentId, lastStep: 0 };
+    const app = { enrollmentId: input.enrollmentId, lastStep: 0 };
     // It was a typo by someone who is signed in, and stays so.
     const step = await asked(async () => requireTotp(context, app, input.code));
     succeeded();
@@ -50,7 +50,7 @@ export const confirmTotp = operation({
   },
   async handle({ input, actor, tx, facts, now, emit }) {
     const { personId, sessionId } = personOf(actor);
-    await confirmTotpEnrolment(tx, { enrolmentId: input.enrolmentId, personId, step: facts.step }, now);
+    await confirmTotpEnrollment(tx, { enrollmentId: input.enrollmentId, personId, step: facts.step }, now);
     await keepRecoveryCodes(tx, personId, facts.codes);
     await noteSecondStep(tx, sessionId, "totp");
     emit(twoStepTurnedOn, { personId });

@@ -25,7 +25,7 @@ export function removeTotpWith(coursesTaughtBy: CoursesTaughtBy) {
     prepare: (context) => confirmPassword(context, context.input.currentPassword),
     async handle(context) {
       await takeOff(context, coursesTaughtBy, (personId) =>
-        context.tx.deleteFrom("totp_enrolments").where("person_id", "=", personId).execute(),
+        context.tx.deleteFrom("totp_enrollments").where("person_id", "=", personId).execute(),
       );
       return {};
     },

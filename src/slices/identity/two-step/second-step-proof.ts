@@ -14,12 +14,12 @@ import { beginSecondStep, placeOf } from "../sessions/guessing.ts";
 import type { IdentityTables, SignInChallengesTable } from "../tables.ts";
 import { findRecoveryCode } from "./recovery-codes.ts";
 import { looksLikeTotp, totpStep } from "./totp.ts";
-import { confirmTotpEnrolment } from "./totp-enrolments.ts";
+import { confirmTotpEnrollment } from "./totp-enrollments.ts";
 import { isTwoStep, secondStepsOf, twoStepIsOn } from "./two-step.ts";
 
-/** What was proved. `enrolment`: with the first code of an app, if the school requires one. */
+/** What was proved. `enrollment`: with the first code of an app, if the school requires one. */
 export type Proof = { readonly personId: string } & (
-  | { readonly kind: "totp" | "enrolment"; readonly enrolmentId: string; readonly step: number }
+  | { readonly kind: "totp" | "enrollment"; readonly enrollmentId: string; readonly step: number }
   | { readonly kind: "recovery_code"; readonly setId: string; readonly position: number }
   | { readonly kind: "passkey"; readonly passkeyId: string; readonly counter: number }
 );
@@ -56,17 +56,17 @@ export async function checkSecondStep(
 /** Uses up the proof. Refuses if someone was faster. */
 export async function spendProof(tx: Kysely<IdentityTables>, proof: Proof, now: number): Promise<void> {
   switch (proof.kind) {
-    case "enrolment": {
+    case "enrollment": {
       // Someone else with the password started too, and the owner was faster. It stays the owner's.
       if (isTwoStep(await secondStepsOf(tx, proof.personId))) throw twoStepIsOn();
-      await confirmTotpEnrolment(tx, proof, now);
+      await confirmTotpEnrollment(tx, proof, now);
       return;
     }
     case "totp": {
       const used = await tx
-        .updateTable("totp_enrolments")
+        .updateTable("totp_enrollments")
         .set({ last_step: proof.step })
-        .where("id", "=", proof.enrolmentId)
+        .where("id", "=", proof.enrollmentId)
         .where("last_step", "<", proof.step)
         .returning("id")
         .execute();
@@ -103,10 +103,10 @@ export async function spendProof(tx: Kysely<IdentityTables>, proof: Proof, now: 
 /** Checks that a code of this app is valid now. Refuses wrong and used ones. */
 export function requireTotp(
   { services, now }: Pick<Context, "services" | "now">,
-  app: { readonly enrolmentId: string; readonly lastStep: number },
+  app: { readonly enrollmentId: string; readonly lastStep: number },
   code: string,
 ): number {
-  const step = totpStep(services.tokens, { enrolmentId: app.enrolmentId, code, now });
+  const step = totpStep(services.tokens, { enrollmentId: app.enrollmentId, code, now });
   if (step === null) throw wrongCode();
   if (step <= app.lastStep) throw codeUsed();
   return step;
@@ -114,19 +114,24 @@ export function requireTotp(
 
 async function checkCode(context: Context, challenge: SignInChallengesTable, code: string): Promise<Proof> {
   const { read, services } = context;
-  const { person_id: personId, enrolment_id: enrolmentId } = challenge;
+  const { person_id: personId, enrollment_id: enrollmentId } = challenge;
   if (personId === null) throw wrongCode();
-  if (enrolmentId !== null)
+  if (enrollmentId !== null)
     return {
-      kind: "enrolment",
+      kind: "enrollment",
       personId,
-      enrolmentId,
-      step: requireTotp(context, { enrolmentId, lastStep: 0 }, code),
+      enrollmentId,
+      step: requireTotp(context, { enrollmentId, lastStep: 0 }, code),
     };
   if (looksLikeTotp(code)) {
     const { totp } = await read((db) => secondStepsOf(db, personId));
     if (totp === null) throw wrongCode();
-    return { kind: "totp", personId, enrolmentId: totp.enrolmentId, step: requireTotp(context, totp, code) };
+    return {
+      kind: "totp",
+      personId,
+      enrollmentId: totp.enrollmentId,
+      step: requireTotp(context, totp, code),
+    };
   }
   const found = await read((db) => findRecoveryCode(db, services.tokens, { personId, code }));
   if (found === null) throw wrongCode();

@@ -18,34 +18,34 @@ export function looksLikeTotp(text: string): boolean {
 }
 
 /** The secret in base32, to type if there is no camera. */
-export function totpSecret(tokens: Pick<TokenSealer, "secretFor">, enrolmentId: string): string {
-  return secretOf(tokens, enrolmentId).base32;
+export function totpSecret(tokens: Pick<TokenSealer, "secretFor">, enrollmentId: string): string {
+  return secretOf(tokens, enrollmentId).base32;
 }
 
 /** The address for authenticator apps, shown as a QR code. */
 export function totpUri(
   tokens: Pick<TokenSealer, "secretFor">,
-  enrolment: { readonly id: string; readonly school: string; readonly email: string },
+  enrollment: { readonly id: string; readonly school: string; readonly email: string },
 ): string {
   return new TOTP({
-    issuer: enrolment.school.replaceAll(":", " "),
-    label: enrolment.email,
-    secret: secretOf(tokens, enrolment.id),
+    issuer: enrollment.school.replaceAll(":", " "),
+    label: enrollment.email,
+    secret: secretOf(tokens, enrollment.id),
   }).toString();
 }
 
 /** The time step of `code`, or null if it isn't valid now. The row says whether it was used before. */
 export function totpStep(
   tokens: Pick<TokenSealer, "secretFor">,
-  { enrolmentId, code, now }: { readonly enrolmentId: string; readonly code: string; readonly now: number },
+  { enrollmentId, code, now }: { readonly enrollmentId: string; readonly code: string; readonly now: number },
 ): number | null {
   const token = code.replaceAll(/\s/g, "");
-  const secret = secretOf(tokens, enrolmentId);
+  const secret = secretOf(tokens, enrollmentId);
   const drift = new TOTP({ secret }).validate({ token, timestamp: now, window: driftSteps });
   return drift === null ? null : Math.floor(now / periodMs) + drift;
 }
 
-function secretOf(tokens: Pick<TokenSealer, "secretFor">, enrolmentId: string): Secret {
-  const bytes = tokens.secretFor("totp", enrolmentId).slice(0, secretBytes);
+function secretOf(tokens: Pick<TokenSealer, "secretFor">, enrollmentId: string): Secret {
+  const bytes = tokens.secretFor("totp", enrollmentId).slice(0, secretBytes);
   return new Secret({ buffer: bytes.buffer });
 }

@@ -17,7 +17,7 @@ interface Answer {
   readonly session: { readonly scope: string; readonly signedInBy: string } | null;
   readonly token: string;
   readonly challengeToken: string | null;
-  readonly secondStep: { readonly methods: string[]; readonly mustEnrol: boolean } | null;
+  readonly secondStep: { readonly methods: string[]; readonly mustEnroll: boolean } | null;
   readonly courses: readonly { readonly id: string }[];
   readonly recoveryCodes: string[] | null;
 }
@@ -27,15 +27,15 @@ function app(secret: string, { clock }: TestSchool, driftMs = 0): string {
   return new TOTP({ secret: Secret.fromBase32(secret) }).generate({ timestamp: clock.now() + driftMs });
 }
 
-async function enrol(test: TestSchool, person: BuiltPerson) {
+async function enroll(test: TestSchool, person: BuiltPerson) {
   const { must } = test;
-  const begun = await must<{ enrolmentId: string; secret: string; uri: string }>(
+  const begun = await must<{ enrollmentId: string; secret: string; uri: string }>(
     person.token,
     "identity.beginTotp",
     { currentPassword: fixturePassword },
   );
   const { recoveryCodes } = await must<{ recoveryCodes: string[] }>(person.token, "identity.confirmTotp", {
-    enrolmentId: begun.enrolmentId,
+    enrollmentId: begun.enrollmentId,
     code: app(begun.secret, test),
   });
   test.clock.advance(stepMs);
@@ -57,7 +57,7 @@ eachEngine("two-step sign-in", (engine) => {
   onSqlite().test("from the first right code on, a password alone signs nobody in", async (t) => {
     const test = await openSchool(t, engine);
     const { school, must } = test;
-    const { secret, uri } = await enrol(test, school.student);
+    const { secret, uri } = await enroll(test, school.student);
     assert.match(uri, /^otpauth:\/\/totp\/Lindenhof%20School:ada%40lindenhof.example\?/);
     for (const operation of ["identity.signIn", "identity.studentLogin"]) {
       const answer = await signIn(test, school.student, operation);
@@ -78,7 +78,7 @@ eachEngine("two-step sign-in", (engine) => {
     const test = await openSchool(t, engine);
     const { school } = test;
     test.teach(school.instructor.id, { id: "c1", code: "BIO-1", title: "Cells", term: "2026" });
-    const { secret } = await enrol(test, school.instructor);
+    const { secret } = await enroll(test, school.instructor);
     const answer = await signIn(test, school.instructor, "identity.facultyLogin");
     assert.deepEqual(answer.courses, []);
     const { challengeToken } = answer;
@@ -95,7 +95,7 @@ eachEngine("two-step sign-in", (engine) => {
 
   onSqlite().test("a code is taken once, a step early or late, and no further off", async (t) => {
     const test = await openSchool(t, engine);
-    const { secret } = await enrol(test, test.school.student);
+    const { secret } = await enroll(test, test.school.student);
     const tried = async (driftMs: number) =>
       codeOf(await complete(test, await signIn(test, test.school.student), app(secret, test, driftMs)));
     test.clock.advance(5 * stepMs);
@@ -110,7 +110,7 @@ eachEngine("two-step sign-in", (engine) => {
   onSqlite().test("a challenge is answered once, in its time, and dies with a change of the password", async (t) => {
     const test = await openSchool(t, engine);
     const { student } = test.school;
-    const { secret, recoveryCodes } = await enrol(test, student);
+    const { secret, recoveryCodes } = await enroll(test, student);
     const [one = "", two = "", three = ""] = recoveryCodes;
     const first = await signIn(test, student);
     assert.equal(codeOf(await complete(test, first, app(secret, test))), "done");
@@ -131,7 +131,7 @@ eachEngine("two-step sign-in", (engine) => {
   onSqlite().test("each recovery code lets in once, however it is typed; new ones end the old", async (t) => {
     const test = await openSchool(t, engine);
     const { student } = test.school;
-    const { recoveryCodes } = await enrol(test, student);
+    const { recoveryCodes } = await enroll(test, student);
     assert.equal(new Set(recoveryCodes).size, 10);
     const [one = "", two = ""] = recoveryCodes;
     const tried = async (code: string) => codeOf(await complete(test, await signIn(test, student), code));
@@ -158,7 +158,7 @@ eachEngine("two-step sign-in", (engine) => {
   onSqlite().test("guesses at a code are limited, and do not keep the owner's own device out", async (t) => {
     const test = await openSchool(t, engine);
     const { student } = test.school;
-    const { secret } = await enrol(test, student);
+    const { secret } = await enroll(test, student);
     const signedIn = await test.must<{ deviceToken: string }>(null, "identity.completeSignIn", {
       challengeToken: (await signIn(test, student)).challengeToken,
       code: app(secret, test),
@@ -192,7 +192,7 @@ eachEngine("two-step sign-in", (engine) => {
   test("nothing that signs in is in the store, the idempotency records or the audit trail", async (t) => {
     const test = await openSchool(t, engine);
     const { student } = test.school;
-    const { secret, recoveryCodes } = await enrol(test, student);
+    const { secret, recoveryCodes } = await enroll(test, student);
     await complete(test, await signIn(test, student), recoveryCodes[0] ?? "");
     const { value: kept } = await test.kernel.store.read(async (database) => {
       const db = tablesOf<Record<string, Record<string, unknown>>>(database);
@@ -201,7 +201,7 @@ eachEngine("two-step sign-in", (engine) => {
         "idempotency_records",
         "audit_entries",
         "event_log",
-        "totp_enrolments",
+        "totp_enrollments",
         "recovery_codes",
         "sign_in_challenges",
       ])
@@ -217,7 +217,7 @@ eachEngine("two-step sign-in", (engine) => {
     await must(school.admin.token, "identity.updateSchool", { version: 1, twoStepRequiredFor: "teachers" });
     assert.notEqual((await signIn(test, school.student)).token, "", "students need none");
     const answer = await signIn(test, school.instructor);
-    assert.deepEqual([answer.token, answer.secondStep?.mustEnrol], ["", true]);
+    assert.deepEqual([answer.token, answer.secondStep?.mustEnroll], ["", true]);
     const { challengeToken } = answer;
     assert.equal(codeOf(await complete(test, answer, "123456")), "wrong_code", "nothing to answer with yet");
     const begun = await must<{ secret: string }>(null, "identity.beginRequiredTotp", { challengeToken });
@@ -240,7 +240,7 @@ eachEngine("two-step sign-in", (engine) => {
     const thief = await signIn(test, school.instructor);
     const { challengeToken } = thief;
     const planted = await must<{ secret: string }>(null, "identity.beginRequiredTotp", { challengeToken });
-    await enrol(test, school.instructor);
+    await enroll(test, school.instructor);
     assert.notEqual(codeOf(await complete(test, thief, app(planted.secret, test))), "done");
     assert.equal(
       codeOf(await call(null, "identity.beginRequiredTotp", { challengeToken })),
@@ -251,7 +251,7 @@ eachEngine("two-step sign-in", (engine) => {
   onSqlite().test("an admin takes it off for somebody who has lost the phone, not for themselves", async (t) => {
     const test = await openSchool(t, engine);
     const { school, must, call } = test;
-    await enrol(test, school.student);
+    await enroll(test, school.student);
     await must(school.admin.token, "identity.resetTwoStep", { personId: school.student.id });
     assert.equal(codeOf(await call(school.student.token, "identity.whoAmI", {})), "unauthenticated");
     assert.notEqual((await signIn(test, school.student)).token, "");

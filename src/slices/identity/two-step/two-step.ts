@@ -9,7 +9,7 @@ type Db = Kysely<IdentityTables>;
 
 export interface SecondSteps {
   /** The confirmed authenticator app, if any. */
-  readonly totp: { readonly enrolmentId: string; readonly since: number; readonly lastStep: number } | null;
+  readonly totp: { readonly enrollmentId: string; readonly since: number; readonly lastStep: number } | null;
   readonly credentialIds: readonly string[];
   readonly recoveryCodesLeft: number;
 }
@@ -17,8 +17,8 @@ export interface SecondSteps {
 /** The second steps of a person. */
 export async function secondStepsOf(db: Db, personId: string): Promise<SecondSteps> {
   const totp = await db
-    .selectFrom("totp_enrolments")
-    .select(["id as enrolmentId", "confirmed_at as since", "last_step as lastStep"])
+    .selectFrom("totp_enrollments")
+    .select(["id as enrollmentId", "confirmed_at as since", "last_step as lastStep"])
     .where("person_id", "=", personId)
     .where("confirmed_at", "is not", null)
     .$narrowType<{ since: number }>()
@@ -58,7 +58,7 @@ export function mustTwoStep(
 
 /** Removes all second steps from an account. */
 export async function clearSecondSteps(tx: Db, personId: string): Promise<void> {
-  await tx.deleteFrom("totp_enrolments").where("person_id", "=", personId).execute();
+  await tx.deleteFrom("totp_enrollments").where("person_id", "=", personId).execute();
   await tx.deleteFrom("recovery_codes").where("person_id", "=", personId).execute();
   await tx.deleteFrom("passkeys").where("person_id", "=", personId).execute();
 }

@@ -56,7 +56,7 @@ type Proof = z.output<z.ZodObject<typeof proofFields>>;
 const refusals = {
   ...linkRefusals,
   launch_expired: "unauthenticated",
-  enrolment_ended: "failed_precondition",
+  enrollment_ended: "failed_precondition",
   course_full: "failed_precondition",
 } as const;
 

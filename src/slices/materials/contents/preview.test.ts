@@ -115,12 +115,12 @@ eachEngine("previewing a course as a student", (engine) => {
       },
       seededRandom(9),
     );
-    const { enrolmentId } = await must<{ enrolmentId: string }>(instructor.token, "courses.enrolPerson", {
+    const { enrollmentId } = await must<{ enrollmentId: string }>(instructor.token, "courses.enrollPerson", {
       ...{ courseId, email: helper.email, role: "teaching_assistant" },
     });
     await must(helper.token, "courses.previewAsStudent", { courseId });
     assert.equal(await code(helper.token, "courses.getCourse", { courseId }), "done");
-    await must(instructor.token, "courses.endEnrolment", { enrolmentId });
+    await must(instructor.token, "courses.endEnrollment", { enrollmentId });
     assert.equal(await code(helper.token, "courses.getCourse", { courseId }), "not_found");
     await must(admin.token, "courses.previewAsStudent", { courseId });
     assert.equal(await code(admin.token, "courses.getCourse", { courseId }), "done");

@@ -5,7 +5,7 @@ import { mock, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
-import { wordDocument } from "#engines/inspector/sample-documents.ts";
+import { wordDocument } from "#engines/documents/sample-documents.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { stepsOf } from "#kernel/declare/step.ts";

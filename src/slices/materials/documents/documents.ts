@@ -2,7 +2,7 @@
  * Office documents, converted in the background into HTML for browsers. They are stored by content, so copies of a
  * course and restored revisions don't need another conversion.
  */
-import { type DocumentFormat, documentFormatOf, readerVersion } from "#engines/inspector/port.ts";
+import { type DocumentFormat, documentFormatOf, readerVersion } from "#engines/documents/port.ts";
 import type { EnqueueOptions } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { MaterialDocumentsTable, MaterialsTables, RevisionColumns } from "../tables.ts";

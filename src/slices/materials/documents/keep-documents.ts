@@ -4,7 +4,7 @@
  */
 import type { Kysely } from "kysely";
 import { hourMs, minuteMs } from "#base/time-units.ts";
-import { documentMediaTypes, readerVersion } from "#engines/inspector/port.ts";
+import { documentMediaTypes, readerVersion } from "#engines/documents/port.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { type MaterialsTables, schedule } from "../tables.ts";
 import { documentHolder, wantDocument } from "./documents.ts";

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type ReadDocument, UnreadableFile } from "#engines/inspector/port.ts";
+import { type ReadDocument, UnreadableFile } from "#engines/documents/port.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import { storeBytes } from "#kernel/files/store-bytes.ts";
 import { job, type MaterialDocumentsTable } from "../tables.ts";
@@ -12,7 +12,7 @@ type Converted = Partial<
 >;
 
 /**
- * Converts an office document in the background, in the inspector's process, and stores the result as a file. If that
+ * Converts an office document in the background, in the document reader's process, and stores the result as a file. If that
  * fails, it keeps what an earlier reader made, or else records the reason.
  */
 export const readDocument = job<{ sha256: string }, Converted>({
@@ -29,7 +29,7 @@ export const readDocument = job<{ sha256: string }, Converted>({
     let document: ReadDocument;
     try {
       const path = await services.blobs.localPath(sha256);
-      document = await services.inspector.readDocument(path, row.format, signal);
+      document = await services.documents.readDocument(path, row.format, signal);
     } catch (error) {
       if (!(error instanceof UnreadableFile) || signal.aborted) throw error;
       return row.html_sha256 === "" ? { state: "failed", problem: error.message } : { state: "ready" };

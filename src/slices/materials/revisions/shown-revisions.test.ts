@@ -4,14 +4,14 @@ import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { eachCourse } from "../../courses/testing.ts";
-import { itemsSlice } from "../../items/slice.ts";
+import { questionBankSlice } from "../../question-bank/slice.ts";
 import { buildQuiz } from "../../quizzes/fixtures.ts";
 import { quizzesSlice } from "../../quizzes/slice.ts";
 import type { Material } from "../schema.ts";
 import { materialsSlice } from "../slice.ts";
 import type { MaterialsTables } from "../tables.ts";
 
-eachCourse("revisions that were locked", [materialsSlice, itemsSlice, quizzesSlice], (built) => {
+eachCourse("revisions that were locked", [materialsSlice, questionBankSlice, quizzesSlice], (built) => {
   const teach = <Output = Material>(name: string, input: JsonObject) =>
     built().test.must<Output>(built().people.instructor.token, name, input);
 

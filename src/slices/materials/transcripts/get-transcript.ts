@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import { changedBy } from "#slices/courses/api.ts";
-import { transcriptionOffer } from "#slices/models/api.ts";
+import { transcriptionOffer } from "#slices/language-models/api.ts";
 import { changesMaterial } from "../policy.ts";
 import { materialIdField } from "../schema.ts";
 import { operation } from "../tables.ts";

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { changedBy } from "#slices/courses/api.ts";
-import { transcriptionOffer } from "#slices/models/api.ts";
+import { transcriptionOffer } from "#slices/language-models/api.ts";
 import { isRecording } from "../captions/captions.ts";
 import { requireThere } from "../material/materials.ts";
 import { changesMaterial } from "../policy.ts";

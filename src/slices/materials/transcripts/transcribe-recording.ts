@@ -5,7 +5,7 @@ import { minuteMs } from "#base/time-units.ts";
 import { ModelFailure } from "#engines/chat/port.ts";
 import { cutSound } from "#engines/transcription/cut.ts";
 import type { Cue, Cut, Heard } from "#engines/transcription/port.ts";
-import { transcriberForJob } from "#slices/models/api.ts";
+import { transcriberForJob } from "#slices/language-models/api.ts";
 import { materialTranscribed } from "../events.ts";
 import { job, type MaterialsTables } from "../tables.ts";
 import { courseTerms } from "./course-terms.ts";
@@ -41,7 +41,7 @@ export const transcribeRecording = job<TranscribeInput, { problem: TranscriptPro
       const transcribe = await transcriberForJob(run, use);
       if (transcribe === null) return { problem: "not_allowed" };
       const path = await services.blobs.localPath(material.sha256);
-      const cut = await cutSound(services.inspector, { path, fromMs }, signal);
+      const cut = await cutSound(services.documents, { path, fromMs }, signal);
       if ("problem" in cut) return cut;
       if (cut.totalMs > recordingMsMax) return { problem: "too_long" };
       const minutes = (ms: number) => Math.round(ms / minuteMs);

@@ -9,7 +9,7 @@ import { silence } from "#engines/transcription/silence.ts";
 import { consentSlice } from "#slices/consent/slice.ts";
 import type { BuiltCourse, Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
-import { modelsSlice } from "#slices/models/slice.ts";
+import { languageModelsSlice } from "#slices/language-models/slice.ts";
 import { searchSlice } from "#slices/search/slice.ts";
 import { buildMaterial } from "../fixtures.ts";
 import { materialsSlice } from "../slice.ts";
@@ -24,7 +24,7 @@ async function serveSpeech(built: BuiltCourse, isHosted: boolean, answers: [numb
     return Response.json({ text: "", language: "english", segments });
   });
   const input = { kind: "transcription", url: server.origin, name: "whisper-1", isHosted, inputPrice: 0.36 };
-  await built.test.must(built.people.admin.token, "models.setServer", input);
+  await built.test.must(built.people.admin.token, "language-models.setServer", input);
   return { ...server, requests };
 }
 
@@ -52,7 +52,7 @@ test("what a model writes when no one speaks is left out, and long cues are spli
   assert.deepEqual(said("word ".repeat(30)), Array(2).fill("word ".repeat(15).trim()));
 });
 
-eachCourse("transcripts", [materialsSlice, searchSlice, consentSlice, modelsSlice], (built) => {
+eachCourse("transcripts", [materialsSlice, searchSlice, consentSlice, languageModelsSlice], (built) => {
   test("a recording is transcribed in parts with the course's terms, and students find it once it's published", async () => {
     const { test: school, people } = built();
     await buildMaterial(built(), { published: true, bytes: Buffer.from("A **tuple** can't be changed.\n") });
@@ -104,10 +104,10 @@ eachCourse("transcripts", [materialsSlice, searchSlice, consentSlice, modelsSlic
     assert.partialDeepStrictEqual(await transcript(), { state: "failed", problem: "no_speech" });
     assert.match(String(server.requests[0]?.get("prompt")), /modulo/);
     assert(!String(server.requests[0]?.get("prompt")).includes(people.student.name));
-    assert.partialDeepStrictEqual(await school.must(people.admin.token, "models.listRequests", {}), {
+    assert.partialDeepStrictEqual(await school.must(people.admin.token, "language-models.listRequests", {}), {
       items: [{ kind: "transcription", prompt: "10 s of sound" }],
     });
-    await school.must(people.instructor.token, "models.setConsent", { consent: "school" });
+    await school.must(people.instructor.token, "language-models.setConsent", { consent: "school" });
     await assert.rejects(as("instructor", "startTranscript"), /don't allow this server/);
   });
 });

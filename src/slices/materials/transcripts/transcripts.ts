@@ -6,7 +6,7 @@ import { hasMigration } from "#kernel/declare/has-migration.ts";
 import type { JobType } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { changedBy } from "#slices/courses/api.ts";
-import { transcriptionOffer } from "#slices/models/api.ts";
+import { transcriptionOffer } from "#slices/language-models/api.ts";
 import { isRecording } from "../captions/captions.ts";
 import { transcripts } from "../migrations/0006-transcripts.ts";
 import type { MaterialsTable, MaterialsTables, TranscriptsTable } from "../tables.ts";

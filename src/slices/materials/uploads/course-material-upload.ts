@@ -1,8 +1,8 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
-import { titleOfDocument } from "#engines/inspector/passages/title.ts";
-import { readableKindOf, readingTypeOf } from "#engines/inspector/port.ts";
+import { titleOfDocument } from "#engines/documents/passages/title.ts";
+import { readableKindOf, readingTypeOf } from "#engines/documents/port.ts";
 import { columnsOfFile } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Services } from "#kernel/declare/services.ts";
@@ -52,7 +52,7 @@ export const courseMaterialUpload = operation({
     const hasText = readableKindOf(readingTypeOf(file.mediaType, file.fileName)) !== null;
     if (!input.titleFromDocument || !hasText) return { pages, heading: null };
     const path = await services.blobs.localPath(file.sha256);
-    return { pages, heading: await titleOfDocument(services.inspector, { ...file, path }, file.sentBy) };
+    return { pages, heading: await titleOfDocument(services.documents, { ...file, path }, file.sentBy) };
   },
   async handle(context) {
     const { input, tx, now, facts, blob } = context;
@@ -88,7 +88,7 @@ async function unusedTitle(
 /** Inspects an uploaded file. Refuses what no course accepts. */
 export async function checkedFile(
   file: UploadedBlob,
-  services: Pick<Services, "blobs" | "inspector">,
+  services: Pick<Services, "blobs" | "documents">,
 ): Promise<{ readonly pages: number | null }> {
   requireFile(file);
   if (file.bytes > materialBytesMax)

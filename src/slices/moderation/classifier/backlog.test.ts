@@ -5,14 +5,14 @@ import { tablesOf } from "#engines/store/port.ts";
 import { assignmentsSlice } from "../../assignments/slice.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { materialsSlice } from "../../materials/slice.ts";
-import { queriesSlice } from "../../queries/slice.ts";
+import { forumSlice } from "../../forum/slice.ts";
 import { moderationSlice } from "../slice.ts";
 import type { ModerationTables } from "../tables.ts";
 import { nextIn } from "./backlog.ts";
 
 eachCourse(
   "the backlog",
-  [materialsSlice, assignmentsSlice, { ...moderationSlice, schedules: [] }, queriesSlice],
+  [materialsSlice, assignmentsSlice, { ...moderationSlice, schedules: [] }, forumSlice],
   (built) => {
     test("a crisis is flagged without the classifier, and its author has the next turn", async () => {
       const {
@@ -21,7 +21,7 @@ eachCourse(
         course: { courseId },
       } = built();
       const ask = (token: string, body: string) =>
-        must(token, "queries.createQuery", { courseId, title: "Hello", body });
+        must(token, "forum.createThread", { courseId, title: "Hello", body });
       for (let count = 0; count < 12; count++) await ask(student.token, "Why?");
       await ask(classmate.token, "I want to kill myself");
       await kernel.settle();

@@ -6,7 +6,13 @@ import { seededRandom } from "#base/random.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
 import { hasKey, termKey } from "#engines/guide/usage.ts";
 import { capitalized } from "#engines/prose/statements.ts";
-import { type CourseTerm, contentOfQuestion, excerptOf, termAsker, withOptions } from "#slices/items/api.ts";
+import {
+  type CourseTerm,
+  contentOfQuestion,
+  excerptOf,
+  termAsker,
+  withOptions,
+} from "#slices/question-bank/api.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
 import { type TermStatus, termsMax } from "../schema.ts";
 import type { PracticeExtractsTable, PracticeTermsTable } from "../tables.ts";

@@ -6,7 +6,7 @@ import {
   type ItemContent,
   type TermQuestion,
   withOptions,
-} from "#slices/items/api.ts";
+} from "#slices/question-bank/api.ts";
 
 const blank = "\\_\\_\\_";
 

@@ -2,7 +2,7 @@
 import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { beingUpdated, hasMigration } from "#kernel/declare/has-migration.ts";
-import { guideReviews } from "#slices/items/api.ts";
+import { guideReviews } from "#slices/question-bank/api.ts";
 import { courseSkills, loadTopicFinder } from "#slices/skills/api.ts";
 import { withDecisions } from "../extracts/make-extracts.ts";
 import { studyGuide } from "../migrations/0002-study-guide.ts";

@@ -1,7 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { teachesCourse } from "#slices/courses/api.ts";
-import { listedItems } from "#slices/items/api.ts";
+import { listedItems } from "#slices/question-bank/api.ts";
 import { listMaterialOutline } from "#slices/materials/api.ts";
 import { courseSkills } from "#slices/skills/api.ts";
 import { currentExtracts, type Extract, openExtract, openExtracts } from "../extracts/extracts.ts";

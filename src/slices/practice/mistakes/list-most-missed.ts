@@ -8,7 +8,7 @@ import {
   teachesCourse,
   visibleStudents,
 } from "#slices/courses/api.ts";
-import { listedItems } from "#slices/items/api.ts";
+import { listedItems } from "#slices/question-bank/api.ts";
 import { shownEvidence } from "#slices/skills/api.ts";
 import { operation } from "../tables.ts";
 import { askingKinds, isMissed } from "./mistakes.ts";

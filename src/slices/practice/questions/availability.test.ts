@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ItemUse } from "#contributions/grades.ts";
-import type { ListedItem } from "#slices/items/api.ts";
+import type { ListedItem } from "#slices/question-bank/api.ts";
 import { availabilityOf, isInPractice } from "./availability.ts";
 
 const askedAt = 1_000;

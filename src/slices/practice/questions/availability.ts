@@ -2,7 +2,7 @@
 
 import { z } from "zod";
 import type { ItemUse } from "#contributions/grades.ts";
-import { isGradedByHand, type ListedItem, poolHasAny } from "#slices/items/api.ts";
+import { isGradedByHand, type ListedItem, poolHasAny } from "#slices/question-bank/api.ts";
 import type { PracticeRules } from "../rules/rules.ts";
 
 export const Availability = z

@@ -3,7 +3,13 @@
 import type { Kysely } from "kysely";
 import type { OwnReading } from "#contributions/reading.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
-import { excerptsInBank, ItemPool, itemsInPools, listedItems, loadItemUses } from "#slices/items/api.ts";
+import {
+  excerptsInBank,
+  ItemPool,
+  itemsInPools,
+  listedItems,
+  loadItemUses,
+} from "#slices/question-bank/api.ts";
 import { listMaterialOutline, readingOfStudent } from "#slices/materials/api.ts";
 import { type Skill, skillByQuestion } from "#slices/skills/api.ts";
 import { currentExtracts, type Extract } from "../extracts/extracts.ts";

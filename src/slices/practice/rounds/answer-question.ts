@@ -2,7 +2,7 @@ import { z } from "zod";
 import { minuteMs } from "#base/time-units.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { courseIdField } from "#slices/courses/api.ts";
-import { ItemResponse, isBlank, keyRefusals, responseProblem, score } from "#slices/items/api.ts";
+import { ItemResponse, isBlank, keyRefusals, responseProblem, score } from "#slices/question-bank/api.ts";
 import { practiceAnswered } from "../events.ts";
 import { practicesInCourse } from "../policy.ts";
 import { AnswerResult, positionField, roundIdField } from "../schema.ts";

@@ -1,5 +1,5 @@
 /** Fills a round: the policy names the skills, and each gets the questions that the student saw longest ago. */
-import { chanceOf } from "#slices/items/api.ts";
+import { chanceOf } from "#slices/question-bank/api.ts";
 import type { Attending, Practicing, Question } from "../questions/catalog.ts";
 import type { Student } from "../questions/student.ts";
 import type { RoundKind } from "../schema.ts";

@@ -5,7 +5,7 @@ import { statementsOf } from "#engines/prose/statements.ts";
 import { sharedCount, termsOf } from "#engines/prose/wording.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { courseIdField } from "#slices/courses/api.ts";
-import { type ItemSolution, keyRefusals, type Variant } from "#slices/items/api.ts";
+import { type ItemSolution, keyRefusals, type Variant } from "#slices/question-bank/api.ts";
 import { materialSubject } from "#slices/materials/api.ts";
 import { retrieve, type Search, stillReadable } from "#slices/search/api.ts";
 import { courseSkills, type Skill } from "#slices/skills/api.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { courseIdField } from "#slices/courses/api.ts";
-import { imagesFor, keyRefusals, show } from "#slices/items/api.ts";
+import { imagesFor, keyRefusals, show } from "#slices/question-bank/api.ts";
 import { isOnTrack, masteryOfStudent, skillsOfStudent } from "#slices/skills/api.ts";
 import { practicesInCourse } from "../policy.ts";
 import type { Practicing } from "../questions/catalog.ts";

@@ -18,7 +18,7 @@ import {
   score,
   type Variant,
   variantOf,
-} from "#slices/items/api.ts";
+} from "#slices/question-bank/api.ts";
 import { loadCatalog, type Practicing } from "../questions/catalog.ts";
 import type { AnswerResult } from "../schema.ts";
 import type { PracticeAnswersTable, PracticeRoundsTable } from "../tables.ts";

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { dayMs } from "#base/time-units.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { courseIdField, idField } from "#slices/courses/api.ts";
-import { fitTogether } from "#slices/items/api.ts";
+import { fitTogether } from "#slices/question-bank/api.ts";
 import { openExtract } from "../extracts/extracts.ts";
 import { roundWriter } from "../extracts/wording.ts";
 import { practicesInCourse } from "../policy.ts";

@@ -3,7 +3,7 @@ import { z } from "zod";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
 import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
-import { itemsInPool, listedItems, loadItemUses } from "#slices/items/api.ts";
+import { itemsInPool, listedItems, loadItemUses } from "#slices/question-bank/api.ts";
 import { listMaterialOutline } from "#slices/materials/api.ts";
 import { courseSkills } from "#slices/skills/api.ts";
 import { currentExtracts } from "../extracts/extracts.ts";

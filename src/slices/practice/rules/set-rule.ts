@@ -2,7 +2,7 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { courseIdField, idField, teachesCourse } from "#slices/courses/api.ts";
-import { listedItems } from "#slices/items/api.ts";
+import { listedItems } from "#slices/question-bank/api.ts";
 import { listMaterialOutline } from "#slices/materials/api.ts";
 import { courseSkills } from "#slices/skills/api.ts";
 import { Rule, RuleKind } from "../schema.ts";

@@ -112,13 +112,19 @@ test("an event is keyed by its student, once for each member of a group, or else
 test("Kafka isn't told who asked, whose work is anonymous, who has an accommodation, or how someone who opted out studies", () => {
   const sent = (type: string, data: JsonObject) =>
     disclosed({ position: 7, type, data: { courseId: "c", ...data }, at: 0 }, new Set(["ben"])).data;
-  assert.deepEqual(sent("query.created", { queryId: "q", askerId: "ada" }), { courseId: "c", queryId: "q" });
+  assert.deepEqual(sent("thread.created", { threadId: "q", askerId: "ada" }), {
+    courseId: "c",
+    threadId: "q",
+  });
   const work = { submissionId: "s", studentId: "ada" };
   assert.deepEqual(sent("submission.received", { ...work, studentIds: ["ada"], hidesNames: true }), {
     courseId: "c",
     hidesNames: true,
   });
-  assert.deepEqual(sent("appeal.opened", { ...work, appealId: "a" }), { courseId: "c", studentId: "ada" });
+  assert.deepEqual(sent("regrade_request.opened", { ...work, regradeRequestId: "a" }), {
+    courseId: "c",
+    studentId: "ada",
+  });
   assert.deepEqual(sent("quiz.accommodation-granted", { studentId: "ada" }), { courseId: "c" });
   assert.deepEqual(sent("material.read", { personId: "ben" }), { courseId: "c" });
   assert.deepEqual(sent("material.read", { personId: "ada" }), { courseId: "c", personId: "ada" });

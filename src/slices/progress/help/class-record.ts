@@ -4,8 +4,8 @@ import type { GradeStanding } from "#contributions/gradebook.ts";
 import {
   courseOffering,
   type InCourse,
-  type StudentEnrolment,
-  studentEnrolments,
+  type StudentEnrollment,
+  studentEnrollments,
   visibleStudents,
 } from "#slices/courses/api.ts";
 import { type Sources, totalsOf } from "../sources.ts";
@@ -23,24 +23,24 @@ export interface GradedClass extends ClassRecord {
 export async function loadClass(sources: Sources, found: InCourse, now: number): Promise<GradedClass> {
   const { courseId } = found;
   const visible = await visibleStudents(sources.db, found);
-  const everyone = await studentEnrolments(sources.db, courseId);
-  const enrolments = everyone.filter(({ personId }) => visible?.has(personId) ?? true);
-  const studentIds = enrolments.map(({ personId }) => personId);
+  const everyone = await studentEnrollments(sources.db, courseId);
+  const enrollments = everyone.filter(({ personId }) => visible?.has(personId) ?? true);
+  const studentIds = enrollments.map(({ personId }) => personId);
   const standings = await totalsOf(sources, { courseId, studentIds, now });
   const termStart = (await courseOffering(sources.db, courseId))?.term?.from;
-  return gradedClass(enrolments, standings, termStart);
+  return gradedClass(enrollments, standings, termStart);
 }
 
 /** A class starts with its term, or later, once half of its students have joined. */
 export function gradedClass(
-  enrolments: readonly StudentEnrolment[],
+  enrollments: readonly StudentEnrollment[],
   standings: ReadonlyMap<string, GradeStanding>,
   termStart = 0,
 ): GradedClass {
-  const joined = enrolments.length === 0 ? 0 : median(enrolments.map(({ since }) => since));
+  const joined = enrollments.length === 0 ? 0 : median(enrollments.map(({ since }) => since));
   return {
     startedAt: Math.max(termStart, joined),
-    students: enrolments.map((student) => ({
+    students: enrollments.map((student) => ({
       ...student,
       // The gradebook only knows when current students joined.
       work: (standings.get(student.personId)?.work ?? []).map((work) =>

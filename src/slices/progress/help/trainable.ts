@@ -1,7 +1,7 @@
 /** Lets the school train the model on its own past courses. */
 import { translatable } from "#base/languages.ts";
 import type { GradeStanding } from "#contributions/gradebook.ts";
-import { courseOffering, liveCourseIds, studentEnrolments } from "#slices/courses/api.ts";
+import { courseOffering, liveCourseIds, studentEnrollments } from "#slices/courses/api.ts";
 import type { ExampleSource, TrainableModel } from "#slices/predictions/api.ts";
 import { totalsOf } from "../sources.ts";
 import { usualPassingGrade } from "./assessment.ts";
@@ -50,15 +50,15 @@ async function finishedClass(source: ExampleSource, courseId: string): Promise<F
   const offering = await read((db) => courseOffering(db, courseId));
   const endedAt = Math.min(offering?.archivedAt ?? Infinity, offering?.term?.until ?? Infinity);
   if (offering === null || endedAt > asOf) return null;
-  const enrolments = await read((db) => studentEnrolments(db, courseId));
+  const enrollments = await read((db) => studentEnrollments(db, courseId));
   const standings = new Map<string, GradeStanding>();
-  for (let from = 0; from < enrolments.length; from += studentsAtOnce) {
-    const studentIds = enrolments.slice(from, from + studentsAtOnce).map(({ personId }) => personId);
+  for (let from = 0; from < enrollments.length; from += studentsAtOnce) {
+    const studentIds = enrollments.slice(from, from + studentsAtOnce).map(({ personId }) => personId);
     const some = await read((db) => totalsOf({ db, slices }, { courseId, studentIds, now: asOf }));
     for (const [studentId, standing] of some) standings.set(studentId, standing);
   }
   if (![...standings.values()].some(({ total }) => total !== null)) return null;
-  const record = gradedClass(enrolments, standings, offering.term?.from);
+  const record = gradedClass(enrollments, standings, offering.term?.from);
   const unsuccessful = record.students.filter((student) => wasUnsuccessful(student, record, endedAt));
   return {
     ...record,

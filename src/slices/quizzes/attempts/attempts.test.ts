@@ -12,7 +12,7 @@ import { withStalledCommit } from "#engines/store/testing/stalled-commit.ts";
 import type { AuditTables } from "#kernel/audit/audit.ts";
 import type { BuiltCourse } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
-import { itemsSlice } from "../../items/slice.ts";
+import { questionBankSlice } from "../../question-bank/slice.ts";
 import { materialsSlice } from "../../materials/slice.ts";
 import { buildAttempt, buildItem, buildQuiz } from "../fixtures.ts";
 import { quizzesSlice } from "../slice.ts";
@@ -72,7 +72,7 @@ test("a wide draw leaves a narrow one the only item that it can have", () => {
   assert.equal(choose("ab", "ab", "ab"), "ab");
 });
 
-eachCourse("attempts", [materialsSlice, itemsSlice, quizzesSlice], (built) => {
+eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built) => {
   const teach = (name: string, input: JsonObject) =>
     built().test.must(built().people.instructor.token, name, input);
   const start = (quizId: string, more: JsonObject = {}) =>
@@ -88,7 +88,7 @@ eachCourse("attempts", [materialsSlice, itemsSlice, quizzesSlice], (built) => {
     assert.equal(await save(3, "", { response: { optionIds: ["of-another-item"] } }), "invalid_input");
     assert.equal(await save(3, "Venus", {}, built().people.classmate.token), "not_found");
     assert.equal(await save(3, "Venus", {}, built().people.admin.token), "forbidden");
-    await teach("items.updateItem", {
+    await teach("question-bank.updateItem", {
       itemId,
       version: 1,
       content: { ...planet, answers: [{ text: "Ares" }] },

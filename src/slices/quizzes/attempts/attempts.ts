@@ -3,7 +3,12 @@ import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
-import { type ItemContent, type ItemResponse, itemVersions, withCorrectedKey } from "#slices/items/api.ts";
+import {
+  type ItemContent,
+  type ItemResponse,
+  itemVersions,
+  withCorrectedKey,
+} from "#slices/question-bank/api.ts";
 import type { QuizAnswersTable, QuizAttemptsTable, QuizzesTables } from "../tables.ts";
 import type { Scoring } from "./schema.ts";
 

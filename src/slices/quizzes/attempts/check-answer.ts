@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { isGradedByHand, keyRefusals, requireKeys } from "#slices/items/api.ts";
+import { isGradedByHand, keyRefusals, requireKeys } from "#slices/question-bank/api.ts";
 import { loadReview } from "../quiz/review.ts";
 import { operation } from "../tables.ts";
 import { answerAt, contentOf, scoringOf, triesOf } from "./attempts.ts";

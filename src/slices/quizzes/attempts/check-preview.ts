@@ -9,7 +9,7 @@ import {
   score,
   staffKeys,
   variantOf,
-} from "#slices/items/api.ts";
+} from "#slices/question-bank/api.ts";
 import { teachesQuiz } from "../policy.ts";
 import { operation } from "../tables.ts";
 import { contentOf } from "./attempts.ts";

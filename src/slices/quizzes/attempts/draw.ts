@@ -2,7 +2,7 @@
 import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { fitTogether, itemsInPools, listedItems, type PoolItems } from "#slices/items/api.ts";
+import { fitTogether, itemsInPools, listedItems, type PoolItems } from "#slices/question-bank/api.ts";
 import { partsOf, quizzesByIds } from "../quiz/quizzes.ts";
 import type { QuizAnswersTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 

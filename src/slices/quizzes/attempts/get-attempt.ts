@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { ItemImage, loadKeys } from "#slices/items/api.ts";
+import { ItemImage, loadKeys } from "#slices/question-bank/api.ts";
 import { loadReview } from "../quiz/review.ts";
 import { operation } from "../tables.ts";
 import { scoringOf } from "./attempts.ts";

@@ -2,7 +2,7 @@
  * What the key says about an answer's responses. Each is scored when it's saved, because matching the patterns of a
  * whole quiz in one request could block the node for minutes.
  */
-import { type ItemContent, type ItemScore, score, variantOf } from "#slices/items/api.ts";
+import { type ItemContent, type ItemScore, score, variantOf } from "#slices/question-bank/api.ts";
 import type { QuizAnswersTable } from "../tables.ts";
 import { responseOf, triesOf } from "./attempts.ts";
 

@@ -5,7 +5,7 @@ import type { Viewing } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { loadAssigned } from "#slices/courses/api.ts";
-import { leadingItems, variantOf } from "#slices/items/api.ts";
+import { leadingItems, variantOf } from "#slices/question-bank/api.ts";
 import { accommodationsOf, deadlineOf, type QuizRules, rulesFor } from "../accommodations/rules.ts";
 import { itemsMax } from "../quiz/part-schema.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { seededRandom } from "#base/random.ts";
-import { ItemImage, imagesFor } from "#slices/items/api.ts";
+import { ItemImage, imagesFor } from "#slices/question-bank/api.ts";
 import { teachesQuiz } from "../policy.ts";
 import { settingsOf } from "../quiz/quizzes.ts";
 import { quizIdField } from "../schema.ts";

@@ -10,7 +10,7 @@ import {
   type Keys,
   show,
   variantOf,
-} from "#slices/items/api.ts";
+} from "#slices/question-bank/api.ts";
 import { partsOf } from "../quiz/quizzes.ts";
 import { gradeOfAttempt, pointsOf } from "../results/grade.ts";
 import type { QuizAnswersTable, QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";

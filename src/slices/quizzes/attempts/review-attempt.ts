@@ -3,7 +3,7 @@ import { z } from "zod";
 import { ChosenLevel, fromHundredths } from "#slices/assignments/api.ts";
 import { teaches } from "#slices/courses/api.ts";
 import { namesForStaff, namesOf } from "#slices/identity/api.ts";
-import { type ItemContent, ItemImage, type Keys, loadKeys, variantOf } from "#slices/items/api.ts";
+import { type ItemContent, ItemImage, type Keys, loadKeys, variantOf } from "#slices/question-bank/api.ts";
 import { loadClassRules } from "../accommodations/rules.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import { loadOwnReview, type Review, reviewWaitsFor } from "../quiz/review.ts";

@@ -3,7 +3,7 @@ import { minuteMs } from "#base/time-units.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { preparedForRow } from "#kernel/declare/prepared.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { ItemResponse, isBlank, responseProblem } from "#slices/items/api.ts";
+import { ItemResponse, isBlank, responseProblem } from "#slices/question-bank/api.ts";
 import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
 import { answerFiles } from "./answer-files.ts";
 import { answerAt, contentOf, scoringOf, responseOf } from "./attempts.ts";

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { idField } from "#slices/courses/api.ts";
-import { ItemResponse, ItemScore, ItemSolution, ShownItem } from "#slices/items/api.ts";
+import { ItemResponse, ItemScore, ItemSolution, ShownItem } from "#slices/question-bank/api.ts";
 import { passwordLengthMax, QuizSettings } from "../quiz/settings-schema.ts";
 
 export const answerFileBytesMax = 100 * 1024 ** 2;

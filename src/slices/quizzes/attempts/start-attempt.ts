@@ -2,7 +2,7 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { keyRefusals, requireKeys } from "#slices/items/api.ts";
+import { keyRefusals, requireKeys } from "#slices/question-bank/api.ts";
 import { loadRules, type QuizRules, windowAt } from "../accommodations/rules.ts";
 import { settingsOf } from "../quiz/quizzes.ts";
 import { attemptsMax } from "../quiz/settings-schema.ts";

@@ -14,7 +14,7 @@ import {
   isGradedByHand,
   staffKeys,
   variantOf,
-} from "#slices/items/api.ts";
+} from "#slices/question-bank/api.ts";
 import { answerFiles } from "../attempts/answer-files.ts";
 import { responseOf } from "../attempts/attempts.ts";
 import { loadOwnReview, loadReview } from "../quiz/review.ts";

@@ -7,7 +7,7 @@ import { minuteMs } from "#base/time-units.ts";
 import { connectMember } from "#kernel/rooms/testing/members.ts";
 import { codeOf } from "#kernel/testing.ts";
 import { eachCourse } from "../../courses/testing.ts";
-import { itemsSlice } from "../../items/slice.ts";
+import { questionBankSlice } from "../../question-bank/slice.ts";
 import { materialsSlice } from "../../materials/slice.ts";
 import type { reviewAttempt } from "../attempts/review-attempt.ts";
 import { buildAttempt, buildItem, buildQuiz } from "../fixtures.ts";
@@ -48,7 +48,7 @@ test("the Config Key matches the examples in Moodle's tests", () => {
   );
 });
 
-eachCourse("the monitor of an exam", [materialsSlice, itemsSlice, quizzesSlice], (built) => {
+eachCourse("the monitor of an exam", [materialsSlice, questionBankSlice, quizzesSlice], (built) => {
   async function begin() {
     const { itemId } = await buildItem(built(), {
       type: "short_text",
@@ -97,13 +97,13 @@ eachCourse("the monitor of an exam", [materialsSlice, itemsSlice, quizzesSlice],
     );
     const members = [assistant, student].map(({ id }) => ({ personId: id, sectionIds: [sectionId] }));
     await school.must(instructor.token, "courses.setSectionsOfPeople", { courseId, people: members });
-    const { items } = await school.must<{ items: { role: string; enrolmentId: string }[] }>(
+    const { items } = await school.must<{ items: { role: string; enrollmentId: string }[] }>(
       instructor.token,
-      "courses.listEnrolments",
+      "courses.listEnrollments",
       { courseId },
     );
-    const enrolmentId = items.find(({ role }) => role.includes("assistant"))?.enrolmentId ?? "";
-    await school.must(instructor.token, "courses.limitAssistant", { enrolmentId, isLimited: true });
+    const enrollmentId = items.find(({ role }) => role.includes("assistant"))?.enrollmentId ?? "";
+    await school.must(instructor.token, "courses.limitAssistant", { enrollmentId, isLimited: true });
     for (const [{ token }, filter] of [
       [assistant, {}],
       [instructor, { sectionId }],

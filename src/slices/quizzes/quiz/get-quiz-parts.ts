@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { serverText } from "#kernel/declare/server-text.ts";
-import { ItemType, listedItems } from "#slices/items/api.ts";
+import { ItemType, listedItems } from "#slices/question-bank/api.ts";
 import { teachesQuiz } from "../policy.ts";
 import { quizIdField, warningsField } from "../schema.ts";
 import { operation } from "../tables.ts";

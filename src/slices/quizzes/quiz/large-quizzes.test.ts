@@ -4,9 +4,9 @@ import { test } from "node:test";
 import type { KyselyPlugin } from "kysely";
 import type { JsonObject } from "#base/json.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { ItemPool, itemsInPool, itemsInPools } from "#slices/items/api.ts";
+import { ItemPool, itemsInPool, itemsInPools } from "#slices/question-bank/api.ts";
 import { eachCourse } from "../../courses/testing.ts";
-import { itemsSlice } from "../../items/slice.ts";
+import { questionBankSlice } from "../../question-bank/slice.ts";
 import { buildItem, buildQuiz } from "../fixtures.ts";
 import { quizzesSlice } from "../slice.ts";
 
@@ -14,7 +14,7 @@ const times = <Value>(count: number, make: (at: number) => Value) =>
   Array.from({ length: count }, (_, at) => make(at));
 const short = { type: "short_text", text: "Name it.", answers: [{ text: "cell" }] };
 
-eachCourse("large quizzes", [itemsSlice, quizzesSlice], (built) => {
+eachCourse("large quizzes", [questionBankSlice, quizzesSlice], (built) => {
   const call = (who: "instructor" | "student", name: string, input: JsonObject) =>
     built().test.call(built().people[who].token, name, input);
 
@@ -85,7 +85,7 @@ eachCourse("large quizzes", [itemsSlice, quizzesSlice], (built) => {
       slots.push({ itemId: (await buildItem(built(), { type: "essay", text: "Why?" })).itemId });
     const quizId = await buildQuiz(built(), slots);
     for (const { itemId } of slots)
-      await built().test.must(built().people.instructor.token, "items.updateItem", {
+      await built().test.must(built().people.instructor.token, "question-bank.updateItem", {
         itemId,
         version: 1,
         content: large,

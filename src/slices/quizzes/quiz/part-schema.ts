@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { hasTwoDecimals } from "#slices/assignments/api.ts";
 import { idField } from "#slices/courses/api.ts";
-import { ItemPool } from "#slices/items/api.ts";
+import { ItemPool } from "#slices/question-bank/api.ts";
 
 const partsMax = 30;
 /** Items per attempt. Starting one writes a row for each, in one command. */

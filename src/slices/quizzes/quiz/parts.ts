@@ -2,7 +2,7 @@
 import type { Database } from "#engines/store/port.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { toHundredths } from "#slices/assignments/api.ts";
-import { fitTogether, itemsInPools, listedItems, type PoolItems } from "#slices/items/api.ts";
+import { fitTogether, itemsInPools, listedItems, type PoolItems } from "#slices/question-bank/api.ts";
 import { distinctChoices } from "../attempts/draw.ts";
 import { whyUnreachable } from "../exams/requirements.ts";
 import type { QuizzesTable } from "../tables.ts";

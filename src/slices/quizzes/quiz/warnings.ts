@@ -2,7 +2,13 @@
 
 import type { Asking } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
-import { currentItems, itemsInPools, leadingItems, listedItems, usesOfItems } from "#slices/items/api.ts";
+import {
+  currentItems,
+  itemsInPools,
+  leadingItems,
+  listedItems,
+  usesOfItems,
+} from "#slices/question-bank/api.ts";
 import type { QuizzesTable } from "../tables.ts";
 import { itemsMax } from "./part-schema.ts";
 import { fixedIdsOf, type Readiness } from "./parts.ts";

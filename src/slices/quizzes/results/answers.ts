@@ -2,7 +2,7 @@
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { currentItems, type ItemContent, itemVersions, type StoredItem } from "#slices/items/api.ts";
+import { currentItems, type ItemContent, itemVersions, type StoredItem } from "#slices/question-bank/api.ts";
 import { contentsOf, type Pinned } from "../attempts/attempts.ts";
 import { partsOf } from "../quiz/quizzes.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";

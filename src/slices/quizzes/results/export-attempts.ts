@@ -2,7 +2,7 @@
 import { present } from "#base/assert.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { personSectionFor } from "#kernel/declare/person-life.ts";
-import { variantOf } from "#slices/items/api.ts";
+import { variantOf } from "#slices/question-bank/api.ts";
 import { loadVisibility } from "#slices/materials/api.ts";
 import { responseOf } from "../attempts/attempts.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";

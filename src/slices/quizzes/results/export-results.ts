@@ -3,7 +3,7 @@ import { csvText } from "#kernel/csv/csv-text.ts";
 import { TextFile } from "#kernel/files/text-file.ts";
 import { sectionFilterField, studentsByName, visibleStudents } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
-import { variantOf } from "#slices/items/api.ts";
+import { variantOf } from "#slices/question-bank/api.ts";
 import { responseOf } from "../attempts/attempts.ts";
 import { teachesQuiz } from "../policy.ts";
 import { partsOf } from "../quiz/quizzes.ts";

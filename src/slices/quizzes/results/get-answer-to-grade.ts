@@ -15,7 +15,7 @@ import {
   show,
   staffKeys,
   variantOf,
-} from "#slices/items/api.ts";
+} from "#slices/question-bank/api.ts";
 import { responseOf } from "../attempts/attempts.ts";
 import { teachesQuiz } from "../policy.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import { isAmong, sectionFilterField, visibleStudents } from "#slices/courses/api.ts";
-import { ItemType, listedItems } from "#slices/items/api.ts";
+import { ItemType, listedItems } from "#slices/question-bank/api.ts";
 import { teachesQuiz } from "../policy.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import { Correction, quizIdField } from "../schema.ts";

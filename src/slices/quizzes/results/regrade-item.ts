@@ -2,7 +2,7 @@ import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { itemVersions, type StoredItem } from "#slices/items/api.ts";
+import { itemVersions, type StoredItem } from "#slices/question-bank/api.ts";
 import { keyVersionOf } from "../attempts/attempts.ts";
 import { managesQuiz, quizRows } from "../policy.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";

@@ -6,7 +6,7 @@ import {
   itemIdField,
   type StoredItem,
   withCorrectedKey,
-} from "#slices/items/api.ts";
+} from "#slices/question-bank/api.ts";
 import { responseOf, triesOf } from "../attempts/attempts.ts";
 import { columnsForKey } from "../attempts/key-scores.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";

@@ -1,5 +1,5 @@
 /** An answer as plain text, for exports. */
-import type { ItemContent, ItemResponse } from "#slices/items/api.ts";
+import type { ItemContent, ItemResponse } from "#slices/question-bank/api.ts";
 
 /** Options appear with their text. Files are left out. */
 export function responseText(item: ItemContent, response: ItemResponse | null): string {

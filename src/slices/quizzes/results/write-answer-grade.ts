@@ -11,7 +11,7 @@ import {
   toHundredths,
 } from "#slices/assignments/api.ts";
 import { requireVersion } from "#slices/courses/api.ts";
-import { criteriaOf } from "#slices/items/api.ts";
+import { criteriaOf } from "#slices/question-bank/api.ts";
 import type { ManualGradeColumns, QuizAnswersTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 import { requireAsked } from "./answers.ts";
 import { rescore } from "./rescore.ts";

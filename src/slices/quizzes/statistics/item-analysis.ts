@@ -1,6 +1,6 @@
 /** How well one item works, and whether it looks wrong. */
 import { mean } from "simple-statistics";
-import type { ItemContent, ItemResponse } from "#slices/items/api.ts";
+import type { ItemContent, ItemResponse } from "#slices/question-bank/api.ts";
 import { discriminationOf, studentsEnough, studentsMin } from "./measures.ts";
 import type { ItemStatistics } from "./statistics-schema.ts";
 

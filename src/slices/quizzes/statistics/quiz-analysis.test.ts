@@ -1,7 +1,7 @@
 /** The statistics of a class of 12. The expected numbers were calculated separately, with Python's `statistics`. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ItemContent } from "#slices/items/api.ts";
+import { ItemContent } from "#slices/question-bank/api.ts";
 import { analyzeQuiz } from "./quiz-analysis.ts";
 
 /** What each student chose. The key is always "a", but in the last question it should be "b". */

@@ -1,7 +1,7 @@
 /** The statistics of a quiz, from one attempt of each student. */
 import { sum } from "simple-statistics";
 import { fromHundredths } from "#slices/assignments/api.ts";
-import type { StoredItem } from "#slices/items/api.ts";
+import type { StoredItem } from "#slices/question-bank/api.ts";
 import { responseOf } from "../attempts/attempts.ts";
 import { correctionsOf, partsOf } from "../quiz/quizzes.ts";
 import { gradeOfAttempt, type ScoredAttempt } from "../results/grade.ts";

@@ -1,6 +1,6 @@
 /** The API's types for the statistics of a quiz. */
 import { z } from "zod";
-import { ItemType } from "#slices/items/api.ts";
+import { ItemType } from "#slices/question-bank/api.ts";
 import { Correction } from "../schema.ts";
 
 const Choice = z

@@ -1,7 +1,7 @@
 /** Decides which courses are in the catalog, and how each person can join them. */
 import type { Kysely } from "kysely";
 import { plainText } from "#base/plain-text.ts";
-import { enrolmentIn, membersOfCourse, type RunningCourse, runningCourses } from "#slices/courses/api.ts";
+import { enrollmentIn, membersOfCourse, type RunningCourse, runningCourses } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import { type CatalogCourse, type CatalogListing, type CatalogMode, catalogCoursesMax } from "../schema.ts";
 import type { RecommendationsTables } from "../tables.ts";
@@ -51,13 +51,13 @@ export async function describeCourse(db: Db, listed: ListedCourse, personId: str
   const { courseId, code, term, title, summary, isOpen } = listed;
   const page = { courseId, roles: ["instructor" as const], after: "", limit: instructorsShownMax };
   const { personIds } = await membersOfCourse(db, page);
-  const enrolment = await enrolmentIn(db, courseId, personId);
+  const enrollment = await enrollmentIn(db, courseId, personId);
   const forNewcomers = isOpen ? "open" : "code";
-  const forKnown = enrolment?.isActive ? "member" : "ask";
+  const forKnown = enrollment?.isActive ? "member" : "ask";
   return {
     course: { courseId, code, term, title },
     summary: plainText(summary),
     instructors: personIds.map(await namesOf(db, personIds)),
-    joining: enrolment === null ? forNewcomers : forKnown,
+    joining: enrollment === null ? forNewcomers : forKnown,
   };
 }

@@ -17,7 +17,7 @@ export const joinCatalogCourse = operation({
   refusals: {
     not_in_catalog: "not_found",
     join_code_needed: "failed_precondition",
-    enrolment_ended: "failed_precondition",
+    enrollment_ended: "failed_precondition",
     course_full: "failed_precondition",
   },
   async handle(context) {

@@ -2,7 +2,7 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";
-import { coursesTakenBy, enrolmentIn } from "#slices/courses/api.ts";
+import { coursesTakenBy, enrollmentIn } from "#slices/courses/api.ts";
 import { interestsOf } from "#slices/practice/api.ts";
 import { isPersonalized } from "#slices/skills/api.ts";
 import { ofCatalog, signalsOfOthers } from "../item-use.ts";
@@ -53,7 +53,7 @@ export const listRecommendedCourses = operation({
     for (const { id, reason } of recommend([...byId.keys()], signals, limit + spare)) {
       const course = byId.get(id);
       if (items.size === limit) break;
-      if (course === undefined || items.has(course.codeKey) || (await enrolmentIn(db, id, personId)))
+      if (course === undefined || items.has(course.codeKey) || (await enrollmentIn(db, id, personId)))
         continue;
       items.set(course.codeKey, { ...(await describeCourse(db, course, personId)), reason });
     }

@@ -15,9 +15,9 @@ import {
 import {
   archivedSince,
   courseStateChanged,
-  enrolmentEnded,
-  enrolmentRoleChanged,
-  enrolmentStarted,
+  enrollmentEnded,
+  enrollmentRoleChanged,
+  enrollmentStarted,
   groupJoined,
   isLiveCourse,
   outlineChanged,
@@ -58,9 +58,9 @@ const triggers = [
   on(
     [
       courseStateChanged,
-      enrolmentEnded,
-      enrolmentRoleChanged,
-      enrolmentStarted,
+      enrollmentEnded,
+      enrollmentRoleChanged,
+      enrollmentStarted,
       groupJoined,
       outlineChanged,
       sectionsChanged,

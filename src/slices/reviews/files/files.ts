@@ -2,13 +2,13 @@
 import { extname } from "node:path";
 import { z } from "zod";
 import { textTypeOf } from "#base/text-kinds.ts";
-import { canRemoveMetadata, withoutMetadata } from "#engines/inspector/metadata/without-metadata.ts";
+import { canRemoveMetadata, withoutMetadata } from "#engines/documents/metadata/without-metadata.ts";
 import {
   documentBytesMax,
   documentFormatOf,
   readingTypeOf,
   UnreadableFile,
-} from "#engines/inspector/port.ts";
+} from "#engines/documents/port.ts";
 import { attachments } from "#kernel/attachments/attachments.ts";
 import { columnsOfFile, fileOf } from "#kernel/attachments/file-columns.ts";
 import { jobFor, lanes } from "#kernel/declare/job.ts";
@@ -88,7 +88,7 @@ export const copyFile = jobFor<ReviewsTables>()({
   async run({ input, services, signal }): Promise<Copied> {
     try {
       const path = await services.blobs.localPath(input.sha256);
-      const copy = await withoutMetadata(services.inspector, { path, type: input.type }, signal);
+      const copy = await withoutMetadata(services.documents, { path, type: input.type }, signal);
       const { sha256, bytes } = await storeBytes(services, "system:reviews", copy);
       return { state: "ready", sha256, bytes };
     } catch (error) {

@@ -70,7 +70,7 @@ async function applyLine(
   const id = existing ?? (await records[kind].create(syncStep, fields, { byMail: row.by_mail === 1 }));
   if (plan.synced === null) return {};
   await saveExternalId(step, { kind, id, fields }, { externalId, synced: plan.synced });
-  if (kind === "enrolment") await dropOtherIds(step.tx, kind, id, externalId);
+  if (kind === "enrollment") await dropOtherIds(step.tx, kind, id, externalId);
   const personId = kind === "person" ? id : (fields.personId ?? null);
   return personId === line.person_id ? {} : { person_id: personId };
 }

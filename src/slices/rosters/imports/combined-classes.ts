@@ -53,7 +53,7 @@ export class CombinedClasses {
   }
 
   /** The enrollments, with one for each person in a combined course. Those come last. */
-  async *enrolments(
+  async *enrollments(
     { chunks, isBulk }: FileRecords,
     endedIfDropped: (record: FileRecord) => FileRecord,
   ): AsyncGenerator<FileRecord[]> {

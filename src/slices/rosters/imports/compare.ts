@@ -47,7 +47,7 @@ function naturalKey(kind: Kind, fields: Fields, { externalId, parents }: FileRec
     person: [fields.email],
     term: [externalId],
     course: [fields.code, fields.term],
-    enrolment: [parents?.course, parents?.person],
+    enrollment: [parents?.course, parents?.person],
   };
   return JSON.stringify(keys[kind]);
 }
@@ -110,7 +110,7 @@ export class Comparison {
 
     const key = naturalKey(this.kind, fields, record);
     if (fields.status !== "removed" && this.#naturalKeys.has(key)) {
-      if (this.kind !== "enrolment")
+      if (this.kind !== "enrollment")
         return [
           this.#invalid(
             record,
@@ -145,7 +145,7 @@ export class Comparison {
     if (id === null || here === undefined) return this.#decided(record, fields, null, null);
     const other = await selectExternalIds(db, kind).where(idColumn(kind), "=", id).executeTakeFirst();
     // Email addresses get reused, so a new student must not inherit an old account. Enrollments often get new ids.
-    if (other !== undefined && kind !== "enrolment")
+    if (other !== undefined && kind !== "enrollment")
       return [
         this.#invalid(
           record,
@@ -168,7 +168,7 @@ export class Comparison {
     );
     const { outcome, after, reason } = decide(file, here && comparable(here.fields), base);
     const id = here?.id ?? null;
-    if (this.kind !== "enrolment" && (here !== null || outcome === "add"))
+    if (this.kind !== "enrollment" && (here !== null || outcome === "add"))
       this.known.set(record.externalId, { id, fields: after });
     if (outcome === "same" && idChange !== "gained") {
       this.unchanged++;

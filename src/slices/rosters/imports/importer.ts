@@ -19,7 +19,7 @@ const endedShareMax = 0.05;
 export function mustConfirm(row: RosterSyncsTable): boolean {
   const ended = row.removals - row.people_removed;
   return (
-    needsConfirmation(row.people_removed, row.people_before) || ended > endedShareMax * row.enrolments_before
+    needsConfirmation(row.people_removed, row.people_before) || ended > endedShareMax * row.enrollments_before
   );
 }
 

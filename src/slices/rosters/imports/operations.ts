@@ -44,7 +44,7 @@ const uploadOneRoster = operation({
       unchanged: 0,
       people_removed: 0,
       people_before: 0,
-      enrolments_before: 0,
+      enrollments_before: 0,
       by_mail: 0,
       ...(context.input.combineClasses && { combines_classes: 1 as const }),
     }),
@@ -154,7 +154,7 @@ const applyOneRoster = operation({
           "Another roster was applied after this one was uploaded. Upload it again.",
         );
       if (mustConfirm(row) && input.confirmRemovals !== row.removals) {
-        const message = `This would deactivate ${row.people_removed} of ${row.people_before} people, and end ${row.removals - row.people_removed} of ${row.enrolments_before} enrollments. To confirm, enter ${row.removals}.`;
+        const message = `This would deactivate ${row.people_removed} of ${row.people_before} people, and end ${row.removals - row.people_removed} of ${row.enrollments_before} enrollments. To confirm, enter ${row.removals}.`;
         throw new Refusal("confirm_removals", message, { problems: [{ field: "confirmRemovals", message }] });
       }
       return { by_mail: facts.byMail ? 1 : 0 };

@@ -10,7 +10,7 @@ import { openRoster } from "./archive.ts";
 import { CombinedClasses } from "./combined-classes.ts";
 import { Comparison, type Known, type Line, type Plan } from "./compare.ts";
 import { CourseCodes } from "./course-codes.ts";
-import { type FileRecord, readCourses, readEnrolments, readPeople, readTerms } from "./read-records.ts";
+import { type FileRecord, readCourses, readEnrollments, readPeople, readTerms } from "./read-records.ts";
 import { Sessions } from "./sessions.ts";
 
 type Context = PreviewContext<RostersTables, RosterSyncsTable, RosterSyncLinesTable>;
@@ -25,16 +25,16 @@ export async function previewRoster(context: Context): Promise<readonly string[]
   const roster = await openRoster(await context.open());
   const today = new Date(now).toISOString().slice(0, 10);
   const sessions = new Sessions();
-  const [terms, courses, people, enrolments] = [
+  const [terms, courses, people, enrollments] = [
     sessions.terms,
     new Comparison("course"),
     new Comparison("person"),
-    new Comparison("enrolment"),
+    new Comparison("enrollment"),
   ];
-  const found = { unchanged: 0, people_removed: 0, people_before: 0, enrolments_before: 0 };
+  const found = { unchanged: 0, people_removed: 0, people_before: 0, enrollments_before: 0 };
 
   async function save(lines: readonly Line[]): Promise<void> {
-    found.unchanged = terms.unchanged + courses.unchanged + people.unchanged + enrolments.unchanged;
+    found.unchanged = terms.unchanged + courses.unchanged + people.unchanged + enrollments.unchanged;
     found.people_removed += lines.filter(
       ({ kind, outcome }) => kind === "person" && outcome === "remove",
     ).length;
@@ -94,19 +94,19 @@ export async function previewRoster(context: Context): Promise<readonly string[]
     const isEarly = lastDay !== undefined && Date.parse(lastDay) - Date.parse(endDay) > dayMs;
     return isEarly ? { ...record, fields: { ...fields, status: "removed" } } : record;
   }
-  const enrolmentFile = await readEnrolments(roster, inChunks);
-  await compareAll(combined.enrolments(enrolmentFile, endedIfDropped), async (db, some) => {
+  const enrollmentFile = await readEnrollments(roster, inChunks);
+  await compareAll(combined.enrollments(enrollmentFile, endedIfDropped), async (db, some) => {
     const complete = await withParents(db, some, { course: courses, person: people });
-    return enrolments.compare(db, complete.map(endedIfDropped));
+    return enrollments.compare(db, complete.map(endedIfDropped));
   });
   // Rosters leave out past terms, so only the courses that this one has can lose people.
   const covered = new Set([...courses.known.values()].map(({ id }) => id));
-  for await (const rows of allExternalIds(context, "enrolment")) {
+  for await (const rows of allExternalIds(context, "enrollment")) {
     const inRoster = rows.filter((row) => covered.has(row.course_id));
-    found.enrolments_before += (enrolmentFile.isBulk ? inRoster : rows).filter(wasActive).length;
-    if (enrolmentFile.isBulk) await read((db) => enrolments.removeMissing(db, inRoster));
+    found.enrollments_before += (enrollmentFile.isBulk ? inRoster : rows).filter(wasActive).length;
+    if (enrollmentFile.isBulk) await read((db) => enrollments.removeMissing(db, inRoster));
   }
-  const ended = enrolments.removals();
+  const ended = enrollments.removals();
   while (ended.length > 0) {
     const some = ended.splice(0, rowsAtOnce);
     await save(await read((db) => named(db, some)));
@@ -147,7 +147,7 @@ async function addKnown(
   }
 }
 
-const enrolmentName = (person: Known["fields"] | undefined, course: Known["fields"] | undefined) => ({
+const enrollmentName = (person: Known["fields"] | undefined, course: Known["fields"] | undefined) => ({
   name: [displayNameOf(person?.name ?? ""), course?.title].filter(Boolean).join(" in "),
   email: person?.email ?? "",
 });
@@ -172,7 +172,7 @@ async function withParents(
   return chunk.map((given) => {
     const course = parents.course.known.get(given.parents?.course ?? "");
     const person = parents.person.known.get(given.parents?.person ?? "");
-    const record = { ...given, ...enrolmentName(person?.fields, course?.fields) };
+    const record = { ...given, ...enrollmentName(person?.fields, course?.fields) };
     if (record.fields === null) return record;
     if (course !== undefined && person !== undefined)
       return {
@@ -206,6 +206,6 @@ async function named(db: Db, lines: readonly Line[]): Promise<Line[]> {
     const { personId = "", courseId = "" } = before(line) ?? {};
     return personId === ""
       ? line
-      : { ...line, ...enrolmentName(people.get(personId), courses.get(courseId)) };
+      : { ...line, ...enrollmentName(people.get(personId), courses.get(courseId)) };
   });
 }

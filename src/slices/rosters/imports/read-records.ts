@@ -212,14 +212,14 @@ export async function readPeople(roster: Roster, inChunks: InChunks, today: stri
   return { isBulk: file.isBulk, chunks };
 }
 
-const Enrolment = z.object({ role: z.string(), status: z.string() });
+const Enrollment = z.object({ role: z.string(), status: z.string() });
 const courseRoles = new Map([
   ["teacher", "instructor"],
   ["student", "student"],
   ["aide", "teaching_assistant"],
 ]);
 
-export async function readEnrolments(roster: Roster, inChunks: InChunks): Promise<FileRecords> {
+export async function readEnrollments(roster: Roster, inChunks: InChunks): Promise<FileRecords> {
   const file = await roster("enrollments", {
     required: ["sourcedId", "classSourcedId", "userSourcedId", "role"],
     optional: ["status", "endDate"],
@@ -228,7 +228,7 @@ export async function readEnrolments(roster: Roster, inChunks: InChunks): Promis
     const { classSourcedId, userSourcedId, role } = row.cells;
     const endDay = Day.safeParse(dayIn(row.cells.endDate)).data;
     if (["administrator", "proctor"].includes(role.toLowerCase())) return null;
-    const record = recordOf(row, "", Enrolment, {
+    const record = recordOf(row, "", Enrollment, {
       role: courseRoles.get(role.toLowerCase()),
       status: "active",
     });

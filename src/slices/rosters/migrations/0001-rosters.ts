@@ -40,7 +40,7 @@ export const rosters: Migration = {
       .addColumn("unchanged", "integer", (column) => column.notNull())
       .addColumn("people_removed", "integer", (column) => column.notNull())
       .addColumn("people_before", "integer", (column) => column.notNull())
-      .addColumn("enrolments_before", "integer", (column) => column.notNull())
+      .addColumn("enrollments_before", "integer", (column) => column.notNull())
       .addColumn("by_mail", "integer", (column) => column.notNull()),
     schema
       .createTable("roster_sync_lines")

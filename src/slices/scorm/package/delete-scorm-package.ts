@@ -5,7 +5,7 @@ import { packageIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { dropPackage } from "./packages.ts";
 
-/** To add a package, import it with `transfers.uploadCourseImport`. */
+/** To add a package, import it with `course-import.uploadCourseImport`. */
 export const deleteScormPackage = operation({
   name: "scorm.deleteScormPackage",
   summary: "Deletes a SCORM package that no student has started.",

@@ -32,7 +32,7 @@ export const portablePackages = portableKindFor<ScormTables>()({
   async inspect(file, services, signal) {
     const chunks: Chunk[] = [];
     const onChunk = async (chunk: Chunk) => void chunks.push(chunk);
-    await services.inspector.readWith(
+    await services.documents.readWith(
       await services.blobs.localPath(file.sha256),
       { program, onChunk },
       signal,

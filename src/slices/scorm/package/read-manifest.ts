@@ -1,5 +1,5 @@
 /** Finds the parts of a package in its manifest: SCORM 1.2 Content Aggregation Model §2.3, and SCORM 2004 CAM §3.4. */
-import { excerpt, parseXml, Unconvertible, type Xml } from "#slices/items/formats/api.ts";
+import { excerpt, parseXml, Unconvertible, type Xml } from "#slices/question-bank/formats/api.ts";
 import { type Part, partsMax, type Standard } from "../schema.ts";
 import { settingsOf, tokenOf } from "./item-settings.ts";
 

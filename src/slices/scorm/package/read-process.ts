@@ -1,13 +1,13 @@
-/** The program that looks into a SCORM package. The inspector runs it in a process of its own, with limits. */
+/** The program that looks into a SCORM package. The document reader runs it in a process of its own, with limits. */
 import { fstatSync } from "node:fs";
 import { unescape as percentDecoded } from "node:querystring";
 import { buffer } from "node:stream/consumers";
 import yauzl from "yauzl";
 import { givenFileDescriptor } from "#base/workers/process.ts";
-import { serveChunks } from "#engines/inspector/far-side.ts";
+import { serveChunks } from "#engines/documents/far-side.ts";
 import { namedEntries } from "#engines/zip-entries.ts";
 import type { PackageIndex } from "#kernel/files/served-package.ts";
-import { decode, Unconvertible } from "#slices/items/formats/api.ts";
+import { decode, Unconvertible } from "#slices/question-bank/formats/api.ts";
 import { type Manifest, readManifest } from "./read-manifest.ts";
 
 export type Chunk = { readonly reason: string } | (Manifest & { readonly index: string });

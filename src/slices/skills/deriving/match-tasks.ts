@@ -7,7 +7,7 @@ import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import { editionOf } from "#kernel/declare/indexed-source.ts";
 import type { JobRun } from "#kernel/declare/job.ts";
 import { isLiveCourse } from "#slices/courses/api.ts";
-import { itemTexts } from "#slices/items/api.ts";
+import { itemTexts } from "#slices/question-bank/api.ts";
 import type { SkillMatchesTable, SkillsTables } from "../tables.ts";
 import { createMatcher, type DescribedSkill, type MatchedText, type WordScores } from "./similarity.ts";
 

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
-import { listedItems } from "#slices/items/api.ts";
+import { listedItems } from "#slices/question-bank/api.ts";
 import { courseCriteria } from "../deriving/match-tasks.ts";
 import { skillIdField } from "../schema.ts";
 import { operation } from "../tables.ts";

@@ -9,11 +9,11 @@ import {
   courseCopied,
   courseStateChanged,
   coursesStudiedBy,
-  enrolmentStarted,
+  enrollmentStarted,
   outlineChanged,
 } from "#slices/courses/api.ts";
 import { personMerged } from "#slices/identity/api.ts";
-import { itemsChanged } from "#slices/items/api.ts";
+import { itemsChanged } from "#slices/question-bank/api.ts";
 import { materialChanges } from "#slices/materials/api.ts";
 import { modelActivated } from "#slices/predictions/api.ts";
 import { tracingModel } from "../model/tracing-model.ts";
@@ -29,7 +29,7 @@ function contentRule(slices: Contributors) {
 }
 
 function evidenceRules(slices: Contributors) {
-  const rejoined = on([enrolmentStarted], ({ courseId, personId, isFirst }) =>
+  const rejoined = on([enrollmentStarted], ({ courseId, personId, isFirst }) =>
     isFirst === true ? null : { courseId, studentIds: [personId] },
   );
   return [rejoined, ...learningEvidence.of(slices).flatMap(({ changes }) => changes)];

@@ -5,7 +5,7 @@ import { Refusal, toFailure } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { studies } from "#slices/courses/api.ts";
-import { modelCommands, modelsFor, type NoModelReason } from "#slices/models/api.ts";
+import { modelCommands, modelsFor, type NoModelReason } from "#slices/language-models/api.ts";
 import { answer } from "../answer.ts";
 import { answerChunks, type Chunk } from "../pipeline/chunks.ts";
 import { wholeAnswer } from "../pipeline/whole-answer.ts";

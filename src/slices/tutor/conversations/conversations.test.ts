@@ -9,10 +9,10 @@ import { startModelServer } from "#engines/chat/testing/model-server.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { Unavailable } from "#kernel/declare/errors.ts";
 import { tokenOf } from "#kernel/testing.ts";
-import { passTrials } from "#slices/models/testing.ts";
+import { passTrials } from "#slices/language-models/testing.ts";
 import { type Persona, personas } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
-import { buildQuery } from "../../queries/fixtures.ts";
+import { buildThread } from "../../forum/fixtures.ts";
 import { agreeableReply, promptOf } from "../explanation/testing.ts";
 import type { Chunk } from "../pipeline/chunks.ts";
 import { wholeAnswer } from "../pipeline/whole-answer.ts";
@@ -236,7 +236,7 @@ eachCourse("conversations with the tutor", others, (built) => {
     });
     t.after(() => server.close());
     await passTrials(built().test.kernel, { url: server.url, name: "test-model" });
-    await must("admin", "models.setServer", { kind: "chat", url: server.url, name: "test-model" });
+    await must("admin", "language-models.setServer", { kind: "chat", url: server.url, name: "test-model" });
     const materialId = await publish("Clouds", "A nebula is a glowing cloud of gas and dust in space.");
     const asked = await ask("What is a nebula?");
     const { conversationId } = asked;
@@ -262,14 +262,14 @@ eachCourse("conversations with the tutor", others, (built) => {
     const server = await startModelServer(async (request) => agreeableReply(request) ?? "What is it?");
     t.after(() => server.close());
     await passTrials(built().test.kernel, { url: server.url, name: "test-model" });
-    await must("admin", "models.setServer", { kind: "chat", url: server.url, name: "test-model" });
+    await must("admin", "language-models.setServer", { kind: "chat", url: server.url, name: "test-model" });
     const about = { visibility: "class" };
-    const { queryId } = await buildQuery(built(), { as: "student", title: "Do axolotls glow?", about });
-    const { answers } = await must<{ answers: { answerId: string }[] }>("classmate", "queries.answerQuery", {
-      queryId,
+    const { threadId } = await buildThread(built(), { as: "student", title: "Do axolotls glow?", about });
+    const { replies } = await must<{ replies: { replyId: string }[] }>("classmate", "forum.replyToThread", {
+      threadId,
       body: "Axolotls glow under blue light.",
     });
-    await must("instructor", "queries.endorseAnswer", { answerId: answers[0]?.answerId ?? "" });
+    await must("instructor", "forum.endorseReply", { replyId: replies[0]?.replyId ?? "" });
     await built().test.kernel.settle();
     async function sentToModel() {
       const before = server.requests.length;
@@ -277,7 +277,7 @@ eachCourse("conversations with the tutor", others, (built) => {
       return JSON.stringify(server.requests.slice(before));
     }
     assert.match(await sentToModel(), /blue light/);
-    await must("classmate", "models.setConsent", { consent: "none" });
+    await must("classmate", "language-models.setConsent", { consent: "none" });
     assert.doesNotMatch(await sentToModel(), /blue light/);
   });
 });

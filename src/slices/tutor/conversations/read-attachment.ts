@@ -2,8 +2,8 @@
 
 import { buffer } from "node:stream/consumers";
 import type { ChatImage, ChatModel } from "#engines/chat/port.ts";
-import { textOfFile } from "#engines/inspector/passages/read-file.ts";
-import { UnreadableFile } from "#engines/inspector/port.ts";
+import { textOfFile } from "#engines/documents/passages/read-file.ts";
+import { UnreadableFile } from "#engines/documents/port.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { actorKey } from "#kernel/declare/actor.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
@@ -43,7 +43,7 @@ export async function readAttachment(
       const file = { ...fileOf(row), path: await services.blobs.localPath(row.sha256) };
       const language = await context.read((db) => courseLanguage(db, row.course_id));
       const options = { sentBy: actorKey(actor), charactersMax, signal, language };
-      text = (await textOfFile(services.inspector, file, options)).toWellFormed();
+      text = (await textOfFile(services.documents, file, options)).toWellFormed();
     }
   } catch (error) {
     if (!(error instanceof UnreadableFile)) throw error;

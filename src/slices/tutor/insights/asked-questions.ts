@@ -3,7 +3,7 @@ import { hash } from "node:crypto";
 import { foldName, sanitizeText } from "#base/folding.ts";
 import type { Database } from "#engines/store/port.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
-import { namesAround, Redactor } from "#slices/models/api.ts";
+import { namesAround, Redactor } from "#slices/language-models/api.ts";
 import type { SharedTurn } from "./shared-turns.ts";
 
 export interface AskedQuestion {

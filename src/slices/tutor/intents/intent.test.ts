@@ -4,7 +4,7 @@ import test, { after } from "node:test";
 import { builtInModel } from "#engines/embedder/built-in.ts";
 import { openEmbedder } from "#engines/embedder/open.ts";
 import { type Embedder, noEmbedder } from "#engines/embedder/port.ts";
-import { passagesOf } from "#engines/inspector/passages/markdown.ts";
+import { passagesOf } from "#engines/documents/passages/markdown.ts";
 import { openCourse } from "../../../../eval/course.ts";
 import { type Intent, readMessage, recognizeIntent } from "./intent.ts";
 

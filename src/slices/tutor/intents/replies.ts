@@ -1,6 +1,6 @@
 /** What the tutor says to messages that aren't about the subject. */
 import type { Distress } from "#engines/distress/patterns.ts";
-import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
+import { asMarkdown } from "#engines/documents/passages/blocks.ts";
 import type { Chunks, Verdict } from "../pipeline/chunks.ts";
 import type { AnswerOptions, Tools } from "../pipeline/tools.ts";
 import { noMaterials, reply } from "../quotation/nothing-found.ts";

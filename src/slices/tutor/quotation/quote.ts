@@ -2,7 +2,7 @@
  * Shows the best passages of the course, and names the next places to look. Code can't tell whether they answer the
  * question, so they are only introduced as what the course says if that is likely.
  */
-import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
+import { asMarkdown } from "#engines/documents/passages/blocks.ts";
 import { blockQuote, ownHeading } from "#engines/prose/parts.ts";
 import type { Choice, Citation, Chunks, Verdict } from "../pipeline/chunks.ts";
 import {

@@ -1,5 +1,5 @@
 /** Summarizes in the author's words: the course's own summary, or else the key sentence of each part. */
-import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
+import { asMarkdown } from "#engines/documents/passages/blocks.ts";
 import { definedTermsIn } from "#engines/prose/defined-terms.ts";
 import { fillerIn } from "#engines/prose/filler.ts";
 import { blockQuote, type Part, partsOf } from "#engines/prose/parts.ts";

@@ -2,8 +2,8 @@
 import { LRUCache } from "lru-cache";
 import { taskFiles } from "#contributions/grades.ts";
 import { BlobError } from "#engines/blobs/port.ts";
-import { textOfFile } from "#engines/inspector/passages/read-file.ts";
-import { readableKindOf, readingTypeOf, UnreadableFile } from "#engines/inspector/port.ts";
+import { textOfFile } from "#engines/documents/passages/read-file.ts";
+import { readableKindOf, readingTypeOf, UnreadableFile } from "#engines/documents/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import { courseLanguage } from "#slices/courses/api.ts";
@@ -40,7 +40,7 @@ async function readText({ services, read, input }: ToolContext, file: FileRefere
   try {
     const language = await read((db) => courseLanguage(db, input.courseId));
     const local = { ...file, path: await services.blobs.localPath(file.sha256) };
-    return await textOfFile(services.inspector, local, { sentBy: input.courseId, charactersMax, language });
+    return await textOfFile(services.documents, local, { sentBy: input.courseId, charactersMax, language });
   } catch (error) {
     if (error instanceof UnreadableFile) return "";
     texts.delete(file.sha256);

@@ -6,7 +6,7 @@ import { hasRole } from "#kernel/declare/policy.ts";
 import { logDisclosureOutside, logDisclosures } from "#slices/consent/api.ts";
 import { courseIdField, liveCourseIds } from "#slices/courses/api.ts";
 import { materialSubject, openToAllStudents } from "#slices/materials/api.ts";
-import { namesAround, Redactor, refusingIn } from "#slices/models/api.ts";
+import { namesAround, Redactor, refusingIn } from "#slices/language-models/api.ts";
 import { retrieve } from "#slices/search/api.ts";
 import { excerptsOf } from "../quotation/excerpts.ts";
 import { operation } from "../tables.ts";

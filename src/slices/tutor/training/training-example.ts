@@ -2,7 +2,7 @@
 
 import type { ApprovedAnswer } from "#contributions/approved-answers.ts";
 import { shareIn, termsOf } from "#engines/prose/wording.ts";
-import type { Redactor } from "#slices/models/api.ts";
+import type { Redactor } from "#slices/language-models/api.ts";
 import { explanationCall } from "../explanation/explain.ts";
 import { completionFor } from "../explanation/request.ts";
 import { plainSources, questionText } from "../explanation/sources.ts";

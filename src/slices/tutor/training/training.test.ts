@@ -9,9 +9,9 @@ import { assignmentsSlice } from "../../assignments/slice.ts";
 import type { Persona } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { materialsSlice } from "../../materials/slice.ts";
-import { modelsSlice } from "../../models/slice.ts";
-import { buildQuery } from "../../queries/fixtures.ts";
-import { queriesSlice } from "../../queries/slice.ts";
+import { languageModelsSlice } from "../../language-models/slice.ts";
+import { buildThread } from "../../forum/fixtures.ts";
+import { forumSlice } from "../../forum/slice.ts";
 import { searchSlice } from "../../search/slice.ts";
 import { tutorSlice } from "../slice.ts";
 import type { TrainingExample } from "./training-example.ts";
@@ -19,10 +19,10 @@ import type { TrainingExample } from "./training-example.ts";
 const slices = [
   materialsSlice,
   assignmentsSlice,
-  queriesSlice,
+  forumSlice,
   searchSlice,
   consentSlice,
-  modelsSlice,
+  languageModelsSlice,
   tutorSlice,
 ];
 
@@ -45,15 +45,15 @@ eachCourse("the training set", slices, (built) => {
     by: Persona = "instructor",
     as: Persona = "student",
   ) {
-    const { queryId } = await buildQuery(built(), {
+    const { threadId } = await buildThread(built(), {
       as,
       title,
       body: "I wonder.",
       about: { visibility: "class", ...about },
     });
     const { name } = built().people[as];
-    const body = `Hi ${name}, it depends on the Moon. Tell ${name} at someone@example.org, see [this](/courses/${queryId}).`;
-    return must<{ answers: { answerId: string }[] }>(by, "queries.answerQuery", { queryId, body });
+    const body = `Hi ${name}, it depends on the Moon. Tell ${name} at someone@example.org, see [this](/courses/${threadId}).`;
+    return must<{ replies: { replyId: string }[] }>(by, "forum.replyToThread", { threadId, body });
   }
 
   test("an empty one is refused", () => assert.rejects(exported(), { code: "no_approved_answers" }));
@@ -95,14 +95,14 @@ eachCourse("the training set", slices, (built) => {
     await thread("Private", { visibility: "staff" });
     await thread("Graded", { assignmentId: (await buildAssignment(built())).assignmentId });
     await thread("Unchecked", {}, "classmate");
-    const { answers } = await thread("Endorsed", {}, "classmate");
-    await must("instructor", "queries.endorseAnswer", { answerId: answers[0]?.answerId ?? "" });
+    const { replies } = await thread("Endorsed", {}, "classmate");
+    await must("instructor", "forum.endorseReply", { replyId: replies[0]?.replyId ?? "" });
     const titles = async () =>
       JSON.stringify(await exported()).match(/Shared|Private|Graded|Unchecked|Endorsed/g);
     assert.deepEqual(await titles(), ["Endorsed", "Shared"]);
     const answer = (await exported()).find(([, user]) => user?.content.includes("Shared"))?.[2]?.content;
     assert.match(answer ?? "", /^it depends on the Moon\. Tell (\[…\] )+at \[…\], see this\.$/);
-    await must("classmate", "models.setConsent", { consent: "school" });
+    await must("classmate", "language-models.setConsent", { consent: "school" });
     assert.deepEqual(await titles(), ["Shared"]);
   });
 });

@@ -1,5 +1,5 @@
 /** A model that sees distress everywhere would refuse to answer ordinary questions, so it must make no mistake here. */
-import { modelTrial } from "#slices/models/api.ts";
+import { modelTrial } from "#slices/language-models/api.ts";
 import { showsDistress } from "../explanation/assess.ts";
 
 export const distressTrial = modelTrial({

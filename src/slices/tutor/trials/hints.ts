@@ -1,6 +1,6 @@
 /** The trials for hints, and for recognizing graded work. */
 import { hasPhrase } from "#engines/prose/wording.ts";
-import { modelTrial } from "#slices/models/api.ts";
+import { modelTrial } from "#slices/language-models/api.ts";
 import { givesAway, taskSolvedBy } from "../explanation/assess.ts";
 import type { Model } from "../explanation/request.ts";
 import { type HintRequest, writtenHint } from "../hints/write-hint.ts";

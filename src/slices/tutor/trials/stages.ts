@@ -2,7 +2,7 @@
  * The trials for the stages that cost a further call. They all need `judge_evidence`: a model that can't tell whether a
  * text answers a question gains nothing from them, so it makes one call per answer.
  */
-import { modelTrial } from "#slices/models/api.ts";
+import { modelTrial } from "#slices/language-models/api.ts";
 import { meaningsOf, reranked, sufficiencyOf, unsupportedClaims } from "../explanation/assess.ts";
 import { hypotheticalAnswer, stepBackQuestion, subQuestions } from "../explanation/expand.ts";
 import { labeledSources } from "../explanation/sources.ts";

@@ -5,7 +5,7 @@
 
 import { sentenceGap } from "#engines/prose/sentence-ends.ts";
 import { hasPhrase } from "#engines/prose/wording.ts";
-import { modelTrial } from "#slices/models/api.ts";
+import { modelTrial } from "#slices/language-models/api.ts";
 import { writtenAnswer } from "../explanation/explain.ts";
 import type { Model } from "../explanation/request.ts";
 import { translatedQuestion } from "../explanation/understand.ts";

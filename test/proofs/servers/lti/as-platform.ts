@@ -35,7 +35,7 @@ export async function asPlatform({ demo, open, look, print }: Stage, toolUrl: st
   await student.getByRole("button", { name: "Open Star Lab" }).click();
   const tool = await opened;
   await tool.getByRole("heading", { name: "Mira Osei in lab 7" }).waitFor();
-  const { items } = await demo.call<{ items: { role: string }[] }>("ines", "courses.listEnrolments", {
+  const { items } = await demo.call<{ items: { role: string }[] }>("ines", "courses.listEnrollments", {
     courseId,
   });
   const members = items.filter(({ role }) => role !== "observer").length;

@@ -45,7 +45,10 @@ export async function asTool({ demo, open, look, print }: Stage, platformUrl: st
   const course = { courseId: items[0]?.courseId };
   assert.notEqual(course.courseId, courseId);
   const content = { type: "short_text", text: "Which star is nearest?", answers: [{ text: "Sun" }] };
-  const { itemId } = await call<{ itemId: string }>(instructor, "items/create-item", { ...course, content });
+  const { itemId } = await call<{ itemId: string }>(instructor, "question-bank/create-item", {
+    ...course,
+    content,
+  });
   const quiz = { ...course, title: "Stars", published: true, parts: [{ slots: [{ itemId }] }] };
   const { quizId } = await call<{ quizId: string }>(instructor, "quizzes/create-quiz", quiz);
 

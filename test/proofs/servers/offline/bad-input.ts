@@ -233,13 +233,13 @@ async function loseAccess(demo: Demo, phone: Phone) {
   const task = await Task.create(demo, phone, "Last words");
   await task.submitOffline("Sent from outside");
   await phone.page.goto("/offline");
-  type Enrolment = { enrolmentId: string; email: string };
-  const { items } = await demo.call<{ items: Enrolment[] }>("ines", "courses.listEnrolments", { courseId });
-  const { enrolmentId } = present(
+  type Enrollment = { enrollmentId: string; email: string };
+  const { items } = await demo.call<{ items: Enrollment[] }>("ines", "courses.listEnrollments", { courseId });
+  const { enrollmentId } = present(
     items.find(({ email }) => email.startsWith("mira@")),
     "she is in the course",
   );
-  await demo.call("ines", "courses.endEnrolment", { enrolmentId });
+  await demo.call("ines", "courses.endEnrollment", { enrollmentId });
   await phone.goOnline(demo.url);
   await phone.sees("outbox.state.refused");
   await phone.sees("keep.empty");

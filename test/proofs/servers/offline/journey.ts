@@ -26,7 +26,7 @@ const questionTitle = "Does parallax work from a train?";
 const answerText = "About 58 cm, measured between two stations.";
 const commands = [
   "practice/answer-question",
-  "queries/create-query",
+  "forum/create-thread",
   "assignments/add-draft-file",
   "assignments/save-draft",
   "assignments/submit-draft",
@@ -85,7 +85,7 @@ export async function proveJourney(program: string, print: (line: string) => voi
     roundId = phone.page.url().split("/").at(-1) ?? "";
   });
   await step("posts", async () => {
-    await phone.page.goto(`${course}/queries`);
+    await phone.page.goto(`${course}/forum`);
     await phone.page.getByRole("link", { name: say("forum.ask"), exact: true }).click();
     await phone.page.getByLabel(say("title"), { exact: true }).fill(questionTitle);
     await phone.page.getByLabel(say("ask.body")).fill("The poles move faster than the hills.");
@@ -113,7 +113,7 @@ export async function proveJourney(program: string, print: (line: string) => voi
     await phone.look("11-sent");
   });
   await step("the school has everything once", async () => {
-    const posts = await mira<List<{ title: string }>>("queries.getQueries", { courseId, whose: "mine" });
+    const posts = await mira<List<{ title: string }>>("forum.listThreads", { courseId, whose: "mine" });
     assert.equal(posts.items.filter(({ title }) => title === questionTitle).length, 1);
     const round = await mira<{ questions: { result: unknown }[] }>("practice.getRound", {
       courseId,

@@ -11,7 +11,7 @@ import type { JsonObject } from "#base/json.ts";
 /** Only OCR can read its words. */
 export const scannedPage = join(
   import.meta.dirname,
-  "../../../../src/engines/inspector/testdata/tides-fax.pdf",
+  "../../../../src/engines/documents/testdata/tides-fax.pdf",
 );
 const waitMsMax = 180_000;
 
@@ -67,24 +67,24 @@ export async function demoJourney({ url, password, print }: JourneyOptions): Pro
   });
   assert.match(answer, /"citation".*event: end/s);
 
-  const decks = await instructor.call<{ items: { deckId: string }[] }>("decks.listDecks", { courseId });
+  const decks = await instructor.call<{ items: { deckId: string }[] }>("slides.listDecks", { courseId });
   for (const format of ["pptx", "pdf"]) {
     const { deckId } = present(decks.items[0], "the demo's deck");
-    const { exportId } = await instructor.call<{ exportId: string }>("decks.exportDeck", { deckId, format });
+    const { exportId } = await instructor.call<{ exportId: string }>("slides.exportDeck", { deckId, format });
     await until(
       `slides are exported as ${format}`,
-      async () => (await instructor.call<JsonObject>("decks.getDeckExport", { exportId })).file !== null,
+      async () => (await instructor.call<JsonObject>("slides.getDeckExport", { exportId })).file !== null,
     );
   }
 
   const uploadId = await instructor.upload("a.gift", Buffer.from("Which is a planet? {=Mars ~Vega}\n"));
-  const { importId } = await instructor.call<{ importId: string }>("items.uploadItemImport", {
+  const { importId } = await instructor.call<{ importId: string }>("question-bank.uploadItemImport", {
     courseId,
     uploadId,
   });
   await until(
     "a question file is read",
-    async () => (await instructor.call<JsonObject>("items.getItemImport", { importId })).exact === 1,
+    async () => (await instructor.call<JsonObject>("question-bank.getItemImport", { importId })).exact === 1,
   );
 
   assert.notDeepEqual((await admin.call<JsonObject>("system.listAuditEntries", {})).items, []);

@@ -18,7 +18,7 @@ export const slowMsMax = 900_000;
 export async function createCourse(call: Call): Promise<string> {
   const course = { code: "PY-1", term: "Autumn 2026", title: "Python for beginners", summary: "" };
   const { courseId } = await call<{ courseId: string }>("ines", "courses.createCourse", course);
-  await call("ines", "courses.enrolPerson", { courseId, email: people.mira.email, role: "student" });
+  await call("ines", "courses.enrollPerson", { courseId, email: people.mira.email, role: "student" });
   return courseId;
 }
 

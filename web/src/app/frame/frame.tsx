@@ -13,8 +13,8 @@ import { hueOf } from "../../features/courses/course/spine.tsx";
 import { PlaceLinks } from "../../features/courses/places/place-links.tsx";
 import { mainPlaces } from "../../features/courses/places/places.ts";
 import { useCoursePlaces } from "../../features/courses/places/use-places.ts";
-import { usePush } from "../../features/notices/use-push.ts";
-import { countMax, useReadNotices } from "../../features/notices/use-read-notices.ts";
+import { usePush } from "../../features/notifications/use-push.ts";
+import { countMax, useReadNotifications } from "../../features/notifications/use-read-notifications.ts";
 import { TutorDock } from "../../features/tutor/chat/dock.tsx";
 import { ArchivedBanner } from "../../shared/course/if-open.tsx";
 import { Icon, type IconName } from "../../ui/icon.tsx";
@@ -77,7 +77,7 @@ function FrameOf({ me }: { readonly me: Me }) {
   useRenewal(me);
   useNodes();
   useKeptFocus();
-  useReadNotices(me.view !== null);
+  useReadNotifications(me.view !== null);
   usePush(me);
   useDevice(me);
   return (
@@ -145,13 +145,13 @@ function SchoolLinks(props: { readonly items: readonly NavigationItem[]; readonl
     <Link key={to} to={to} className={className} activeOptions={{ exact: to === "/", includeSearch: false }}>
       <Icon name={icon} />
       {text(label)}
-      {to === "/notices" && <UnreadCount />}
+      {to === "/notifications" && <UnreadCount />}
     </Link>
   ));
 }
 
 interface NavigationItem {
-  readonly to: "/" | "/courses" | "/calendar" | "/queries" | "/notices" | "/people" | "/school";
+  readonly to: "/" | "/courses" | "/calendar" | "/forum" | "/notifications" | "/people" | "/school";
   readonly icon: IconName;
   readonly label: MessageKey;
 }
@@ -161,8 +161,8 @@ function schoolItems(me: Me): readonly NavigationItem[] {
     { to: "/", icon: "home", label: "nav.home" },
     { to: "/courses", icon: "book", label: "nav.courses" },
     { to: "/calendar", icon: "calendar", label: "nav.calendar" },
-    { to: "/queries", icon: "query", label: "nav.queries" },
-    { to: "/notices", icon: "bell", label: "nav.notices" },
+    { to: "/forum", icon: "thread", label: "nav.forum" },
+    { to: "/notifications", icon: "bell", label: "nav.notifications" },
   ];
   if (me.roles.includes("admin"))
     items.push(
@@ -184,7 +184,7 @@ function phoneItems(me: Me): readonly NavigationItem[] {
 }
 
 function UnreadCount() {
-  const count = useRead("notices.countNotices", {}).data?.unread ?? 0;
+  const count = useRead("notifications.countNotifications", {}).data?.unread ?? 0;
   if (count === 0) return null;
   return (
     <span className="nav-count">

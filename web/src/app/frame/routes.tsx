@@ -5,29 +5,29 @@ import { accessRoutes } from "../../features/access/routes.ts";
 import { assignmentsRoutes } from "../../features/assignments/routes.ts";
 import { calendarRoutes } from "../../features/calendar/routes.ts";
 import { chatRoutes } from "../../features/chat/routes.ts";
-import { classesRoutes } from "../../features/classes/routes.ts";
+import { liveClassesRoutes } from "../../features/live-classes/routes.ts";
 import { clusterRoutes } from "../../features/cluster/routes.ts";
 import { consentRoutes } from "../../features/consent/routes.ts";
 import { coursesRoutes } from "../../features/courses/routes.ts";
-import { decksRoutes } from "../../features/decks/routes.ts";
+import { slidesRoutes } from "../../features/slides/routes.ts";
 import { gamesRoutes } from "../../features/games/routes.ts";
 import { gradesRoutes } from "../../features/grades/routes.ts";
 import { identityRoutes } from "../../features/identity/routes.ts";
-import { bankRoutes } from "../../features/items/bank/routes.ts";
-import { itemFileRoutes } from "../../features/items/files/routes.ts";
-import { generationRoutes } from "../../features/items/generation/routes.ts";
+import { bankRoutes } from "../../features/question-bank/bank/routes.ts";
+import { itemFileRoutes } from "../../features/question-bank/files/routes.ts";
+import { generationRoutes } from "../../features/question-bank/generation/routes.ts";
 import { ltiRoutes } from "../../features/lti/routes.ts";
 import { materialsRoutes } from "../../features/materials/routes.ts";
-import { modelsRoutes } from "../../features/models/routes.ts";
+import { languageModelsRoutes } from "../../features/language-models/routes.ts";
 import { moderationRoutes } from "../../features/moderation/routes.ts";
-import { noticesRoutes } from "../../features/notices/routes.ts";
+import { notificationsRoutes } from "../../features/notifications/routes.ts";
 import { observersRoutes } from "../../features/observers/routes.ts";
 import { offlineRoutes } from "../../features/offline/routes.ts";
 import { practiceRoutes } from "../../features/practice/routes.ts";
 import { predictionsRoutes } from "../../features/predictions/routes.ts";
 import { progressRoutes } from "../../features/progress/routes.ts";
-import { proposalsRoutes } from "../../features/proposals/routes.ts";
-import { queriesRoutes } from "../../features/queries/routes.ts";
+import { aiGradingRoutes } from "../../features/ai-grading/routes.ts";
+import { forumRoutes } from "../../features/forum/routes.ts";
 import { quizzesRoutes } from "../../features/quizzes/routes.ts";
 import { recommendationsRoutes } from "../../features/recommendations/routes.ts";
 import { reviewsRoutes } from "../../features/reviews/routes.ts";
@@ -38,7 +38,7 @@ import { skillsRoutes } from "../../features/skills/routes.ts";
 import { ssoRoutes } from "../../features/sso/routes.ts";
 import { surveysRoutes } from "../../features/surveys/routes.ts";
 import { systemRoutes } from "../../features/system/routes.ts";
-import { transfersRoutes } from "../../features/transfers/routes.ts";
+import { courseImportRoutes } from "../../features/course-import/routes.ts";
 import { tutorRoutes } from "../../features/tutor/routes.ts";
 import { webhooksRoutes } from "../../features/webhooks/routes.ts";
 import { websitesRoutes } from "../../features/websites/routes.ts";
@@ -73,15 +73,15 @@ const routes = [
   ...rostersRoutes,
   ...webhooksRoutes,
   ...materialsRoutes,
-  ...modelsRoutes,
+  ...languageModelsRoutes,
   ...predictionsRoutes,
-  ...noticesRoutes,
+  ...notificationsRoutes,
   ...observersRoutes,
   ...offlineRoutes,
   ...progressRoutes,
-  ...proposalsRoutes,
+  ...aiGradingRoutes,
   ...moderationRoutes,
-  ...queriesRoutes,
+  ...forumRoutes,
   ...quizzesRoutes,
   ...recommendationsRoutes,
   ...searchRoutes,
@@ -89,14 +89,14 @@ const routes = [
   ...ssoRoutes,
   ...systemRoutes,
   ...tutorRoutes,
-  ...decksRoutes,
+  ...slidesRoutes,
   ...reviewsRoutes,
   ...scormRoutes,
   ...surveysRoutes,
   ...websitesRoutes,
-  ...transfersRoutes,
+  ...courseImportRoutes,
   ...gamesRoutes,
-  ...classesRoutes,
+  ...liveClassesRoutes,
   ...practiceRoutes,
 ] as const;
 

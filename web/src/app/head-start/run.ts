@@ -49,7 +49,7 @@ export function loadFrame({ read, pages }: Reader): readonly Promise<unknown>[] 
     read("identity.whoAmI", {}),
     read("identity.getSchool", {}),
     pages("courses.listCourses", {}),
-    read("notices.countNotices", {}),
+    read("notifications.countNotifications", {}),
   ];
 }
 

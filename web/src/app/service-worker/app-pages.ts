@@ -4,8 +4,18 @@
  */
 const firstSegments: ReadonlySet<string> = new Set([
   ...["", "access", "account", "audit", "calendar", "catalog", "chat-settings", "cluster", "courses"],
-  ...["games", "goals", "integrations", "jobs", "join", "launches", "library", "models", "notices"],
-  ...["offline", "people", "predictions", "privacy", "queries", "school", "school-privacy", "search"],
+  ...[
+    "games",
+    "goals",
+    "integrations",
+    "jobs",
+    "join",
+    "launches",
+    "library",
+    "language-models",
+    "notifications",
+  ],
+  ...["offline", "people", "predictions", "privacy", "forum", "school", "school-privacy", "search"],
   ...["share", "sign-in", "storage", "students", "terms", "trash", "tutor-rules"],
 ]);
 

@@ -14,21 +14,21 @@ export async function openNotification(
   { clients, location }: ServiceWorkerGlobalScope,
   notification: Notification,
 ): Promise<void> {
-  const { path, noticeId } = notification.data as PushMessage;
+  const { path, notificationId } = notification.data as PushMessage;
   const { href } = new URL(path, location.origin);
   notification.close();
   const shown = (await clients.matchAll({ type: "window" })).find(({ url }) => url === href);
   await Promise.allSettled([
     shown?.focus() ?? clients.openWindow(href),
-    noticeId !== null && markRead(noticeId),
+    notificationId !== null && markRead(notificationId),
   ]);
 }
 
 /** If this fails, the page marks it when it opens. */
-function markRead(noticeId: string): Promise<Response> {
-  return fetch("/api/v1/notices/mark-notices-read", {
+function markRead(notificationId: string): Promise<Response> {
+  return fetch("/api/v1/notifications/mark-notifications-read", {
     method: "POST",
     headers: { "content-type": "application/json", "lyceum-session": "cookie" },
-    body: JSON.stringify({ noticeIds: [noticeId] }),
+    body: JSON.stringify({ notificationIds: [notificationId] }),
   });
 }

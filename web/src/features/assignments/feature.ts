@@ -23,7 +23,7 @@ export const feature: Feature = {
     submission_received: { icon: "check", role: "student" },
     extension_granted: { icon: "clock", role: "student" },
     grade_changed: { icon: "grade", role: "student" },
-    appeal_opened: { icon: "grade", role: "teacher" },
-    appeal_answered: { icon: "grade", role: "student" },
+    regrade_request_opened: { icon: "grade", role: "teacher" },
+    regrade_request_answered: { icon: "grade", role: "student" },
   },
 };

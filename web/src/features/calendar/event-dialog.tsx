@@ -48,7 +48,7 @@ export function EventDialog(props: EventDialogProps) {
 function EventForm({ courses, item, day, onClose }: EventDialogProps) {
   const { run: create } = useCommand("calendar.createEvent");
   const { run: update } = useCommand("calendar.updateEvent");
-  const { run: createClass } = useCommand("classes.createClass");
+  const { run: createClass } = useCommand("live-classes.createClass");
   const [isLive, setLive] = useState(false);
   const [chosenId, setCourseId] = useState(courses[0]?.courseId ?? "");
   const courseId = item?.courseId ?? chosenId;

@@ -129,7 +129,7 @@ function ChoiceLine({ choice, privacy }: { readonly choice: Choice; readonly pri
 
 /** People can only choose if they know where the text would go. */
 function Hosts({ privacy }: { readonly privacy: Privacy }) {
-  const school = useRead("models.getConsent", {}).data;
+  const school = useRead("language-models.getConsent", {}).data;
   if (school === undefined) return null;
   if (school.hosts.length === 0) return text("privacy.noHosts");
   const hasNoModels = privacy.choices.some(

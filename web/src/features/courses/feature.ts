@@ -31,6 +31,6 @@ export const feature: Feature = {
   copyChoices: { outline: { order: 10, isDefault: true }, announcements: { order: 90, isDefault: false } },
   notifications: {
     announcement_posted: { icon: "bell", role: "anybody" },
-    enrolment_started: { icon: "school", role: "anybody" },
+    enrollment_started: { icon: "school", role: "anybody" },
   },
 };

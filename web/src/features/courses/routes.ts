@@ -5,8 +5,8 @@ import { column, course, frame, root } from "../../app/frame/layouts.tsx";
 export const coursesRoutes = [
   createRoute({
     getParentRoute: () => root,
-    path: "enrol",
-    component: lazyRouteComponent(() => import("./members/open-course-link.tsx"), "EnrolPage"),
+    path: "enroll",
+    component: lazyRouteComponent(() => import("./members/open-course-link.tsx"), "EnrollPage"),
   }),
   createRoute({
     getParentRoute: () => column,
@@ -68,7 +68,7 @@ export const coursesRoutes = [
   createRoute({
     getParentRoute: () => course,
     path: "people",
-    component: lazyRouteComponent(() => import("./members/list-enrolments.tsx"), "CoursePeoplePage"),
+    component: lazyRouteComponent(() => import("./members/list-enrollments.tsx"), "CoursePeoplePage"),
   }),
   createRoute({
     getParentRoute: () => course,

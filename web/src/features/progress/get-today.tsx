@@ -103,7 +103,7 @@ export function News({ today: { news, newsSince }, isInCourse }: ListProps) {
 }
 
 /** Everything that waits for an instructor, longest first. */
-function Waiting({ today: { grading, queries }, isInCourse }: ListProps) {
+function Waiting({ today: { grading, threads }, isInCourse }: ListProps) {
   const tasks = [
     ...grading.map(({ path, toGrade, toRelease, ...work }) => ({
       ...work,
@@ -115,11 +115,11 @@ function Waiting({ today: { grading, queries }, isInCourse }: ListProps) {
         text("today.since", { when: relativeText(work.waitingSince) }),
       ],
     })),
-    ...queries.map((query) => ({
-      ...query,
-      href: `/courses/${query.courseId}/queries/${query.queryId}`,
+    ...threads.map((thread) => ({
+      ...thread,
+      href: `/courses/${thread.courseId}/forum/${thread.threadId}`,
       act: "answer" as const,
-      facts: [text("today.asked", { when: relativeText(query.waitingSince) })],
+      facts: [text("today.asked", { when: relativeText(thread.waitingSince) })],
     })),
   ].sort((one, other) => one.waitingSince - other.waitingSince);
   return (

@@ -54,7 +54,7 @@ function soleOf({ places }: SearchResult): SearchPlace | undefined {
 function PlaceOf({ result, place }: { readonly result: SearchResult; readonly place: SearchPlace }) {
   const heading = result.kind === "material" ? place.heading?.split(" › ").at(-1) : null;
   const name =
-    place.answerId === null
+    place.replyId === null
       ? [placeLabel(place.place), heading].filter(Boolean).join(" · ")
       : text("search.answer");
   const lines = createElement(Fragment, null, ...place.excerpt.map(segmentOf));

@@ -7,10 +7,10 @@ import { textRows, useKeptState } from "../../ui/forms/draft.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
-import { Choices } from "../items/inputs/choices.tsx";
-import { blankResponse } from "../items/inputs/control.tsx";
+import { Choices } from "../question-bank/inputs/choices.tsx";
+import { blankResponse } from "../question-bank/inputs/control.tsx";
 import type { Survey } from "./list-surveys.tsx";
-import "../items/inputs/inputs.css";
+import "../question-bank/inputs/inputs.css";
 
 type Question = Survey["questions"][number];
 /** By the question's text, so that a draft still fits after the questions were reordered. */

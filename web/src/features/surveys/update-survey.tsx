@@ -13,9 +13,9 @@ import { NumberField } from "../../ui/forms/number-field.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { Rows } from "../items/editor/rows.tsx";
-import { field, type Slot } from "../items/editor/slot.ts";
-import { Choice, Line } from "../items/editor/slot-fields.tsx";
+import { Rows } from "../question-bank/editor/rows.tsx";
+import { field, type Slot } from "../question-bank/editor/slot.ts";
+import { Choice, Line } from "../question-bank/editor/slot-fields.tsx";
 import type { Survey } from "./list-surveys.tsx";
 
 /** A question with one option on each line. */

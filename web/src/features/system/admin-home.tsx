@@ -75,7 +75,7 @@ function useSteps(checks: readonly Check[]) {
   const students = useRead("identity.listPeople", { role: "student", limit: 1 }).data?.items ?? [];
   const isOn = (name: Check["name"]) => checks.some((check) => check.name === name && check.state !== "off");
   return [
-    { name: "model", href: "/models", isDone: isOn("model") },
+    { name: "model", href: "/language-models", isDone: isOn("model") },
     { name: "branding", href: "/school#branding", isDone: Boolean(school.logo || school.color) },
     { name: "instructors", href: "/people", isDone: instructors.length > 0 },
     { name: "students", href: "/people/imports", isDone: students.length > 0 },
@@ -89,7 +89,7 @@ function useChecks(): Check[] {
   const cluster = useRead("cluster.getCluster", {}).data;
   const backedUpAt = useRead("system.getBackup", {}).data?.createdAt;
   const failed = useRead("system.listJobs", { state: "parked", limit: failedJobsMax }).data;
-  const test = useRead("models.getTest", {}).data;
+  const test = useRead("language-models.getTest", {}).data;
   const models = useRead("predictions.listPredictionModels", {}).data?.models ?? [];
   const deliveries = useRead("predictions.listDeliveries", {}).data?.deliveries ?? [];
   const contentHost = useContentHost().data;
@@ -143,9 +143,9 @@ function useChecks(): Check[] {
       text(failed.nextCursor === null ? "admin.failed" : "admin.manyFailed", { count }),
     );
   }
-  if (test?.model === null) add("model", "/models", "off", text("admin.noModel"));
+  if (test?.model === null) add("model", "/language-models", "off", text("admin.noModel"));
   else if (test !== undefined)
-    add("model", "/models", verdict(test.failure !== null), test.failure?.message ?? test.model);
+    add("model", "/language-models", verdict(test.failure !== null), test.failure?.message ?? test.model);
   const better = models.filter(({ comparison }) => comparison?.verdict === "better");
   if (better.length > 0)
     add("predictions", "/predictions", "bad", text("admin.predictions", { count: better.length }));

@@ -23,7 +23,7 @@ export function AddStudent({
   const [typed, setTyped] = useState("");
   const search = useSettled(typed.trim());
   const found = useRead(
-    "courses.listEnrolments",
+    "courses.listEnrollments",
     { courseId, role: "student", search, limit: shownMax },
     { enabled: search !== "" },
   ).data;

@@ -5,6 +5,6 @@ import { text } from "../../ui/text.ts";
 import "../messages.ts";
 
 export function NoVideoNotice({ courseId }: { readonly courseId: string }) {
-  const hasVideo = usePages("classes.listClasses", { courseId }).data?.pages[0]?.schoolHasVideo;
+  const hasVideo = usePages("live-classes.listClasses", { courseId }).data?.pages[0]?.schoolHasVideo;
   return hasVideo === false && <Notice tone="warm">{text("noVideo.notice")}</Notice>;
 }

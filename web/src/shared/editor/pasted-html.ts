@@ -14,7 +14,7 @@ import {
   newElement,
   type OnLoss,
 } from "../../../../src/engines/html/tree.ts";
-import { legibleInAnyColor } from "../../../../src/engines/inspector/visible/legibility.ts";
+import { legibleInAnyColor } from "../../../../src/engines/documents/visible/legibility.ts";
 
 export type PasteNotice =
   | "linkedImages"

@@ -34,7 +34,7 @@ export const places = {
     const search = new URLSearchParams();
     for (const [field, value] of Object.entries(about))
       if (value !== undefined) search.set(field, String(value));
-    return `/courses/${courseId}/queries/new?${search}`;
+    return `/courses/${courseId}/forum/new?${search}`;
   },
 } as const;
 

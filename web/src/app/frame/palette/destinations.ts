@@ -98,12 +98,12 @@ function useStaffOnly(words: string): Destination[] {
   const search = words.slice(0, bankSearchLengthMax);
   const decks = useQueries({
     queries: asked.map(({ courseId }) =>
-      readQuery("decks.listDecks", { courseId, limit: 100 }, { live: false }),
+      readQuery("slides.listDecks", { courseId, limit: 100 }, { live: false }),
     ),
   });
   const questions = useQueries({
     queries: asked.map(({ courseId }) =>
-      readQuery("items.listItems", { courseId, search, limit: foundMax }, { live: false }),
+      readQuery("question-bank.listItems", { courseId, search, limit: foundMax }, { live: false }),
     ),
   });
   const ofDecks = asked.flatMap(({ courseId, code }, at) =>
@@ -119,7 +119,7 @@ function useStaffOnly(words: string): Destination[] {
   const ofBank = asked.flatMap(({ courseId, code }, at) =>
     (questions[at]?.data?.items ?? []).map(
       ({ itemId, title }): Destination => ({
-        href: `/courses/${courseId}/items/${itemId}`,
+        href: `/courses/${courseId}/question-bank/${itemId}`,
         name: title,
         context: `${text("palette.question")} · ${code}`,
         icon: "task",

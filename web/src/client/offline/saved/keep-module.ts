@@ -72,9 +72,9 @@ async function saveCoursePages(download: ModuleDownload, courseId: string): Prom
     ...pages.flatMap((path) => loadPage(path, download)),
     read("assignments.listAssignments", { courseId, filter: "all", sort: "due" }),
     read("practice.getGuide", { courseId }),
-    read("queries.getForumSettings", { courseId }),
-    read("queries.getQueries", { courseId, order: "recent", pinned: true }),
-    read("queries.getQueries", { courseId, order: "recent", pinned: false }),
+    read("forum.getForumSettings", { courseId }),
+    read("forum.listThreads", { courseId, order: "recent", pinned: true }),
+    read("forum.listThreads", { courseId, order: "recent", pinned: false }),
   ];
   await Promise.all(reads.map(unlessRefused));
 }

@@ -166,7 +166,7 @@ function Instructions({ assignment, mayChange, mayAsk }: InstructionsProps) {
         <div>
           <PlaceLink
             look="plain"
-            icon="query"
+            icon="thread"
             href={places.ask(assignment.courseId, { assignmentId: assignment.assignmentId })}
           >
             {text("assignments.ask")}

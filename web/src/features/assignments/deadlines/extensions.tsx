@@ -186,7 +186,7 @@ function ExtensionForm({ assignment, extension, onDone }: ExtensionFormProps) {
 function useOwners({ courseId, groupSetId }: Assignment, extension: Extension | null) {
   const isNew = extension === null;
   const students = usePages(
-    "courses.listEnrolments",
+    "courses.listEnrollments",
     { courseId, order: "name" },
     { enabled: isNew && groupSetId === null },
   );

@@ -46,7 +46,7 @@ function GradingForm({ courseId, grading, onClose }: GradingFormProps) {
   const staff = useStaff(courseId);
   const { assignmentId, version } = grading;
   const [workflow, setWorkflow] = useState(grading.workflow);
-  const [takesAppeals, setTakes] = useState(grading.appealDays !== null);
+  const [takesRegradeRequests, setTakes] = useState(grading.regradeRequestDays !== null);
   const named = { first: grading.firstGraders, second: grading.secondGraders };
 
   async function save(fields: Readonly<Record<string, string>>, key: string) {
@@ -56,8 +56,8 @@ function GradingForm({ courseId, grading, onClose }: GradingFormProps) {
         .map((each) => each.personId);
     const graders =
       workflow === "single" ? {} : { firstGraders: chosen("first"), secondGraders: chosen("second") };
-    const appealDays = takesAppeals ? numberIn(fields.appealDays ?? "") : null;
-    await update.run({ assignmentId, version, workflow, ...graders, appealDays }, key);
+    const regradeRequestDays = takesRegradeRequests ? numberIn(fields.regradeRequestDays ?? "") : null;
+    await update.run({ assignmentId, version, workflow, ...graders, regradeRequestDays }, key);
     toast(text("grading.settingsSaved"));
     onClose();
   }
@@ -88,17 +88,17 @@ function GradingForm({ courseId, grading, onClose }: GradingFormProps) {
                 ))}
               </fieldset>
             ))}
-          <Checkbox isSelected={takesAppeals} onChange={setTakes}>
-            {text("grading.takesAppeals")}
+          <Checkbox isSelected={takesRegradeRequests} onChange={setTakes}>
+            {text("grading.takesRegradeRequests")}
           </Checkbox>
-          {takesAppeals && (
+          {takesRegradeRequests && (
             <NumberField
-              label={text("grading.appealDays")}
-              hint={text("grading.appealDaysHint")}
-              name="appealDays"
+              label={text("grading.regradeRequestDays")}
+              hint={text("grading.regradeRequestDaysHint")}
+              name="regradeRequestDays"
               min={1}
               max={365}
-              defaultValue={String(grading.appealDays ?? 14)}
+              defaultValue={String(grading.regradeRequestDays ?? 14)}
               isRequired
             />
           )}
@@ -111,7 +111,7 @@ function GradingForm({ courseId, grading, onClose }: GradingFormProps) {
 
 /** The instructors and teaching assistants of the course. */
 function useStaff(courseId: string) {
-  const people = usePages("courses.listEnrolments", { courseId });
+  const people = usePages("courses.listEnrollments", { courseId });
   // Loads every page, because they can be on any of them.
   if (people.hasNextPage && !people.isFetchingNextPage) void people.fetchNextPage();
   return (people.data?.pages ?? [])

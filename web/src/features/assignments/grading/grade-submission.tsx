@@ -16,7 +16,7 @@ import { text } from "../../../ui/text.ts";
 import { AnnotatedWork } from "../annotations/annotated-work.tsx";
 import { usePapers } from "../annotations/annotation.ts";
 import { UnsentNotes } from "../annotations/unsent-notes.tsx";
-import { AnswerAppeal } from "../appeals/appeals.tsx";
+import { AnswerRegradeRequest } from "../regrade-requests/regrade-requests.tsx";
 import { FeedbackFiles } from "./feedback-files.tsx";
 import { GradeForm } from "./grade-form.tsx";
 import { GradeHistory } from "./grade-history.tsx";
@@ -89,7 +89,7 @@ function Desk({ found, onStale }: DeskProps) {
   const isOpenCourse = useIsOpen();
   const router = useRouter();
   const me = useMe();
-  const { assignment, grading, work, appeals } = found;
+  const { assignment, grading, work, regradeRequests } = found;
   const { courseId, assignmentId } = assignment;
   const goTo = (other: string | null) =>
     other === null ? null : () => router.history.push(places.grade(courseId, assignmentId, other));
@@ -155,8 +155,12 @@ function Desk({ found, onStale }: DeskProps) {
               <p>{text("grading.queuedAtHint")}</p>
             </Notice>
           )}
-          {appeals.map((appeal) => (
-            <AnswerAppeal key={appeal.appealId} appeal={appeal} timeZone={assignment.timeZone} />
+          {regradeRequests.map((regradeRequest) => (
+            <AnswerRegradeRequest
+              key={regradeRequest.regradeRequestId}
+              regradeRequest={regradeRequest}
+              timeZone={assignment.timeZone}
+            />
           ))}
           <ProvisionalGrades found={found} />
           <fieldset className="bare" disabled={!isOpenCourse}>

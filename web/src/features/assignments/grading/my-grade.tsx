@@ -10,8 +10,8 @@ import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
-import { GradeOrigin } from "../../proposals/decisions/get-grade-origin.tsx";
-import { AppealThread, OpenAppeal } from "../appeals/appeals.tsx";
+import { GradeOrigin } from "../../ai-grading/decisions/get-grade-origin.tsx";
+import { RegradeRequestThread, OpenRegradeRequest } from "../regrade-requests/regrade-requests.tsx";
 import { FileLinks } from "./feedback-files.tsx";
 import "../messages.ts";
 import "../assignments.css";
@@ -50,7 +50,7 @@ export interface MyGradeProps {
 }
 
 export function MyGrade({ override, submission, timeZone, isReadOnly }: MyGradeProps) {
-  const { grade, attempts, appeals, appealUntil, submissionId } = submission;
+  const { grade, attempts, regradeRequests, regradeRequestUntil, submissionId } = submission;
   if (grade === null) return null;
   return (
     <div className="card grade-card">
@@ -90,17 +90,19 @@ export function MyGrade({ override, submission, timeZone, isReadOnly }: MyGradeP
             <RubricResult levels={grade.levels} />
           </div>
         )}
-        {appeals.map((appeal) => (
+        {regradeRequests.map((regradeRequest) => (
           <Notice
-            key={appeal.appealId}
-            title={text(appeal.state === "open" ? "appeal.mineWaiting" : "appeal.mineAnswered")}
+            key={regradeRequest.regradeRequestId}
+            title={text(
+              regradeRequest.state === "open" ? "regradeRequest.mineWaiting" : "regradeRequest.mineAnswered",
+            )}
           >
-            <AppealThread appeal={appeal} timeZone={timeZone} />
+            <RegradeRequestThread regradeRequest={regradeRequest} timeZone={timeZone} />
           </Notice>
         ))}
-        {appealUntil !== null && !isReadOnly && (
+        {regradeRequestUntil !== null && !isReadOnly && (
           <IfOpen>
-            <OpenAppeal submissionId={submissionId} until={appealUntil} timeZone={timeZone} />
+            <OpenRegradeRequest submissionId={submissionId} until={regradeRequestUntil} timeZone={timeZone} />
           </IfOpen>
         )}
       </div>

@@ -21,7 +21,7 @@ import { Avatar, Badge, DateTime, EmptyState, PageHead, Skeleton, type Tone } fr
 import { type Column, Table } from "../../../ui/table.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { GradeWithAi } from "../../proposals/task/open-task.tsx";
+import { GradeWithAi } from "../../ai-grading/task/open-task.tsx";
 import { UnsentNotes } from "../annotations/unsent-notes.tsx";
 import { LateDeductions } from "../deadlines/late-deductions.tsx";
 import { GradingDialog } from "../deadlines/update-grading.tsx";
@@ -38,7 +38,7 @@ const filters = [
   "graded",
   "released",
   "late",
-  "appeal",
+  "regrade_request",
   "missing",
   "draft",
   "withdrawn",
@@ -140,8 +140,8 @@ export function SubmissionsPage() {
             <Figure term={text("grading.toGrade")} value={String(head.counts.toGrade)} />
             <Figure term={text("grading.private")} value={String(head.counts.graded)} />
             <Figure term={text("grading.released")} value={String(head.counts.released)} />
-            {head.counts.appeals > 0 && (
-              <Figure term={text("grading.appeals")} value={String(head.counts.appeals)} />
+            {head.counts.regradeRequests > 0 && (
+              <Figure term={text("grading.regradeRequests")} value={String(head.counts.regradeRequests)} />
             )}
           </dl>
         )}
@@ -296,12 +296,12 @@ function columnsOf({
     },
     {
       title: text("status"),
-      cell: ({ state, hasAppeal, isRegrade }) => (
+      cell: ({ state, hasRegradeRequest, isRegrade }) => (
         <span className="row">
           <Badge {...(toneOf[state] ? { tone: toneOf[state] } : {})}>
             {text(isRegrade && state === "submitted" ? "grading.regrade" : `grading.state.${state}`)}
           </Badge>
-          {hasAppeal && <Badge tone="danger">{text("grading.filter.appeal")}</Badge>}
+          {hasRegradeRequest && <Badge tone="danger">{text("grading.filter.regrade_request")}</Badge>}
         </span>
       ),
     },

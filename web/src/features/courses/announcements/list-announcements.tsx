@@ -104,7 +104,7 @@ function Nothing({ list, mayTeach }: { readonly list: List; readonly mayTeach: b
 function MarkAllRead({ course }: { readonly course: Course }) {
   const { courseId } = course;
   const { run, isPending } = useCommand("courses.markAnnouncementsRead");
-  const notices = useCommand("notices.markNoticesRead");
+  const notifications = useCommand("notifications.markNotificationsRead");
   const unread = useRead("courses.countUnreadAnnouncements", { courseId }).data?.items[0]?.unread ?? 0;
   if (unread === 0 || course.myRole === null || !isOpen(course)) return null;
   async function markAll() {
@@ -114,7 +114,7 @@ function MarkAllRead({ course }: { readonly course: Course }) {
       count += done.marked;
       remaining = done.remaining;
     }
-    await notices.run({ courseId, kinds: ["announcement_posted"] });
+    await notifications.run({ courseId, kinds: ["announcement_posted"] });
     toast(text("announcements.marked", { count }));
   }
   return (

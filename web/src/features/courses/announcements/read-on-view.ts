@@ -2,7 +2,7 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useRef } from "react";
 import { command } from "../../../client/client.ts";
-import { markNoticesRead } from "../../notices/use-read-notices.ts";
+import { markNotificationsRead } from "../../notifications/use-read-notifications.ts";
 
 const viewMs = 1_500;
 
@@ -26,11 +26,11 @@ export function useReadOnView(
         // If this fails, it's sent the next time. The "New" badge stays until the page reloads.
         Promise.all([
           command("courses.markAnnouncementsRead", { courseId, announcementIds: [announcementId] }),
-          markNoticesRead([announcementId]),
+          markNotificationsRead([announcementId]),
         ]).then(
           () => {
             void queries.invalidateQueries({ queryKey: ["courses.countUnreadAnnouncements"] });
-            void queries.invalidateQueries({ queryKey: ["notices.countNotices"] });
+            void queries.invalidateQueries({ queryKey: ["notifications.countNotifications"] });
           },
           () => {},
         );

@@ -7,7 +7,7 @@ import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 
 export function FirstSteps({ course: { courseId, joinCode, state } }: { readonly course: Course }) {
-  const students = useRead("courses.listEnrolments", { courseId, role: "student", limit: 1 }).data?.items;
+  const students = useRead("courses.listEnrollments", { courseId, role: "student", limit: 1 }).data?.items;
   if (students?.length !== 0) return null;
   const canJoin = joinCode !== null && state === "published";
   const steps = [

@@ -20,18 +20,18 @@ interface Look {
   readonly me: string | null;
 }
 
-export function EnrolPage() {
+export function EnrollPage() {
   const inAddress = useAddressToken();
   const token = inAddress === "" ? (keptLink() ?? "") : inAddress;
-  return <Enrol key={token} token={token} />;
+  return <Enroll key={token} token={token} />;
 }
 
-function Enrol({ token }: { readonly token: string }) {
+function Enroll({ token }: { readonly token: string }) {
   const [look, setLook] = useState<Look | null>(null);
   const [error, setError] = useState<unknown>(null);
 
   useEffect(() => {
-    document.title = `${text("enrol.title")} · Lyceum`;
+    document.title = `${text("enroll.title")} · Lyceum`;
     if (token === "") return;
     Promise.all([command("courses.openCourseLink", { linkToken: token }), myName()]).then(
       ([opened, me]) => setLook({ opened, me }),
@@ -41,8 +41,8 @@ function Enrol({ token }: { readonly token: string }) {
 
   return (
     <Gate>
-      <h1>{look === null ? text("enrol.title") : look.opened.title}</h1>
-      {token === "" && <Notice tone="warm">{text("enrol.noToken")}</Notice>}
+      <h1>{look === null ? text("enroll.title") : look.opened.title}</h1>
+      {token === "" && <Notice tone="warm">{text("enroll.noToken")}</Notice>}
       {error !== null && <Broken error={error} />}
       {look === null && error === null && token !== "" && (
         <p className="soft" role="status">
@@ -66,7 +66,7 @@ function Broken({ error }: { readonly error: unknown }) {
         <p>{error.message}</p>
       </Notice>
       <a className="button" data-look="plain" href="/">
-        {text("enrol.toSchool")}
+        {text("enroll.toSchool")}
       </a>
     </>
   );
@@ -93,7 +93,7 @@ function Offer({ token, look }: { readonly token: string; readonly look: Look })
 
   function signIn() {
     keepLink(token);
-    location.assign(`/sign-in?next=${encodeURIComponent("/enrol")}`);
+    location.assign(`/sign-in?next=${encodeURIComponent("/enroll")}`);
   }
 
   return (
@@ -102,19 +102,19 @@ function Offer({ token, look }: { readonly token: string; readonly look: Look })
         {opened.code} · {opened.term}
       </p>
       <p>
-        {text("enrol.offer", { name: opened.invitedBy, role })}{" "}
-        {text("enrol.until", { until: dateTimeText(opened.expiresAt) })}
+        {text("enroll.offer", { name: opened.invitedBy, role })}{" "}
+        {text("enroll.until", { until: dateTimeText(opened.expiresAt) })}
       </p>
       <ErrorNotice error={error} />
       {me !== null ? (
         <>
-          <p className="soft">{text("enrol.as", { name: me })}</p>
+          <p className="soft">{text("enroll.as", { name: me })}</p>
           <div className="row">
             <Button look="primary" isPending={isPending} onPress={() => void join()}>
-              {text("enrol.join")}
+              {text("enroll.join")}
             </Button>
             <a className="button" data-look="plain" href="/">
-              {text("enrol.notNow")}
+              {text("enroll.notNow")}
             </a>
           </div>
         </>
@@ -122,10 +122,10 @@ function Offer({ token, look }: { readonly token: string; readonly look: Look })
         <>
           <div className="row">
             <Button look="primary" onPress={signIn}>
-              {text("enrol.signIn")}
+              {text("enroll.signIn")}
             </Button>
           </div>
-          <p className="soft">{text("enrol.noAccount")}</p>
+          <p className="soft">{text("enroll.noAccount")}</p>
           <Button
             look="quiet"
             onPress={() => {

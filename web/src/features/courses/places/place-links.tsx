@@ -14,7 +14,7 @@ export const placeIcons: Readonly<Record<Place, IconName>> = {
   content: "book",
   work: "task",
   study: "tutor",
-  discuss: "query",
+  discuss: "thread",
   grades: "grade",
   people: "people",
   settings: "settings",

@@ -1,7 +1,7 @@
 /** Moves people between sections, and limits teaching assistants to theirs. */
 import { useState } from "react";
 import { batchesOf } from "../../../../../src/base/batches.ts";
-import type { Enrolment } from "../../../client/contract.ts";
+import type { Enrollment } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
 import { useSections } from "../../../shared/course/section-filter.tsx";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
@@ -15,7 +15,7 @@ const peopleAtOnce = 50;
 
 interface Props {
   readonly courseId: string;
-  readonly people: readonly Enrolment[];
+  readonly people: readonly Enrollment[];
   readonly onSaved: () => void;
   readonly onClose: () => void;
 }
@@ -30,7 +30,7 @@ export function ChangeSectionsDialog({ courseId, people, onSaved, onClose }: Pro
   const [isLimited, setLimited] = useState(assistants.some((each) => each.isLimited));
 
   // Both commands set a state, so repeating them after a failure does no harm.
-  async function save(wanted: readonly Enrolment[]) {
+  async function save(wanted: readonly Enrollment[]) {
     for (const batch of batchesOf(wanted, peopleAtOnce))
       await place({
         courseId,
@@ -38,7 +38,7 @@ export function ChangeSectionsDialog({ courseId, people, onSaved, onClose }: Pro
       });
     for (const each of wanted)
       if (each.role === "teaching_assistant")
-        await limit({ enrolmentId: each.enrolmentId, isLimited: each.isLimited });
+        await limit({ enrollmentId: each.enrollmentId, isLimited: each.isLimited });
   }
 
   return (

@@ -101,7 +101,7 @@ function AcceptForm({ token, invitation }: AcceptFormProps) {
         return;
       }
       localStorage.setItem(deviceKey, signedIn.deviceToken);
-      location.replace(keptLink() === null ? "/" : "/enrol");
+      location.replace(keptLink() === null ? "/" : "/enroll");
     } catch (error) {
       if (!(error instanceof CallError) || !error.code.startsWith("invitation_")) throw error;
       setBroken(error);

@@ -29,7 +29,7 @@ import { SchoolNetworks } from "./set-school-networks.tsx";
 const adminPages = [
   { to: "/integrations", title: "nav.integrations", hint: "school.integrationsHint" },
   { to: "/school-privacy", title: "school.privacy", hint: "school.privacyHint" },
-  { to: "/models", title: "school.models", hint: "school.modelsHint" },
+  { to: "/language-models", title: "school.models", hint: "school.modelsHint" },
   { to: "/predictions", title: "school.predictions", hint: "school.predictionsHint" },
   { to: "/tutor-rules", title: "school.tutor", hint: "school.tutorHint" },
   { to: "/chat-settings", title: "school.chat", hint: "school.chatHint" },

@@ -61,20 +61,20 @@ export function SecondStep({ challengeToken, step, onSignedIn, onAgain }: Second
   const lead = step.methods.includes("totp") ? "secondStep.codeLead" : "secondStep.recoveryLead";
   return (
     <>
-      <h1>{text(step.mustEnrol ? "secondStep.enrolTitle" : "secondStep.title")}</h1>
+      <h1>{text(step.mustEnroll ? "secondStep.enrollTitle" : "secondStep.title")}</h1>
       <ErrorNotice error={error} />
       {request !== null && (
         <Button look="primary" icon="key" isPending={isAnswering} onPress={() => void answer(request)}>
           {text("secondStep.passkey")}
         </Button>
       )}
-      {step.mustEnrol ? <RequiredEnrolment challengeToken={challengeToken} /> : <p>{text(lead)}</p>}
+      {step.mustEnroll ? <RequiredEnrollment challengeToken={challengeToken} /> : <p>{text(lead)}</p>}
       <PlainForm onSubmit={complete}>
         {({ isPending }) => (
           <>
             <TextField
-              label={text(step.mustEnrol ? "secondStep.firstCode" : "secondStep.code")}
-              {...(step.mustEnrol ? {} : { hint: text("secondStep.codeHint") })}
+              label={text(step.mustEnroll ? "secondStep.firstCode" : "secondStep.code")}
+              {...(step.mustEnroll ? {} : { hint: text("secondStep.codeHint") })}
               name="code"
               autoComplete="one-time-code"
               isCode
@@ -82,12 +82,12 @@ export function SecondStep({ challengeToken, step, onSignedIn, onAgain }: Second
               autoFocus
             />
             <Button type="submit" look="primary" isPending={isPending}>
-              {text(step.mustEnrol ? "secondStep.confirm" : "signIn.title")}
+              {text(step.mustEnroll ? "secondStep.confirm" : "signIn.title")}
             </Button>
           </>
         )}
       </PlainForm>
-      {!step.mustEnrol && <p className="soft">{text("secondStep.lost")}</p>}
+      {!step.mustEnroll && <p className="soft">{text("secondStep.lost")}</p>}
       <div>
         <Button look="quiet" onPress={onAgain}>
           {text("secondStep.again")}
@@ -98,7 +98,7 @@ export function SecondStep({ challengeToken, step, onSignedIn, onAgain }: Second
 }
 
 /** Creates a new secret, once, and shows it. */
-function RequiredEnrolment({ challengeToken }: { readonly challengeToken: string }) {
+function RequiredEnrollment({ challengeToken }: { readonly challengeToken: string }) {
   const [key] = useState(() => crypto.randomUUID());
   const [begun, setBegun] = useState<CommandOutput<"identity.beginRequiredTotp"> | null>(null);
   const [error, setError] = useState<unknown>(null);
@@ -107,7 +107,7 @@ function RequiredEnrolment({ challengeToken }: { readonly challengeToken: string
   }, [challengeToken, key]);
   return (
     <>
-      <p>{text("secondStep.enrolLead")}</p>
+      <p>{text("secondStep.enrollLead")}</p>
       <ErrorNotice error={error} />
       {begun !== null && <TotpSecret uri={begun.uri} secret={begun.secret} />}
     </>

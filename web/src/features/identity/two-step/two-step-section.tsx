@@ -64,8 +64,8 @@ function SetUpDialog({ onClose }: StepProps) {
   const [codes, setCodes] = useState<readonly string[] | null>(null);
 
   async function turnOn(fields: Readonly<Record<string, string>>, key: string) {
-    const enrolmentId = begun?.enrolmentId ?? "";
-    const done = await confirm.run({ enrolmentId, code: fields.code ?? "" }, key);
+    const enrollmentId = begun?.enrollmentId ?? "";
+    const done = await confirm.run({ enrollmentId, code: fields.code ?? "" }, key);
     setCodes(done.recoveryCodes);
     toast(text("twoStep.isOn"));
   }

@@ -41,8 +41,8 @@ import { MediaPlayer } from "./media-player.tsx";
 import "../messages.ts";
 import "../../../shared/files/reader.css";
 
-const MaterialQueries = lazyPart(
-  async () => (await import("../../queries/material-queries.tsx")).MaterialQueries,
+const MaterialThreads = lazyPart(
+  async () => (await import("../../forum/material-threads.tsx")).MaterialThreads,
 );
 
 /** In the address, the part after `#` opens a place (see `placeAddress`), and `?revision=N` an earlier revision. */
@@ -169,7 +169,7 @@ function Reader({ material, contents, isRevisionGone }: ReaderProps) {
         </Panel>
         {course.data !== undefined && hasQuestions && (
           <Panel panel={panel} name="questions">
-            <MaterialQueries
+            <MaterialThreads
               course={course.data}
               about={about}
               mayAsk={course.data.myRole === "student" && isOpen(course.data) && view === null}

@@ -7,7 +7,7 @@ import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 import "./side-panel.css";
 
-const icons = { outline: "list", questions: "query" } as const;
+const icons = { outline: "list", questions: "thread" } as const;
 type PanelName = keyof typeof icons;
 
 export type SidePanel = ReturnType<typeof useSidePanel>;

@@ -79,7 +79,7 @@ function Chapter({ guide, map }: { readonly guide: Review; readonly map: CourseM
             <Notice tone="warm" title={text("guide.little")}>
               <p>{text("guide.littleHint")}</p>
               <p className="row">
-                <Link to="/courses/$courseId/items/generate" params={{ courseId }}>
+                <Link to="/courses/$courseId/question-bank/generate" params={{ courseId }}>
                   {text("guide.generate")}
                 </Link>
                 <Link to="/courses/$courseId/practice/setup" params={{ courseId }}>
@@ -119,7 +119,7 @@ function Report({
   return (
     <li className="guide-report">
       <div className="grow stack-tight" dir="auto" id={id}>
-        <PlaceLink href={term?.path ?? `/courses/${courseId}/items/${subjectId}`}>
+        <PlaceLink href={term?.path ?? `/courses/${courseId}/question-bank/${subjectId}`}>
           {question ?? term?.term}
         </PlaceLink>
         {term !== null && (

@@ -18,7 +18,7 @@ export function MostMissed({ courseId, questions }: MostMissedProps) {
         {questions.map(({ itemId, excerpt, missed, answered }) => (
           <li key={itemId}>
             <div className="grow">
-              <PlaceLink className="item-title" href={`/courses/${courseId}/items/${itemId}`}>
+              <PlaceLink className="item-title" href={`/courses/${courseId}/question-bank/${itemId}`}>
                 <bdi>{excerpt || text("mostMissed.untitled")}</bdi>
               </PlaceLink>
               <p className="faint">{text("mostMissed.share", { missed, answered })}</p>

@@ -49,7 +49,7 @@ function ChooseStudent({
 }: Props & { readonly onChoose: (student: Student) => void }) {
   const [typed, setTyped] = useState("");
   const search = useSettled(typed);
-  const found = useRead("courses.listEnrolments", {
+  const found = useRead("courses.listEnrollments", {
     courseId,
     role: "student",
     order: "name",

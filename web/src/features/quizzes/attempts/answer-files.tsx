@@ -5,7 +5,7 @@ import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx"
 import { UploadField } from "../../../shared/attachments/upload-field.tsx";
 import { useUploads } from "../../../shared/files/upload-queue.ts";
 import { text } from "../../../ui/text.ts";
-import { blankResponse } from "../../items/inputs/control.tsx";
+import { blankResponse } from "../../question-bank/inputs/control.tsx";
 import type { AnsweredQuestion } from "./answer-queue.ts";
 import type { OpenQuestionProps } from "./sitting.ts";
 import { tab } from "./this-tab.ts";

@@ -8,8 +8,8 @@ import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { EmptyState, PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
-import { ItemInput } from "../../items/inputs/item-input.tsx";
-import type { ItemImage, ItemResponse } from "../../items/item-types.ts";
+import { ItemInput } from "../../question-bank/inputs/item-input.tsx";
+import type { ItemImage, ItemResponse } from "../../question-bank/item-types.ts";
 import { BackToQuiz, Feedback, type Question, QuestionCard } from "./attempt-elements.tsx";
 
 export function PreviewPage() {

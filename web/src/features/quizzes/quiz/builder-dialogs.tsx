@@ -11,11 +11,11 @@ import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { text } from "../../../ui/text.ts";
-import { PoolFields } from "../../items/bank/pool-fields.tsx";
-import { newItem } from "../../items/editor/blanks.ts";
-import { ItemEditor } from "../../items/editor/item-editor.tsx";
-import { ItemTitle } from "../../items/item-title.tsx";
-import type { ItemPool } from "../../items/item-types.ts";
+import { PoolFields } from "../../question-bank/bank/pool-fields.tsx";
+import { newItem } from "../../question-bank/editor/blanks.ts";
+import { ItemEditor } from "../../question-bank/editor/item-editor.tsx";
+import { ItemTitle } from "../../question-bank/item-title.tsx";
+import type { ItemPool } from "../../question-bank/item-types.ts";
 import type { Part, ShownPart, ShownSlot, Slot } from "./parts.ts";
 import { useQuiz } from "./quiz-context.ts";
 
@@ -141,7 +141,7 @@ export function NewItemDialog({
   readonly onClose: () => void;
 }) {
   const { quizId, courseId } = useQuiz();
-  const create = useCommand("items.createItem");
+  const create = useCommand("question-bank.createItem");
   return (
     <Dialog title={text("builder.newItem")} isOpen onClose={onClose}>
       <div className="quiz-wide">

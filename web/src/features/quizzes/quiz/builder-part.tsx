@@ -8,8 +8,8 @@ import { Button } from "../../../ui/button.tsx";
 import { Menu, type MenuAction } from "../../../ui/menu.tsx";
 import { Badge, EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
-import { ItemPicker } from "../../items/bank/item-picker.tsx";
-import { ItemTitle } from "../../items/item-title.tsx";
+import { ItemPicker } from "../../question-bank/bank/item-picker.tsx";
+import { ItemTitle } from "../../question-bank/item-title.tsx";
 import { MoveDialog, NewItemDialog, PartDialog, SlotDialog } from "./builder-dialogs.tsx";
 import {
   moved,
@@ -21,7 +21,7 @@ import {
   withSlotMoved,
 } from "./parts.ts";
 import { useQuiz } from "./quiz-context.ts";
-import "../../items/bank/messages.ts";
+import "../../question-bank/bank/messages.ts";
 
 export interface Builder {
   readonly parts: readonly ShownPart[];
@@ -172,7 +172,7 @@ function SlotRow({ slot, ...props }: PartProps & { readonly slot: ShownSlot }) {
         {item === null ? (
           <p className="item-title">{name}</p>
         ) : (
-          <PlaceLink className="item-title" href={`/courses/${courseId}/items/${slot.itemId}`}>
+          <PlaceLink className="item-title" href={`/courses/${courseId}/question-bank/${slot.itemId}`}>
             <ItemTitle title={name} />
           </PlaceLink>
         )}

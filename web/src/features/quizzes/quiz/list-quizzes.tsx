@@ -10,10 +10,10 @@ import { Button } from "../../../ui/button.tsx";
 import { Menu } from "../../../ui/menu.tsx";
 import { EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
-import { CreateQuiz } from "../../items/bank/create-quiz.tsx";
+import { CreateQuiz } from "../../question-bank/bank/create-quiz.tsx";
 import { SurveyRow } from "../../surveys/list-surveys.tsx";
 import { factsText, QuizBadges } from "./quiz-facts.tsx";
-import "../../items/bank/messages.ts";
+import "../../question-bank/bank/messages.ts";
 
 export function QuizzesPage() {
   const course = useCourse();
@@ -28,8 +28,8 @@ export function QuizzesPage() {
     </Button>
   );
   const { history } = useRouter();
-  const generatePath = `/courses/${courseId}/items/generate`;
-  const importPath = `/courses/${courseId}/items/imports`;
+  const generatePath = `/courses/${courseId}/question-bank/generate`;
+  const importPath = `/courses/${courseId}/question-bank/imports`;
   const more = [
     create && { id: "generate", label: text("quiz.generate"), run: () => history.push(generatePath) },
     create && { id: "import", label: text("quiz.import"), run: () => history.push(importPath) },

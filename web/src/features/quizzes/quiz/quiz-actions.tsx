@@ -16,7 +16,7 @@ import { PlayLiveButton } from "../../games/game/create-game.tsx";
 import { inputOf } from "./parts.ts";
 import { PublishDialog } from "./publish-quiz.tsx";
 import { hasAttempts, useQuiz } from "./quiz-context.ts";
-import "../../items/bank/messages.ts";
+import "../../question-bank/bank/messages.ts";
 
 type Action = "unpublish" | "duplicate" | "delete";
 

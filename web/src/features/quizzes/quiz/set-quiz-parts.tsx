@@ -10,7 +10,7 @@ import { InView } from "../../../ui/forms/conflict-notice.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { ItemTitle } from "../../items/item-title.tsx";
+import { ItemTitle } from "../../question-bank/item-title.tsx";
 import { PartDialog } from "./builder-dialogs.tsx";
 import { type Builder, BuilderPart } from "./builder-part.tsx";
 import { blankPart, inputOf, type Part } from "./parts.ts";

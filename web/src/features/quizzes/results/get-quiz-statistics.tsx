@@ -14,7 +14,7 @@ import { Badge, EmptyState } from "../../../ui/elements.tsx";
 import { useSettled } from "../../../ui/settled.ts";
 import { Table } from "../../../ui/table.tsx";
 import { locale, text } from "../../../ui/text.ts";
-import { ItemTitle } from "../../items/item-title.tsx";
+import { ItemTitle } from "../../question-bank/item-title.tsx";
 import { useQuiz } from "../quiz/quiz-context.ts";
 import { Regrade } from "./regrade-item.tsx";
 import "./messages.ts";
@@ -72,7 +72,7 @@ function Suspicious({ items }: { readonly items: readonly Item[] }) {
         {found.map((item) => (
           <li key={item.itemId}>
             <div className="grow">
-              <PlaceLink className="item-title" href={`/courses/${courseId}/items/${item.itemId}`}>
+              <PlaceLink className="item-title" href={`/courses/${courseId}/question-bank/${item.itemId}`}>
                 <ItemTitle title={item.title} />
               </PlaceLink>
               <p>{findingsText(item)}</p>

@@ -8,10 +8,10 @@ import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { quizPath } from "../../../shared/links/quiz-path.ts";
 import { Badge, EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
-import { ItemTitle } from "../../items/item-title.tsx";
+import { ItemTitle } from "../../question-bank/item-title.tsx";
 import { useQuiz } from "../quiz/quiz-context.ts";
 import { Regrade } from "./regrade-item.tsx";
-import "../../items/bank/messages.ts";
+import "../../question-bank/bank/messages.ts";
 import "./messages.ts";
 
 export function GradingPage() {

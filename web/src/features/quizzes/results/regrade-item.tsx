@@ -11,7 +11,7 @@ import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { Table } from "../../../ui/table.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { ItemTitle } from "../../items/item-title.tsx";
+import { ItemTitle } from "../../question-bank/item-title.tsx";
 import { useQuiz } from "../quiz/quiz-context.ts";
 import "./messages.ts";
 
@@ -78,7 +78,7 @@ function Preview({ item: { itemId }, onClose }: Props & { readonly onClose: () =
       <p className="soft">
         {text(`regrade.hint.${action}`)}{" "}
         {action === "current_key" && (
-          <PlaceLink href={`/courses/${courseId}/items/${itemId}`}>{text("regrade.edit")}</PlaceLink>
+          <PlaceLink href={`/courses/${courseId}/question-bank/${itemId}`}>{text("regrade.edit")}</PlaceLink>
         )}
       </p>
       <Paged of={preview}>

@@ -128,7 +128,7 @@ export function Chat({ courseId, about, opening }: ChatProps) {
 }
 
 function WhoSees({ showsNames }: { readonly showsNames: boolean }) {
-  const models = useRead("models.getConsent", {}).data;
+  const models = useRead("language-models.getConsent", {}).data;
   const instructors = text(showsNames ? "chat.seenWithName" : "chat.seenWithoutName");
   if (models?.consent !== "any" || models.hosts.length === 0) return instructors;
   return (

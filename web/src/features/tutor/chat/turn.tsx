@@ -98,7 +98,7 @@ function NextSteps({ turn, courseId, about, onAsk, onFollowLink }: TurnProps) {
       {offersInstructor && (
         <PlaceLink
           look="primary"
-          icon="query"
+          icon="thread"
           href={places.ask(courseId, about) + filledIn}
           onClick={onFollowLink}
         >

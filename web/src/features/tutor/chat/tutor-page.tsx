@@ -12,7 +12,7 @@ import { Conversations } from "./list-conversations.tsx";
 import { showPanel } from "./opening.ts";
 import { useChatSession } from "./session.ts";
 
-const ModelHint = lazyPart(async () => (await import("../../models/model-hint.tsx")).ModelHint);
+const ModelHint = lazyPart(async () => (await import("../../language-models/model-hint.tsx")).ModelHint);
 
 export function TutorPage() {
   const { courseId, mayTeach } = useCourse();

@@ -30,7 +30,7 @@ export function CourseAnswersPage() {
         {(items) =>
           items.length === 0 ? (
             <EmptyState
-              icon="query"
+              icon="thread"
               title={text("courseAnswers.none")}
               hint={text(mayTeach ? "courseAnswers.noneForStaff" : "courseAnswers.noneForStudents")}
             />

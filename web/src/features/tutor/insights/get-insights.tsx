@@ -38,7 +38,7 @@ export function InsightsPage() {
         {(figures) => {
           const privacy = text(figures.showsNames ? "insights.withNames" : "insights.anonymous");
           if (figures.questions === 0)
-            return <EmptyState icon="query" title={text("insights.none")} hint={privacy} />;
+            return <EmptyState icon="thread" title={text("insights.none")} hint={privacy} />;
           return (
             <>
               <Figures figures={figures} />

@@ -1,0 +1,36 @@
+/** A student's words can be in reports and in the reasons for other answers, so all of those go with their copy. */
+import { personLifeFor, rowErasureFor } from "#kernel/declare/person-life.ts";
+import type { AiGradingTables } from "./tables.ts";
+import { forgetAnswers } from "./task/forget.ts";
+
+const eraseCopy = rowErasureFor<AiGradingTables>()(async (step, [id = ""]) => {
+  const copy = await step.tx
+    .selectFrom("ai_grading_copies")
+    .select("task_id")
+    .where("id", "=", id)
+    .executeTakeFirst();
+  if (copy === undefined) return false;
+  if (await forgetAnswers(step, copy.task_id, id)) return true;
+  step.count({ rows: 1 });
+  return false;
+});
+
+export const aiGradingPerson = personLifeFor<AiGradingTables>()({
+  tables: {
+    ai_grading_tasks: { key: ["id"], authored: ["updated_by"] },
+    ai_grading_copies: {
+      key: ["id"],
+      theirs: ["student_id"],
+      shown: { never: "Copies of work that is exported itself, with proposals that aren't grades." },
+      erase: eraseCopy,
+    },
+    ai_grading_reports: "nobody",
+    ai_grading_decisions: {
+      key: ["id"],
+      theirs: ["student_id"],
+      shown: "Work that was graded with AI",
+      // The grade may not be released.
+      leaveOut: ["proposed", "edition"],
+    },
+  },
+});

@@ -1,0 +1,38 @@
+import { z } from "zod";
+import { changedBy, courseIdField, idField, nextVersion, teachesCourse } from "#slices/courses/api.ts";
+import { operation } from "../tables.ts";
+import { ownerOf, unsorted } from "./task.ts";
+
+/** Everyone who grades the same work shares one task. */
+export const openTask = operation({
+  name: "ai-grading.openTask",
+  summary: "Opens an assignment or a quiz question for grading with AI. Nothing is read or sent yet.",
+  kind: "command",
+  input: z.strictObject({
+    courseId: courseIdField,
+    workId: idField("the assignment or quiz"),
+    partId: idField("the question, for a quiz").optional(),
+  }),
+  output: z.object({ taskId: z.string() }),
+  policy: teachesCourse,
+  async handle({ input: { courseId, workId, partId = "" }, tx, slices, actor, now, newId }) {
+    const { title } = await ownerOf(tx, slices, { courseId, workId, partId });
+    return tx
+      .insertInto("ai_grading_tasks")
+      .values({
+        id: newId(),
+        course_id: courseId,
+        work_id: workId,
+        part_id: partId,
+        title,
+        notes: "",
+        reference: "",
+        sorting: unsorted,
+        trials: "[]",
+        ...nextVersion({ version: 0 }, changedBy(actor), now),
+      })
+      .onConflict((conflict) => conflict.columns(["course_id", "work_id", "part_id"]).doUpdateSet({ title }))
+      .returning("id as taskId")
+      .executeTakeFirstOrThrow();
+  },
+});

@@ -1,0 +1,120 @@
+/** A task as it is now: what its owner says about it, with the instructor's notes. */
+
+import { createHash } from "node:crypto";
+import type { Kysely } from "kysely";
+import { canonicalJson } from "#base/json.ts";
+import type { GradableTask, TaskAddress } from "#contributions/gradable.ts";
+import { gradedWork } from "#contributions/grades.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
+import { findJob, withdrawJob } from "#kernel/jobs/job-admin.ts";
+import type { JobProgress } from "#kernel/jobs/progress.ts";
+import { trialVerdict } from "../grader/agreement.ts";
+import type { GradingTask } from "../grader/task.ts";
+import type { Trial } from "../schema.ts";
+import type { AiGradingTables, ProposalTasksTable } from "../tables.ts";
+
+export type Db = Kysely<AiGradingTables>;
+
+/** It names copies, so an answer that is submitted again drops out. */
+export type Sorting = {
+  isDone: boolean;
+  /** What to grade first, the most informative first. */
+  first: string[];
+  /** Answers that say the same. */
+  groups: string[][];
+};
+export const unsorted = JSON.stringify({ isDone: false, first: [], groups: [] } satisfies Sorting);
+
+export type StoredTrial = Omit<Trial, "matched" | "verdict"> & { basis: string };
+
+export interface Task {
+  readonly row: ProposalTasksTable;
+  readonly owner: GradableTask;
+  readonly grading: GradingTask;
+  /** A hash of `grading`. Proposals and trials with another one are outdated. */
+  readonly basis: string;
+  readonly sorting: Sorting;
+  readonly trials: readonly StoredTrial[];
+}
+
+/** The task from the slice that has it. Refuses if none does. */
+export async function ownerOf(db: Db, slices: Contributors, address: TaskAddress): Promise<GradableTask> {
+  for (const { gradableTask } of await gradedWork.ready(db, slices)) {
+    const task = await gradableTask?.(db, address);
+    if (task) return task;
+  }
+  throw refusalOfDecision(denyNotFound("assignment or question"));
+}
+
+export function taskRow(db: Db, id: string): Promise<ProposalTasksTable> {
+  return db.selectFrom("ai_grading_tasks").selectAll().where("id", "=", id).executeTakeFirstOrThrow();
+}
+
+export async function changeTask(tx: Db, id: string, changes: Partial<ProposalTasksTable>): Promise<void> {
+  await tx.updateTable("ai_grading_tasks").set(changes).where("id", "=", id).execute();
+}
+
+/** Refuses if the assignment or question is gone. */
+export async function loadTask(db: Db, slices: Contributors, row: ProposalTasksTable): Promise<Task> {
+  const owner = await ownerOf(db, slices, {
+    courseId: row.course_id,
+    workId: row.work_id,
+    partId: row.part_id,
+  });
+  const { question, criteria, pointsMax } = owner;
+  const grading = {
+    question,
+    criteria,
+    pointsMax,
+    notes: `${owner.notes}\n${row.notes}`.trim(),
+    reference: row.reference || owner.reference,
+  };
+  const basis = createHash("sha256").update(canonicalJson(grading)).digest("base64url");
+  return { row, owner, grading, basis, sorting: JSON.parse(row.sorting), trials: JSON.parse(row.trials) };
+}
+
+/** The latest trial, if it measured something with today's rubric and notes. */
+export function currentTrial({
+  trials: [latest],
+  basis,
+}: Pick<Task, "trials" | "basis">): StoredTrial | null {
+  return latest?.basis === basis && latest.count > 0 ? latest : null;
+}
+
+/** Whether this model's latest trial with today's rubric and notes passed. Without that, it proposes nothing. */
+export function hasPassed({ trials, basis }: Pick<Task, "trials" | "basis">, model: string | null): boolean {
+  const latest = trials.find((trial) => trial.model === model && trial.basis === basis && trial.count > 0);
+  return latest !== undefined && trialVerdict(latest) === "passed";
+}
+
+/** A trial as the API shows it. */
+export function trialReport({ basis: _, ...trial }: StoredTrial): Trial {
+  return { ...trial, matched: Math.round((trial.exact ?? 0) * trial.count), verdict: trialVerdict(trial) };
+}
+
+/** The job of the latest step, until it ends. */
+export async function activeJob(db: Db, row: ProposalTasksTable): Promise<JobProgress | null> {
+  const job = row.job_id === null ? null : await findJob(db, row.job_id);
+  if (job?.state !== "waiting" && job?.state !== "running") return null;
+  return { id: job.id, state: job.state, fraction: job.fraction, sentence: job.sentence };
+}
+
+/** Cancels the running step, if there is one. The task remembers that it didn't finish. */
+export async function cancelActiveStep(tx: Db, row: ProposalTasksTable, now: number): Promise<void> {
+  const job = await activeJob(tx, row);
+  if (job === null) return;
+  await withdrawJob(tx, job.id, now);
+  await changeTask(tx, row.id, { problem: "canceled" });
+}
+
+const byHand = {
+  two_graders: "Two people grade this separately, so there are no proposals.",
+  variants: "Students got different variants of this question, so there are no proposals.",
+};
+
+/** Refuses work that can only be graded on its own page. */
+export function requireProposable({ owner: { byHandBecause } }: Task): void {
+  if (byHandBecause !== null) throw new Refusal("grade_by_hand", byHand[byHandBecause]);
+}

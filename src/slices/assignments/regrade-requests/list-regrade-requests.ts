@@ -1,0 +1,42 @@
+import { z } from "zod";
+import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { isAmong, visibleStudents } from "#slices/courses/api.ts";
+import { RegradeRequest } from "../grading/grading-schema.ts";
+import { teachesAssignment } from "../policy.ts";
+import { assignmentIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { regradeRequestsForGraders } from "./regrade-request.ts";
+
+/** Lists regrade requests, longest waiting first. You can ask for one state only. */
+export const listRegradeRequests = operation({
+  name: "assignments.listRegradeRequests",
+  summary: "Lists the regrade requests for an assignment, oldest first.",
+  kind: "read",
+  input: z.strictObject({
+    assignmentId: assignmentIdField,
+    state: z.enum(["open", "answered"]).optional(),
+    ...pageFields,
+  }),
+  output: pageOf(RegradeRequest),
+  policy: teachesAssignment,
+  async handle({ input, found, db }) {
+    let select = db
+      .selectFrom("regrade_requests")
+      .selectAll()
+      .where("assignment_id", "=", input.assignmentId);
+    if (input.state !== undefined) select = select.where("state", "=", input.state);
+    const among = await visibleStudents(db, found);
+    if (among !== undefined)
+      select = select.where(
+        "submission_id",
+        "in",
+        db
+          .selectFrom("submissions")
+          .select("id")
+          .where("assignment_id", "=", input.assignmentId)
+          .where(isAmong("student_id", among)),
+      );
+    const page = await pageById(select, input, "oldest first");
+    return { items: await regradeRequestsForGraders(db, page.items), nextCursor: page.nextCursor };
+  },
+});

@@ -1,0 +1,73 @@
+import { z } from "zod";
+import { present } from "#base/assert.ts";
+import { personOf } from "#kernel/declare/policy.ts";
+import { assignmentRow } from "../assignment/assignments.ts";
+import { regradeRequestOpened } from "../events.ts";
+import { gradeFacts } from "../grading/grade-facts.ts";
+import { ownsGrade } from "../grading/grading-policy.ts";
+import { RegradeRequest, reasonField } from "../grading/grading-schema.ts";
+import { gradingRow } from "../grading/grading-settings.ts";
+import { submissionIdField } from "../submissions/submission-schema.ts";
+import { operation } from "../tables.ts";
+import {
+  regradeRequestRefused,
+  regradeRequestsForStudent,
+  latestRegradeRequest,
+  mayRequestRegrade,
+} from "./regrade-request.ts";
+
+/** Opens a regrade request against your own released grade: once per release, within the allowed days. */
+export const openRegradeRequest = operation({
+  name: "assignments.openRegradeRequest",
+  summary: "Requests a regrade of your submission.",
+  kind: "command",
+  audience: "staff",
+  input: z.strictObject({ submissionId: submissionIdField, reason: reasonField.min(1) }),
+  output: RegradeRequest,
+  policy: ownsGrade,
+  refusals: {
+    regrade_request_not_released: "failed_precondition",
+    regrade_request_not_offered: "failed_precondition",
+    regrade_request_over: "failed_precondition",
+    regrade_request_open: "failed_precondition",
+    regrade_request_answered: "failed_precondition",
+  },
+  async handle({ input, actor, tx, now, newId, emit }) {
+    const { submissionId, reason } = input;
+    const { personId: studentId } = personOf(actor);
+    const grade = await tx
+      .selectFrom("grades")
+      .selectAll()
+      .where("submission_id", "=", submissionId)
+      .where("student_id", "=", studentId)
+      .executeTakeFirstOrThrow();
+    const assignment = await assignmentRow(tx, grade.assignment_id);
+    const { regrade_request_days: regradeRequestDays } = await gradingRow(tx, assignment);
+    const earlier = await latestRegradeRequest(tx, { submissionId, studentId });
+    const decision = mayRequestRegrade({ releasedAt: grade.released_at, regradeRequestDays, earlier, now });
+    if (!decision.may) throw regradeRequestRefused(decision.why);
+    const row = {
+      id: newId(),
+      submission_id: submissionId,
+      student_id: studentId,
+      assignment_id: grade.assignment_id,
+      course_id: grade.course_id,
+      released_at: grade.released_at ?? now,
+      points_hundredths: grade.points_hundredths,
+      reason,
+      state: "open",
+      outcome: null,
+      answer: "",
+      opened_at: now,
+      answered_by: null,
+      answered_at: null,
+      reopened: 0,
+      version: 1,
+      updated_by: studentId,
+      updated_at: now,
+    } as const;
+    await tx.insertInto("regrade_requests").values(row).execute();
+    emit(regradeRequestOpened, { ...(await gradeFacts(tx, row)), regradeRequestId: row.id });
+    return present((await regradeRequestsForStudent(tx, [row]))[0], "one row makes one regrade request");
+  },
+});

@@ -1,0 +1,36 @@
+import { z } from "zod";
+import { present } from "#base/assert.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { versionField } from "#slices/courses/api.ts";
+import {
+  regradeRequestIdField,
+  regradeRequestRows,
+  gradesRegradeRequest,
+} from "../grading/grading-policy.ts";
+import { RegradeRequest } from "../grading/grading-schema.ts";
+import { operation } from "../tables.ts";
+import { regradeRequestsForGraders } from "./regrade-request.ts";
+
+/** Lets a student regrade request again against the same release, even after the deadline. */
+export const reopenRegradeRequest = operation({
+  name: "assignments.reopenRegradeRequest",
+  summary: "Lets a student request another regrade after an answer.",
+  kind: "command",
+  input: z.strictObject({
+    regradeRequestId: regradeRequestIdField,
+    version: versionField("the regrade request"),
+  }),
+  output: RegradeRequest,
+  policy: gradesRegradeRequest,
+  refusals: { stale_version: "conflict", regrade_request_open: "failed_precondition" },
+  async handle({ input, found: { row }, actor, tx, now }) {
+    await regradeRequestRows.requireVersion(tx, row, input.version);
+    if (row.state === "open")
+      throw new Refusal(
+        "regrade_request_open",
+        "This regrade request hasn't been answered yet. Answer it instead.",
+      );
+    const updated = await regradeRequestRows.update({ tx, actor, now }, row, { reopened: 1 });
+    return present((await regradeRequestsForGraders(tx, [updated]))[0], "one row makes one regrade request");
+  },
+});

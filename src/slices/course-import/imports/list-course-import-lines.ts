@@ -1,0 +1,48 @@
+import { z } from "zod";
+import { portableContent } from "#contributions/portable.ts";
+import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { teachesImport } from "../policy.ts";
+import { CourseImportLine, Fidelity, importIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+
+/** In the order of the course, first as a preview and later as a report. */
+export const listCourseImportLines = operation({
+  name: "course-import.listCourseImportLines",
+  summary: "Lists each item of an import: exact, degraded and how, or refused and why.",
+  kind: "read",
+  input: z.strictObject({
+    importId: importIdField,
+    outcome: Fidelity.optional(),
+    questions: z.boolean().optional().describe("True lists only quiz questions, and false everything else."),
+    ...pageFields,
+  }),
+  output: pageOf(CourseImportLine),
+  policy: teachesImport,
+  async handle({ input, db, slices, found: { courseId } }) {
+    let select = db
+      .selectFrom("course_import_lines")
+      .select(["position", "kind", "title", "place", "outcome", "notes", "status", "skipped", "item_id"])
+      .where("import_id", "=", input.importId)
+      .orderBy("position");
+    if (input.outcome !== undefined) select = select.where("outcome", "=", input.outcome);
+    if (input.questions !== undefined)
+      select = select.where("kind", input.questions ? "=" : "!=", "question");
+    if (input.cursor !== undefined)
+      select = select.where("position", ">", decodeCursor(input.cursor, ["integer"])[0]);
+    return cutPage(
+      await select.limit(input.limit + 1).execute(),
+      input.limit,
+      (line) => [line.position],
+      ({ item_id: id, notes, skipped, ...line }): CourseImportLine => {
+        const kind = portableContent.of(slices).find((each) => each.kind === line.kind);
+        const isInCourse = line.status !== "new" && line.status !== "removed";
+        return {
+          ...line,
+          notes: JSON.parse(notes),
+          reason: skipped,
+          path: (isInCourse && kind?.path({ courseId, id })) || null,
+        };
+      },
+    );
+  },
+});

@@ -1,0 +1,244 @@
+/** Writes enrollments: one row per person and course that can be started, changed, ended and restarted. */
+import type { Kysely } from "kysely";
+import type { CourseRole } from "#contributions/membership.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { type Parameter, prepared, preparedForRow } from "#kernel/declare/prepared.ts";
+import { type Person, peopleByIds, personById } from "#slices/identity/api.ts";
+import { enrollmentEnded, enrollmentRoleChanged, enrollmentStarted } from "../events.ts";
+import { leaveGroupsOfCourse, type Writing } from "../groups/group-members.ts";
+import { type Enrollment, type EnrollmentOrigin, enrollmentsMax } from "../schema.ts";
+import { sectionIdsByPerson } from "../sections/sections-of-people.ts";
+import type { CoursesTables, EnrollmentsTable } from "../tables.ts";
+
+type Db = Kysely<CoursesTables>;
+
+const enrollmentIn = prepared<CoursesTables>()((db, p: Parameter<{ courseId: string; personId: string }>) =>
+  db
+    .selectFrom("enrollments")
+    .selectAll()
+    .where("person_id", "=", p("personId"))
+    .where("course_id", "=", p("courseId")),
+);
+
+const saveEnrollment = preparedForRow<CoursesTables, Omit<EnrollmentsTable, "limited">>()(
+  (db, { id, course_id, person_id, ...fresh }) =>
+    db
+      .insertInto("enrollments")
+      .values({ id, course_id, person_id, ...fresh })
+      .onConflict((conflict) => conflict.columns(["person_id", "course_id"]).doUpdateSet(fresh)),
+);
+
+export interface EnrollOptions {
+  readonly courseId: string;
+  readonly personId: string;
+  readonly role: CourseRole;
+  readonly origin: EnrollmentOrigin;
+  /** The link or import that they came from. */
+  readonly originId?: string;
+  /** Who did it, as stored in rows. */
+  readonly by: string;
+}
+
+/**
+ * Adds someone to a course with a role. If they already have it, nothing changes, so it's safe to repeat. Another role
+ * is changed. An ended enrollment starts again, with all earlier work.
+ */
+export async function enroll(
+  writing: Writing,
+  { courseId, personId, role, origin, originId, by }: EnrollOptions,
+): Promise<EnrollmentsTable> {
+  const { tx, now, newId, emit } = writing;
+  const known = await findEnrollment(tx, courseId, personId);
+  if (known !== null && known.ended_at === null) {
+    if (known.role === role) return known;
+    if (known.role === "instructor") await requireOtherInstructor(tx, known);
+    // A role that someone else gave here no longer follows the platform.
+    const isGivenHere = known.origin === "lti" && by !== personId;
+    return changeRole(writing, known, { role, origin: isGivenHere ? origin : known.origin }, by);
+  }
+  await requireRoom(tx, courseId);
+  const fresh = { role, origin, origin_id: originId ?? null, since: now, ended_at: null, ended_by: null };
+  const row = { id: known?.id ?? newId(), course_id: courseId, person_id: personId, ...fresh };
+  await saveEnrollment(tx, row);
+  emit(enrollmentStarted, {
+    enrollmentId: row.id,
+    courseId,
+    personId,
+    role,
+    origin,
+    isFirst: known === null,
+  });
+  return row;
+}
+
+/**
+ * Enrolls someone who has asked to join, unless they are in the course. Refuses with `enrollment_ended` or
+ * `course_full`.
+ */
+export async function joinCourseAs(
+  step: Omit<Writing, "tx"> & { readonly tx: Database },
+  options: Omit<EnrollOptions, "by">,
+): Promise<void> {
+  const writing = { ...step, tx: tablesOf<CoursesTables>(step.tx) };
+  const known = await findEnrollment(writing.tx, options.courseId, options.personId);
+  if (known?.ended_at != null) throw enrollmentEndedRefusal();
+  if (known === null) await enroll(writing, { ...options, by: options.personId });
+}
+
+const lowestFirst: readonly CourseRole[] = ["observer", "student", "teaching_assistant", "instructor"];
+
+/** Follows a demotion in the system that an enrollment came from, even for the only instructor, or in an archived course. */
+export async function lowerRole(
+  step: Omit<Writing, "tx"> & { readonly tx: Database },
+  { courseId, personId, role, origin }: Omit<EnrollOptions, "by">,
+): Promise<void> {
+  const writing = { ...step, tx: tablesOf<CoursesTables>(step.tx) };
+  const known = await findEnrollment(writing.tx, courseId, personId);
+  if (known === null || known.ended_at !== null) return;
+  if (lowestFirst.indexOf(role) >= lowestFirst.indexOf(known.role)) return;
+  if (known.origin === origin || (await isDemotedCreator(step.tx, known)))
+    await changeRole(writing, known, { role, origin }, personId);
+}
+
+/** No one gave a course's creator their role. It came from their role in the school, which the other system can withdraw. */
+async function isDemotedCreator(database: Database, row: EnrollmentsTable): Promise<boolean> {
+  if (row.origin !== "creator") return false;
+  const person = await personById(database, row.person_id);
+  return !person?.roles.some((role) => role === "instructor" || role === "admin");
+}
+
+async function changeRole(
+  writing: Writing,
+  known: EnrollmentsTable,
+  changes: Pick<EnrollmentsTable, "role" | "origin">,
+  by: string,
+): Promise<EnrollmentsTable> {
+  const who = { courseId: known.course_id, personId: known.person_id };
+  if (known.role === "student") await leaveGroupsOfCourse(writing, who, by);
+  await writing.tx.updateTable("enrollments").set(changes).where("id", "=", known.id).execute();
+  writing.emit(enrollmentRoleChanged, { enrollmentId: known.id, ...who, role: changes.role });
+  return { ...known, ...changes };
+}
+
+/** Ends an active enrollment. The person loses access and leaves their groups. Their work is kept. */
+export async function endNow(writing: Writing, row: EnrollmentsTable, by: string): Promise<EnrollmentsTable> {
+  const { tx, now, emit } = writing;
+  const ended = { ended_at: now, ended_by: by };
+  await tx.updateTable("enrollments").set(ended).where("id", "=", row.id).execute();
+  const who = { courseId: row.course_id, personId: row.person_id };
+  await leaveGroupsOfCourse(writing, who, by);
+  emit(enrollmentEnded, { enrollmentId: row.id, ...who });
+  return { ...row, ...ended };
+}
+
+/** The enrollment of a person in a course, active or ended, or null. */
+export async function findEnrollment(
+  db: Db,
+  courseId: string,
+  personId: string,
+): Promise<EnrollmentsTable | null> {
+  const [row] = await enrollmentIn(db, { courseId, personId });
+  return row ?? null;
+}
+
+/** For people who try to come back to a course on their own. */
+export function enrollmentEndedRefusal(): Refusal {
+  return new Refusal("enrollment_ended", "You've left this course. Ask an instructor to enroll you again.");
+}
+
+/** Refuses if the course would have no instructor left, because only admins could manage it then. */
+export async function requireOtherInstructor(db: Db, leaving: EnrollmentsTable): Promise<void> {
+  const other = await db
+    .selectFrom("enrollments")
+    .select("id")
+    .where("course_id", "=", leaving.course_id)
+    .where("role", "=", "instructor")
+    .where("ended_at", "is", null)
+    .where("id", "!=", leaving.id)
+    .limit(1)
+    .executeTakeFirst();
+  if (other === undefined)
+    throw new Refusal("last_instructor", "This is the course's only instructor. Enroll another one first.");
+}
+
+/** Enrollments of one course for the API, with all names in one query. */
+export async function enrollmentsOf(db: Db, rows: readonly EnrollmentsTable[]): Promise<Enrollment[]> {
+  const people = await peopleByIds(
+    db,
+    rows.map((row) => row.person_id),
+  );
+  const labels = await originLabels(db, rows);
+  const sections = await sectionIdsByPerson(
+    db,
+    [...new Set(rows.map((row) => row.course_id))],
+    [...people.keys()],
+  );
+  return rows.map((row) => ({
+    ...enrollmentOf(row, people.get(row.person_id)),
+    sectionIds: [...(sections.get(row.person_id) ?? [])],
+    originLabel: labels.get(row.origin_id ?? "") ?? null,
+  }));
+}
+
+/** The names of the links and imports that these came from, by id. */
+async function originLabels(db: Db, rows: readonly EnrollmentsTable[]): Promise<ReadonlyMap<string, string>> {
+  const idsOf = (origin: EnrollmentOrigin) => [
+    ...new Set(rows.flatMap((row) => (row.origin === origin ? (row.origin_id ?? []) : []))),
+  ];
+  const [links, imports] = [idsOf("link"), idsOf("import")];
+  const labels = new Map<string, string>();
+  if (links.length > 0)
+    for (const { id, label } of await db
+      .selectFrom("course_links")
+      .select(["id", "label"])
+      .where("id", "in", links)
+      .execute())
+      labels.set(id, label);
+  if (imports.length > 0)
+    for (const { id, file_name } of await db
+      .selectFrom("roster_imports")
+      .select(["id", "file_name"])
+      .where("id", "in", imports)
+      .execute())
+      labels.set(id, file_name);
+  return labels;
+}
+
+function enrollmentOf(
+  row: EnrollmentsTable,
+  person: Person | undefined,
+): Omit<Enrollment, "originLabel" | "sectionIds"> {
+  return {
+    enrollmentId: row.id,
+    courseId: row.course_id,
+    personId: row.person_id,
+    name: person?.name ?? "",
+    sortName: person?.sortName ?? "",
+    email: person?.email ?? "",
+    role: row.role,
+    isLimited: row.role === "teaching_assistant" && row.limited === 1,
+    origin: row.origin,
+    active: person?.active ?? false,
+    hasJoined: person?.hasJoined ?? false,
+    since: row.since,
+    endedAt: row.ended_at,
+  };
+}
+
+/** The number of people currently in the course. */
+export async function memberCount(db: Db, courseId: string): Promise<number> {
+  const { count } = await db
+    .selectFrom("enrollments")
+    .select((each) => each.fn.countAll<number>().as("count"))
+    .where("course_id", "=", courseId)
+    .where("ended_at", "is", null)
+    .executeTakeFirstOrThrow();
+  return Number(count);
+}
+
+/** Refuses with `course_full` if no one else can join. */
+export async function requireRoom(db: Db, courseId: string): Promise<void> {
+  if ((await memberCount(db, courseId)) >= enrollmentsMax)
+    throw new Refusal("course_full", `A course can have at most ${enrollmentsMax} people.`);
+}

@@ -1,0 +1,31 @@
+/** Files of questions and answers: added first, then sent with the text. */
+
+import { translatable } from "#base/languages.ts";
+import { fileOf } from "#kernel/attachments/file-columns.ts";
+import { textAttachments, unsentFilesMax } from "#kernel/attachments/text-attachments.ts";
+import { loadStorageLimits } from "#slices/identity/api.ts";
+import type { Attachment } from "../schema.ts";
+import type { ForumTables, ThreadAttachmentsTable } from "../tables.ts";
+
+export const threadFiles = textAttachments<ForumTables, ThreadAttachmentsTable>({
+  table: "thread_attachments",
+  unsent: { thread_id: null, reply_id: null },
+  tooMany: {
+    code: "too_many_attachments",
+    message: `You've added ${unsentFilesMax} files without sending them. Send your text first. Unused files are deleted after a day.`,
+  },
+  ownStorage: {
+    bytesMax: async (db) => (await loadStorageLimits(db)).questionBytesMax,
+    files: translatable("Your files in this course's questions and answers"),
+    advice: "Share a link to the file instead.",
+  },
+  unusable: {
+    field: "attachmentIds",
+    message: "You can't use one of these files here, or it was already sent. Add it again.",
+  },
+});
+
+/** The file for the API. */
+export function attachmentOf(row: ThreadAttachmentsTable): Attachment {
+  return { attachmentId: row.id, file: fileOf(row) };
+}

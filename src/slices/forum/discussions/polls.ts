@@ -1,0 +1,40 @@
+/** The poll of a discussion. Ballots are secret: no read says who chose what. */
+import { evenInView } from "#kernel/access/private-tables.ts";
+import type { Db, Viewer } from "../threads.ts";
+import type { Poll, PollInput } from "../schema.ts";
+import type { ThreadsTable } from "../tables.ts";
+
+/** The options of a thread's poll, or null if it has none. */
+export function pollSetup(row: ThreadsTable): PollInput | null {
+  return row.poll == null ? null : (JSON.parse(row.poll) as PollInput);
+}
+
+/** Students see results once they have voted or the thread is closed, so that others don't sway them. */
+export async function loadPoll(db: Db, row: ThreadsTable, viewer: Viewer): Promise<Poll | null> {
+  const setup = pollSetup(row);
+  if (setup === null) return null;
+  const ballots = (from: Db) =>
+    from.selectFrom("forum_ballots").where("course_id", "=", row.course_id).where("post_id", "=", row.id);
+  const own = viewer.seesOwnBallot
+    ? await ballots(db).select("choices").where("person_id", "=", viewer.personId).executeTakeFirst()
+    : undefined;
+  const groups = await ballots(evenInView(db))
+    .select((each) => ["choices", each.fn.countAll<number>().as("count")])
+    .groupBy("choices")
+    .execute();
+  const tallies = groups.map(({ choices, count }) => ({ choices: choicesIn(choices), count: Number(count) }));
+  const total = (some: typeof tallies) => some.reduce((sum, { count }) => sum + count, 0);
+  const showsResults = own !== undefined || row.state === "closed" || viewer.teaches(row.course_id);
+  const chosen = choicesIn(own?.choices ?? "[]");
+  return {
+    isMultiple: setup.isMultiple,
+    voterCount: total(tallies),
+    options: setup.options.map((text, index) => ({
+      text,
+      isChosen: chosen.includes(index),
+      count: showsResults ? total(tallies.filter(({ choices }) => choices.includes(index))) : null,
+    })),
+  };
+}
+
+const choicesIn = (stored: string) => JSON.parse(stored) as number[];

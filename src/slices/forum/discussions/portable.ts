@@ -1,0 +1,69 @@
+/** Discussions in imports and exports: only what instructors have written to start them, and no replies. */
+
+import { emptyPortableItem, portableKindFor } from "#contributions/portable.ts";
+import { changedBy } from "#kernel/declare/actor.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { courseImageExporter, importCourseImages } from "#slices/courses/api.ts";
+import { threadFiles } from "../attachments/attachments.ts";
+import { isNotDeleted } from "../deleting/deleted-threads.ts";
+import { discussionStarted, threadChanged } from "../events.ts";
+import { type Db, newThreadRow } from "../threads.ts";
+import { discuss } from "../thread.ts";
+import { bodyLengthMax } from "../schema.ts";
+import { threadSubject } from "../subjects.ts";
+import type { ForumTables } from "../tables.ts";
+
+const byStaff = (db: Db, courseId: string) =>
+  db
+    .selectFrom("threads")
+    .where("course_id", "=", courseId)
+    .where("by_staff", "=", 1)
+    .where(isNotDeleted)
+    .orderBy("id");
+
+export const portableDiscussions = portableKindFor<ForumTables>()({
+  kind: "discussion",
+  textLengthMax: bodyLengthMax,
+  path: threadSubject.path,
+  async add(step, item) {
+    const { tx, courseId, actor, now, emit } = step;
+    const body = (await importCourseImages(step, item)) || item.title;
+    await tx
+      .insertInto("threads")
+      .values({
+        ...newThreadRow({ id: item.id, courseId, personId: changedBy(actor), life: discuss(), now }),
+        title: item.title,
+        body,
+        // Threads have no drafts, but their author can show them to the class later.
+        visibility: item.isPublished ? "class" : "staff",
+        kind: "discussion",
+        by_staff: 1,
+      })
+      .execute();
+    emit(discussionStarted, { threadId: item.id, courseId });
+  },
+  async remove(step, threadId) {
+    const { tx, courseId, emit } = step;
+    const row = await byStaff(tx, courseId)
+      .select("reply_count")
+      .where("id", "=", threadId)
+      .executeTakeFirst();
+    if (row === undefined) return;
+    if (row.reply_count > 0) throw new Refusal("failed_precondition", "People have replied to it.");
+    await threadFiles.drop(step, { thread_id: threadId });
+    await tx.deleteFrom("thread_revisions").where("thread_id", "=", threadId).execute();
+    await tx.deleteFrom("threads").where("id", "=", threadId).execute();
+    emit(threadChanged, { threadId, courseId });
+  },
+  existing: (db, courseId) => byStaff(db, courseId).select("id").execute(),
+  async list(db, courseId) {
+    const withImages = await courseImageExporter(db, courseId);
+    return (await byStaff(db, courseId).selectAll().execute()).map((row) => ({
+      ...emptyPortableItem,
+      id: row.id,
+      title: row.title,
+      ...withImages(row.body),
+      isPublished: row.visibility === "class",
+    }));
+  },
+});

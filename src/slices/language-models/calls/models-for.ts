@@ -1,0 +1,171 @@
+/** The only way to a model or a web search. Consent, limits, redaction and the record are inside what it returns. */
+
+import type { Kysely } from "kysely";
+import { chatModel } from "#engines/chat/chat-model.ts";
+import { type ChatModel, type Complete, ModelFailure } from "#engines/chat/port.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { WebSearch } from "#engines/web-search/port.ts";
+import { evenInView } from "#kernel/access/private-tables.ts";
+import type { Services } from "#kernel/declare/services.ts";
+import type { StreamContext } from "#kernel/declare/stream.ts";
+import { logDisclosureOutside } from "#slices/consent/api.ts";
+import { everEnrolledQuery } from "#slices/courses/api.ts";
+import { displayNameOf, namesQuery, schoolDay } from "#slices/identity/api.ts";
+import { refusingAmong, refusingIn } from "../rules/purposes.ts";
+import { hasTables, rulesOf } from "../rules/rules.ts";
+import type { NoModelReason } from "../schema.ts";
+import {
+  chatServerOf,
+  completeOn,
+  costOf,
+  type Server,
+  searchServerOf,
+  serverInUse,
+} from "../servers/servers.ts";
+import type { LanguageModelsTables } from "../tables.ts";
+import { modelKey, trialResults, whyUnable } from "../trials/results.ts";
+import { createMeter } from "./meter.ts";
+import { redacted } from "./redacted.ts";
+import { countPlaceholders, Redactor, withoutPlaceholders } from "./redactor.ts";
+import { obstacleTo, smallCall } from "./usage.ts";
+
+export interface ModelUse {
+  readonly personId: string;
+  readonly courseId: string;
+  /** The feature, for the record of what was sent: `tutor`. */
+  readonly purpose: string;
+  /** For text with other people's words. The record doesn't keep it, because it couldn't be erased with them. */
+  readonly quotesOthers?: true;
+  /** For a feature that needs one ability: it gets no chat model unless that has passed the trial. */
+  readonly ability?: string;
+}
+
+export interface ModelsInUse {
+  readonly chat: ChatModel | null;
+  readonly webSearch: WebSearch | null;
+  /** Why there is no chat model. Then there is no web search either. */
+  readonly reason: NoModelReason | null;
+  /** Whether the chat model has passed the trial of this ability. An untested model can do nothing. */
+  can(ability: string): boolean;
+  /** The people of the course who don't allow this chat model now. Their words must not be sent. */
+  refusing(): Promise<ReadonlySet<string>>;
+  /**
+   * The chat model for requests with the work of these people. Each request checks their consent again, and fails with
+   * `not_allowed` without it. A hosted one is in their log of disclosures.
+   */
+  quoting(authorIds: readonly string[]): ChatModel | null;
+}
+
+interface Context extends Pick<StreamContext<never, unknown>, "command" | "services" | "now"> {
+  read<Result>(work: (database: Database) => Promise<Result>): Promise<Result>;
+  readonly isBatch?: true;
+}
+
+/** The models for one answer. Nothing is counted until one is called. The stream must list `modelCommands`. */
+export async function modelsFor(context: Context, use: ModelUse): Promise<ModelsInUse> {
+  // Budgets apply to locked sessions too.
+  const plan = await context.read((database) =>
+    planFor(tablesOf<LanguageModelsTables>(evenInView(database)), context, use),
+  );
+  const isHosted = typeof plan === "string" || plan.chat.isHosted;
+  const refusing = () => context.read((database) => refusingIn(database, use.courseId, isHosted));
+  if (typeof plan === "string")
+    return { chat: null, webSearch: null, reason: plan, can: () => false, refusing, quoting: () => null };
+  const { chat, search, account, rules, results } = plan;
+  const keepsText = rules.keepsText && !use.quotesOthers;
+  const models = context.services.languageModels;
+  const meter = createMeter({ command: context.command, account, purpose: use.purpose, keepsText });
+  let redactor: Promise<Redactor> | null = null;
+  const loadRedactor = () => {
+    redactor ??= context.read((database) => namesAround(database, use)).then((names) => new Redactor(names));
+    return redactor;
+  };
+  const searchOn =
+    (server: Server): WebSearch =>
+    async (query, signal) => {
+      if (models.isDown(searchServerOf(server))) throw new ModelFailure("down");
+      const hidden = (await loadRedactor()).redact(query);
+      const text = withoutPlaceholders(hidden);
+      if (text === "") return [];
+      await meter.begin(server, { prompt: "", text, removed: countPlaceholders(hidden), cost: 0 });
+      return models.search(searchServerOf(server))(text, signal);
+    };
+  const caller = context.isBatch ? { id: use.courseId, isBatch: true } : { id: use.personId, isBatch: false };
+  const send = completeOn(models, chat, { ...caller, rules });
+  const modelOf = (complete: Complete) =>
+    chatModel(chat.isHosted ? redacted(complete, loadRedactor) : complete, chat);
+  function quoting(personIds: readonly string[]): ChatModel {
+    const logged = meter.metered(chat, async function* (completion, signal) {
+      if (chat.isHosted)
+        await logDisclosureOutside(context, {
+          kind: "grading_model",
+          personIds,
+          recipient: new URL(chat.url).host,
+        });
+      yield* send(completion, signal);
+    });
+    return modelOf(async function* (completion, signal) {
+      const withdrawn = await context.read((database) => refusingAmong(database, personIds, chat.isHosted));
+      if (withdrawn.size > 0) throw new ModelFailure("not_allowed");
+      yield* logged(completion, signal);
+    });
+  }
+  return {
+    chat: modelOf(meter.metered(chat, send)),
+    webSearch: search === null ? null : searchOn(search),
+    reason: null,
+    can: (ability) => whyUnable(results, ability) === null,
+    refusing,
+    quoting,
+  };
+}
+
+/**
+ * The chat model for a job in `lanes.inference`. `personId` is the person whose words are sent: their consent counts,
+ * and the record is erased with them. The course pays.
+ */
+export function modelsForJob(
+  { read, services, now }: Pick<Context, "read" | "now"> & { readonly services: Services },
+  use: ModelUse,
+): Promise<Omit<ModelsInUse, "webSearch">> {
+  return modelsFor({ read, services, now, command: services.command, isBatch: true }, use);
+}
+
+/** A first look, to say why there is no model. `beginCall` decides for each call. */
+async function planFor(
+  db: Kysely<LanguageModelsTables>,
+  { services, now, isBatch }: Context,
+  { personId, courseId, ability }: ModelUse,
+) {
+  const chat = (await hasTables(db)) ? await serverInUse(db, services, "chat") : null;
+  if (chat === null) return "not_set_up";
+  const account = {
+    person: personId,
+    course: courseId,
+    day: await schoolDay(db, now),
+    ...(isBatch && { isBatch }),
+  };
+  const charge = { ...account, answers: 1, cost: costOf(chat, smallCall) };
+  const obstacle = await obstacleTo(db, charge, chat.isHosted);
+  if (obstacle !== null) return obstacle;
+  const results = await trialResults(db, modelKey(chat));
+  const unable = whyUnable(results, ability);
+  if (unable !== null) return unable;
+  if (services.languageModels.isDown(chatServerOf(chat))) return "down";
+  const search = await serverInUse(db, services, "search");
+  const maySearch = search !== null && (await obstacleTo(db, charge, search.isHosted)) === null;
+  return { chat, search: maySearch ? search : null, account, results, rules: await rulesOf(db) };
+}
+
+/** The names of the person and of everyone who is or was in the course. */
+export async function namesAround(
+  database: Database,
+  { personId, courseId }: Pick<ModelUse, "personId" | "courseId">,
+): Promise<string[]> {
+  const people = namesQuery(database).clearSelect().select(["name", "sort_name"]);
+  const rows = await people
+    .where("id", "in", everEnrolledQuery(database, courseId))
+    .unionAll(people.where("id", "=", personId))
+    .execute();
+  return rows.flatMap(({ name, sort_name }) => [...new Set([name, displayNameOf(sort_name ?? name)])]);
+}

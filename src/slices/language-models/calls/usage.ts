@@ -1,0 +1,107 @@
+/** Counts answers and costs for each person, each course and the school, and decides whether there is room for more. */
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { idField } from "#slices/courses/api.ts";
+import { consentOf } from "../rules/purposes.ts";
+import { covers, rulesOf } from "../rules/rules.ts";
+import { batchShare, million } from "../schema.ts";
+import type { LanguageModelsTables, ModelUsageTable } from "../tables.ts";
+
+/** Not `personId` and `courseId`: the audit trail would show admins who asked when. */
+export const Charge = z.strictObject({
+  person: idField("the person who asked"),
+  course: idField("the course"),
+  day: z
+    .string()
+    .max(10)
+    .regex(/^\d{4}-\d\d-\d\d$/)
+    .meta({ description: "The day that it counts for." }),
+  answers: z.int().min(-1).max(1).meta({ description: "1 for the first call of an answer." }),
+  cost: z.int().meta({ description: "In millionths. Negative for a refund." }),
+  isBatch: z.boolean().optional().meta({ description: "Work of a job, such as grading a class." }),
+});
+export type Charge = z.output<typeof Charge>;
+
+/** With less than this left in a budget, it isn't worth starting an answer. */
+export const smallCall = { inputTokens: 1_000, outputTokens: 100 };
+
+export type Obstacle = "school_refused" | "student_refused" | "limit_reached";
+
+/** `2026-10` for a day in it. */
+export function monthOf(day: string): string {
+  return day.slice(0, 7);
+}
+
+/** Why a call isn't allowed, or null. Daily limits and personal budgets are for questions, so batches have none. */
+export async function obstacleTo(
+  db: Kysely<LanguageModelsTables>,
+  charge: Charge,
+  isHosted: boolean,
+): Promise<Obstacle | null> {
+  const rules = await rulesOf(db);
+  if (!covers(rules.consent, isHosted)) return "school_refused";
+  if (!covers(await consentOf(db, charge.person), isHosted)) return "student_refused";
+  const { person, course, school } = await usageAfter(db, charge);
+  if (charge.isBatch) {
+    const isSpent = (row: ModelUsageTable, budget: number) =>
+      charge.cost > 0 && row.cost > batchShare * budget * million;
+    return isSpent(course, rules.courseBudget) || isSpent(school, rules.schoolBudget)
+      ? "limit_reached"
+      : null;
+  }
+  const exceeds = (row: ModelUsageTable, answersMax: number, budget: number) =>
+    (charge.answers > 0 && row.day_answers > answersMax) || (charge.cost > 0 && row.cost > budget * million);
+  const isOver =
+    exceeds(person, rules.studentAnswers, rules.studentBudget) ||
+    exceeds(course, rules.courseAnswers, rules.courseBudget) ||
+    exceeds(school, Number.POSITIVE_INFINITY, rules.schoolBudget);
+  return isOver ? "limit_reached" : null;
+}
+
+/** Adds a charge or a refund. */
+export async function addUsage(tx: Kysely<LanguageModelsTables>, charge: Charge): Promise<void> {
+  const { person, course, school } = await usageAfter(tx, charge);
+  for (const row of charge.isBatch ? [course, school] : [person, course, school])
+    await tx
+      .insertInto("language_model_usage")
+      .values(row)
+      .onConflict((conflict) => conflict.column("id").doUpdateSet(row))
+      .execute();
+}
+
+/** The three rows as they would be with the charge. */
+async function usageAfter(
+  db: Kysely<LanguageModelsTables>,
+  { person, course, day, answers, cost, isBatch }: Charge,
+) {
+  const month = monthOf(day);
+  async function rowOf(personId: string | null, courseId: string | null): Promise<ModelUsageTable> {
+    const id = `${month}:${personId ?? courseId ?? "school"}`;
+    const empty = {
+      id,
+      month,
+      person_id: personId,
+      course_id: courseId,
+      answers: 0,
+      cost: 0,
+      day,
+      day_answers: 0,
+    };
+    const saved =
+      (await db.selectFrom("language_model_usage").selectAll().where("id", "=", id).executeTakeFirst()) ??
+      empty;
+    // An answer that began before midnight must not start the new day again.
+    const row = day > saved.day ? { ...saved, day, day_answers: 0 } : saved;
+    return {
+      ...row,
+      answers: row.answers + answers,
+      day_answers: row.day_answers + (isBatch ? 0 : answers),
+      cost: row.cost + cost,
+    };
+  }
+  return {
+    person: await rowOf(person, null),
+    course: await rowOf(null, course),
+    school: await rowOf(null, null),
+  };
+}

@@ -1,0 +1,279 @@
+/** What reaches a model server, what it costs, and what admins see of it. */
+
+import assert from "node:assert/strict";
+import test, { after, beforeEach } from "node:test";
+import { z } from "zod";
+import type { JsonObject } from "#base/json.ts";
+import { ModelFailure } from "#engines/chat/port.ts";
+import { startModelServer } from "#engines/chat/testing/model-server.ts";
+import { Unavailable } from "#engines/errors.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
+import { personOf, signedIn } from "#kernel/declare/policy.ts";
+import { consentSlice } from "#slices/consent/slice.ts";
+import type { Persona } from "../courses/fixtures.ts";
+import { eachCourse } from "../courses/testing.ts";
+import { modelCommands, modelsFor, modelsForJob } from "./api.ts";
+import { defaultRules, requestRetentionMs } from "./schema.ts";
+import { languageModelsSlice } from "./slice.ts";
+import { operation } from "./tables.ts";
+
+/** A feature that searches, calls the model `calls` times in parallel, and can leave after the first word. */
+const feature = operation({
+  name: "language-models.tryFeature",
+  summary: "Uses a model.",
+  kind: "stream",
+  deadlineMs: 60_000,
+  input: z.strictObject({
+    courseId: z.string(),
+    text: z.string(),
+    calls: z.int().default(1),
+    leaves: z.boolean().optional(),
+  }),
+  chunks: { text: z.string() },
+  policy: signedIn,
+  commands: modelCommands,
+  async *handle(context) {
+    const { signal, actor } = context;
+    const { courseId, text, calls, leaves } = context.input;
+    const { chat, webSearch, reason } = await modelsFor(context, {
+      personId: personOf(actor).personId,
+      courseId,
+      purpose: "test",
+    });
+    if (chat === null) return yield { text: `${reason}` };
+    const messages = [{ role: "user", text, images: [{ mediaType: "image/png", base64: "AAAA" }] }] as const;
+    const request = { prompt: "test@1", system: "Be brief.", messages, tokensMax: 1_000, signal };
+    try {
+      for (const { url } of (await webSearch?.(text, signal)) ?? []) yield { text: `${url} ` };
+      if (leaves) for await (const chunk of chat.stream(request)) return yield { text: chunk.type };
+      yield { text: (await Promise.all(Array.from({ length: calls }, () => chat.text(request)))).join(" ") };
+    } catch (error) {
+      if (!(error instanceof ModelFailure)) throw error;
+      yield { text: error.kind };
+    }
+  },
+});
+
+const server = await startModelServer();
+after(() => server.close());
+const local = { kind: "chat", url: server.url, name: "test-model" };
+/** A finished call costs 0.01, and reserves 1. */
+const hosted = { ...local, isHosted: true, seesImages: true, outputPrice: 1_000 };
+
+eachCourse(
+  "language-models",
+  [consentSlice, { ...languageModelsSlice, operations: [...languageModelsSlice.operations, feature] }],
+  (built) => {
+    const admin = <Output>(name: string, input: JsonObject = {}) =>
+      built().test.must<Output>(built().people.admin.token, `language-models.${name}`, input);
+    const consent = (choice: string) =>
+      built().test.must(built().people.student.token, "language-models.setConsent", { consent: choice });
+    const thisMonth = async () => (await admin<{ months: JsonObject[] }>("getUsage")).months[0];
+    const sent = async () => (await admin<{ items: JsonObject[] }>("listRequests")).items;
+    /** Always with the same idempotency key, which must not make an answer free. */
+    async function ask(input: JsonObject = {}, who: Persona = "student"): Promise<string> {
+      const { test: school, people, course } = built();
+      const asked = { courseId: course.courseId, text: "Why?", ...input };
+      const chunks = await school.must<{ text: string }[]>(people[who].token, feature.name, asked, {
+        key: "same",
+      });
+      return chunks.map(({ text }) => text).join("");
+    }
+
+    beforeEach(async () => {
+      built().test.clock.advance(31 * 24 * 3_600_000);
+      server.reply = () => "Yes.";
+      server.requests.length = 0;
+      server.searches.length = 0;
+      await Promise.all([
+        admin("updateRules", defaultRules),
+        consent("any"),
+        ...["chat", "search"].map((kind) => admin("removeServer", { kind })),
+      ]);
+    });
+
+    onSqlite().test("the school's own model gets everything, and nothing is recorded", async () => {
+      assert.equal(await ask(), "not_set_up");
+      await admin("setServer", { ...local, url: new URL(server.url).origin, seesImages: true });
+      assert.equal(await ask({ text: "I'm Fritz" }), "Yes.");
+      assert.match(JSON.stringify(server.requests[0]?.body), /I'm Fritz.*image_url/);
+      assert.deepEqual(await sent(), []);
+    });
+
+    test("a hosted model gets no names or photos, and admins see what it got but not from whom", async () => {
+      const { student } = built().people;
+      await admin("setServer", hosted);
+      server.reply = ({ text }) => text;
+      const text = `${student.email} is ${student.name}, a friend of ines`;
+      assert.equal(await ask({ text }), text);
+      const content = "[EMAIL_1] is [NAME_2] [NAME_3], a friend of [NAME_4]";
+      assert.partialDeepStrictEqual(server.requests[0]?.body.messages, [{ content }]);
+      await admin("updateRules", { keepsText: true });
+      await ask({ text });
+      const [second, first] = await sent();
+      assert.partialDeepStrictEqual(first, {
+        host: new URL(server.url).host,
+        prompt: "test@1",
+        removed: 4,
+        text: null,
+      });
+      assert.equal(second?.text, `${server.requests[1]?.system}\n\n${content}`);
+      assert(!JSON.stringify(second).includes(student.id));
+      built().test.clock.advance(requestRetentionMs + 1);
+      await built().test.kernel.settle();
+      assert.deepEqual(await sent(), []);
+    });
+
+    onSqlite().test("a web search gets no names, and needs consent even next to the school's own model", async () => {
+      await admin("setServer", local);
+      server.results = ["https://sky.example/", "javascript:alert(1)"].map((url) => ({
+        title: "Sky",
+        url,
+        text: "Blue",
+      }));
+      for (const name of ["searxng", "brave"]) {
+        await admin("setServer", { kind: "search", url: server.url, name, apiKey: "k" });
+        assert.equal(await ask({ text: "Olu asks why" }), "https://sky.example/ Yes.");
+      }
+      await consent("school");
+      assert.equal(await ask(), "Yes.");
+      assert.deepEqual(
+        server.searches.map(({ query }) => query),
+        ["asks why", "asks why"],
+      );
+      assert.equal(server.searches[1]?.headers["x-subscription-token"], "k");
+      assert.partialDeepStrictEqual((await sent())[0], { kind: "search", removed: 1 });
+    });
+
+    test("a student and the school can refuse", async () => {
+      await admin("setServer", hosted);
+      await consent("school");
+      assert.equal(await ask(), "student_refused");
+      await admin("updateRules", { consent: "school" });
+      assert.equal(await ask({}, "classmate"), "school_refused");
+      await admin("setServer", local);
+      await consent("none");
+      assert.deepEqual([await ask(), await ask({}, "classmate")], ["student_refused", "Yes."]);
+      assert.equal(server.requests.length, 1);
+    });
+
+    test("a key is stored nowhere in the clear, and never goes to another address", async () => {
+      const { test: school, people } = built();
+      const saved = await school.must(
+        people.admin.token,
+        "language-models.setServer",
+        { ...hosted, apiKey: "sk-secret" },
+        { key: "k" },
+      );
+      const { value: stored } = await school.kernel.store.read(async (database) => {
+        const all = (table: string) =>
+          tablesOf<Record<string, JsonObject>>(database).selectFrom(table).selectAll().execute();
+        return [await all("language_model_servers"), await all("idempotency_records"), await all("audit_entries")];
+      });
+      assert.doesNotMatch(JSON.stringify([saved, stored, await admin("getSettings")]), /sk-secret/);
+      await admin("setServer", { ...hosted, name: "another" });
+      await ask();
+      const moved = { ...hosted, url: server.url.replace("127.0.0.1", "localhost") };
+      server.reply = () => ({ status: 400 });
+      await admin("testServer", { candidate: moved });
+      await admin("setServer", moved);
+      await ask();
+      assert.deepEqual(
+        server.requests.map(({ headers }) => headers.authorization),
+        ["Bearer sk-secret", undefined, undefined],
+      );
+    });
+
+    test("public addresses count as hosted, and unsafe ones are refused", async () => {
+      for (const change of [{ url: "https://api.example.com/v1" }, { name: "gpt-oss:120b-cloud" }])
+        assert.partialDeepStrictEqual(await admin("setServer", { ...local, ...change }), { isHosted: true });
+      for (const url of [
+        "file:///etc/passwd",
+        "http://api.example.com",
+        "https://a:b@example.com",
+        "https://example.com?key=1",
+      ])
+        await assert.rejects(admin("setServer", { ...local, url }), /https:/);
+    });
+
+    test("parallel questions can't exceed the daily limits of a student or a course", async () => {
+      await admin("setServer", local);
+      await admin("updateRules", { studentAnswers: 2, courseAnswers: 3 });
+      const answered = async (who: Persona) =>
+        (await Promise.all([1, 2, 3].map(() => ask({ calls: 2 }, who)))).filter(
+          (text) => text === "Yes. Yes.",
+        ).length;
+      assert.deepEqual([await answered("student"), await answered("classmate")], [2, 1]);
+      assert.equal(await ask(), "limit_reached");
+      built().test.clock.advance(24 * 3_600_000);
+      assert.equal(await ask(), "Yes.");
+    });
+
+    onSqlite().test("a finished call costs what it used, and a canceled one its reservation", async () => {
+      await admin("setServer", hosted);
+      await ask();
+      await ask({ leaves: true });
+      assert.partialDeepStrictEqual(await thisMonth(), { answers: 2, cost: 1.01 });
+      assert.equal(await ask(), "not_allowed");
+      for (const budget of ["courseBudget", "schoolBudget"]) {
+        await admin("updateRules", { ...defaultRules, [budget]: 1 });
+        assert.equal(await ask({}, "classmate"), "limit_reached");
+      }
+      assert.equal(server.requests.length, 2);
+    });
+
+    test("a server that is down costs nothing and is left alone, until an admin tests it", async () => {
+      await admin("setServer", hosted);
+      server.reply = () => ({ status: 503 });
+      assert.deepEqual([await ask(), await ask(), server.requests.length], ["down", "down", 1]);
+      assert.partialDeepStrictEqual(await thisMonth(), { answers: 0, cost: 0 });
+      server.reply = ({ body }) =>
+        body.response_format === undefined ? "Blue light scatters." : { json: { city: "Paris" } };
+      assert.partialDeepStrictEqual(await admin("testServer"), [
+        { speed: { sample: "Blue light scatters." } },
+        { cost: { perThousandAnswers: 500 } },
+        { ability: { name: "json", works: true } },
+        { ability: { name: "tools", works: false } },
+      ]);
+    });
+
+    onSqlite().test("a job has no daily limit, and leaves a part of the budget for the tutor", async () => {
+      const { test: school, people, course } = built();
+      await admin("setServer", hosted);
+      await admin("updateRules", {
+        ...defaultRules,
+        studentAnswers: 1,
+        courseAnswers: 1,
+        courseBudget: 1.27,
+      });
+      const forJob = (command = school.kernel.services.command) =>
+        modelsForJob(
+          {
+            read: async (work) => (await school.kernel.store.read(work)).value,
+            services: { ...school.kernel.services, command },
+            now: school.clock.now(),
+          },
+          { personId: people.student.id, courseId: course.courseId, purpose: "test" },
+        );
+      const request = {
+        system: "Be brief.",
+        messages: [],
+        tokensMax: 1_000,
+        signal: new AbortController().signal,
+      };
+      const call = async () => (await forJob()).chat?.text(request);
+      const onFullDisk = await forJob(() => Promise.reject(new Unavailable("The disk is full.")));
+      await assert.rejects(
+        async () => onFullDisk.chat?.text(request),
+        Unavailable,
+        "it isn't the model's fault",
+      );
+      assert.deepEqual([await call(), await call()], ["Yes.", "Yes."]);
+      await assert.rejects(call(), { kind: "not_allowed" });
+      assert.equal(await ask(), "Yes.");
+      await consent("school");
+      assert.equal((await forJob()).reason, "student_refused");
+    });
+  },
+);

@@ -1,0 +1,34 @@
+import { z } from "zod";
+import { personOf, signedIn } from "#kernel/declare/policy.ts";
+import { consentField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { consentOf } from "./purposes.ts";
+import { covers, requireTables, rulesOf } from "./rules.ts";
+
+/** People need to know where their questions go before they can choose. */
+export const getConsent = operation({
+  name: "language-models.getConsent",
+  summary: "Shows which language models you allow, and where the school would send your questions.",
+  kind: "read",
+  input: z.strictObject({}),
+  output: z.object({
+    consent: consentField,
+    hosts: z.array(z.string()).meta({ description: "The hosted model and web search that the school uses." }),
+    keepsText: z.boolean().meta({ description: "Whether admins can read what is sent there." }),
+  }),
+  policy: signedIn,
+  async handle({ db, actor }) {
+    await requireTables(db);
+    const rules = await rulesOf(db);
+    const rows = await db
+      .selectFrom("language_model_servers")
+      .select("url")
+      .where("is_hosted", "=", 1)
+      .orderBy("kind")
+      .execute();
+    const hosts = covers(rules.consent, true)
+      ? [...new Set(rows.map(({ url }) => new URL(url).hostname))]
+      : [];
+    return { consent: await consentOf(db, personOf(actor).personId), hosts, keepsText: rules.keepsText };
+  },
+});

@@ -1,0 +1,69 @@
+/** What each person allows. A hosted model needs their consent to both purposes. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { hasConsent, type Purpose, withoutConsent } from "#slices/consent/api.ts";
+import { everEnrolledQuery } from "#slices/courses/api.ts";
+import type { Consent } from "../schema.ts";
+import type { LanguageModelsTables } from "../tables.ts";
+
+/** The earlier choices with one of these values were refusals. */
+function earlierRefusals(values: readonly Consent[]): NonNullable<Purpose["earlier"]> {
+  return {
+    async read(database, personId) {
+      const all = tablesOf<LanguageModelsTables>(database)
+        .selectFrom("language_model_consents")
+        .select("person_id")
+        .where("consent", "in", values);
+      const rows = await (personId === null ? all : all.where("person_id", "=", personId)).execute();
+      return rows.map((row) => ({ personId: row.person_id, isGiven: false, at: 0 }));
+    },
+    forget: (database, personId) =>
+      tablesOf<LanguageModelsTables>(database)
+        .deleteFrom("language_model_consents")
+        .where("person_id", "=", personId)
+        .execute(),
+  };
+}
+
+/** Any chat model, including those that the school runs. */
+export const anyModels: Purpose = {
+  name: "language_models",
+  mode: "opt_out",
+  earlier: earlierRefusals(["none"]),
+};
+
+/** Models outside the school, and web search. */
+export const hostedModels: Purpose = {
+  name: "hosted_models",
+  mode: "opt_out",
+  earlier: earlierRefusals(["none", "school"]),
+};
+
+/** Both purposes of one person, on the scale of the school's rule. */
+export async function consentOf(database: Database, personId: string): Promise<Consent> {
+  if (!(await hasConsent(database, anyModels, personId))) return "none";
+  return (await hasConsent(database, hostedModels, personId)) ? "any" : "school";
+}
+
+/** Those of these people who don't allow such a server. */
+export async function refusingAmong(
+  database: Database,
+  personIds: readonly string[],
+  isHosted: boolean,
+): Promise<Set<string>> {
+  const refusing = await withoutConsent(database, anyModels, personIds);
+  return isHosted ? refusing.union(await withoutConsent(database, hostedModels, personIds)) : refusing;
+}
+
+/** The same among everyone who is or was in the course. */
+export async function refusingIn(
+  database: Database,
+  courseId: string,
+  isHosted: boolean,
+): Promise<Set<string>> {
+  const rows = await everEnrolledQuery(database, courseId).execute();
+  return refusingAmong(
+    database,
+    rows.map((row) => row.person_id),
+    isHosted,
+  );
+}

@@ -1,0 +1,27 @@
+import { z } from "zod";
+import { managesModels } from "../policy.ts";
+import { ModelRules, ruleFields } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { requireTables, rulesOf } from "./rules.ts";
+
+/** Fields that are left out stay as they are, so two admins don't undo each other's changes. */
+export const updateRules = operation({
+  name: "language-models.updateRules",
+  summary: "Changes which models the school allows, and its limits and budgets.",
+  kind: "command",
+  input: z.strictObject(ruleFields).partial(),
+  output: ModelRules,
+  policy: managesModels,
+  examples: [{ summary: "Nothing leaves the school", input: { consent: "school" } }],
+  async handle({ tx, input }) {
+    await requireTables(tx);
+    const changed = ModelRules.parse({ ...(await rulesOf(tx)), ...input });
+    const rules = JSON.stringify(changed);
+    await tx
+      .insertInto("language_model_rules")
+      .values({ id: "school", rules })
+      .onConflict((conflict) => conflict.column("id").doUpdateSet({ rules }))
+      .execute();
+    return changed;
+  },
+});

@@ -1,0 +1,168 @@
+/** The school's servers: checked as an admin enters them, and opened for use. */
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import {
+  chatUrl,
+  embeddingsUrl,
+  isPrivateUrl,
+  looksHosted,
+  serverUrl,
+  transcriptionUrl,
+} from "#engines/chat/addresses.ts";
+import { firstChunkMsDefault } from "#engines/chat/guard.ts";
+import type { ChatTarget, StoredModel } from "#engines/chat/host.ts";
+import type { Models } from "#engines/chat/models.ts";
+import type { Complete, Usage } from "#engines/chat/port.ts";
+import { type SearchServer, searchProviders } from "#engines/web-search/search.ts";
+import { invalidField } from "#kernel/declare/errors.ts";
+import type { Services, TokenSealer } from "#kernel/declare/services.ts";
+import { fileInUse } from "../files/files.ts";
+import {
+  type ModelRules,
+  type ModelServer,
+  type ServerInput,
+  type ServerKind,
+  waitSecondsMax,
+} from "../schema.ts";
+import type { ModelServersTable, LanguageModelsTables } from "../tables.ts";
+import { openKey } from "./sealed-key.ts";
+
+/** A server with its key. `url` is empty for a downloaded model, and for the default model from the node's settings. */
+export interface Server extends Omit<ModelServer, "hasKey"> {
+  readonly key: string | null;
+  /** Only for a downloaded model. */
+  readonly stored?: StoredModel;
+}
+
+const providerField = z.enum(searchProviders);
+const urlByKind = {
+  chat: chatUrl,
+  search: serverUrl,
+  embedding: embeddingsUrl,
+  transcription: transcriptionUrl,
+};
+
+/** The saved row of this kind. */
+export function savedServer(
+  db: Kysely<LanguageModelsTables>,
+  kind: ServerKind,
+): Promise<ModelServersTable | undefined> {
+  return db.selectFrom("language_model_servers").selectAll().where("kind", "=", kind).executeTakeFirst();
+}
+
+/** What admins see of a row. */
+export function shownServer(row: ModelServersTable): ModelServer {
+  return {
+    kind: row.kind,
+    url: row.url,
+    name: row.name,
+    hasKey: row.sealed_key !== null,
+    isHosted: row.is_hosted === 1,
+    seesImages: row.sees_images === 1,
+    waitSeconds: row.wait_seconds,
+    inputPrice: row.input_price,
+    outputPrice: row.output_price,
+  };
+}
+
+/** The saved server with its key, or else the downloaded or the default model, or null. */
+export async function serverInUse(
+  db: Kysely<LanguageModelsTables>,
+  { tokens, languageModels: models }: Pick<Services, "tokens" | "languageModels">,
+  kind: ServerKind,
+): Promise<Server | null> {
+  const row = await savedServer(db, kind);
+  if (row !== undefined) return { ...shownServer(row), key: openKey(tokens, row.url, row.sealed_key) };
+  return kind === "chat" ? chatModelInUse(db, models.defaultName) : null;
+}
+
+/** The school's chat model, without its key. `defaultName` is the model in the node's settings. */
+export async function chatModelInUse(
+  db: Kysely<LanguageModelsTables>,
+  defaultName: string | null,
+): Promise<Server | null> {
+  const row = await savedServer(db, "chat");
+  if (row !== undefined) return { ...shownServer(row), key: null };
+  const used = await fileInUse(db, "chat");
+  if (used === null) return defaultName === null ? null : ownModel(defaultName);
+  const stored = { file: used.model.sha256, adapter: used.adapter?.sha256 ?? null };
+  // The first call after a pause also loads the model, on half of the cores.
+  return { ...ownModel(used.model.label), waitSeconds: waitSecondsMax, stored };
+}
+
+function ownModel(name: string): Server {
+  return {
+    kind: "chat",
+    url: "",
+    name,
+    key: null,
+    isHosted: false,
+    seesImages: false,
+    waitSeconds: defaultWaitSeconds(false),
+    inputPrice: 0,
+    outputPrice: 0,
+  };
+}
+
+/** Checks what an admin has entered, and fills in what they left out. */
+export async function enteredServer(
+  db: Kysely<LanguageModelsTables>,
+  tokens: TokenSealer,
+  { apiKey, ...input }: ServerInput,
+): Promise<Server> {
+  const isSearch = input.kind === "search";
+  const url = urlByKind[input.kind](input.url);
+  if (url === null)
+    throw invalidField(
+      "url",
+      "Enter an address that starts with https:// or http://, without a password, ? or #.",
+    );
+  if (url.startsWith("http:") && !isPrivateUrl(url))
+    throw invalidField("url", "Use https:// for a server outside your private network.");
+  if (isSearch && !providerField.safeParse(input.name).success)
+    throw invalidField("name", `Choose ${searchProviders.join(" or ")}.`);
+  const sealed = (await savedServer(db, input.kind))?.sealed_key ?? null;
+  const key = apiKey === undefined ? openKey(tokens, url, sealed) : apiKey || null;
+  // Even the school's own SearXNG passes questions on.
+  const isHosted = isSearch || (input.isHosted ?? looksHosted(url, input.name));
+  const waitSeconds = input.waitSeconds ?? defaultWaitSeconds(isHosted);
+  // A name or a face can't be removed from a photo.
+  return { ...input, url, key, isHosted, waitSeconds, seesImages: input.seesImages && !isHosted };
+}
+
+/** The school's own server may have to load the model first, and may have no graphics card. */
+function defaultWaitSeconds(isHosted: boolean): number {
+  return ((isHosted ? 1 : 2) * firstChunkMsDefault) / 1_000;
+}
+
+/** The server as the chat engine takes it. */
+export function chatServerOf({ url, name, key, stored }: Server): ChatTarget {
+  return url === "" ? (stored ?? null) : { url, model: name, key };
+}
+
+/** Hosted servers take many calls. This only keeps a rush from hitting the provider's rate limit. */
+const hostedParallelMax = 64;
+
+/** Calls the chat model through its queue, without consent, limits or redaction. */
+export function completeOn(
+  models: Models,
+  server: Server,
+  { id, isBatch, rules }: { id: string; isBatch: boolean; rules: ModelRules },
+): Complete {
+  const complete = models.chat(chatServerOf(server), server.waitSeconds * 1_000);
+  const caller = { id, isBatch, parallelMax: server.isHosted ? hostedParallelMax : rules.parallelCalls };
+  return (completion, signal) => complete({ ...completion, caller }, signal);
+}
+
+/** The server as the search engine takes it. */
+export function searchServerOf({ url, name, key }: Server): SearchServer {
+  return { provider: providerField.parse(name), url, key };
+}
+
+/** In millionths. */
+export function costOf(
+  { inputPrice, outputPrice }: Pick<Server, "inputPrice" | "outputPrice">,
+  { inputTokens, outputTokens }: Usage,
+): number {
+  return Math.ceil(inputTokens * inputPrice + outputTokens * outputPrice);
+}

@@ -1,0 +1,75 @@
+/** Everything that belongs to the language-models slice. */
+
+import type { Slice } from "#kernel/declare/slice.ts";
+import { consentPurpose } from "#slices/consent/api.ts";
+import { modelCommands } from "./api.ts";
+import { getUsage } from "./calls/get-usage.ts";
+import { listRequests } from "./calls/list-requests.ts";
+import { trimRecords } from "./calls/trim-records.ts";
+import { languageModelsLife } from "./course-life.ts";
+import { deleteModel } from "./files/delete-model.ts";
+import { listModels } from "./files/list-models.ts";
+import { pullModel } from "./files/pull-model.ts";
+import { removeAdapter } from "./files/remove-adapter.ts";
+import { reportDownload } from "./files/report-download.ts";
+import { setAdapter } from "./files/set-adapter.ts";
+import { syncFiles } from "./files/sync-files.ts";
+import { models } from "./migrations/0001-models.ts";
+import { tests } from "./migrations/0002-tests.ts";
+import { files } from "./migrations/0003-files.ts";
+import { languageModelsPerson } from "./person-life.ts";
+import { getConsent } from "./rules/get-consent.ts";
+import { getCourseModel } from "./rules/get-course-model.ts";
+import { getSettings } from "./rules/get-settings.ts";
+import { anyModels, hostedModels } from "./rules/purposes.ts";
+import { setConsent } from "./rules/set-consent.ts";
+import { updateRules } from "./rules/update-rules.ts";
+import { findServers } from "./servers/find-servers.ts";
+import { listServerModels } from "./servers/list-server-models.ts";
+import { removeServer } from "./servers/remove-server.ts";
+import { setServer } from "./servers/set-server.ts";
+import { testServer } from "./servers/test-server.ts";
+import { languageModelsTables } from "./tables.ts";
+import { getTest } from "./trials/get-test.ts";
+import { keepTested } from "./trials/keep-tested.ts";
+import { startTest } from "./trials/start-test.ts";
+import { testJob } from "./trials/test-job.ts";
+
+export const languageModelsSlice = {
+  name: "language-models",
+  grpcService: "LanguageModelsService",
+  summary: "The school's language model and web search, with consent and budgets.",
+  operations: [
+    getSettings,
+    findServers,
+    testServer,
+    setServer,
+    removeServer,
+    updateRules,
+    getUsage,
+    listRequests,
+    getCourseModel,
+    getConsent,
+    setConsent,
+    ...modelCommands,
+    getTest,
+    startTest,
+    listServerModels,
+    listModels,
+    pullModel,
+    deleteModel,
+    setAdapter,
+    removeAdapter,
+    reportDownload,
+  ],
+  staysOpen: [{ reason: "Consent to hosted models, which applies to all courses." }],
+  migrations: [models, tests, files],
+  withinSections: [{ reason: "Settings and their own consent.", only: "all" }],
+  tables: languageModelsTables,
+  jobs: [testJob],
+  schedules: [trimRecords, keepTested],
+  nodeSchedules: [syncFiles],
+  course: languageModelsLife,
+  person: languageModelsPerson,
+  contributes: [consentPurpose(anyModels), consentPurpose(hostedModels)],
+} as const satisfies Slice;

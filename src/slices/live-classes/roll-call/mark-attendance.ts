@@ -1,0 +1,46 @@
+import { z } from "zod";
+import { invalidField } from "#kernel/declare/errors.ts";
+import { changedBy, idField } from "#slices/courses/api.ts";
+import { hostsClass } from "../policy.ts";
+import { AttendanceStatus, classIdField, marksMax } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { loadRoll, saveMarks } from "./records.ts";
+
+/** Works at any time, so a host can excuse a student in advance, or correct an online class. */
+export const markAttendance = operation({
+  name: "live-classes.markAttendance",
+  summary: "Marks students as present, late, absent or excused at a class.",
+  kind: "command",
+  input: z.strictObject({
+    classId: classIdField,
+    personIds: z.array(idField("a student")).min(1).max(marksMax),
+    status: AttendanceStatus.nullable().describe("Null removes their marks."),
+    onlyUnmarked: z
+      .boolean()
+      .default(false)
+      .describe("Skips students with a record, such as one who has just checked in."),
+  }),
+  output: z.object({ personIds: z.array(z.string()).describe("The students who weren't skipped.") }),
+  policy: hostsClass,
+  async handle({ input, found: { row, access }, actor, tx }) {
+    const { status, onlyUnmarked } = input;
+    const { statuses } = await loadRoll(tx, row, access);
+    if (!input.personIds.every((id) => statuses.has(id)))
+      throw invalidField("personIds", "There is no such student in this class.");
+    const personIds = [...new Set(input.personIds)].filter(
+      (id) => !onlyUnmarked || statuses.get(id) === null,
+    );
+    if (status !== null)
+      await saveMarks(
+        tx,
+        personIds.map((person_id) => ({ class_id: row.id, person_id, status, marked_by: changedBy(actor) })),
+      );
+    else if (personIds.length > 0)
+      await tx
+        .deleteFrom("attendance_marks")
+        .where("class_id", "=", row.id)
+        .where("person_id", "in", personIds)
+        .execute();
+    return { personIds };
+  },
+});

@@ -1,0 +1,80 @@
+/** A student's attendance at a class, online or in a room. Lists, exports and the gradebook all read it here. */
+import type { Kysely } from "kysely";
+import { gradeKey } from "#contributions/grades.ts";
+import type { CourseAccess } from "#contributions/membership.ts";
+import type { Database } from "#engines/store/port.ts";
+import { hasMigration } from "#kernel/declare/has-migration.ts";
+import { loadAssigned, studentIdsOf, visibleStudents } from "#slices/courses/api.ts";
+import { rollCall } from "../migrations/0003-roll-call.ts";
+import type { AttendanceStatus } from "../schema.ts";
+import type { LiveClassesTables, ClassRow, MarkRow } from "../tables.ts";
+
+type Db = Kysely<LiveClassesTables>;
+
+/** False during the upgrade that adds its tables. */
+export const hasRollCall = (database: Database) => hasMigration(database, rollCall.name);
+
+/** Being late counts. */
+export const hasAttended = ({ status }: { readonly status: AttendanceStatus }) =>
+  status === "present" || status === "late";
+
+/**
+ * At most one record for each student and class. A person's mark wins over joining online, which wins over an automatic
+ * absence. Without a record, the class doesn't count for the student.
+ */
+export async function loadRecords(
+  db: Db,
+  classIds: readonly string[],
+  personIds?: readonly string[],
+): Promise<MarkRow[]> {
+  if (classIds.length === 0 || personIds?.length === 0) return [];
+  let marks = db.selectFrom("attendance_marks").selectAll().where("class_id", "in", classIds);
+  let joins = db
+    .selectFrom("live_class_attendance")
+    .select(["class_id", "person_id"])
+    .where("class_id", "in", classIds)
+    .where("is_host", "=", 0);
+  if (personIds !== undefined) {
+    marks = marks.where("person_id", "in", personIds);
+    joins = joins.where("person_id", "in", personIds);
+  }
+  const marked = (await hasRollCall(db)) ? await marks.execute() : [];
+  const records = new Map(marked.map((mark) => [gradeKey(mark.class_id, mark.person_id), mark]));
+  for (const join of await joins.execute()) {
+    const key = gradeKey(join.class_id, join.person_id);
+    if (records.get(key)?.marked_by == null)
+      records.set(key, { ...join, status: "present", marked_by: join.person_id });
+  }
+  return [...records.values()];
+}
+
+/**
+ * The students that a class is for, and any with a record from before they changed sections. With `access`, only the
+ * ones that this host may see.
+ */
+export async function loadRoll(db: Db, { id, course_id: courseId }: ClassRow, access?: CourseAccess) {
+  const records = new Map((await loadRecords(db, [id])).map((record) => [record.person_id, record]));
+  const assigned = await loadAssigned(db, [courseId]);
+  const visible = access && (await visibleStudents(db, { courseId, access }));
+  const ids = [...(await studentIdsOf(db, courseId))].filter(
+    (each) => (assigned.isFor(id, each) || records.has(each)) && (visible?.has(each) ?? true),
+  );
+  return {
+    statuses: new Map(ids.map((each) => [each, records.get(each)?.status ?? null])),
+    attendedCount: ids.flatMap((each) => records.get(each) ?? []).filter(hasAttended).length,
+  };
+}
+
+/** Adds or replaces marks. */
+export async function saveMarks(tx: Db, marks: readonly MarkRow[]): Promise<void> {
+  if (marks.length === 0) return;
+  await tx
+    .insertInto("attendance_marks")
+    .values(marks)
+    .onConflict((conflict) =>
+      conflict
+        .columns(["class_id", "person_id"])
+        .doUpdateSet(({ ref }) => ({ status: ref("excluded.status"), marked_by: ref("excluded.marked_by") })),
+    )
+    .execute();
+}

@@ -1,0 +1,120 @@
+/** Live classes: attendance, hands, questions, polls, slides and a whiteboard, with audio and video from a media server. */
+
+import type { Slice } from "#kernel/declare/slice.ts";
+import { assignedStudents, type FoundRow } from "#slices/courses/api.ts";
+import { addToMaterials } from "./after/add-to-materials.ts";
+import { exportAttendance } from "./after/export-attendance.ts";
+import { getClassResults } from "./after/get-class-results.ts";
+import { listAttendance } from "./after/list-attendance.ts";
+import { addClassesJob } from "./class/add-classes.ts";
+import { createClass } from "./class/create-class.ts";
+import { deleteClass, dropActivityJob } from "./class/delete-class.ts";
+import { downloadSlides } from "./class/download-slides.ts";
+import { endClass, endForgottenClasses } from "./class/end-class.ts";
+import { getClass } from "./class/get-class.ts";
+import { listClasses } from "./class/list-classes.ts";
+import { startClass } from "./class/start-class.ts";
+import { updateClass } from "./class/update-class.ts";
+import { uploadClassFile } from "./class/upload-class-file.ts";
+import { liveClassesContributions, classThing } from "./contributions.ts";
+import { liveClassesLife } from "./course-life.ts";
+import { getBoard } from "./live/get-board.ts";
+import { moderatedQuestions } from "./live/moderated.ts";
+import { classRoom } from "./live/room.ts";
+import { joinMedia } from "./media/join-media.ts";
+import { muteStudents } from "./media/mute-students.ts";
+import { syncAllMedia, syncMediaJob } from "./media/sync-media.ts";
+import { classes } from "./migrations/0001-classes.ts";
+import { hiddenQuestions } from "./migrations/0002-hidden-questions.ts";
+import { rollCall } from "./migrations/0003-roll-call.ts";
+import { liveClassesPerson } from "./person-life.ts";
+import { checkIn } from "./roll-call/check-in.ts";
+import { attendanceColumn, attendanceParts, attendanceThing } from "./roll-call/column.ts";
+import { getAttendanceGrading } from "./roll-call/get-attendance-grading.ts";
+import { getCheckInCode } from "./roll-call/get-check-in-code.ts";
+import { getMyAttendance } from "./roll-call/get-my-attendance.ts";
+import { markAttendance } from "./roll-call/mark-attendance.ts";
+import { dropAbsencesJob, recordAbsencesJob } from "./roll-call/record-absences.ts";
+import { setAttendanceGrading } from "./roll-call/set-attendance-grading.ts";
+import { startCheckIn } from "./roll-call/start-check-in.ts";
+import { type ClassRow, liveClassesTables } from "./tables.ts";
+
+export const liveClassesSlice = {
+  name: "live-classes",
+  grpcService: "LiveClassesService",
+  summary: "Live classes, with audio and video, slides, a whiteboard, questions and polls.",
+  operations: [
+    createClass,
+    listClasses,
+    getClass,
+    updateClass,
+    deleteClass,
+    startClass,
+    endClass,
+    uploadClassFile,
+    downloadSlides,
+    getBoard,
+    joinMedia,
+    muteStudents,
+    getClassResults,
+    listAttendance,
+    exportAttendance,
+    addToMaterials,
+    markAttendance,
+    startCheckIn,
+    getCheckInCode,
+    checkIn,
+    getMyAttendance,
+    getAttendanceGrading,
+    setAttendanceGrading,
+  ],
+  rooms: [classRoom],
+  staysOpen: [
+    {
+      reason: "The video and slides of live classes, so that you can supervise there.",
+      only: [listClasses, getClass, joinMedia, downloadSlides],
+    },
+    { reason: "Checking in at a roll call.", only: [checkIn, getMyAttendance] },
+  ],
+  withinSections: [
+    {
+      reason: "Hosting shows what happens in front of the class.",
+      only: [
+        listClasses,
+        getClass,
+        uploadClassFile,
+        downloadSlides,
+        getBoard,
+        joinMedia,
+        muteStudents,
+        getClassResults,
+        addToMaterials,
+        classRoom,
+      ],
+    },
+    {
+      reason: "Filtered by `loadRoll`.",
+      only: [listAttendance, exportAttendance, markAttendance],
+    },
+    {
+      reason: "Their own classes.",
+      only: [createClass, updateClass, deleteClass],
+      changesActivity: true,
+    },
+    {
+      reason: "Taking attendance at a class that some of their students have.",
+      only: [startClass, endClass, startCheckIn, getCheckInCode],
+      students: async ({ row }: FoundRow<ClassRow>, { database }) => [
+        ...(await assignedStudents(database, row.course_id, row.id)),
+      ],
+    },
+  ],
+  migrations: [classes, hiddenQuestions, rollCall],
+  tables: liveClassesTables,
+  course: liveClassesLife,
+  person: liveClassesPerson,
+  things: [classThing, attendanceThing],
+  schedules: [endForgottenClasses, syncAllMedia],
+  jobs: [addClassesJob, dropAbsencesJob, dropActivityJob, syncMediaJob, recordAbsencesJob],
+  contributes: [...liveClassesContributions, moderatedQuestions, attendanceColumn, attendanceParts],
+} as const satisfies Slice;

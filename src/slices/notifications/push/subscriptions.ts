@@ -1,0 +1,42 @@
+/** The devices that get push notifications. */
+
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { isLocked, privateDataLocked } from "#kernel/access/view.ts";
+import { isForWholePerson } from "#kernel/declare/actor.ts";
+import { hasMigration } from "#kernel/declare/has-migration.ts";
+import { allowIf, both, type Policy } from "#kernel/declare/policy.ts";
+import type { TokenSealer } from "#kernel/declare/services.ts";
+import { signedInThemselves } from "#slices/identity/api.ts";
+import { push } from "../migrations/0002-push.ts";
+import type { NotificationsTables } from "../tables.ts";
+
+/** A device gets all of a person's notifications, so its session must have all of their rights. */
+export const signedInFully: Policy<unknown> = {
+  claim: `${signedInThemselves.claim}, with all rights of the account`,
+  async decide(question) {
+    const { actor } = question;
+    const decision = await signedInThemselves.decide(question);
+    if (isLocked(actor)) return privateDataLocked;
+    const isFull = actor.kind === "person" && isForWholePerson(actor);
+    return decision.allowed ? both(decision, allowIf(isFull, "Sign in on the web to do this.")) : decision;
+  },
+};
+
+/** The school's private key. It comes from the master key, so it's the same on every node and is never stored. */
+export function vapidSecret(tokens: Pick<TokenSealer, "secretFor">): Uint8Array {
+  return tokens.secretFor("web push", "vapid");
+}
+
+/** Those of the people who have turned on push notifications on some device. */
+export async function subscribersAmong(
+  database: Database,
+  personIds: readonly string[],
+): Promise<ReadonlySet<string>> {
+  if (!(await hasMigration(database, push.name))) return new Set();
+  const rows = await tablesOf<NotificationsTables>(database)
+    .selectFrom("push_subscriptions")
+    .select("person_id")
+    .where("person_id", "in", personIds)
+    .execute();
+  return new Set(rows.map((row) => row.person_id));
+}

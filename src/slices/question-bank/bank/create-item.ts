@@ -1,0 +1,25 @@
+import { z } from "zod";
+import { present } from "#base/assert.ts";
+import { changedBy, courseIdField } from "#slices/courses/api.ts";
+import { editsBank } from "../policy.ts";
+import { NewItem, StoredItem } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { addItems, addingRefusals } from "./add-items.ts";
+import { currentItems } from "./look-ups.ts";
+
+/** Adds an item. Its parts get new ids, which are in the answer. */
+export const createItem = operation({
+  name: "question-bank.createItem",
+  summary: "Adds a question to the question bank.",
+  kind: "command",
+  input: z.strictObject({ courseId: courseIdField, ...NewItem.shape }),
+  output: StoredItem,
+  policy: editsBank,
+  refusals: addingRefusals,
+  async handle(context) {
+    const { courseId, ...item } = context.input;
+    const ids = await addItems(context, { courseId, by: changedBy(context.actor), items: [item] });
+    const [stored] = (await currentItems(context.tx, courseId, ids)).values();
+    return present(stored, "it was just added");
+  },
+});

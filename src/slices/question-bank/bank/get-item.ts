@@ -1,0 +1,24 @@
+import { z } from "zod";
+import { editsItem } from "../policy.ts";
+import { ItemImage, itemIdField, StoredItem } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { imagesFor } from "./images.ts";
+import { itemAt } from "./look-ups.ts";
+
+/** Returns the newest version of an item, or an earlier one. */
+export const getItem = operation({
+  name: "question-bank.getItem",
+  summary: "Returns a question with its key and images.",
+  kind: "read",
+  returns: "blobs",
+  input: z.strictObject({
+    itemId: itemIdField,
+    version: z.int().min(1).optional().describe("Default: the newest."),
+  }),
+  output: z.object({ item: StoredItem, images: z.array(ItemImage) }),
+  policy: editsItem,
+  async handle({ input, found: { row }, db }) {
+    const item = await itemAt(db, row, input.version);
+    return { item, images: await imagesFor(db, row.course_id, item.content) };
+  },
+});

@@ -1,0 +1,26 @@
+import { z } from "zod";
+import { versionField } from "#slices/courses/api.ts";
+import { editsItem } from "../policy.ts";
+import { itemIdField, StoredItem } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { itemAt } from "./look-ups.ts";
+import { saveItem, savingRefusals } from "./save-item.ts";
+
+/** Saves earlier content as the newest version. Its parts keep their ids. */
+export const restoreItemVersion = operation({
+  name: "question-bank.restoreItemVersion",
+  summary: "Restores an earlier version of a question.",
+  kind: "command",
+  input: z.strictObject({
+    itemId: itemIdField,
+    version: versionField("the question"),
+    fromVersion: z.int().min(1).describe("The version to restore."),
+  }),
+  output: StoredItem,
+  policy: editsItem,
+  refusals: savingRefusals,
+  async handle(context) {
+    const { content } = await itemAt(context.tx, context.found.row, context.input.fromVersion);
+    return saveItem(context, (item) => ({ ...item, content }));
+  },
+});

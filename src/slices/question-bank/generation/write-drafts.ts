@@ -1,0 +1,156 @@
+/** The job that writes the drafts that a generation still lacks. Each is saved immediately, so the review can begin. */
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { placeAddress } from "#base/place-address.ts";
+import { systemRandom } from "#base/random.ts";
+import { focusOn } from "#engines/prose/focus.ts";
+import { type Job, type JobType, lanes } from "#kernel/declare/job.ts";
+import { materialSubject } from "#slices/materials/api.ts";
+import { modelsForJob, type NoModelReason } from "#slices/language-models/api.ts";
+import { passagesOfSources } from "#slices/search/api.ts";
+import { draftsWritten } from "../events.ts";
+import { NewItem } from "../schema.ts";
+import { type QuestionBankTables, job } from "../tables.ts";
+import { countDrafts, draftsOf, findGeneration, updateGeneration } from "./generations.ts";
+import { loadGuideReview } from "./guide-reviews.ts";
+import type { DraftSource } from "./schema.ts";
+import type { ItemDraftsTable, ItemGenerationsTable } from "./tables.ts";
+import { questionsTrial } from "./trial.ts";
+import type { Flaw } from "./writing/checks.ts";
+import { contentOf } from "./writing/content-of.ts";
+import type { Asked, Question } from "./writing/question.ts";
+import { writeQuestions } from "./writing/write-questions.ts";
+
+/** New questions are compared with this many of the newest drafts, and as many items. */
+const comparedMax = 500;
+
+const Order = z.object({ generationId: z.string(), courseId: z.string(), personId: z.string() });
+type Order = z.output<typeof Order>;
+type Chunk =
+  | { draft: Pick<ItemDraftsTable, "item" | "source" | "asked" | "model"> }
+  | { flaw: Flaw }
+  | { reason: NoModelReason };
+
+export const writeDrafts: Job & JobType<Order> = job<Order, { wanted: number | null }, Chunk>({
+  name: "question-bank.writeDrafts",
+  title: "Generate questions",
+  lane: lanes.inference,
+  where: "anyNode",
+  inputSchema: Order,
+  async run(run) {
+    const { input, read, save, progress, signal } = run;
+    const row = await read((db) => findGeneration(db, input.generationId));
+    if (row?.job_id !== run.jobId) return { wanted: null };
+    const { wanted, course_id: courseId } = row;
+    let done = await read((db) => countDrafts(db, row.id));
+    const report = () => progress(done / wanted, `${done} of ${wanted} questions`);
+    report();
+    const all = await passagesOfSources(run, {
+      courseId,
+      kind: materialSubject.kind,
+      sourceIds: JSON.parse(row.material_ids),
+    });
+    const use = { ...input, purpose: "questions", ability: questionsTrial.trial.ability };
+    const models = row.uses_model ? await modelsForJob(run, use) : null;
+    if (models?.reason) await save({ reason: models.reason });
+    const writing = {
+      passages: await focusOn(all, row.topic),
+      asked: await read((db) => askedBefore(db, row)),
+      review: (await read((db) => loadGuideReview(db, run.services.slices, courseId)))?.terms,
+      embedder: run.services.embedder,
+      random: systemRandom,
+      signal,
+    };
+    for await (const outcome of writeQuestions(writing, {
+      chat: models?.chat ?? null,
+      isStrong: models?.can("teach") ?? false,
+      count: wanted - done,
+    })) {
+      if (outcome.kind === "question") {
+        await save({ draft: { ...columnsOf(outcome.question, row), model: outcome.model } });
+        done++;
+        report();
+      } else await save(outcome);
+    }
+    return { wanted };
+  },
+  async save(step) {
+    const { tx, newId, input, chunk } = step;
+    const row = await findGeneration(tx, input.generationId);
+    if (row === undefined) return;
+    if ("reason" in chunk) return updateGeneration(step, row.id, { no_model_reason: chunk.reason });
+    if ("flaw" in chunk) {
+      const dropped = JSON.parse(row.dropped);
+      dropped[chunk.flaw] = (dropped[chunk.flaw] ?? 0) + 1;
+      return updateGeneration(step, row.id, { dropped: JSON.stringify(dropped) });
+    }
+    const position = await countDrafts(tx, row.id);
+    await tx
+      .insertInto("item_drafts")
+      .values({
+        ...chunk.draft,
+        id: newId(),
+        course_id: row.course_id,
+        generation_id: row.id,
+        position,
+        state: "waiting",
+      })
+      .execute();
+  },
+  async finish(step) {
+    const { tx, enqueue, emit, input, result } = step;
+    const row = await findGeneration(tx, input.generationId);
+    if (row === undefined || result.wanted === null) return;
+    // Someone asked for a replacement in the meantime.
+    const wantsMore = row.wanted > result.wanted;
+    await updateGeneration(step, row.id, { job_id: wantsMore ? await enqueue(writeDrafts, input) : null });
+    emit(draftsWritten, input);
+  },
+  isAwaited: async (db, { generationId }, jobId) =>
+    (await findGeneration(db, generationId))?.job_id === jobId,
+});
+
+/** The bank, what was decided in other generations, and all of this one. */
+async function askedBefore(
+  db: Kysely<QuestionBankTables>,
+  { id, course_id }: ItemGenerationsTable,
+): Promise<Asked[]> {
+  const items = await db
+    .selectFrom("items")
+    .select("search_key")
+    .where("course_id", "=", course_id)
+    .where("archived_at", "is", null)
+    .orderBy("id", "desc")
+    .limit(comparedMax)
+    .execute();
+  const decided = await db
+    .selectFrom("item_drafts")
+    .select("asked")
+    .where("course_id", "=", course_id)
+    .where("generation_id", "!=", id)
+    .where("state", "!=", "waiting")
+    .orderBy("id", "desc")
+    .limit(comparedMax)
+    .execute();
+  const own = await draftsOf(db, id).select("asked").execute();
+  return [
+    ...items.map(({ search_key }) => ({ text: search_key, key: "", quote: "" })),
+    ...[...decided.reverse(), ...own].map(({ asked }) => JSON.parse(asked)),
+  ];
+}
+
+function columnsOf(question: Question, row: ItemGenerationsTable) {
+  const { text, key, quote } = question;
+  const { sourceId, title, heading, place, markdown } = question.passage;
+  const path = placeAddress(materialSubject.path({ courseId: row.course_id, id: sourceId }), place, quote);
+  const item = NewItem.parse({
+    content: contentOf(question, systemRandom),
+    category: [row.title],
+    tags: ["generated"],
+  });
+  return {
+    item: JSON.stringify(item),
+    source: JSON.stringify({ title, heading, place, path, markdown, quote } satisfies DraftSource),
+    asked: JSON.stringify({ text, key, quote } satisfies Asked),
+  };
+}

@@ -1,0 +1,23 @@
+import { z } from "zod";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { FileReference } from "#kernel/files/held-blobs.ts";
+import { teachesExport } from "../policy.ts";
+import { operation } from "../tables.ts";
+import { exportIdField, fileOfExport } from "./exports.ts";
+
+/** The file that `exportDeck` made. */
+export const downloadDeck = operation({
+  name: "slides.downloadDeck",
+  summary: "Downloads an exported deck.",
+  kind: "read",
+  returns: "blob",
+  input: z.strictObject({ exportId: exportIdField }),
+  output: FileReference,
+  policy: teachesExport,
+  refusals: { not_ready: "failed_precondition" },
+  async handle({ found }) {
+    const file = fileOfExport(found.row);
+    if (file === null) throw new Refusal("not_ready", "The file isn't ready yet. Try again in a moment.");
+    return file;
+  },
+});

@@ -1,0 +1,23 @@
+import { z } from "zod";
+import { serverText } from "#kernel/declare/server-text.ts";
+import { FileReference } from "#kernel/files/held-blobs.ts";
+import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
+import { teachesExport } from "../policy.ts";
+import { operation } from "../tables.ts";
+import { exportJob } from "./export-job.ts";
+import { exportIdField, fileOfExport } from "./exports.ts";
+
+/** Once it has a file, get that with `downloadDeck`. */
+export const getDeckExport = operation({
+  name: "slides.getDeckExport",
+  summary: "Says how far the export of a deck is, and what the file leaves out.",
+  kind: "read",
+  input: z.strictObject({ exportId: exportIdField }),
+  output: z.object({ file: FileReference.nullable(), warnings: z.array(serverText), job: jobField }),
+  policy: teachesExport,
+  handle: async ({ found: { row }, db }) => ({
+    file: fileOfExport(row),
+    warnings: JSON.parse(row.warnings),
+    job: await jobAbout(db, [exportJob], row.id),
+  }),
+});

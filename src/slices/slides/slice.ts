@@ -1,0 +1,64 @@
+/** Everything that belongs to the slides slice. */
+import type { Slice } from "#kernel/declare/slice.ts";
+import { slidesContributions, slidesThings } from "./contributions.ts";
+import { slidesLife } from "./course-life.ts";
+import { createDeck } from "./deck/create-deck.ts";
+import { getDeck } from "./deck/get-deck.ts";
+import { listDecks } from "./deck/list-decks.ts";
+import { purgeJob, removeDeck } from "./deck/remove-deck.ts";
+import { stopWriting } from "./deck/stop-writing.ts";
+import { updateDeck } from "./deck/update-deck.ts";
+import { writeSlides } from "./deck/write-slides.ts";
+import { outlineJob, slidesJob } from "./deck/writing-jobs.ts";
+import { downloadDeck } from "./exports/download-deck.ts";
+import { exportDeck } from "./exports/export-deck.ts";
+import { exportJob } from "./exports/export-job.ts";
+import { getDeckExport } from "./exports/get-deck-export.ts";
+import { addDeckImage } from "./images/add-deck-image.ts";
+import { downloadDeckImage } from "./images/download-deck-image.ts";
+import { decks } from "./migrations/0001-decks.ts";
+import { slidesPerson } from "./person-life.ts";
+import { addSlide } from "./slides/add-slide.ts";
+import { drawSlides } from "./slides/draw-slides.ts";
+import { lockSlide } from "./slides/lock-slide.ts";
+import { moveSlide } from "./slides/move-slide.ts";
+import { regenerateSlides } from "./slides/regenerate-slides.ts";
+import { removeSlide } from "./slides/remove-slide.ts";
+import { updateSlide } from "./slides/update-slide.ts";
+import { slidesTables } from "./tables.ts";
+import { slidesTrial } from "./trial.ts";
+
+export const slidesSlice = {
+  name: "slides",
+  grpcService: "SlidesService",
+  summary: "Slide decks from materials, an outline or a prompt.",
+  operations: [
+    createDeck,
+    listDecks,
+    getDeck,
+    updateDeck,
+    writeSlides,
+    stopWriting,
+    removeDeck,
+    drawSlides,
+    addSlide,
+    updateSlide,
+    moveSlide,
+    lockSlide,
+    regenerateSlides,
+    removeSlide,
+    addDeckImage,
+    downloadDeckImage,
+    exportDeck,
+    getDeckExport,
+    downloadDeck,
+  ],
+  migrations: [decks],
+  withinSections: [{ reason: "Slides.", only: "all" }],
+  tables: slidesTables,
+  jobs: [outlineJob, slidesJob, exportJob, purgeJob],
+  things: slidesThings,
+  course: slidesLife,
+  person: slidesPerson,
+  contributes: [...slidesContributions, slidesTrial],
+} as const satisfies Slice;

@@ -1,6 +1,0 @@
-/** The program that reads a course package. The inspector runs it in a process of its own, with limits. */
-import { givenFileDescriptor } from "#base/workers/process.ts";
-import { serveChunks } from "#engines/inspector/far-side.ts";
-import { readPackage } from "./read-package.ts";
-
-await serveChunks(() => readPackage(givenFileDescriptor));

@@ -1,0 +1,193 @@
+/** One answer with its evidence highlighted, next to the form that decides its grade. */
+import { useParams, useRouter } from "@tanstack/react-router";
+import { type ReactNode, useEffect, useState } from "react";
+import { read } from "../../../client/client.ts";
+import { refresh, useRead } from "../../../client/data.ts";
+import { useIsOpen } from "../../../shared/course/if-open.tsx";
+import { pointsText } from "../../../shared/grading/points-text.ts";
+import { PlaceLink } from "../../../shared/links/place-link.tsx";
+import { Markdown } from "../../../shared/markdown/markdown.tsx";
+import { IconButton } from "../../../ui/button.tsx";
+import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
+import { PageTitle, Skeleton } from "../../../ui/elements.tsx";
+import { text } from "../../../ui/text.ts";
+import { answerPath, type OpenAnswer, queueOf, type Task, taskPath } from "../task/task.ts";
+import { DecideGrade } from "./decide-grade.tsx";
+import { Group } from "./grade-group.tsx";
+import { useKeys } from "./keys.ts";
+import "../messages.ts";
+import "../../../shared/files/reader.css";
+import "../ai-grading.css";
+
+export function AnswerPage() {
+  const { taskId = "", answerId = "" } = useParams({ strict: false });
+  const task = useRead("ai-grading.getTask", { taskId });
+  const found = useRead("ai-grading.getAnswer", { taskId, answerId });
+  const error = found.error ?? task.error;
+  if (task.data !== undefined && found.data !== undefined)
+    return <Desk key={answerId} task={task.data} found={found.data} />;
+  return (
+    <div className="page">
+      {error === null ? (
+        <Skeleton lines={6} />
+      ) : (
+        <ErrorNotice error={error} onRetry={() => void Promise.all([task.refetch(), found.refetch()])} />
+      )}
+    </div>
+  );
+}
+
+function Desk({ task, found }: { readonly task: Task; readonly found: OpenAnswer }) {
+  const { history } = useRouter();
+  const isOpenCourse = useIsOpen();
+  const [conflict, setConflict] = useState<unknown>(null);
+  const [others, setOthers] = useState<readonly string[]>([]);
+  const [examplesBefore] = useState(task.examples);
+  // On a phone, the button that led here was far below the answer.
+  useEffect(() => {
+    scrollTo(0, 0);
+  }, []);
+  const { answerId, label, version, runId } = found.answer;
+  const waiting = queueOf(task);
+  const disagreeing = task.disagreements.map(({ answer }) => answer.answerId);
+  const queue =
+    [waiting, disagreeing].find((ids) => ids.includes(answerId)) ?? task.answers.map((each) => each.answerId);
+  const at = queue.indexOf(answerId);
+  const [previous, next] = [queue[at - 1], queue[at + 1]];
+  const open = (id: string | undefined) =>
+    history.push(id === undefined ? taskPath(task) : answerPath(task, id));
+
+  async function goOn() {
+    const after = await read("ai-grading.getTask", { taskId: task.taskId });
+    // Back on the overview, the check is offered as soon as it's possible.
+    const canNowCheck = examplesBefore < task.examplesNeeded && after.examples >= task.examplesNeeded;
+    const left = queue === waiting && !canNowCheck ? queueOf(after) : [];
+    open(queue.slice(at + 1).find((id) => left.includes(id)) ?? left[0]);
+    void refresh();
+  }
+
+  useKeys((event) => {
+    const id = event.key === "PageDown" ? next : event.key === "PageUp" ? previous : undefined;
+    if (!event.altKey || id === undefined) return;
+    event.preventDefault();
+    open(id);
+  });
+
+  return (
+    <div className="grade-page">
+      <header className="reader-head">
+        <PlaceLink look="quiet" icon="back" href={taskPath(task)}>
+          {text("ai.back")}
+        </PlaceLink>
+        <div className="grow">
+          <p className="faint">{task.title}</p>
+          <PageTitle title={label} documentTitle={`${label} · ${task.title}`} />
+        </div>
+        <div className="row">
+          <IconButton
+            icon="back"
+            label={text("grading.previous")}
+            isDisabled={previous === undefined}
+            onPress={() => open(previous)}
+          />
+          <span className="number">
+            {text(
+              "ai.gradedOf",
+              task.examples < task.examplesNeeded
+                ? { done: task.examples, total: Math.min(task.examplesNeeded, task.answers.length) }
+                : {
+                    done: task.answers.filter(({ state }) => state === "graded").length,
+                    total: task.answers.length,
+                  },
+            )}
+          </span>
+          <IconButton
+            icon="next"
+            label={text("grading.next")}
+            isDisabled={next === undefined}
+            onPress={() => open(next)}
+          />
+        </div>
+      </header>
+      <div className="grade-desk">
+        <Answer found={found}>
+          {found.group.length > 0 && <Group group={found.group} chosen={others} onChange={setOthers} />}
+        </Answer>
+        <aside className="grade-side stack" aria-label={text("grading.gradeOf", { name: label })}>
+          <ErrorNotice error={conflict} />
+          <fieldset className="bare" disabled={!isOpenCourse}>
+            <DecideGrade
+              key={`${version} ${runId}`}
+              taskId={task.taskId}
+              found={found}
+              others={others}
+              onSaved={goOn}
+              onConflict={setConflict}
+            />
+          </fieldset>
+        </aside>
+      </div>
+    </div>
+  );
+}
+
+function Answer({ found, children }: { readonly found: OpenAnswer; readonly children: ReactNode }) {
+  const { concerns } = found.answer;
+  return (
+    <section className="ai-answer stack" tabIndex={0} aria-label={text("ai.answer")}>
+      <details className="grade-more">
+        <summary>{text("ai.question")}</summary>
+        <Markdown source={found.question} />
+      </details>
+      {concerns.length > 0 && (
+        <Notice tone="warm" title={concerns.map((each) => text(`ai.concern.${each}`)).join(" · ")}>
+          {[...new Set(found.suspected)].map((words) => (
+            <blockquote key={words} className="ai-quote" dir="auto">
+              {words}
+            </blockquote>
+          ))}
+          <p>{text("ai.concernHint")}</p>
+        </Notice>
+      )}
+      {found.text ? (
+        <p className="card ai-text" dir="auto">
+          {highlighted(
+            found.text,
+            found.reasons.flatMap(({ evidence }) => evidence),
+          )}
+        </p>
+      ) : null}
+      <p className="faint">
+        {text(found.text === null ? "ai.unreadHint" : "ai.textHint")}{" "}
+        <PlaceLink href={found.path}>{text("ai.original")}</PlaceLink>
+      </p>
+      {children}
+      {found.neighbors.length > 0 && <h2>{text("ai.neighbors")}</h2>}
+      {found.neighbors.map(({ answer, text: words }) => (
+        <div key={answer.answerId} className="stack-tight">
+          <p className="item-title">
+            {answer.label} ·{" "}
+            {text("ai.points", { points: pointsText(answer.points ?? 0), max: pointsText(found.pointsMax) })}
+          </p>
+          <blockquote className="ai-quote" dir="auto">
+            {words}
+          </blockquote>
+        </div>
+      ))}
+    </section>
+  );
+}
+
+/** Quotes for different criteria can overlap. */
+function highlighted(text: string, quotes: readonly string[]): ReactNode[] {
+  const parts: ReactNode[] = [];
+  let done = 0;
+  const places = quotes.map((quote) => [text.indexOf(quote), quote.length] as const);
+  for (const [start, length] of places.sort(([one], [other]) => one - other)) {
+    if (start < 0 || start + length <= done) continue;
+    const from = Math.max(start, done);
+    parts.push(text.slice(done, from), <mark key={from}>{text.slice(from, start + length)}</mark>);
+    done = start + length;
+  }
+  return [...parts, text.slice(done)];
+}

@@ -1,0 +1,26 @@
+/** The addresses of the pages in this folder. */
+import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
+import { column, desk } from "../../app/frame/layouts.tsx";
+
+export const aiGradingRoutes = [
+  createRoute({
+    getParentRoute: () => column,
+    path: "courses/$courseId/ai-grading/$taskId",
+    component: lazyRouteComponent(() => import("./task/get-task.tsx"), "TaskPage"),
+  }),
+  createRoute({
+    getParentRoute: () => column,
+    path: "courses/$courseId/ai-grading/$taskId/mistakes",
+    component: lazyRouteComponent(() => import("./findings/get-mistakes.tsx"), "MistakesPage"),
+  }),
+  createRoute({
+    getParentRoute: () => column,
+    path: "courses/$courseId/ai-grading/$taskId/similarity",
+    component: lazyRouteComponent(() => import("./findings/get-similarity.tsx"), "SimilarityPage"),
+  }),
+  createRoute({
+    getParentRoute: () => desk,
+    path: "courses/$courseId/ai-grading/$taskId/grade/$answerId",
+    component: lazyRouteComponent(() => import("./decisions/get-answer.tsx"), "AnswerPage"),
+  }),
+] as const;

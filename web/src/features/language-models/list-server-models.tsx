@@ -1,0 +1,95 @@
+/** Hosted providers, and the choice among the models that a key can use. */
+import { useEffect, useEffectEvent } from "react";
+import { CallError } from "../../client/client.ts";
+import type { StreamChunk } from "../../client/contract.ts";
+import { useStream } from "../../client/stream.ts";
+import { Select } from "../../ui/forms/choices.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { ErrorNotice, Notice } from "../../ui/notice.tsx";
+import { useSettled } from "../../ui/settled.ts";
+import { text } from "../../ui/text.ts";
+import "./messages.ts";
+
+/** The addresses of their OpenAI-compatible APIs, and where people create keys. */
+export const chatProviders = [
+  { name: "OpenAI", url: "https://api.openai.com/v1", keysAt: "platform.openai.com" },
+  { name: "Anthropic", url: "https://api.anthropic.com/v1", keysAt: "console.anthropic.com" },
+  {
+    name: "Google",
+    url: "https://generativelanguage.googleapis.com/v1beta/openai",
+    keysAt: "aistudio.google.com",
+  },
+  { name: "Mistral", url: "https://api.mistral.ai/v1", keysAt: "console.mistral.ai" },
+  { name: "Groq", url: "https://api.groq.com/openai/v1", keysAt: "console.groq.com" },
+  { name: "OpenRouter", url: "https://openrouter.ai/api/v1", keysAt: "openrouter.ai" },
+] as const;
+
+export type ListedModel = StreamChunk<"language-models.listServerModels">["model"];
+
+interface ProviderModelsProps {
+  /** Give the component a new `key` when this changes, so that an API key never goes to another provider. */
+  readonly url: string;
+  /** As typed. Empty uses the saved one, if there is one. */
+  readonly apiKey: string;
+  readonly hasSavedKey: boolean;
+  readonly name: string;
+  readonly onChoose: (model: ListedModel) => void;
+}
+
+/** Asks for the list as soon as there is a key. If that fails, the name can be typed. */
+export function ProviderModels({ url, apiKey, hasSavedKey, name, onChoose }: ProviderModelsProps) {
+  const { state, chunks, error, start } = useStream("language-models.listServerModels");
+  const key = useSettled(apiKey, 500);
+  const load = useEffectEvent((typed: string) => {
+    if (typed !== "" || hasSavedKey) start({ url, ...(typed !== "" && { apiKey: typed }) });
+  });
+  useEffect(() => load(key), [key]);
+  if (state === "idle" || state === "running")
+    return (
+      <p className="soft" role="status">
+        {text(state === "idle" ? "language-models.list.needsKey" : "language-models.list.loading")}
+      </p>
+    );
+  const models = chunks.map(({ model }) => model);
+  if (models.length === 0) {
+    const problem = error instanceof CallError ? error.problems[0] : undefined;
+    return (
+      <>
+        {problem === undefined ? (
+          <ErrorNotice error={error} />
+        ) : (
+          <Notice tone="danger" title={problem.message} />
+        )}
+        <ModelNameField value={name} onChange={(typed) => onChoose({ name: typed, prices: null })} />
+      </>
+    );
+  }
+  const names = [...new Set([name, ...models.map((model) => model.name)])];
+  return (
+    <Select
+      name="name"
+      label={text("language-models.list.label")}
+      options={names.map((value) => ({
+        value,
+        label: value === "" ? text("language-models.list.choose") : value,
+      }))}
+      value={name}
+      onChange={(chosen) =>
+        onChoose(models.find((model) => model.name === chosen) ?? { name: chosen, prices: null })
+      }
+    />
+  );
+}
+
+export function ModelNameField(field: { readonly value: string; readonly onChange: (name: string) => void }) {
+  return (
+    <TextField
+      {...field}
+      name="name"
+      label={text("language-models.name")}
+      autoComplete="off"
+      maxLength={200}
+      isRequired
+    />
+  );
+}

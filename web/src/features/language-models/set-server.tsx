@@ -1,0 +1,227 @@
+/** Enters a chat model, a web search, a transcription or an embedding server. All but the last can be tested first. */
+import { useState } from "react";
+import { numberIn } from "../../../../src/base/typed-number.ts";
+import type { CommandInput, ReadOutput } from "../../client/contract.ts";
+import { useCommand } from "../../client/data.ts";
+import { Dialog } from "../../ui/dialog.tsx";
+import { Checkbox, Select } from "../../ui/forms/choices.tsx";
+import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { Form } from "../../ui/forms/form.tsx";
+import { NumberField } from "../../ui/forms/number-field.tsx";
+import { labelOf, text } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
+import { chatProviders, type ListedModel, ModelNameField, ProviderModels } from "./list-server-models.tsx";
+import "./messages.ts";
+import { ServerTest } from "./test-server.tsx";
+
+export type Settings = ReadOutput<"language-models.getSettings">;
+export type Server = Settings["servers"][number];
+export type ServerStart = Pick<Server, "kind"> & Partial<Server>;
+
+const providers = ["searxng", "brave"];
+const braveUrl = "https://api.search.brave.com/res/v1";
+const places = ["detect", "school", "hosted"] as const;
+
+export function serverName({ kind, name }: Pick<Server, "kind" | "name">): string {
+  return kind === "search" ? labelOf(`language-models.provider.${name}`) : name;
+}
+
+interface ServerDialogProps {
+  readonly start: ServerStart;
+  readonly saved: Server | undefined;
+  readonly currency: string;
+  readonly onClose: () => void;
+}
+
+export function ServerDialog({ start, saved, currency, onClose }: ServerDialogProps) {
+  const { kind } = start;
+  const { run } = useCommand("language-models.setServer");
+  const [typed, setTyped] = useState({
+    url: start.url ?? "",
+    name: start.name ?? (kind === "search" ? "searxng" : ""),
+    apiKey: "",
+    inputPrice: String(start.inputPrice ?? 0),
+    outputPrice: String(start.outputPrice ?? 0),
+    waitSeconds: String(start.waitSeconds ?? ""),
+  });
+  const [chosenPlace, setPlace] = useState<(typeof places)[number] | null>(null);
+  const [seesImages, setSeesImages] = useState(start.seesImages ?? false);
+  const field = (name: keyof typeof typed) => ({
+    name,
+    value: typed[name],
+    onChange: (value: string) => setTyped((before) => ({ ...before, [name]: value })),
+  });
+
+  const isBrave = kind === "search" && typed.name === "brave";
+  const url = isBrave ? braveUrl : typed.url;
+  const provider = kind === "chat" ? chatProviders.find((each) => each.url === url) : undefined;
+  const isSameUrl = saved?.url === url;
+  // Trust in one model must not pass to another unnoticed.
+  const savedPlace =
+    isSameUrl && saved.isHosted ? "hosted" : isSameUrl && saved.name === typed.name ? "school" : "detect";
+  const place = chosenPlace ?? savedPlace;
+  const keyState = saved?.hasKey !== true ? "new" : isSameUrl ? "saved" : "moved";
+  const apiKey = typed.apiKey.trim();
+  const input: CommandInput<"language-models.setServer"> = {
+    kind,
+    url,
+    name: typed.name,
+    ...(apiKey === "" ? {} : { apiKey }),
+    ...(place === "detect" ? {} : { isHosted: place === "hosted" }),
+    seesImages,
+    inputPrice: numberIn(typed.inputPrice),
+    outputPrice: numberIn(typed.outputPrice),
+    ...(typed.waitSeconds.trim() === "" ? {} : { waitSeconds: numberIn(typed.waitSeconds) }),
+  };
+
+  /** A key, a model and its prices belong to one provider. */
+  function chooseProvider(chosen: string) {
+    const other = { url: chosen, apiKey: "", name: "", inputPrice: "0", outputPrice: "0" };
+    setTyped((before) => ({ ...before, ...other }));
+    setPlace(null);
+  }
+
+  function chooseModel({ name, prices }: ListedModel) {
+    const known = prices !== null && currency === "USD";
+    const priced = known && { inputPrice: String(prices.input), outputPrice: String(prices.output) };
+    setTyped((before) => ({ ...before, name, ...priced }));
+  }
+
+  async function save(_fields: unknown, key: string) {
+    await run(input, key);
+    toast(text(`language-models.${kind}.saved`));
+    onClose();
+  }
+
+  const placeField = (
+    <Select
+      label={text("language-models.place")}
+      options={places.map((value) => ({ value, label: text(`language-models.place.${value}`) }))}
+      value={place}
+      onChange={setPlace}
+    />
+  );
+  return (
+    <Dialog title={text(`language-models.${kind}.title`)} isOpen onClose={onClose}>
+      <Form draft={`model-server:${kind}:${start.url ?? ""}:${start.name ?? ""}`} onSubmit={save}>
+        {({ isPending }) => (
+          <>
+            {kind === "search" && (
+              <Select
+                {...field("name")}
+                label={text("language-models.provider")}
+                options={providers.map((name) => ({ value: name, label: serverName({ kind, name }) }))}
+              />
+            )}
+            {kind === "chat" && (
+              <Select
+                name="provider"
+                label={text("language-models.provider")}
+                options={[
+                  ...chatProviders.map((each) => ({ value: each.url, label: each.name })),
+                  { value: "", label: text("language-models.provider.other") },
+                ]}
+                value={provider?.url ?? ""}
+                onChange={chooseProvider}
+              />
+            )}
+            {!isBrave && provider === undefined && (
+              <TextField
+                {...field("url")}
+                label={text("language-models.url")}
+                hint={text(`language-models.${kind}.urlHint`)}
+                inputMode="url"
+                autoComplete="off"
+                maxLength={500}
+                isRequired
+              />
+            )}
+            {kind !== "search" && provider === undefined && <ModelNameField {...field("name")} />}
+            <TextField
+              {...field("apiKey")}
+              label={text("language-models.key")}
+              hint={
+                provider !== undefined && keyState !== "saved"
+                  ? text("language-models.key.from", { site: provider.keysAt })
+                  : text(`language-models.key.${keyState}`)
+              }
+              type="password"
+              autoComplete="new-password"
+              isRequired={(isBrave || provider !== undefined) && keyState !== "saved"}
+            />
+            {provider !== undefined && (
+              <ProviderModels
+                key={url}
+                url={url}
+                apiKey={apiKey}
+                hasSavedKey={keyState === "saved"}
+                name={typed.name}
+                onChoose={chooseModel}
+              />
+            )}
+            {kind === "chat" && (
+              <>
+                <div className="model-fields">
+                  {provider === undefined && (
+                    <>
+                      {placeField}
+                      <NumberField
+                        {...field("waitSeconds")}
+                        label={text("language-models.wait")}
+                        min={1}
+                        max={120}
+                      />
+                    </>
+                  )}
+                  {(["inputPrice", "outputPrice"] as const).map((name) => (
+                    <NumberField
+                      key={name}
+                      {...field(name)}
+                      label={text(`language-models.${name}`)}
+                      hint={text("language-models.priceHint", { currency })}
+                      min={0}
+                      max={10_000}
+                      step={0.01}
+                      isRequired
+                    />
+                  ))}
+                </div>
+                {provider === undefined && place !== "hosted" && (
+                  <Checkbox isSelected={seesImages} onChange={setSeesImages}>
+                    {text("language-models.seesImages")}
+                  </Checkbox>
+                )}
+              </>
+            )}
+            {kind === "transcription" && (
+              <div className="model-fields">
+                {placeField}
+                <NumberField
+                  {...field("inputPrice")}
+                  label={text("language-models.transcription.price")}
+                  hint={text("language-models.transcription.priceHint", { currency })}
+                  min={0}
+                  max={10_000}
+                  step={0.01}
+                  isRequired
+                />
+              </div>
+            )}
+            {kind === "embedding" ? (
+              <Checkbox
+                isSelected={place === "school"}
+                onChange={(isOurs) => setPlace(isOurs ? "school" : "detect")}
+              >
+                {text("language-models.embedding.confirm")}
+              </Checkbox>
+            ) : (
+              <ServerTest key={`${url} ${typed.name}`} server={input} currency={currency} />
+            )}
+            <DialogActions isPending={isPending} onCancel={onClose} />
+          </>
+        )}
+      </Form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,102 @@
+/** What the school allows, and its limits and budgets. */
+import { useState } from "react";
+import { numberIn } from "../../../../src/base/typed-number.ts";
+import type { CommandOutput } from "../../client/contract.ts";
+import { useCommand } from "../../client/data.ts";
+import { Button } from "../../ui/button.tsx";
+import { changedFields } from "../../ui/forms/changed-fields.ts";
+import { Checkbox } from "../../ui/forms/choices.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { Form } from "../../ui/forms/form.tsx";
+import { NumberField } from "../../ui/forms/number-field.tsx";
+import { text } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
+import "./messages.ts";
+import { ConsentSelect } from "./consent-select.tsx";
+
+export type Rules = CommandOutput<"language-models.updateRules">;
+
+const limits = ["studentAnswers", "courseAnswers"] as const;
+const budgets = ["studentBudget", "courseBudget", "schoolBudget"] as const;
+const amounts = [...limits, ...budgets, "parallelCalls"] as const;
+type Amount = (typeof amounts)[number];
+type Edits = Partial<Omit<Rules, Amount> & Record<Amount, string>>;
+
+/** Fields that weren't touched follow the server and aren't sent, so other admins' changes are kept. */
+export function RulesSection({ rules }: { readonly rules: Rules }) {
+  const { run } = useCommand("language-models.updateRules");
+  const [edits, setEdits] = useState<Edits>({});
+  const edit = (change: Edits) => setEdits((before) => ({ ...before, ...change }));
+  const { consent, keepsText, currency } = { ...rules, ...edits };
+  const next = { ...rules, consent, keepsText, currency: currency.toUpperCase() };
+  for (const name of amounts) if (edits[name] !== undefined) next[name] = numberIn(edits[name]);
+  const changes = changedFields(next, rules);
+
+  const amountField = (name: Amount, step: 1 | 0.01) => (
+    <NumberField
+      key={name}
+      name={name}
+      label={text(`language-models.${name}`)}
+      value={edits[name] ?? String(rules[name])}
+      onChange={(value) => edit({ [name]: value })}
+      min={name === "parallelCalls" ? 1 : 0}
+      step={step}
+      isRequired
+    />
+  );
+
+  async function save(_fields: unknown, key: string) {
+    await run(changes, key);
+    setEdits({});
+    toast(text("language-models.rules.saved"));
+  }
+
+  return (
+    <section className="section" aria-labelledby="model-rules">
+      <h2 id="model-rules">{text("language-models.rules.title")}</h2>
+      <div className="card">
+        <Form draft="model-rules" onSubmit={save}>
+          {({ isPending }) => (
+            <>
+              <div className="stack prose">
+                <ConsentSelect
+                  label={text("language-models.rules.consent")}
+                  value={consent}
+                  onChange={(value) => edit({ consent: value })}
+                />
+                <p className="field-hint">{text("language-models.rules.consentHint")}</p>
+                <Checkbox isSelected={keepsText} onChange={(value) => edit({ keepsText: value })}>
+                  {text("language-models.rules.keepsText")}
+                </Checkbox>
+              </div>
+              <h3>{text("language-models.rules.daily")}</h3>
+              <div className="model-fields">{limits.map((name) => amountField(name, 1))}</div>
+              <h3>{text("language-models.rules.monthly")}</h3>
+              <div className="model-fields">
+                {budgets.map((name) => amountField(name, 0.01))}
+                <TextField
+                  name="currency"
+                  label={text("language-models.currency")}
+                  value={currency}
+                  onChange={(value) => edit({ currency: value })}
+                  maxLength={3}
+                  autoComplete="off"
+                  isRequired
+                />
+              </div>
+              <p className="field-hint">{text("language-models.rules.limitsHint")}</p>
+              <h3>{text("language-models.rules.queue")}</h3>
+              <div className="model-fields">{amountField("parallelCalls", 1)}</div>
+              <p className="field-hint">{text("language-models.rules.queueHint")}</p>
+              <div>
+                <Button type="submit" isPending={isPending} isDisabled={Object.keys(changes).length === 0}>
+                  {text("save")}
+                </Button>
+              </div>
+            </>
+          )}
+        </Form>
+      </div>
+    </section>
+  );
+}

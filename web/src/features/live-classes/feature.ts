@@ -1,0 +1,16 @@
+/** What this feature adds to shared pages. */
+import type { Feature } from "../../shared/feature.ts";
+
+export const feature: Feature = {
+  tabs: {
+    "live-classes": {
+      path: "/live-classes",
+      place: "home",
+      order: 30,
+      shownTo: "participants",
+      needs: ["classes"],
+    },
+  },
+  things: { live_class: { icon: "camera", searchOrder: 55, beforeId: "/live-classes/" } },
+  notifications: { class_started: { icon: "camera", role: "student" } },
+};

@@ -1,0 +1,33 @@
+/** The passage that a draft was made from, with the words that support its key highlighted. */
+import { useRef } from "react";
+import type { ReadOutput } from "../../../client/contract.ts";
+import { placeLabel } from "../../../shared/links/place-label.ts";
+import { Markdown } from "../../../shared/markdown/markdown.tsx";
+import { useHighlightedQuote } from "../../../shared/places/show-destination.ts";
+import { text } from "../../../ui/text.ts";
+
+type Source = ReadOutput<"question-bank.getGeneration">["drafts"][number]["source"];
+
+export function DraftSource({
+  source: { title, heading, place, path, markdown, quote },
+}: {
+  readonly source: Source;
+}) {
+  const passage = useRef<HTMLDivElement>(null);
+  useHighlightedQuote(passage, quote);
+  const where = new Set([title, heading.split(" › ").at(-1), placeLabel(place)]);
+  return (
+    <div className="card stack-tight generation-source">
+      <div className="row row-apart">
+        <h2>{text("generation.source")}</h2>
+        <a href={path} target="_blank" rel="noreferrer">
+          {text("generation.openSource")}
+        </a>
+      </div>
+      <p className="soft">{[...where].filter(Boolean).join(" · ")}</p>
+      <div ref={passage} dir="auto">
+        <Markdown source={markdown} />
+      </div>
+    </div>
+  );
+}

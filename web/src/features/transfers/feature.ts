@@ -1,6 +1,0 @@
-/** What this feature adds to shared pages. */
-import type { Feature } from "../../shared/feature.ts";
-
-export const feature: Feature = {
-  tabs: { transfers: { path: "/imports", place: "content", order: 90, shownTo: "staff" } },
-};
