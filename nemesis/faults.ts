@@ -8,7 +8,7 @@ import { fillDisk } from "./disks.ts";
 import type { RealCluster } from "./real-cluster.ts";
 import type { RealNode } from "./real-node.ts";
 
-export interface FaultParts {
+export interface FaultDependencies {
   readonly cluster: RealCluster;
   readonly chance: Chance;
   /** Waits as long as the next fault lasts. */
@@ -24,8 +24,8 @@ export interface Fault {
   readonly weight: number;
   /** Whether a majority is always running and connected, so that clients can keep working. */
   readonly leavesMajority: boolean;
-  readonly isPossible: (parts: FaultParts) => boolean;
-  run(parts: FaultParts): Promise<void>;
+  readonly isPossible: (dependencies: FaultDependencies) => boolean;
+  run(dependencies: FaultDependencies): Promise<void>;
 }
 
 const always = () => true;
@@ -51,21 +51,21 @@ export const faults: readonly Fault[] = [
   { name: "add a node, remove one", weight: 1, leavesMajority: true, isPossible: always, run: replaceOne },
 ];
 
-function fiveNodes({ cluster }: FaultParts): boolean {
+function fiveNodes({ cluster }: FaultDependencies): boolean {
   return cluster.nodes.length >= 5;
 }
 
-function hasSmallDisk({ cluster, smallDisks }: FaultParts): boolean {
+function hasSmallDisk({ cluster, smallDisks }: FaultDependencies): boolean {
   return smallDisks.some((disk) => cluster.nodes.some(({ folder }) => folder.startsWith(disk)));
 }
 
-async function leaderOrAny({ cluster, chance }: FaultParts): Promise<RealNode> {
+async function leaderOrAny({ cluster, chance }: FaultDependencies): Promise<RealNode> {
   return (await cluster.leader()) ?? chance.pick(cluster.nodes);
 }
 
-async function followers(parts: FaultParts): Promise<RealNode[]> {
-  const leader = await leaderOrAny(parts);
-  return parts.chance.shuffled(parts.cluster.nodes.filter((node) => node !== leader));
+async function followers(dependencies: FaultDependencies): Promise<RealNode[]> {
+  const leader = await leaderOrAny(dependencies);
+  return dependencies.chance.shuffled(dependencies.cluster.nodes.filter((node) => node !== leader));
 }
 
 /** How many nodes may fail while a majority remains. */
@@ -73,21 +73,24 @@ function minority(nodes: readonly unknown[]): number {
   return Math.floor((nodes.length - 1) / 2);
 }
 
-async function killLeader(parts: FaultParts): Promise<void> {
-  const leader = await leaderOrAny(parts);
-  await killAndRestart(parts, [leader]);
+async function killLeader(dependencies: FaultDependencies): Promise<void> {
+  const leader = await leaderOrAny(dependencies);
+  await killAndRestart(dependencies, [leader]);
 }
 
-async function killFollowers(parts: FaultParts): Promise<void> {
-  const count = parts.chance.between(1, minority(parts.cluster.nodes));
-  await killAndRestart(parts, (await followers(parts)).slice(0, count));
+async function killFollowers(dependencies: FaultDependencies): Promise<void> {
+  const count = dependencies.chance.between(1, minority(dependencies.cluster.nodes));
+  await killAndRestart(dependencies, (await followers(dependencies)).slice(0, count));
 }
 
-async function killAll(parts: FaultParts): Promise<void> {
-  await killAndRestart(parts, parts.cluster.nodes);
+async function killAll(dependencies: FaultDependencies): Promise<void> {
+  await killAndRestart(dependencies, dependencies.cluster.nodes);
 }
 
-export async function killAndRestart({ note, last }: FaultParts, nodes: readonly RealNode[]): Promise<void> {
+export async function killAndRestart(
+  { note, last }: FaultDependencies,
+  nodes: readonly RealNode[],
+): Promise<void> {
   note(`kill -9 ${namesOf(nodes)}`);
   await Promise.all(nodes.map((node) => node.kill()));
   await last();
@@ -95,20 +98,20 @@ export async function killAndRestart({ note, last }: FaultParts, nodes: readonly
   await Promise.all(nodes.map((node) => node.start()));
 }
 
-async function pauseLeader(parts: FaultParts): Promise<void> {
-  await pause(parts, [await leaderOrAny(parts)]);
+async function pauseLeader(dependencies: FaultDependencies): Promise<void> {
+  await pause(dependencies, [await leaderOrAny(dependencies)]);
 }
 
-async function pauseFollower(parts: FaultParts): Promise<void> {
-  await pause(parts, (await followers(parts)).slice(0, 1));
+async function pauseFollower(dependencies: FaultDependencies): Promise<void> {
+  await pause(dependencies, (await followers(dependencies)).slice(0, 1));
 }
 
-async function pauseMost(parts: FaultParts): Promise<void> {
-  const nodes = parts.chance.shuffled(parts.cluster.nodes);
-  await pause(parts, nodes.slice(0, minority(nodes) + 1));
+async function pauseMost(dependencies: FaultDependencies): Promise<void> {
+  const nodes = dependencies.chance.shuffled(dependencies.cluster.nodes);
+  await pause(dependencies, nodes.slice(0, minority(nodes) + 1));
 }
 
-export async function pause({ note, last }: FaultParts, nodes: readonly RealNode[]): Promise<void> {
+export async function pause({ note, last }: FaultDependencies, nodes: readonly RealNode[]): Promise<void> {
   note(`pause ${namesOf(nodes)}`);
   for (const node of nodes) node.pause();
   await last();
@@ -116,22 +119,25 @@ export async function pause({ note, last }: FaultParts, nodes: readonly RealNode
   for (const node of nodes) node.resume();
 }
 
-async function isolateLeader(parts: FaultParts): Promise<void> {
-  const leader = await leaderOrAny(parts);
-  await cutBetween(parts, [leader]);
+async function isolateLeader(dependencies: FaultDependencies): Promise<void> {
+  const leader = await leaderOrAny(dependencies);
+  await cutBetween(dependencies, [leader]);
 }
 
-async function isolateFollower(parts: FaultParts): Promise<void> {
-  await cutBetween(parts, (await followers(parts)).slice(0, 1));
+async function isolateFollower(dependencies: FaultDependencies): Promise<void> {
+  await cutBetween(dependencies, (await followers(dependencies)).slice(0, 1));
 }
 
-async function split(parts: FaultParts): Promise<void> {
-  const nodes = parts.chance.shuffled(parts.cluster.nodes);
-  await cutBetween(parts, nodes.slice(0, minority(nodes)));
+async function split(dependencies: FaultDependencies): Promise<void> {
+  const nodes = dependencies.chance.shuffled(dependencies.cluster.nodes);
+  await cutBetween(dependencies, nodes.slice(0, minority(nodes)));
 }
 
 /** Cuts all links between `some` and the others. */
-async function cutBetween({ cluster, note, last }: FaultParts, some: readonly RealNode[]): Promise<void> {
+async function cutBetween(
+  { cluster, note, last }: FaultDependencies,
+  some: readonly RealNode[],
+): Promise<void> {
   const others = cluster.nodes.filter((node) => !some.includes(node));
   note(`cut ${namesOf(some)} off from ${namesOf(others)}`);
   for (const one of some)
@@ -144,9 +150,9 @@ async function cutBetween({ cluster, note, last }: FaultParts, some: readonly Re
 }
 
 /** One node can send but not receive, or the other way round, on all its links or on one. */
-async function cutOneWay(parts: FaultParts): Promise<void> {
-  const { cluster, chance, note, last } = parts;
-  const one = chance.oneIn(2) ? await leaderOrAny(parts) : chance.pick(cluster.nodes);
+async function cutOneWay(dependencies: FaultDependencies): Promise<void> {
+  const { cluster, chance, note, last } = dependencies;
+  const one = chance.oneIn(2) ? await leaderOrAny(dependencies) : chance.pick(cluster.nodes);
   const isDeaf = chance.oneIn(2);
   const others = cluster.nodes.filter((node) => node !== one);
   const cut = chance.oneIn(2) ? others : others.slice(0, 1);
@@ -158,7 +164,7 @@ async function cutOneWay(parts: FaultParts): Promise<void> {
 }
 
 /** Two halves that only one node in the middle still reaches. */
-async function bridge({ cluster, chance, note, last }: FaultParts): Promise<void> {
+async function bridge({ cluster, chance, note, last }: FaultDependencies): Promise<void> {
   const nodes = chance.shuffled(cluster.nodes);
   const half = Math.floor((nodes.length - 1) / 2);
   const left = nodes.slice(1, 1 + half);
@@ -173,7 +179,7 @@ async function bridge({ cluster, chance, note, last }: FaultParts): Promise<void
   heal(cluster, note);
 }
 
-async function delayAll({ cluster, chance, note, last }: FaultParts): Promise<void> {
+async function delayAll({ cluster, chance, note, last }: FaultDependencies): Promise<void> {
   const most = chance.pick([10, 50, 150]);
   note(`delay all links by up to ${most} ms`);
   for (const one of cluster.nodes)
@@ -183,9 +189,9 @@ async function delayAll({ cluster, chance, note, last }: FaultParts): Promise<vo
   heal(cluster, note);
 }
 
-async function slowOne(parts: FaultParts): Promise<void> {
-  const { cluster, chance, note, last } = parts;
-  const one = chance.oneIn(2) ? await leaderOrAny(parts) : chance.pick(cluster.nodes);
+async function slowOne(dependencies: FaultDependencies): Promise<void> {
+  const { cluster, chance, note, last } = dependencies;
+  const one = chance.oneIn(2) ? await leaderOrAny(dependencies) : chance.pick(cluster.nodes);
   note(`links of ${one.name} carry 64 KB/s`);
   for (const other of cluster.nodes)
     if (other !== one) {
@@ -196,20 +202,20 @@ async function slowOne(parts: FaultParts): Promise<void> {
   heal(cluster, note);
 }
 
-async function breakConnections({ cluster, chance, note }: FaultParts): Promise<void> {
+async function breakConnections({ cluster, chance, note }: FaultDependencies): Promise<void> {
   note("break connections");
   for (const one of cluster.nodes)
     for (const other of cluster.nodes)
       if (one !== other && chance.oneIn(2)) cluster.links.reset(one.name, other.name);
 }
 
-async function transfer({ cluster, chance, note }: FaultParts): Promise<void> {
+async function transfer({ cluster, chance, note }: FaultDependencies): Promise<void> {
   const to = chance.oneIn(3) ? null : chance.pick(cluster.nodes);
   note(`hand leadership to ${to?.name ?? "anybody"}`);
   await cluster.transferLeadership(to);
 }
 
-async function rollingRestart({ cluster, note }: FaultParts): Promise<void> {
+async function rollingRestart({ cluster, note }: FaultDependencies): Promise<void> {
   for (const node of [...cluster.nodes]) {
     note(`restart ${node.name}`);
     await node.stop();
@@ -218,8 +224,8 @@ async function rollingRestart({ cluster, note }: FaultParts): Promise<void> {
 }
 
 /** Fills a node's disk for a while, preferably the leader's. The node must recover on its own. */
-async function fullDisk(parts: FaultParts): Promise<void> {
-  const { cluster, chance, note, last, smallDisks } = parts;
+async function fullDisk(dependencies: FaultDependencies): Promise<void> {
+  const { cluster, chance, note, last, smallDisks } = dependencies;
   const onSmall = cluster.nodes.filter(({ folder }) => smallDisks.some((disk) => folder.startsWith(disk)));
   const node = chance.pick(onSmall);
   if (chance.oneIn(2)) await cluster.transferLeadership(node);
@@ -237,11 +243,11 @@ async function fullDisk(parts: FaultParts): Promise<void> {
 }
 
 /** A new node replaces another, which is removed for good. Both happen under load. */
-async function replaceOne(parts: FaultParts): Promise<void> {
-  const { cluster, chance, note } = parts;
+async function replaceOne(dependencies: FaultDependencies): Promise<void> {
+  const { cluster, chance, note } = dependencies;
   note("a node joins");
   const newcomer = await cluster.addNode();
-  const onSmall = ({ folder }: RealNode) => parts.smallDisks.some((disk) => folder.startsWith(disk));
+  const onSmall = ({ folder }: RealNode) => dependencies.smallDisks.some((disk) => folder.startsWith(disk));
   // Keep the nodes with small disks.
   const candidates = cluster.nodes.filter((node) => node !== newcomer && !onSmall(node));
   const leader = await cluster.leader();

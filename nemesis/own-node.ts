@@ -1,7 +1,7 @@
 /** For programs that `RealNode` starts in place of `lyceum serve`. */
 import fs from "node:fs";
 import { join } from "node:path";
-import { type NodeParts, openNode } from "#app/compose.ts";
+import { type NodeDependencies, openNode } from "#app/compose.ts";
 import { goLive } from "#app/lifecycle/run-node.ts";
 import { createLog } from "#app/log.ts";
 import { folderFileName, readConfig } from "#app/settings/config.ts";
@@ -12,7 +12,7 @@ import { setUpToken } from "#slices/identity/api.ts";
 
 /** Runs a node until it's stopped. `RealNode.ask` gets what `answer` returns, or `{ error }`. */
 export async function serveForParent<Question>(
-  parts: Pick<NodeParts, "limits" | "slices">,
+  dependencies: Pick<NodeDependencies, "limits" | "slices">,
   answer: (kernel: Kernel, question: Question) => Promise<object>,
 ): Promise<void> {
   const data = present(process.argv[2], "the data folder");
@@ -24,7 +24,7 @@ export async function serveForParent<Question>(
     folderFile: { path, text: fs.readFileSync(path, "utf8") },
   });
   const log = createLog("info");
-  const node = await openNode({ ...parts, config, log, webRoot: null });
+  const node = await openNode({ ...dependencies, config, log, webRoot: null });
   process.on("message", (question) => {
     void answer(node.kernel, question as Question).then(
       (answered) => process.send?.(answered),

@@ -7,7 +7,7 @@ import type { History } from "./history.ts";
 /** The result of an operation. The output is null if it is unknown. */
 export type Told = { readonly output: RegisterOutput | null } | "refused";
 
-export interface ProbeParts {
+export interface ProbeDependencies {
   readonly client: ApiClient;
   readonly name: string;
   readonly history: History;
@@ -17,25 +17,31 @@ export interface ProbeParts {
 const differsCode = "conflict";
 
 /** Runs `input` and adds it to the history. Without patience, a lost answer stays unknown. */
-export async function probe(parts: ProbeParts, input: RegisterInput, patienceMs: number): Promise<Told> {
-  const called = parts.history.now();
-  const outcome = await send(parts.client, input, patienceMs);
-  const at = parts.history.now();
+export async function probe(
+  dependencies: ProbeDependencies,
+  input: RegisterInput,
+  patienceMs: number,
+): Promise<Told> {
+  const called = dependencies.history.now();
+  const outcome = await send(dependencies.client, input, patienceMs);
+  const at = dependencies.history.now();
   const told = toldBy(input, outcome);
   if (told === "refused") {
     if (outcome.kind === "refused" && outcome.status !== 429)
-      parts.history.findings.push(`${parts.name}: ${input.kind} was refused: ${JSON.stringify(outcome)}`);
+      dependencies.history.findings.push(
+        `${dependencies.name}: ${input.kind} was refused: ${JSON.stringify(outcome)}`,
+      );
     return told;
   }
   // A read without a result says nothing.
   if (told.output === null && input.kind === "read") return told;
-  parts.history.operations.push({
-    client: parts.name,
+  dependencies.history.operations.push({
+    client: dependencies.name,
     input,
     called,
     returned: told.output === null ? null : { at, output: told.output },
   });
-  if (told.output !== null && input.kind !== "read") parts.history.acknowledgedAt.push(at);
+  if (told.output !== null && input.kind !== "read") dependencies.history.acknowledgedAt.push(at);
   return told;
 }
 

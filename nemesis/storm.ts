@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { present } from "#base/assert.ts";
 import { type Chance, chanceOf } from "./chance.ts";
-import type { Fault, FaultParts } from "./faults.ts";
+import type { Fault, FaultDependencies } from "./faults.ts";
 import type { RealCluster } from "./real-cluster.ts";
 
 export interface StormOptions {
@@ -30,7 +30,7 @@ const calmMs = [500, 4_000] as const;
 export async function storm(options: StormOptions): Promise<readonly Blow[]> {
   const { cluster, faults, durationMs, note, smallDisks } = options;
   const chance = chanceOf(options.seed);
-  const parts: FaultParts = {
+  const dependencies: FaultDependencies = {
     cluster,
     chance,
     note,
@@ -41,21 +41,24 @@ export async function storm(options: StormOptions): Promise<readonly Blow[]> {
   const start = performance.now();
   while (performance.now() - start < durationMs) {
     await sleep(chance.between(...calmMs));
-    const fault = draw(parts, faults);
+    const fault = draw(dependencies, faults);
     // Slow or broken links can be combined with any other fault.
     const ofLinks = faults.filter(({ name }) => /links|connections/.test(name));
-    const second = ofLinks.length > 0 && chance.oneIn(4) ? draw(parts, ofLinks) : null;
+    const second = ofLinks.length > 0 && chance.oneIn(4) ? draw(dependencies, ofLinks) : null;
     const from = performance.now();
-    await Promise.all([fault.run(parts), second === null || second === fault ? null : second.run(parts)]);
+    await Promise.all([
+      fault.run(dependencies),
+      second === null || second === fault ? null : second.run(dependencies),
+    ]);
     blows.push({ fault: fault.name, leavesMajority: fault.leavesMajority, from, to: performance.now() });
   }
   cluster.links.healAll();
   return blows;
 }
 
-function draw(parts: FaultParts, faults: readonly Fault[]): Fault {
-  const possible = faults.filter((fault) => fault.isPossible(parts));
-  return weighted(parts.chance, possible);
+function draw(dependencies: FaultDependencies, faults: readonly Fault[]): Fault {
+  const possible = faults.filter((fault) => fault.isPossible(dependencies));
+  return weighted(dependencies.chance, possible);
 }
 
 function weighted(chance: Chance, list: readonly Fault[]): Fault {

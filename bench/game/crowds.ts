@@ -57,7 +57,7 @@ export interface Report {
   readonly players: readonly {
     readonly name: string;
     readonly points: number;
-    readonly marks: readonly string[];
+    readonly outcomes: readonly string[];
   }[];
 }
 

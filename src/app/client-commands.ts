@@ -1,7 +1,7 @@
 /** The commands that call a running school. They need the operations of all slices, which take a second to load. */
 
 import { setTimeout as sleep } from "node:timers/promises";
-import { type CliParts, runCli } from "#api/cli/program.ts";
+import { type CliDependencies, runCli } from "#api/cli/program.ts";
 import { mcpCommand } from "#api/mcp/over-stdio.ts";
 import type { JsonValue } from "#base/json.ts";
 import { createRegistry } from "#kernel/run/registry.ts";
@@ -15,10 +15,10 @@ import { buildVersion, version } from "./version.ts";
 /** Runs the command and returns its exit status. The help also lists `nodeCommands`. */
 export function runClientCommand(
   words: readonly string[],
-  nodeCommands: CliParts["nodeCommands"],
+  nodeCommands: CliDependencies["nodeCommands"],
 ): Promise<number> {
   const registry = createRegistry(slices);
-  const parts: CliParts = {
+  const dependencies: CliDependencies = {
     registry,
     nodes: { operation: registry.byName("cluster.getLeader") ?? null, addressesIn: nodeAddresses },
     // Only when it's asked for, so that other commands start quickly.
@@ -43,7 +43,7 @@ export function runClientCommand(
       now: () => Date.now(),
     },
   };
-  return runCli(parts, words);
+  return runCli(dependencies, words);
 }
 
 /** The addresses of the nodes, from the result of `cluster.getLeader`. */

@@ -55,7 +55,7 @@ import { drainMsOf, needsOfRoles } from "./settings/roles.ts";
 import { slices } from "./slices.ts";
 import { buildVersion } from "./version.ts";
 
-export interface NodeParts {
+export interface NodeDependencies {
   readonly config: Config;
   readonly log: Log;
   /** The built web app, or null for a node without pages. */
@@ -95,10 +95,10 @@ export interface Node {
 }
 
 /** Opens a node. The schema is up to date, and only the port for other nodes is open. */
-export async function openNode(parts: NodeParts): Promise<Node> {
-  const { config, log } = parts;
-  const clock = parts.clock ?? systemClock;
-  const random = parts.random ?? systemRandom;
+export async function openNode(dependencies: NodeDependencies): Promise<Node> {
+  const { config, log } = dependencies;
+  const clock = dependencies.clock ?? systemClock;
+  const random = dependencies.random ?? systemRandom;
   const paths = dataPathsOf(config);
   const needs = needsOfRoles(config.roles);
   const left = Promise.withResolvers<string>();
@@ -223,7 +223,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       mediaServer: openMediaServer(config),
       textIndex,
       embedder,
-      slices: parts.slices ?? slices,
+      slices: dependencies.slices ?? slices,
       authenticator: createAuthenticator(tokens),
       tokens,
       textKeys: masterKeys.texts,
@@ -308,7 +308,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
           opened.push(() => certificate?.close());
         }
         const tls = () => certificate?.pair ?? null;
-        const { webRoot, limits, hostName } = parts;
+        const { webRoot, limits, hostName } = dependencies;
         const transports = await openTransports({
           kernel,
           bus,

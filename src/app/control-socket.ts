@@ -28,16 +28,16 @@ export class NodeRefused extends Error {
 }
 
 /** Opens the socket in the data folder. If the system doesn't support that, logs it and returns null. */
-export async function openControlSocket(parts: {
+export async function openControlSocket(dependencies: {
   readonly dataFolder: string;
   readonly backUp: () => AsyncIterable<Uint8Array>;
   readonly answerers: Answerers;
   readonly log: Log;
 }): Promise<ControlSocket | null> {
-  const path = socketPath(parts.dataFolder);
+  const path = socketPath(dependencies.dataFolder);
   if (path === null) {
-    parts.log("warn", "no control socket on this system: stop the node before you back it up", {
-      dataFolder: parts.dataFolder,
+    dependencies.log("warn", "no control socket on this system: stop the node before you back it up", {
+      dataFolder: dependencies.dataFolder,
     });
     return null;
   }
@@ -48,7 +48,7 @@ export async function openControlSocket(parts: {
     const question = method === "POST" ? questionIn(url) : null;
     if (question !== null) {
       json(incoming)
-        .then((input) => parts.answerers[question](input as JsonValue))
+        .then((input) => dependencies.answerers[question](input as JsonValue))
         .then(
           (answer) => response.end(JSON.stringify({ answer })),
           (error: unknown) => {
@@ -63,8 +63,8 @@ export async function openControlSocket(parts: {
       return;
     }
     response.writeHead(200, { "content-type": "application/x-tar" });
-    pipeline(Readable.from(parts.backUp(), { objectMode: false }), response).catch((error: Error) => {
-      parts.log("error", "a backup was interrupted", { error: error.message });
+    pipeline(Readable.from(dependencies.backUp(), { objectMode: false }), response).catch((error: Error) => {
+      dependencies.log("error", "a backup was interrupted", { error: error.message });
       response.destroy();
     });
   });

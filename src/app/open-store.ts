@@ -11,7 +11,7 @@ import type { Membership } from "./cluster/membership.ts";
 import type { Config } from "./settings/config.ts";
 import { buildVersion } from "./version.ts";
 
-export interface StoreParts {
+export interface StoreDependencies {
   readonly config: Config;
   readonly folder: string;
   readonly membership: Membership | null;
@@ -30,7 +30,7 @@ export async function openStore({
   clock,
   random,
   log,
-}: StoreParts): Promise<Store> {
+}: StoreDependencies): Promise<Store> {
   if (config.databaseUrl !== null) {
     const { openPostgresStore } = await import("#engines/store/postgres/open.ts");
     return openPostgresStore({

@@ -44,7 +44,7 @@ import { clusterWork, nodeWork } from "./run/background.ts";
 import {
   admission,
   type CallAnswer,
-  type CallParts,
+  type CallDependencies,
   type CallRequest,
   call,
   callAs,
@@ -71,7 +71,7 @@ import { createOpenStreams } from "./streams/open-streams.ts";
 import { runStream, type StreamAnswer } from "./streams/run-stream.ts";
 import { migrationsOf } from "./tables.ts";
 
-export interface KernelParts {
+export interface KernelDependencies {
   readonly store: Store;
   readonly blobs: BlobStore;
   readonly documents: DocumentReader;
@@ -186,18 +186,19 @@ export interface Kernel {
 }
 
 /** Updates the schema and returns the kernel. Nothing runs yet. */
-export async function openKernel(given: KernelParts): Promise<Kernel> {
-  const parts = { ...given, store: storeWithTextKeys(tracedStore(given.store), given.textKeys) };
-  const { store, blobs, tokens, limiter, documents, mailer, textIndex, publicUrl, clock, random } = parts;
-  const registry = createRegistry(parts.slices);
-  const migrations = migrationsOf(parts.slices);
-  const isMain = parts.mainProcess === undefined;
+export async function openKernel(given: KernelDependencies): Promise<Kernel> {
+  const dependencies = { ...given, store: storeWithTextKeys(tracedStore(given.store), given.textKeys) };
+  const { store, blobs, tokens, limiter, documents, mailer, textIndex, publicUrl, clock, random } =
+    dependencies;
+  const registry = createRegistry(dependencies.slices);
+  const migrations = migrationsOf(dependencies.slices);
+  const isMain = dependencies.mainProcess === undefined;
   if (isMain) await store.migrate(migrations);
   const restoredCopy = await watchRestoredCopy(store);
   const { cluster } = store;
-  const group = parts.group ?? null;
+  const group = dependencies.group ?? null;
   const lastUse = createLastUse({ cluster, peers: group?.peers ?? null });
-  const masterKeyIds = () => parts.textKeys.all().map(({ id }) => id);
+  const masterKeyIds = () => dependencies.textKeys.all().map(({ id }) => id);
   const readCache = new ReadCache();
   const services: Services = {
     blobs,
@@ -207,13 +208,13 @@ export async function openKernel(given: KernelParts): Promise<Kernel> {
     limiter,
     documents,
     mailer,
-    outbound: parts.outbound ?? createOutbound({ networks: [] }),
-    websiteOutbound: parts.websiteOutbound ?? createOutbound({ networks: [], allowsHttp: true }),
-    kafka: parts.kafka ?? null,
-    mlflow: parts.mlflow ?? null,
-    mediaServer: parts.mediaServer ?? null,
+    outbound: dependencies.outbound ?? createOutbound({ networks: [] }),
+    websiteOutbound: dependencies.websiteOutbound ?? createOutbound({ networks: [], allowsHttp: true }),
+    kafka: dependencies.kafka ?? null,
+    mlflow: dependencies.mlflow ?? null,
+    mediaServer: dependencies.mediaServer ?? null,
     textIndex,
-    embedder: parts.embedder ?? noEmbedder,
+    embedder: dependencies.embedder ?? noEmbedder,
     publicUrl,
     cluster,
     admission: group?.admission ?? null,
@@ -221,17 +222,17 @@ export async function openKernel(given: KernelParts): Promise<Kernel> {
     hasOnlyCopies:
       group === null ? null : (nodeId) => hasOnlyCopies({ store, replicas: group.blobs }, nodeId),
     lastUse,
-    languageModels: parts.languageModels,
+    languageModels: dependencies.languageModels,
     command: async ({ name }, input) =>
       (await kernel.callAs({ kind: "system", name: "job" }, name, input as JsonValue)).output as never,
     leaveNoTraceOf(deletedAt) {
       readCache.clear();
       store.leaveNoTraceOf(deletedAt);
     },
-    servesPackages: parts.servesPackages ?? true,
-    logArchive: parts.logArchive ?? null,
+    servesPackages: dependencies.servesPackages ?? true,
+    logArchive: dependencies.logArchive ?? null,
     restoredCopy: { closedSince: restoredCopy.closedSince, copyId: copyIdOf(store) },
-    slices: parts.slices,
+    slices: dependencies.slices,
     schemaKnown: migrations.length,
   };
   const newId = createIdSource(random);
@@ -243,32 +244,32 @@ export async function openKernel(given: KernelParts): Promise<Kernel> {
           cluster,
           store,
           peers: group?.peers ?? null,
-          diskSpace: parts.diskSpace ?? null,
-          certificateExpiresAt: parts.certificateExpiresAt ?? (() => null),
+          diskSpace: dependencies.diskSpace ?? null,
+          certificateExpiresAt: dependencies.certificateExpiresAt ?? (() => null),
           clock,
         });
-  const nodeReports = parts.mainProcess?.nodeReports ?? reports?.all ?? (() => new Map());
+  const nodeReports = dependencies.mainProcess?.nodeReports ?? reports?.all ?? (() => new Map());
   const readiness =
     leadership === null || cluster === null
       ? null
       : createReadiness({ store, cluster, leadership, reports: nodeReports, clock });
   await readiness?.arrived(arriveMsMax);
-  const callQueue = new CallQueue(parts);
-  const localWork = isMain ? nodeWork({ parts, services, leadership }) : null;
+  const callQueue = new CallQueue(dependencies);
+  const localWork = isMain ? nodeWork({ dependencies, services, leadership }) : null;
   const background: readonly Background[] =
     localWork !== null
       ? [
-          await clusterWork({ parts, services, leadership, restoredCopy, callQueue }),
+          await clusterWork({ dependencies, services, leadership, restoredCopy, callQueue }),
           localWork,
           ...(reports === null ? [] : [reports]),
         ]
       : [];
 
   const clusterStatus = cluster === null ? null : { view: () => cluster.view(), reports: nodeReports };
-  const live = createLive({ ...parts, restoredCopy, clusterStatus, readCache }, registry, callQueue);
-  const bus = parts.bus ?? createMemoryBus();
+  const live = createLive({ ...dependencies, restoredCopy, clusterStatus, readCache }, registry, callQueue);
+  const bus = dependencies.bus ?? createMemoryBus();
   const streams = createOpenStreams(clock, bus);
-  const rooms = createRooms({ ...parts, restoredCopy, bus, leadership, canOwn: isMain });
+  const rooms = createRooms({ ...dependencies, restoredCopy, bus, leadership, canOwn: isMain });
 
   const kernel: Kernel = {
     registry,
@@ -278,27 +279,27 @@ export async function openKernel(given: KernelParts): Promise<Kernel> {
     live,
     rooms,
     callQueue,
-    call: (request) => call(kernel, callParts, request),
-    stream: (request) => runStream(kernel, callParts, streams, request),
+    call: (request) => call(kernel, callDependencies, request),
+    stream: (request) => runStream(kernel, callDependencies, streams, request),
     drainStreams: streams.drain,
-    admit: async (request) => (await admission(kernel, callParts, request)).actor,
-    ticketedRead: (request, position) => ticketedRead(kernel, callParts, request, position),
-    demandStillGiven: (file) => demandStillGiven(kernel, callParts, file),
-    redeem: (ticket, asked) => redeem(kernel, callParts, ticket, asked),
+    admit: async (request) => (await admission(kernel, callDependencies, request)).actor,
+    ticketedRead: (request, position) => ticketedRead(kernel, callDependencies, request, position),
+    demandStillGiven: (file) => demandStillGiven(kernel, callDependencies, file),
+    redeem: (ticket, asked) => redeem(kernel, callDependencies, ticket, asked),
     countDownload: createOpenDownloads(),
-    screenBody: (operation, sender, bytes) => screenBody(callParts, operation, sender, bytes),
-    authenticate: (token) => whoIs(callParts, token),
-    identify: (token) => whoUploads(callParts, token),
+    screenBody: (operation, sender, bytes) => screenBody(callDependencies, operation, sender, bytes),
+    authenticate: (token) => whoIs(callDependencies, token),
+    identify: (token) => whoUploads(callDependencies, token),
     readInstants(operation, input) {
       let timeZone: Promise<string> | undefined;
       return readInstants(operation.input, input, () => {
-        timeZone ??= timeZoneOf(parts, input as JsonObject);
+        timeZone ??= timeZoneOf(dependencies, input as JsonObject);
         return timeZone;
       });
     },
     callAs: (actor, operation, input) =>
       asCaller(lyceumItself, () =>
-        callAs(kernel, callParts, actor, {
+        callAs(kernel, callDependencies, actor, {
           operation,
           input,
           token: null,
@@ -308,9 +309,9 @@ export async function openKernel(given: KernelParts): Promise<Kernel> {
           origin: { transport: "internal", address: null, agent: null },
         }),
       ),
-    callForEndpoint: (asked) => callForEndpoint(kernel, callParts, asked),
-    forHelpers: { command: (asked) => command(kernel, callParts, asked), nodeReports },
-    isDraining: () => parts.isDraining?.() === true,
+    callForEndpoint: (asked) => callForEndpoint(kernel, callDependencies, asked),
+    forHelpers: { command: (asked) => command(kernel, callDependencies, asked), nodeReports },
+    isDraining: () => dependencies.isDraining?.() === true,
     unready() {
       if (kernel.isDraining()) return "This node is stopping. Use another one.";
       return readiness?.unready() ?? (restoredCopy.closedSince() === null ? null : closedMessage);
@@ -331,8 +332,8 @@ export async function openKernel(given: KernelParts): Promise<Kernel> {
     },
   };
   const fairShare = createFairShare(store, clock, callQueue);
-  const callParts: CallParts = {
-    ...parts,
+  const callDependencies: CallDependencies = {
+    ...dependencies,
     store: fairShare.store,
     fairShare,
     callQueue,
@@ -340,7 +341,7 @@ export async function openKernel(given: KernelParts): Promise<Kernel> {
     turns: new Turns(clock),
     knownCallers: createKnownCallers(),
     restoredCopy,
-    authenticator: notingUse(parts.authenticator, lastUse),
+    authenticator: notingUse(dependencies.authenticator, lastUse),
     clusterStatus,
     membership:
       leadership === null || readiness === null
@@ -353,10 +354,10 @@ export async function openKernel(given: KernelParts): Promise<Kernel> {
       leadership: leads,
       peers,
       clock,
-      log: parts.log,
+      log: dependencies.log,
       isMember: (id) => cluster?.view().nodes.some((node) => node.id === id) ?? false,
       newKey: () => madeUpKey(newId(clock.now())),
-      here: (forwarded) => callHere(kernel, callParts, forwarded),
+      here: (forwarded) => callHere(kernel, callDependencies, forwarded),
     });
   }
   return kernel;

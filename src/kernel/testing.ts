@@ -34,7 +34,7 @@ import type { TokenSealer } from "./declare/services.ts";
 import type { Slice } from "./declare/slice.ts";
 import { blobEncryptionOf } from "./encryption/current-key.ts";
 import { readEvents } from "./events/event-log.ts";
-import { type Kernel, type KernelParts, openKernel } from "./kernel.ts";
+import { type Kernel, type KernelDependencies, openKernel } from "./kernel.ts";
 import type { CallAnswer, CallRequest } from "./run/call.ts";
 import { distributionOf, migrationsOf } from "./tables.ts";
 
@@ -87,12 +87,12 @@ export interface TestKernelOptions {
   /** The way to other kernels on the same store. */
   readonly bus?: Bus;
   /** An embedding model, which the caller closes. Default: none. */
-  readonly embedder?: KernelParts["embedder"];
+  readonly embedder?: KernelDependencies["embedder"];
   /** Default: one that can call 127.0.0.1, and resolves no names. */
-  readonly outbound?: KernelParts["outbound"];
-  readonly kafka?: KernelParts["kafka"];
-  readonly mlflow?: KernelParts["mlflow"];
-  readonly mediaServer?: KernelParts["mediaServer"];
+  readonly outbound?: KernelDependencies["outbound"];
+  readonly kafka?: KernelDependencies["kafka"];
+  readonly mlflow?: KernelDependencies["mlflow"];
+  readonly mediaServer?: KernelDependencies["mediaServer"];
   /** Where models are downloaded from. Default: nowhere. */
   readonly modelHub?: string;
   /** Default: `http://school.test`. */
@@ -128,7 +128,7 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
   const languageModels = openTestModels(clock, join(folder, "models"), options.modelHub);
   const outbound =
     options.outbound ?? createOutbound({ networks: ["127.0.0.1"], addressesOf: async () => [] });
-  const parts: KernelParts = {
+  const dependencies: KernelDependencies = {
     languageModels,
     store,
     blobs,
@@ -153,7 +153,7 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
     heavyReader: null,
     ...(options.bus && { bus: options.bus }),
   };
-  const kernel = await openKernel(parts);
+  const kernel = await openKernel(dependencies);
   let requests = 0;
 
   const attempt = (token: string | null, operation: string, input: JsonObject, how: CallOptions = {}) =>

@@ -9,7 +9,7 @@ import { z } from "zod";
 import { minuteMs } from "#base/time-units.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import { failureOf } from "./failure.ts";
-import { type CommonOptions, openRun, type RunParts } from "./run.ts";
+import { type CommonOptions, openRun, type RunDependencies } from "./run.ts";
 import { keepSession } from "./sessions.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -22,7 +22,7 @@ const TokenResponse = z.union([
 
 /** Saves the session like `operation` would, which signs in with a password. Returns the exit status. */
 export async function signInByBrowser(
-  dependencies: RunParts,
+  dependencies: RunDependencies,
   operation: RegisteredOperation,
   options: CommonOptions,
 ): Promise<number> {

@@ -9,7 +9,7 @@ import { Readable, Writable } from "node:stream";
 import { after, before, describe, test } from "node:test";
 import { openTestTransport, type TestTransport } from "#api/http/test-transport.ts";
 import type { ComposedCommand } from "./composed-command.ts";
-import { type CliParts, runCli } from "./program.ts";
+import { type CliDependencies, runCli } from "./program.ts";
 
 let transport: TestTransport;
 let home: string;
@@ -67,7 +67,7 @@ const makeTwo: ComposedCommand = {
 
 async function lyceum(words: readonly string[], around: Around = {}): Promise<Outcome> {
   const [stdout, stderr] = [new Sink(), new Sink()];
-  const parts: CliParts = {
+  const dependencies: CliDependencies = {
     registry: transport.kernel.kernel.registry,
     version: "0.0.0-test",
     nodeCommands: [
@@ -93,7 +93,7 @@ async function lyceum(words: readonly string[], around: Around = {}): Promise<Ou
       now: () => 0,
     },
   };
-  const status = await runCli(parts, words);
+  const status = await runCli(dependencies, words);
   return { status, out: stdout.text, err: stderr.text };
 }
 

@@ -24,7 +24,7 @@ export interface Session {
   readonly position: string | null;
 }
 
-export interface ClientParts {
+export interface ClientDependencies {
   readonly fetch: typeof fetch;
   readonly wait: (durationMs: number) => Promise<void>;
   /** A signal that is aborted after `durationMs`. */
@@ -45,12 +45,12 @@ export interface CallResult {
 
 /** Calls `operation` and returns its result. Throws `CliFailure`. */
 export async function callOperation(
-  parts: ClientParts,
+  dependencies: ClientDependencies,
   session: Session,
   operation: RegisteredOperation,
   call: { readonly input: JsonObject; readonly idempotencyKey: string },
 ): Promise<CallResult> {
-  const response = await requestOperation(parts, session, operation, call);
+  const response = await requestOperation(dependencies, session, operation, call);
   const nodes = response.headers.get("lyceum-nodes");
   return {
     output: await bodyOf(response),
@@ -62,7 +62,7 @@ export async function callOperation(
 
 /** Calls `operation` and returns the response before its body has arrived. Throws `CliFailure`. */
 export async function requestOperation(
-  parts: ClientParts,
+  dependencies: ClientDependencies,
   session: Session,
   operation: RegisteredOperation,
   call: { readonly input: JsonObject; readonly idempotencyKey: string },
@@ -70,7 +70,7 @@ export async function requestOperation(
   const target = new URL(operation.path, session.servers.current);
   const headers: Record<string, string> = {
     accept: operation.kind === "stream" ? "text/event-stream" : "application/json",
-    ...sessionHeaders(session, parts.agent),
+    ...sessionHeaders(session, dependencies.agent),
   };
   const request: RequestInit = { method: operation.method, headers };
   if (operation.method === "GET") addQuery(target, call.input);
@@ -79,7 +79,7 @@ export async function requestOperation(
     headers["idempotency-key"] = call.idempotencyKey;
     request.body = JSON.stringify(call.input);
   }
-  const response = await send(parts, session.servers, `${target.pathname}${target.search}`, request);
+  const response = await send(dependencies, session.servers, `${target.pathname}${target.search}`, request);
   if (!response.ok) throw problemOf(response.status, await bodyOf(response));
   return response;
 }
@@ -98,18 +98,18 @@ export function sessionHeaders(session: Session, agent: string): Record<string, 
  * server, then the others, then starts again a little later.
  */
 export async function send(
-  parts: ClientParts,
+  dependencies: ClientDependencies,
   servers: Servers,
   path: string,
   request: RequestInit,
 ): Promise<Response> {
-  const giveUpAt = parts.now() + patienceMs;
+  const giveUpAt = dependencies.now() + patienceMs;
   for (let round = 1; ; round++) {
     let refused: Response | null = null;
     let failure: unknown = null;
     for (const _each of servers.all) {
       try {
-        const response = await sendOnce(parts, servers, path, request);
+        const response = await sendOnce(dependencies, servers, path, request);
         if (response.status !== 503) return response;
         await refused?.body?.cancel();
         refused = response;
@@ -119,20 +119,20 @@ export async function send(
       }
       servers.moveOn();
     }
-    if (round === roundsMax || parts.now() >= giveUpAt) {
+    if (round === roundsMax || dependencies.now() >= giveUpAt) {
       if (refused !== null) return refused;
       throw unreachable(servers, failure);
     }
     const seconds = Number(refused?.headers.get("retry-after") ?? 0);
     await refused?.body?.cancel();
     const hintMs = Number.isFinite(seconds) ? seconds * 1_000 : 0;
-    await parts.wait(Math.min(waitMsMax, Math.max(firstWaitMs * 2 ** (round - 1), hintMs)));
+    await dependencies.wait(Math.min(waitMsMax, Math.max(firstWaitMs * 2 ** (round - 1), hintMs)));
   }
 }
 
 /** A single attempt. If there are other servers, it stops waiting for one that stays silent. */
 async function sendOnce(
-  { fetch, timeLimit }: ClientParts,
+  { fetch, timeLimit }: ClientDependencies,
   servers: Servers,
   path: string,
   request: RequestInit,

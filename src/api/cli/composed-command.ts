@@ -13,7 +13,7 @@ import { CommandKeys } from "./command-keys.ts";
 import { usage } from "./failure.ts";
 import { showStream, viewFor } from "./live-view.ts";
 import { render } from "./render.ts";
-import { type CommonOptions, openRun, type Run, type RunParts } from "./run.ts";
+import { type CommonOptions, openRun, type Run, type RunDependencies } from "./run.ts";
 import { callOnce } from "./run-operation.ts";
 import { columnsOf, type Terminal } from "./terminal.ts";
 
@@ -61,7 +61,7 @@ export interface Hands {
 
 /** Adds `composed` to the group of its slice. */
 export function addComposed(
-  parts: RunParts & { readonly registry: Registry },
+  dependencies: RunDependencies & { readonly registry: Registry },
   group: Command,
   composed: ComposedCommand,
   onStatus: (status: number) => void,
@@ -79,23 +79,26 @@ export function addComposed(
     .action(async (...given: unknown[]) => {
       const operand = takes === undefined || given[0] === undefined ? undefined : [given[0]].flat().join(" ");
       const options = given[takes === undefined ? 0 : 1] as Record<string, unknown> & CommonOptions;
-      const run = await openRun(parts, options);
+      const run = await openRun(dependencies, options);
       const keys = new CommandKeys(run);
       onStatus(
-        await keys.during(() => composed.run(handsFor(parts, run, keys, options), { operand, options })),
+        await keys.during(() =>
+          composed.run(handsFor(dependencies, run, keys, options), { operand, options }),
+        ),
       );
     });
 }
 
 function handsFor(
-  parts: RunParts & { readonly registry: Registry },
+  dependencies: RunDependencies & { readonly registry: Registry },
   run: Run,
   keys: CommandKeys,
   options: Record<string, unknown> & CommonOptions,
 ): Hands {
-  const { terminal } = parts;
+  const { terminal } = dependencies;
   const { client, session, server } = run;
-  const named = (name: string) => present(parts.registry.byName(name), `there is an operation ${name}`);
+  const named = (name: string) =>
+    present(dependencies.registry.byName(name), `there is an operation ${name}`);
   const request = (name: string, input: JsonObject) =>
     requestOperation(client, session, named(name), { input, idempotencyKey: randomUUID() });
   return {

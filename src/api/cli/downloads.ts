@@ -10,7 +10,7 @@ import type { FileReference } from "#kernel/files/held-blobs.ts";
 import { send } from "./client.ts";
 import { CliFailure, failureOf, fileExit, kindOfStatus } from "./failure.ts";
 import { bytesText } from "./render.ts";
-import { progressBar, type TransferParts } from "./transfers.ts";
+import { progressBar, type TransferDependencies } from "./transfers.ts";
 
 export interface DownloadOptions {
   readonly file: FileReference & { readonly url: string };
@@ -22,19 +22,24 @@ export interface DownloadOptions {
 /**
  * Downloads a file and returns its path. The file only appears under its name when it's complete and its hash is right.
  */
-export async function downloadFile(parts: TransferParts, options: DownloadOptions): Promise<string> {
+export async function downloadFile(
+  dependencies: TransferDependencies,
+  options: DownloadOptions,
+): Promise<string> {
   const { file } = options;
   if (options.output === "-") {
-    await fetchInto(parts, file, 0, createHash("sha256"), () => parts.terminal.stdout, { end: false });
+    await fetchInto(dependencies, file, 0, createHash("sha256"), () => dependencies.terminal.stdout, {
+      end: false,
+    });
     return "-";
   }
   const target = await targetOf(options);
   // The name of the partial file includes the hash, so that only the same file is continued.
   const draft = `${target}.${file.sha256.slice(0, 16)}.part`;
-  const { servers } = parts.session;
+  const { servers } = dependencies.session;
   for (let left = servers.all.length; ; left--) {
     try {
-      await fetchDraft(parts, file, draft);
+      await fetchDraft(dependencies, file, draft);
       break;
     } catch (error) {
       const code = error instanceof CliFailure ? error.code : "";
@@ -53,17 +58,20 @@ export interface ArchiveOptions extends Pick<DownloadOptions, "output" | "force"
 }
 
 /** Downloads an archive and returns its path. It only appears under its name when it's complete. */
-export async function downloadArchive(parts: TransferParts, options: ArchiveOptions): Promise<string> {
+export async function downloadArchive(
+  dependencies: TransferDependencies,
+  options: ArchiveOptions,
+): Promise<string> {
   const { file } = options;
-  const headers = { "user-agent": parts.agent };
-  const response = await send(parts, parts.session.servers, file.url, { headers });
+  const headers = { "user-agent": dependencies.agent };
+  const response = await send(dependencies, dependencies.session.servers, file.url, { headers });
   if (!response.ok || response.body === null)
     throw failureOf(kindOfStatus(response.status), {
       code: "download_refused",
       message: `Couldn't download the archive (status ${response.status}).`,
     });
   const bytes = Number(response.headers.get("content-length"));
-  const bar = progressBar(parts, file.fileName, bytes);
+  const bar = progressBar(dependencies, file.fileName, bytes);
   let got = 0;
   const counted = new Transform({
     transform(chunk: Uint8Array, _encoding, next) {
@@ -81,7 +89,7 @@ export async function downloadArchive(parts: TransferParts, options: ArchiveOpti
   const isStdout = options.output === "-";
   const target = isStdout ? "-" : await targetOf(options);
   const draft = `${target}.part`;
-  const sink = isStdout ? parts.terminal.stdout : createWriteStream(draft, { flush: true });
+  const sink = isStdout ? dependencies.terminal.stdout : createWriteStream(draft, { flush: true });
   try {
     await pipeline(response.body, counted, sink, { end: !isStdout }).catch((error: Error) => {
       throw broken(error.message);
@@ -112,7 +120,7 @@ async function targetOf({ output, force, file }: ArchiveOptions): Promise<string
 
 /** Downloads the rest of a partial file. */
 async function fetchDraft(
-  parts: TransferParts,
+  dependencies: TransferDependencies,
   file: FileReference & { readonly url: string },
   draft: string,
 ): Promise<void> {
@@ -124,23 +132,23 @@ async function fetchDraft(
   }
   if (have > 0) for await (const chunk of createReadStream(draft)) hash.update(chunk as Uint8Array);
   const sink = (from: number) => createWriteStream(draft, { flags: from > 0 ? "a" : "w", flush: true });
-  await fetchInto(parts, file, have, hash, sink, { end: true });
+  await fetchInto(dependencies, file, have, hash, sink, { end: true });
 }
 
 async function fetchInto(
-  parts: TransferParts,
+  dependencies: TransferDependencies,
   file: FileReference & { readonly url: string },
   have: number,
   hash: ReturnType<typeof createHash>,
   sink: (from: number) => NodeJS.WritableStream,
   { end }: { readonly end: boolean },
 ): Promise<void> {
-  const bar = progressBar(parts, file.fileName, file.bytes);
+  const bar = progressBar(dependencies, file.fileName, file.bytes);
   let got = have;
   try {
     if (got < file.bytes || have === 0) {
-      const headers = { "user-agent": parts.agent, ...(got > 0 ? { range: `bytes=${got}-` } : {}) };
-      const response = await send(parts, parts.session.servers, file.url, { headers });
+      const headers = { "user-agent": dependencies.agent, ...(got > 0 ? { range: `bytes=${got}-` } : {}) };
+      const response = await send(dependencies, dependencies.session.servers, file.url, { headers });
       if (!response.ok || response.body === null || (got > 0 && response.status !== 206))
         throw failureOf(kindOfStatus(response.status), {
           code: "download_refused",

@@ -7,17 +7,17 @@ import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import { readInstants } from "#kernel/run/typed-instants.ts";
 import { CliFailure, failureOf, fileExit, usage } from "./failure.ts";
 import { type Flag, readJson, readValue } from "./flags.ts";
-import type { CommonOptions, RunParts } from "./run.ts";
+import type { CommonOptions, RunDependencies } from "./run.ts";
 import { askSecrets, readAll, type Terminal } from "./terminal.ts";
 
 /** The input: first the JSON document, then the options, then the passwords. */
 export async function gatherInput(
-  parts: RunParts,
+  dependencies: RunDependencies,
   operation: RegisteredOperation,
   flags: readonly Flag[],
   options: Record<string, unknown> & CommonOptions,
 ): Promise<JsonObject> {
-  const { terminal } = parts;
+  const { terminal } = dependencies;
   const input = options.input === undefined ? {} : await readInput(terminal, options.input);
   for (const flag of flags) {
     const given = options[optionName(flag.name)];

@@ -11,7 +11,7 @@ import { addComposed, type ComposedCommand } from "./composed-command.ts";
 import { CliFailure, usageExit } from "./failure.ts";
 import { type Flag, flagsOf, helpOf, placeholderOf } from "./flags.ts";
 import { isPaged } from "./pages.ts";
-import { type CommonOptions, type RunParts, useProfile } from "./run.ts";
+import { type CommonOptions, type RunDependencies, useProfile } from "./run.ts";
 import { runOperation } from "./run-operation.ts";
 import { watchOf } from "./waiting.ts";
 
@@ -34,7 +34,7 @@ export interface NodeCommand {
   readonly summary: string;
 }
 
-export interface CliParts extends RunParts {
+export interface CliDependencies extends RunDependencies {
   readonly version: string;
   /** Only for help and completion. The caller runs them. */
   readonly nodeCommands: readonly NodeCommand[];
@@ -42,12 +42,12 @@ export interface CliParts extends RunParts {
 }
 
 /** Runs a command line, without the program's name. Returns the exit status. */
-export async function runCli(parts: CliParts, words: readonly string[]): Promise<number> {
-  const { stderr, stdout } = parts.terminal;
+export async function runCli(dependencies: CliDependencies, words: readonly string[]): Promise<number> {
+  const { stderr, stdout } = dependencies.terminal;
   const wantsJson = words.includes("--json");
   let status = 0;
   try {
-    const program = buildProgram(parts, words, (given) => {
+    const program = buildProgram(dependencies, words, (given) => {
       status = given;
     });
     await program.parseAsync([...words], { from: "user" });
@@ -86,13 +86,13 @@ function operationCommands(registry: Registry): readonly RegisteredOperation[] {
 }
 
 function buildProgram(
-  parts: CliParts,
+  dependencies: CliDependencies,
   words: readonly string[],
   onStatus: (status: number) => void,
 ): Command {
   const program = new Command("lyceum")
     .description("Courses, materials, assignments and questions from the command line.")
-    .version(parts.version)
+    .version(dependencies.version)
     // Commands can have their own --version, such as the version of a course.
     .enablePositionalOptions()
     // Every command has options, so the help doesn't mention it each time.
@@ -100,26 +100,26 @@ function buildProgram(
     .showHelpAfterError("(add --help for help)")
     .exitOverride()
     .configureOutput({
-      writeOut: (text) => void parts.terminal.stdout.write(text),
-      writeErr: (text) => void parts.terminal.stderr.write(text),
+      writeOut: (text) => void dependencies.terminal.stdout.write(text),
+      writeErr: (text) => void dependencies.terminal.stderr.write(text),
     });
   const groups = new Map<string, Command>();
-  for (const slice of parts.registry.slices)
+  for (const slice of dependencies.registry.slices)
     groups.set(slice.name, program.command(slice.name).description(slice.summary));
-  for (const operation of operationCommands(parts.registry)) {
+  for (const operation of operationCommands(dependencies.registry)) {
     const [group, name] = operation.cliCommand;
     const parent = groups.get(group);
     // Adding all of them takes a tenth of a second, and only completion needs that.
     const isNeeded = words.includes(group) || words.includes("completion");
-    if (parent !== undefined && isNeeded) addOperation(parts, parent, { name, operation, onStatus });
+    if (parent !== undefined && isNeeded) addOperation(dependencies, parent, { name, operation, onStatus });
   }
-  for (const composed of parts.composedCommands) {
+  for (const composed of dependencies.composedCommands) {
     const group = composed.words.length === 1 ? program : groups.get(composed.words[0]);
-    if (group !== undefined) addComposed(parts, group, composed, onStatus);
+    if (group !== undefined) addComposed(dependencies, group, composed, onStatus);
   }
   for (const [alias, name] of Object.entries(aliases)) {
-    const operation = parts.registry.byName(name);
-    if (operation !== undefined) addOperation(parts, program, { name: alias, operation, onStatus });
+    const operation = dependencies.registry.byName(name);
+    if (operation !== undefined) addOperation(dependencies, program, { name: alias, operation, onStatus });
   }
   program
     .command("use")
@@ -129,19 +129,19 @@ function buildProgram(
     .argument("[profile]", "the name of the profile")
     .option("--server <address>", "create the profile for this server")
     .action((name: string | undefined, options: { server?: string }) =>
-      useProfile(parts, name, options.server),
+      useProfile(dependencies, name, options.server),
     );
   program
     .command("completion")
     .description("Prints a script that adds tab completion to your shell.")
     .addArgument(program.createArgument("<shell>", "your shell").choices([...shells]))
     .action((shell: (typeof shells)[number]) => {
-      parts.terminal.stdout.write(completionScript(shell, program, parts.nodeCommands));
+      dependencies.terminal.stdout.write(completionScript(shell, program, dependencies.nodeCommands));
     })
     .addHelpText("after", "\nFor example, add this to ~/.bashrc:\n  source <(lyceum completion bash)\n");
-  program.addHelpText("after", nodeHelp(parts.nodeCommands));
+  program.addHelpText("after", nodeHelp(dependencies.nodeCommands));
   for (const [name, group] of groups) {
-    const own = parts.nodeCommands.filter((each) => each.name.startsWith(`${name} `));
+    const own = dependencies.nodeCommands.filter((each) => each.name.startsWith(`${name} `));
     group.addHelpText("after", nodeHelp(own));
   }
   return program;
@@ -158,7 +158,11 @@ interface Added {
   readonly onStatus: (status: number) => void;
 }
 
-function addOperation(parts: CliParts, parent: Command, { name, operation, onStatus }: Added): void {
+function addOperation(
+  dependencies: CliDependencies,
+  parent: Command,
+  { name, operation, onStatus }: Added,
+): void {
   const wordsField = groupWords[operation.name];
   const flags = flagsOf(operation).map((flag) =>
     flag.field === wordsField ? { ...flag, required: false } : flag,
@@ -203,7 +207,7 @@ function addOperation(parts: CliParts, parent: Command, { name, operation, onSta
   if (canUseBrowser)
     command.option("--browser", "sign in through your browser, with single sign-on or a passkey");
   if (isPaged(operation)) command.option("--all", "get all pages in one result");
-  if (watchOf(parts.registry, operation) !== null)
+  if (watchOf(dependencies.registry, operation) !== null)
     command.option("--wait", "wait until the work in the background is done or needs a decision");
   if (operation.kind !== "read")
     command.option("--idempotency-key <key>", "with the same key, this is never done twice");
@@ -214,8 +218,8 @@ function addOperation(parts: CliParts, parent: Command, { name, operation, onSta
       ...(options as Record<string, unknown> & CommonOptions),
       ...(wordsField === undefined || text === "" ? {} : { [wordsField]: text }),
     };
-    if (canUseBrowser && all.browser === true) onStatus(await signInByBrowser(parts, operation, all));
-    else onStatus(await runOperation(parts, operation, flags, all));
+    if (canUseBrowser && all.browser === true) onStatus(await signInByBrowser(dependencies, operation, all));
+    else onStatus(await runOperation(dependencies, operation, flags, all));
   });
   const examples = examplesOf(operation, flags, parent.parent === null ? name : `${operation.slice} ${name}`);
   if (examples !== "") command.addHelpText("after", examples);

@@ -21,7 +21,7 @@ import { showStream, viewFor } from "./live-view.ts";
 import { oneField } from "./one-field.ts";
 import { moreHint, nextCursorOf, withAllPages } from "./pages.ts";
 import { render } from "./render.ts";
-import { type CommonOptions, openRun, type Run, type RunParts } from "./run.ts";
+import { type CommonOptions, openRun, type Run, type RunDependencies } from "./run.ts";
 import { saveAll } from "./save-files.ts";
 import { keepSession, recallDevice, withSecondStep } from "./sessions.ts";
 import { spool } from "./standard-input.ts";
@@ -31,27 +31,27 @@ import { hasFailed, waitFor, watchOf } from "./waiting.ts";
 
 /** Runs a command. Returns the exit status. */
 export async function runOperation(
-  parts: RunParts,
+  dependencies: RunDependencies,
   operation: RegisteredOperation,
   flags: readonly Flag[],
   options: Record<string, unknown> & CommonOptions,
 ): Promise<number> {
-  const { terminal } = parts;
-  const run = await openRun(parts, options, operation.name);
-  const input = await gatherInput(parts, operation, flags, options);
-  recallDevice(parts, run, operation, input);
+  const { terminal } = dependencies;
+  const run = await openRun(dependencies, options, operation.name);
+  const input = await gatherInput(dependencies, operation, flags, options);
+  recallDevice(dependencies, run, operation, input);
   await checkInput(operation, input, options);
   if (operation.kind === "stream") {
     const idempotencyKey = options.idempotencyKey ?? randomUUID();
     const response = await requestOperation(run.client, run.session, operation, { input, idempotencyKey });
     const position = await showStream(terminal, response, viewFor(terminal, options));
-    await keepSession(parts, run, operation, { output: null, position, nodes: null });
+    await keepSession(dependencies, run, operation, { output: null, position, nodes: null });
     return 0;
   }
   if (options.uploadId !== undefined) input.uploadId = options.uploadId;
   const keys = new CommandKeys(run, options.idempotencyKey);
   try {
-    return await keys.during(() => callAndShow(parts, run, operation, { input, keys, options }));
+    return await keys.during(() => callAndShow(dependencies, run, operation, { input, keys, options }));
   } catch (error) {
     if (
       !(error instanceof CliFailure) ||
@@ -71,21 +71,21 @@ interface Asked {
 }
 
 async function callAndShow(
-  parts: RunParts,
+  dependencies: RunDependencies,
   run: Run,
   operation: RegisteredOperation,
   asked: Asked,
 ): Promise<number> {
-  const { terminal } = parts;
+  const { terminal } = dependencies;
   const { input, options } = asked;
-  const result = await callWithStandardInput(parts, run, operation, asked);
+  const result = await callWithStandardInput(dependencies, run, operation, asked);
   const answer = await keepSession(
-    parts,
+    dependencies,
     run,
     operation,
-    await withSecondStep(parts, run, operation, result),
+    await withSecondStep(dependencies, run, operation, result),
   );
-  const output = await withWhatFollows(parts, run, operation, { input, answer, options });
+  const output = await withWhatFollows(dependencies, run, operation, { input, answer, options });
   // Errors after an upload are about the file.
   const kind = operation.accepts === "blob" ? "invalid_input" : "failed_precondition";
   const status = options.wait === true && hasFailed(output) ? failureTable[kind].exit : 0;
@@ -146,7 +146,7 @@ export function callOnce(run: Run, keys: CommandKeys, request: Request): Promise
 
 /** The same, where the file can be `-`. */
 async function callWithStandardInput(
-  { terminal }: RunParts,
+  { terminal }: RunDependencies,
   run: Run,
   operation: RegisteredOperation,
   { input, keys, options }: Asked,
@@ -165,7 +165,7 @@ async function callWithStandardInput(
 
 /** Gets the other pages, or waits for the work to finish, if asked to. */
 async function withWhatFollows(
-  parts: RunParts,
+  dependencies: RunDependencies,
   { client, session }: Run,
   operation: RegisteredOperation,
   given: { readonly input: JsonObject; readonly answer: JsonValue; readonly options: CommonOptions },
@@ -174,9 +174,9 @@ async function withWhatFollows(
   const ask = async (read: RegisteredOperation, asked: JsonObject) =>
     (await callOperation(client, session, read, { input: asked, idempotencyKey: "" })).output;
   if (options.all === true) return withAllPages(answer, (cursor) => ask(operation, { ...input, cursor }));
-  const watch = options.wait === true ? watchOf(parts.registry, operation) : null;
+  const watch = options.wait === true ? watchOf(dependencies.registry, operation) : null;
   if (watch === null) return answer;
-  return waitFor(answer, (output) => ask(watch.read, watch.inputOf(output)), parts.terminal.wait);
+  return waitFor(answer, (output) => ask(watch.read, watch.inputOf(output)), dependencies.terminal.wait);
 }
 
 /**

@@ -3,14 +3,14 @@ import { resolve } from "node:path";
 import type { JsonValue } from "#base/json.ts";
 import type { RegisteredOperation, Registry } from "#kernel/run/registry.ts";
 import { trustAuthority } from "./certificates.ts";
-import type { ClientParts, Session } from "./client.ts";
+import type { ClientDependencies, Session } from "./client.ts";
 import { usage } from "./failure.ts";
 import { configFolder, defaultServer, openProfiles, type Profile, type Profiles } from "./profiles.ts";
 import { createServers } from "./servers.ts";
 import type { Terminal } from "./terminal.ts";
-import type { TransferParts } from "./transfers.ts";
+import type { TransferDependencies } from "./transfers.ts";
 
-export interface RunParts {
+export interface RunDependencies {
   readonly registry: Registry;
   readonly terminal: Terminal;
   readonly fetch: typeof fetch;
@@ -59,18 +59,22 @@ export interface Run {
   /** The path of the certificate authority for this server, or null. */
   readonly ca: string | null;
   readonly session: Session;
-  readonly client: ClientParts;
-  readonly transfer: TransferParts;
+  readonly client: ClientDependencies;
+  readonly transfer: TransferDependencies;
 }
 
 /**
  * The profile and server from `options`, ready to use. New profiles are only created by signing in or with a server.
  * Otherwise, an unknown name is a mistake. Operations for people without a session don't send an old one.
  */
-export async function openRun(parts: RunParts, options: CommonOptions, operation = ""): Promise<Run> {
-  const makesProfile = parts.sessions.opens.includes(operation);
-  const isAnonymous = parts.sessions.anonymous.includes(operation);
-  const { environment, wait, timeLimit, now } = parts.terminal;
+export async function openRun(
+  dependencies: RunDependencies,
+  options: CommonOptions,
+  operation = "",
+): Promise<Run> {
+  const makesProfile = dependencies.sessions.opens.includes(operation);
+  const isAnonymous = dependencies.sessions.anonymous.includes(operation);
+  const { environment, wait, timeLimit, now } = dependencies.terminal;
   const folder = configFolder(environment);
   const profiles = await openProfiles(folder);
   const profileName = options.profile ?? environment.LYCEUM_PROFILE ?? profiles.current;
@@ -91,10 +95,16 @@ export async function openRun(parts: RunParts, options: CommonOptions, operation
     token: isAnonymous ? null : (environment.LYCEUM_TOKEN ?? own?.token ?? null),
     position: isAnonymous ? null : (own?.position ?? null),
   };
-  const client: ClientParts = { fetch: parts.fetch, wait, timeLimit, now, agent: parts.agent };
+  const client: ClientDependencies = {
+    fetch: dependencies.fetch,
+    wait,
+    timeLimit,
+    now,
+    agent: dependencies.agent,
+  };
   const transfer = {
     ...client,
-    terminal: parts.terminal,
+    terminal: dependencies.terminal,
     session,
     folder,
     quiet: options.quiet === true || options.json === true,
@@ -104,11 +114,11 @@ export async function openRun(parts: RunParts, options: CommonOptions, operation
 
 /** Lists the profiles, or chooses one. */
 export async function useProfile(
-  parts: RunParts,
+  dependencies: RunDependencies,
   name: string | undefined,
   server: string | undefined,
 ): Promise<void> {
-  const { terminal } = parts;
+  const { terminal } = dependencies;
   const profiles = await openProfiles(configFolder(terminal.environment));
   const { LYCEUM_PROFILE: inShell } = terminal.environment;
   if (name === undefined) {

@@ -6,11 +6,11 @@ import { cleanFileName } from "#engines/blobs/file-name.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import { downloadFile } from "./downloads.ts";
 import { usage } from "./failure.ts";
-import type { TransferParts } from "./transfers.ts";
+import type { TransferDependencies } from "./transfers.ts";
 
 /** Saves all files of a result in `folder`, with a folder for each key of the result's map. */
 export async function saveAll(
-  transfer: TransferParts,
+  transfer: TransferDependencies,
   output: JsonValue,
   folder: string,
   force: boolean,

@@ -6,13 +6,13 @@ import { latestPosition } from "#kernel/run/position.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import { type CallResult, callOperation } from "./client.ts";
 import { CliFailure } from "./failure.ts";
-import type { Run, RunParts } from "./run.ts";
+import type { Run, RunDependencies } from "./run.ts";
 import { sisters } from "./servers.ts";
 import { askSecrets } from "./terminal.ts";
 
 /** Tells the server that this device has signed in before. */
 export function recallDevice(
-  { sessions }: RunParts,
+  { sessions }: RunDependencies,
   { profiles, profileName, server }: Run,
   operation: RegisteredOperation,
   input: JsonObject,
@@ -25,19 +25,19 @@ export function recallDevice(
 
 /** Asks for the code if sign-in has a second step. */
 export async function withSecondStep(
-  parts: RunParts,
+  dependencies: RunDependencies,
   { client, session }: Run,
   operation: RegisteredOperation,
   result: CallResult,
 ): Promise<CallResult> {
-  const { completes, opens } = parts.sessions;
+  const { completes, opens } = dependencies.sessions;
   const { output } = result;
-  const completing = completes === undefined ? undefined : parts.registry.byName(completes.operation);
+  const completing = completes === undefined ? undefined : dependencies.registry.byName(completes.operation);
   if (completes === undefined || completing === undefined || !opens.includes(operation.name)) return result;
   if (output === null || typeof output !== "object" || Array.isArray(output)) return result;
   const challenge = output[completes.challenge];
   if (typeof challenge !== "string") return result;
-  const [code = ""] = await askSecrets(parts.terminal, [
+  const [code = ""] = await askSecrets(dependencies.terminal, [
     "Code from your authenticator app, or a recovery code",
   ]);
   return callOperation(client, session, completing, {
@@ -48,7 +48,7 @@ export async function withSecondStep(
 
 /** Saves the new token and position. Returns the output without the token. */
 export async function keepSession(
-  parts: RunParts,
+  dependencies: RunDependencies,
   run: Run,
   operation: RegisteredOperation,
   result: CallResult,
@@ -57,8 +57,8 @@ export async function keepSession(
   const kept = profiles.get(profileName);
   const ours = kept !== null && kept.server === server ? kept : null;
   const position = latestPosition(result.position, ours?.position ?? null);
-  const opens = parts.sessions.opens.includes(operation.name);
-  const ends = parts.sessions.ends.includes(operation.name);
+  const opens = dependencies.sessions.opens.includes(operation.name);
+  const ends = dependencies.sessions.ends.includes(operation.name);
   const { output } = result;
   if (
     opens &&
@@ -70,7 +70,7 @@ export async function keepSession(
   ) {
     const { token, deviceToken: given, ...rest } = output;
     const deviceToken = typeof given === "string" && given !== "" ? given : ours?.deviceToken;
-    const others = await otherNodes(parts, run);
+    const others = await otherNodes(dependencies, run);
     await profiles.keep(
       profileName,
       {
@@ -98,8 +98,11 @@ export async function keepSession(
 }
 
 /** The addresses of the school's other nodes, for when this one is down. */
-async function otherNodes(parts: RunParts, { client, server, session }: Run): Promise<readonly string[]> {
-  const { operation, addressesIn } = parts.nodes;
+async function otherNodes(
+  dependencies: RunDependencies,
+  { client, server, session }: Run,
+): Promise<readonly string[]> {
+  const { operation, addressesIn } = dependencies.nodes;
   const known = session.servers.all.filter((each) => each !== server);
   if (operation === null) return known;
   try {

@@ -8,7 +8,7 @@ import { problemOf, sessionHeaders } from "./client.ts";
 import { CliFailure, failureOf, fileExit } from "./failure.ts";
 import { readJson } from "./flags.ts";
 import { writePrivately } from "./profiles.ts";
-import { type Progress, progressBar, type TransferParts } from "./transfers.ts";
+import { type Progress, progressBar, type TransferDependencies } from "./transfers.ts";
 
 const uploadsPath = "/api/v1/uploads";
 
@@ -21,11 +21,11 @@ const uploadChunkBytes = 16 * 1024 * 1024;
  * Uploads the file at `path` and returns the upload's id. Continues an earlier upload if its node responds. Otherwise,
  * starts again on another one.
  */
-export async function uploadFile(parts: TransferParts, path: string): Promise<string> {
-  const { servers } = parts.session;
+export async function uploadFile(dependencies: TransferDependencies, path: string): Promise<string> {
+  const { servers } = dependencies.session;
   for (let left = servers.all.length; ; left--) {
     try {
-      return await uploadTo(parts, path);
+      return await uploadTo(dependencies, path);
     } catch (error) {
       const isBroken = error instanceof CliFailure && error.code === "upload_broken";
       if (!isBroken || left <= 1) throw error;
@@ -34,7 +34,7 @@ export async function uploadFile(parts: TransferParts, path: string): Promise<st
   }
 }
 
-async function uploadTo(parts: TransferParts, path: string): Promise<string> {
+async function uploadTo(dependencies: TransferDependencies, path: string): Promise<string> {
   const facts = await stat(path).catch((error: Error) => {
     throw new CliFailure(`Can't read ${path}: ${error.message}.`, {
       exitStatus: fileExit,
@@ -44,13 +44,13 @@ async function uploadTo(parts: TransferParts, path: string): Promise<string> {
   if (!facts.isFile())
     throw new CliFailure(`${path} is not a file.`, { exitStatus: fileExit, code: "file_unreadable" });
   const mark = createHash("sha256")
-    .update([parts.session.servers.current, resolve(path), facts.size, facts.mtimeMs].join("\n"))
+    .update([dependencies.session.servers.current, resolve(path), facts.size, facts.mtimeMs].join("\n"))
     .digest("hex");
-  const remembered = await openRemembered(join(parts.folder, "uploads.json"));
-  const bar = progressBar(parts, basename(path), facts.size);
+  const remembered = await openRemembered(join(dependencies.folder, "uploads.json"));
+  const bar = progressBar(dependencies, basename(path), facts.size);
   try {
     const url = await runUpload(
-      parts,
+      dependencies,
       { path, bytes: facts.size, resumeAt: remembered.get(mark) },
       bar,
       (made) => remembered.set(mark, made),
@@ -62,13 +62,16 @@ async function uploadTo(parts: TransferParts, path: string): Promise<string> {
 }
 
 /** Forgets an upload, because its command is done. */
-export async function forgetUpload(parts: Pick<TransferParts, "folder">, uploadId: string): Promise<void> {
-  const remembered = await openRemembered(join(parts.folder, "uploads.json"));
+export async function forgetUpload(
+  dependencies: Pick<TransferDependencies, "folder">,
+  uploadId: string,
+): Promise<void> {
+  const remembered = await openRemembered(join(dependencies.folder, "uploads.json"));
   await remembered.remove(uploadId);
 }
 
 async function runUpload(
-  parts: TransferParts,
+  dependencies: TransferDependencies,
   file: { readonly path: string; readonly bytes: number; readonly resumeAt: string | null },
   bar: Progress,
   onUrl: (url: string) => Promise<void>,
@@ -77,9 +80,9 @@ async function runUpload(
   return new Promise((done, failed) => {
     let kept = Promise.resolve();
     const upload = new Upload(createReadStream(file.path) as never, {
-      endpoint: new URL(uploadsPath, parts.session.servers.current).href,
+      endpoint: new URL(uploadsPath, dependencies.session.servers.current).href,
       ...(file.resumeAt === null ? {} : { uploadUrl: file.resumeAt }),
-      headers: sessionHeaders(parts.session, parts.agent),
+      headers: sessionHeaders(dependencies.session, dependencies.agent),
       metadata: { filename: basename(file.path) },
       uploadSize: file.bytes,
       chunkSize: uploadChunkBytes,

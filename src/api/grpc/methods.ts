@@ -17,7 +17,7 @@ import { connectErrorOf } from "./failures.ts";
 import { callWithUpload, type UploadPart } from "./uploads.ts";
 import { packageName, type WireMethod } from "./wire-model.ts";
 
-export interface MethodParts {
+export interface MethodDependencies {
   readonly kernel: Kernel;
   readonly contract: GrpcContract;
   readonly log: Log;
@@ -31,12 +31,14 @@ type Implementation = (message: never, context: HandlerContext) => unknown;
 type PartMessage = { readonly part: { readonly case: string | undefined; readonly value?: unknown } };
 
 /** The implementations of all services, by service and method. */
-export function createMethods(parts: MethodParts): ReadonlyMap<string, Record<string, Implementation>> {
-  const codec = createCodec(parts.contract.linked);
+export function createMethods(
+  dependencies: MethodDependencies,
+): ReadonlyMap<string, Record<string, Implementation>> {
+  const codec = createCodec(dependencies.contract.linked);
   return new Map(
-    parts.contract.wire.services.map((service) => {
+    dependencies.contract.wire.services.map((service) => {
       const descriptor = present(
-        parts.contract.linked.getService(`${packageName}.${service.name}`),
+        dependencies.contract.linked.getService(`${packageName}.${service.name}`),
         service.name,
       );
       const methods = service.methods.map((method) => {
@@ -44,55 +46,60 @@ export function createMethods(parts: MethodParts): ReadonlyMap<string, Record<st
           descriptor.methods.find(({ name }) => name === method.name),
           method.name,
         ).localName;
-        return [property, implement(parts, codec, method)] as const;
+        return [property, implement(dependencies, codec, method)] as const;
       });
       return [service.name, Object.fromEntries(methods)];
     }),
   );
 }
 
-function implement(parts: MethodParts, codec: Codec, method: WireMethod): Implementation {
+function implement(dependencies: MethodDependencies, codec: Codec, method: WireMethod): Implementation {
   switch (method.shape) {
     case "unary":
-      return (message: MessageValue, context) => unary(parts, codec, method, message, context);
+      return (message: MessageValue, context) => unary(dependencies, codec, method, message, context);
     case "upload":
       return (messages: AsyncIterable<PartMessage>, context) =>
-        upload(parts, codec, method, messages, context);
+        upload(dependencies, codec, method, messages, context);
     case "stream":
       return (message: MessageValue, context) =>
-        streamed(parts, method, context, streamChunks(parts, codec, method, message, context));
+        streamed(dependencies, method, context, streamChunks(dependencies, codec, method, message, context));
     case "download":
       return (message: MessageValue, context) =>
-        streamed(parts, method, context, download(parts, codec, method, message, context));
+        streamed(dependencies, method, context, download(dependencies, codec, method, message, context));
     case "archive":
       return (message: MessageValue, context) =>
-        streamed(parts, method, context, archive(parts, codec, method, message, context));
+        streamed(dependencies, method, context, archive(dependencies, codec, method, message, context));
     case "answer with files":
       return (message: MessageValue, context) =>
-        streamed(parts, method, context, answerWithFiles(parts, codec, method, message, context));
+        streamed(
+          dependencies,
+          method,
+          context,
+          answerWithFiles(dependencies, codec, method, message, context),
+        );
   }
 }
 
 function unary(
-  parts: MethodParts,
+  dependencies: MethodDependencies,
   codec: Codec,
   method: WireMethod,
   message: MessageValue,
   context: HandlerContext,
 ) {
-  return guarded(parts, method, context, async () => {
+  return guarded(dependencies, method, context, async () => {
     const input = codec.decode(method.input, message);
-    const answer = await parts.kernel.call({
-      ...frameOf(parts, context),
+    const answer = await dependencies.kernel.call({
+      ...frameOf(dependencies, context),
       operation: method.operation,
       input,
     });
-    return tell({ store: parts.kernel.store, codec }, method, answer, context);
+    return tell({ store: dependencies.kernel.store, codec }, method, answer, context);
   });
 }
 
 function upload(
-  parts: MethodParts,
+  dependencies: MethodDependencies,
   codec: Codec,
   method: WireMethod,
   messages: AsyncIterable<PartMessage>,
@@ -103,10 +110,15 @@ function upload(
   const read = noting(messages, (error) => {
     unreadable = error;
   });
-  return guarded(parts, method, context, async () => {
-    const request = { ...frameOf(parts, context), operation: method.operation };
-    const answer = await callWithUpload(parts.kernel, request, uploadParts(codec, method, read), parts.clock);
-    return tell({ store: parts.kernel.store, codec }, method, answer, context);
+  return guarded(dependencies, method, context, async () => {
+    const request = { ...frameOf(dependencies, context), operation: method.operation };
+    const answer = await callWithUpload(
+      dependencies.kernel,
+      request,
+      uploadParts(codec, method, read),
+      dependencies.clock,
+    );
+    return tell({ store: dependencies.kernel.store, codec }, method, answer, context);
   }).catch((error: unknown) => {
     throw unreadable ?? error;
   });
@@ -136,74 +148,80 @@ async function* uploadParts(
 }
 
 async function* streamChunks(
-  parts: MethodParts,
+  dependencies: MethodDependencies,
   codec: Codec,
   method: WireMethod,
   message: MessageValue,
   context: HandlerContext,
 ) {
   const input = codec.decode(method.input, message);
-  const answer = await parts.kernel.stream({
-    ...frameOf(parts, context),
+  const answer = await dependencies.kernel.stream({
+    ...frameOf(dependencies, context),
     operation: method.operation,
     input,
   });
   for await (const chunk of answer.chunks) yield codec.encode(method.output, chunk);
-  const told = answerMetadata({ position: answer.position(), replayed: false }, parts.kernel.store);
+  const told = answerMetadata({ position: answer.position(), replayed: false }, dependencies.kernel.store);
   for (const [name, value] of Object.entries(told)) context.responseTrailer.set(name, value);
 }
 
 async function* download(
-  parts: MethodParts,
+  dependencies: MethodDependencies,
   codec: Codec,
   method: WireMethod,
   message: MessageValue,
   context: HandlerContext,
 ) {
   const { offset = 0, ...input } = codec.decode(method.input, message);
-  const request = { ...frameOf(parts, context), operation: method.operation, input };
-  using _counted = await countDownload(parts.kernel, "file", request);
-  const answer = await parts.kernel.call(request);
+  const request = { ...frameOf(dependencies, context), operation: method.operation, input };
+  using _counted = await countDownload(dependencies.kernel, "file", request);
+  const answer = await dependencies.kernel.call(request);
   const file = answer.output as { readonly sha256: string; readonly bytes: number };
-  const chunks = chunksOfBlob(parts.kernel.services.blobs, file, Number(offset));
+  const chunks = chunksOfBlob(dependencies.kernel.services.blobs, file, Number(offset));
   yield {
-    part: { case: "file", value: tell({ store: parts.kernel.store, codec }, method, answer, context) },
+    part: { case: "file", value: tell({ store: dependencies.kernel.store, codec }, method, answer, context) },
   };
   for await (const chunk of chunks) yield { part: { case: "chunk", value: chunk } };
 }
 
 async function* archive(
-  parts: MethodParts,
+  dependencies: MethodDependencies,
   codec: Codec,
   method: WireMethod,
   message: MessageValue,
   context: HandlerContext,
 ) {
   const input = codec.decode(method.input, message);
-  const request = { ...frameOf(parts, context), operation: method.operation, input };
-  using _counted = await countDownload(parts.kernel, "archive", request);
-  const answer = await parts.kernel.call(request);
+  const request = { ...frameOf(dependencies, context), operation: method.operation, input };
+  using _counted = await countDownload(dependencies.kernel, "archive", request);
+  const answer = await dependencies.kernel.call(request);
   yield {
-    part: { case: "archive", value: tell({ store: parts.kernel.store, codec }, method, answer, context) },
+    part: {
+      case: "archive",
+      value: tell({ store: dependencies.kernel.store, codec }, method, answer, context),
+    },
   };
   const { entries } = answer.output as unknown as Archive;
-  for await (const chunk of chunksOf(zipStream(parts.kernel.services.blobs, entries).stream))
+  for await (const chunk of chunksOf(zipStream(dependencies.kernel.services.blobs, entries).stream))
     yield { part: { case: "chunk", value: chunk } };
 }
 
 async function* answerWithFiles(
-  parts: MethodParts,
+  dependencies: MethodDependencies,
   codec: Codec,
   method: WireMethod,
   message: MessageValue,
   context: HandlerContext,
 ) {
   const { withoutFiles, ...input } = codec.decode(method.input, message);
-  const request = { ...frameOf(parts, context), operation: method.operation, input };
-  using _counted = withoutFiles === true ? null : await countDownload(parts.kernel, "file", request);
-  const answer = await parts.kernel.call(request);
+  const request = { ...frameOf(dependencies, context), operation: method.operation, input };
+  using _counted = withoutFiles === true ? null : await countDownload(dependencies.kernel, "file", request);
+  const answer = await dependencies.kernel.call(request);
   yield {
-    part: { case: "answer", value: tell({ store: parts.kernel.store, codec }, method, answer, context) },
+    part: {
+      case: "answer",
+      value: tell({ store: dependencies.kernel.store, codec }, method, answer, context),
+    },
   };
   if (withoutFiles === true) return;
   for (const { path, key, sha256, bytes } of filesIn(answer.output)) {
@@ -213,25 +231,26 @@ async function* answerWithFiles(
       offset += data.length;
       return { part: { case: "chunk", value } };
     };
-    for await (const data of chunksOfBlob(parts.kernel.services.blobs, { sha256, bytes }, 0))
+    for await (const data of chunksOfBlob(dependencies.kernel.services.blobs, { sha256, bytes }, 0))
       yield chunkOf(data);
     if (bytes === 0) yield chunkOf(new Uint8Array());
   }
 }
 
 /** Each call passes here once, so this is where it's counted. */
-function frameOf(parts: MethodParts, context: HandlerContext) {
-  const caller = { address: parts.addressOf(context), requestId: requestIdOf(parts, context) };
-  const frame = callFrame(context.requestHeader, caller, parts.kernel.store);
-  parts.countCall(frame);
+function frameOf(dependencies: MethodDependencies, context: HandlerContext) {
+  const caller = { address: dependencies.addressOf(context), requestId: requestIdOf(dependencies, context) };
+  const frame = callFrame(context.requestHeader, caller, dependencies.kernel.store);
+  dependencies.countCall(frame);
   return { ...frame, signal: context.signal };
 }
 
 const requestIds = new WeakMap<HandlerContext, string>();
 
 /** One id for the log, the audit trail and the response. */
-function requestIdOf(parts: MethodParts, context: HandlerContext): string {
-  const known = requestIds.get(context) ?? givenRequestId(context.requestHeader) ?? parts.newRequestId();
+function requestIdOf(dependencies: MethodDependencies, context: HandlerContext): string {
+  const known =
+    requestIds.get(context) ?? givenRequestId(context.requestHeader) ?? dependencies.newRequestId();
   requestIds.set(context, known);
   return known;
 }
@@ -258,7 +277,7 @@ export function messageOf(codec: Codec, method: WireMethod, answer: CallAnswer):
 
 /** Runs `work` until the client's deadline, and converts errors. */
 async function guarded<T>(
-  parts: MethodParts,
+  dependencies: MethodDependencies,
   method: WireMethod,
   context: HandlerContext,
   work: () => Promise<T>,
@@ -266,12 +285,12 @@ async function guarded<T>(
   try {
     return await Promise.race([work(), atDeadline(context.signal)]);
   } catch (error) {
-    throw failed(parts, method, context, error);
+    throw failed(dependencies, method, context, error);
   }
 }
 
 async function* streamed<T>(
-  parts: MethodParts,
+  dependencies: MethodDependencies,
   method: WireMethod,
   context: HandlerContext,
   messages: AsyncIterable<T>,
@@ -282,16 +301,21 @@ async function* streamed<T>(
       yield message;
     }
   } catch (error) {
-    throw failed(parts, method, context, error);
+    throw failed(dependencies, method, context, error);
   }
 }
 
-function failed(parts: MethodParts, method: WireMethod, context: HandlerContext, error: unknown): unknown {
+function failed(
+  dependencies: MethodDependencies,
+  method: WireMethod,
+  context: HandlerContext,
+  error: unknown,
+): unknown {
   if (context.signal.aborted) return context.signal.reason;
-  const { log, contract } = parts;
+  const { log, contract } = dependencies;
   return connectErrorOf(error, {
     files: contract.linked,
-    requestId: requestIdOf(parts, context),
+    requestId: requestIdOf(dependencies, context),
     method: method.operation,
     log,
   });

@@ -30,7 +30,7 @@ import { messageOf } from "./methods.ts";
 import { withPlainMessage } from "./status-message.ts";
 import { packageName, type WireMethod } from "./wire-model.ts";
 
-export interface UnaryCallsParts {
+export interface UnaryCallsDependencies {
   readonly kernel: Kernel;
   readonly contract: GrpcContract;
   readonly log: Log;
@@ -58,8 +58,8 @@ const contentType = "application/grpc+proto";
 /** The same limit as in the library. Smaller messages aren't worth compressing. */
 const compressBytesMin = 1_024;
 
-export function createUnaryCalls(parts: UnaryCallsParts): UnaryCalls {
-  const { linked, wire } = parts.contract;
+export function createUnaryCalls(dependencies: UnaryCallsDependencies): UnaryCalls {
+  const { linked, wire } = dependencies.contract;
   const codec = createCodec(linked);
   const methods = new Map<string, UnaryMethod>();
   for (const service of wire.services) {
@@ -71,15 +71,15 @@ export function createUnaryCalls(parts: UnaryCallsParts): UnaryCalls {
         descriptor.methods.find((each) => each.name === method.name),
         `descriptor of ${method.name}`,
       );
-      const messageBytesMax = messageBytesMaxOf(parts.kernel.registry, method);
-      const operation = present(parts.kernel.registry.byName(method.operation), method.operation);
+      const messageBytesMax = messageBytesMaxOf(dependencies.kernel.registry, method);
+      const operation = present(dependencies.kernel.registry.byName(method.operation), method.operation);
       methods.set(`/${name}/${method.name}`, { operation, wire: method, input, output, messageBytesMax });
     }
   }
   return (stream, headers, timeoutMs) => {
     const method = methods.get(headers[":path"] ?? "");
     if (method === undefined || !isOrdinary(headers)) return false;
-    new UnaryCall({ ...parts, codec }, method, stream, headers).begin(timeoutMs);
+    new UnaryCall({ ...dependencies, codec }, method, stream, headers).begin(timeoutMs);
     return true;
   };
 }
@@ -100,7 +100,7 @@ function one(value: string | string[] | undefined): string | null {
 
 /** A call, from its first byte to its status. */
 class UnaryCall {
-  readonly #parts: UnaryCallsParts & { readonly codec: Codec };
+  readonly #dependencies: UnaryCallsDependencies & { readonly codec: Codec };
   readonly #method: UnaryMethod;
   readonly #stream: ServerHttp2Stream;
   readonly #headers: IncomingHttpHeaders;
@@ -114,17 +114,17 @@ class UnaryCall {
   #cancelDeadline: () => void = () => {};
 
   constructor(
-    parts: UnaryCallsParts & { readonly codec: Codec },
+    dependencies: UnaryCallsDependencies & { readonly codec: Codec },
     method: UnaryMethod,
     stream: ServerHttp2Stream,
     headers: IncomingHttpHeaders,
   ) {
-    this.#parts = parts;
+    this.#dependencies = dependencies;
     this.#method = method;
     this.#stream = stream;
     this.#headers = headers;
     this.#metadata = { get: (name) => one(headers[name]) };
-    this.#requestId = givenRequestId(this.#metadata) ?? parts.newRequestId();
+    this.#requestId = givenRequestId(this.#metadata) ?? dependencies.newRequestId();
   }
 
   begin(timeoutMs: number | null): void {
@@ -134,7 +134,8 @@ class UnaryCall {
     // An interrupted stream is also closed.
     stream.on("error", () => {});
     stream.on("close", () => this.#closed());
-    if (timeoutMs !== null) this.#cancelDeadline = this.#parts.clock.after(timeoutMs, () => this.#late());
+    if (timeoutMs !== null)
+      this.#cancelDeadline = this.#dependencies.clock.after(timeoutMs, () => this.#late());
   }
 
   /** The response is being sent, or no one is there to get it. A broken stream emits "end" before "close". */
@@ -195,7 +196,7 @@ class UnaryCall {
   }
 
   async #answer(message: Uint8Array): Promise<void> {
-    const { kernel, codec, countCall } = this.#parts;
+    const { kernel, codec, countCall } = this.#dependencies;
     const { operation, wire, input, output } = this.#method;
     try {
       const caller = { address: this.#address(), requestId: this.#requestId };
@@ -247,7 +248,7 @@ class UnaryCall {
   #fail(error: unknown): void {
     if (this.#over) return;
     this.#end();
-    const { contract, log } = this.#parts;
+    const { contract, log } = this.#dependencies;
     const status = connectErrorOf(error, {
       files: contract.linked,
       requestId: this.#requestId,

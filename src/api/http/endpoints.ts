@@ -5,11 +5,11 @@ import { anonymous } from "#kernel/declare/actor.ts";
 import type { EndpointRequest } from "#kernel/declare/endpoint.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { originOf } from "./origin.ts";
-import type { RouteParts } from "./routes.ts";
+import type { RouteDependencies } from "./routes.ts";
 
 const bodyBytesDefault = 64 * 1024;
 
-type EndpointDependencies = Pick<RouteParts, "kernel" | "cookies" | "positions" | "clock"> & {
+type EndpointDependencies = Pick<RouteDependencies, "kernel" | "cookies" | "positions" | "clock"> & {
   readonly publicUrl: () => string;
 };
 

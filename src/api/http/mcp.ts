@@ -3,7 +3,7 @@ import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Refusal, toFailure } from "#kernel/declare/errors.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import type { InputLimits } from "#kernel/run/input-limits.ts";
-import type { ToolServerParts } from "../mcp/tool-server.ts";
+import type { ToolServerDependencies } from "../mcp/tool-server.ts";
 import { originOf } from "./origin.ts";
 import { clientLeft } from "./send-stream.ts";
 import type { SessionCookies } from "./session-cookie.ts";
@@ -12,7 +12,7 @@ export const mcpPath = "/mcp";
 /** The SDK validates a tool's input before its policy is asked, so a message must be cheap to validate. */
 const inputLimits: InputLimits = { bytesMax: 256 * 1024, depthMax: 16, valuesMax: 1_000 };
 
-interface McpParts {
+interface McpDependencies {
   readonly kernel: Kernel;
   readonly cookies: SessionCookies;
   readonly version: string;
@@ -21,8 +21,8 @@ interface McpParts {
 }
 
 /** Adds the endpoint. Cookies don't count here, so no other site can use it through someone's browser. */
-export function addMcp(app: FastifyInstance, parts: McpParts): void {
-  const { kernel, cookies, version } = parts;
+export function addMcp(app: FastifyInstance, dependencies: McpDependencies): void {
+  const { kernel, cookies, version } = dependencies;
   async function authenticate(request: FastifyRequest) {
     const { token, fromCookie } = cookies.credentialsOf(request);
     const actor = await kernel.authenticate(fromCookie ? null : token);
@@ -41,9 +41,9 @@ export function addMcp(app: FastifyInstance, parts: McpParts): void {
     const tools = {
       registry: kernel.registry,
       version,
-      publicUrl: parts.publicUrl(),
+      publicUrl: dependencies.publicUrl(),
       courseIds: actor.limits?.courseIds ?? [],
-      run: runner(parts, { request, token, left }),
+      run: runner(dependencies, { request, token, left }),
     };
     // The tools never change, so there is nothing to keep a connection open for.
     const handler = createMcpHandler(() => createToolServer(tools), { maxSubscriptions: 0 });
@@ -57,9 +57,9 @@ export function addMcp(app: FastifyInstance, parts: McpParts): void {
 }
 
 function runner(
-  { kernel, onBug }: McpParts,
+  { kernel, onBug }: McpDependencies,
   { request, token, left }: { request: FastifyRequest; token: string | null; left: AbortSignal },
-): ToolServerParts["run"] {
+): ToolServerDependencies["run"] {
   return async (operation, input, signal) => {
     const call = {
       operation: operation.name,

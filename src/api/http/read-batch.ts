@@ -16,12 +16,12 @@ import {
   measureRequest,
   publicOperations,
   type Query,
-  type RouteParts,
+  type RouteDependencies,
   runRead,
   sendRead,
 } from "./routes.ts";
 
-interface BatchParts extends RouteParts {
+interface BatchDependencies extends RouteDependencies {
   /** Counts one more request toward the sender's rate limits. Throws if one is reached. */
   readonly countAgain: (request: FastifyRequest) => void;
   readonly onBug: (request: FastifyRequest, cause: unknown) => void;
@@ -35,14 +35,14 @@ interface Answer {
 }
 
 /** Adds `GET /api/v1/reads?read=ADDRESS&read=ADDRESS`. */
-export function addReadBatch(app: FastifyInstance, parts: BatchParts): void {
+export function addReadBatch(app: FastifyInstance, dependencies: BatchDependencies): void {
   const reads = new Map(
-    publicOperations(parts.kernel)
+    publicOperations(dependencies.kernel)
       .filter(isBatchable)
       .map((operation) => [operation.path, { operation, inputOf: queryReader(operation.input) }]),
   );
 
-  async function answer(using: RouteParts, address: string, reply: FastifyReply): Promise<Answer> {
+  async function answer(using: RouteDependencies, address: string, reply: FastifyReply): Promise<Answer> {
     const { request } = reply;
     const [path = ""] = address.split("?", 1);
     const read = reads.get(path);
@@ -54,7 +54,7 @@ export function addReadBatch(app: FastifyInstance, parts: BatchParts): void {
       const result = await runRead(using, read.operation, reply, query);
       answered = { status: 200, digest: result.digest, body: await jsonOf(using, request, result) };
     } catch (error) {
-      const body = problemFor(request, error, (cause) => parts.onBug(request, cause));
+      const body = problemFor(request, error, (cause) => dependencies.onBug(request, cause));
       answered = { status: body.status, digest: null, body };
     }
     if (read !== undefined) measureRequest(read.operation, answered.status, reply.elapsedTime);
@@ -65,16 +65,16 @@ export function addReadBatch(app: FastifyInstance, parts: BatchParts): void {
     const addresses = [request.query.read ?? []].flat();
     if (addresses.length === 0 || addresses.length > readsPerBatchMax)
       throw invalidField("read", `A batch must have 1 to ${readsPerBatchMax} reads.`);
-    for (let counted = 1; counted < addresses.length; counted++) parts.countAgain(request);
+    for (let counted = 1; counted < addresses.length; counted++) dependencies.countAgain(request);
     // A response has one position: the latest that any of its reads saw.
     const seen: Told[] = [];
-    const using: RouteParts = {
-      ...parts,
-      positions: { ...parts.positions, tell: (_reply, told) => void seen.push(told) },
+    const using: RouteDependencies = {
+      ...dependencies,
+      positions: { ...dependencies.positions, tell: (_reply, told) => void seen.push(told) },
     };
     const answers = await Promise.all(addresses.map((address) => answer(using, address, reply)));
     const [latest] = seen.sort((one, other) => other.position - one.position);
-    if (latest !== undefined) parts.positions.tell(reply, latest);
+    if (latest !== undefined) dependencies.positions.tell(reply, latest);
     return sendRead(request, reply, { answers });
   });
 }

@@ -33,7 +33,7 @@ const recordRequest = histogram<"operation">(
   "From the request's arrival to the end of the answer.",
 );
 
-export interface RouteParts {
+export interface RouteDependencies {
   readonly kernel: Kernel;
   readonly cookies: SessionCookies;
   readonly positions: PositionCookies;
@@ -50,10 +50,10 @@ export function publicOperations(kernel: Kernel): readonly RegisteredOperation[]
 }
 
 /** Adds a route for each operation. */
-export function addOperationRoutes(app: FastifyInstance, parts: RouteParts): void {
-  for (const operation of publicOperations(parts.kernel)) {
+export function addOperationRoutes(app: FastifyInstance, dependencies: RouteDependencies): void {
+  for (const operation of publicOperations(dependencies.kernel)) {
     const answer = { read: readRoute, command: commandRoute, stream: streamRoute }[operation.kind](
-      parts,
+      dependencies,
       operation,
     );
     app.route({
@@ -63,8 +63,8 @@ export function addOperationRoutes(app: FastifyInstance, parts: RouteParts): voi
       config: {
         inputLimits: operation.inputLimits,
         screenBody(request, bytes) {
-          const token = tokenFor(parts, operation, parts.cookies.credentialsOf(request));
-          return parts.kernel.screenBody(operation, { token, origin: originOf(request) }, bytes);
+          const token = tokenFor(dependencies, operation, dependencies.cookies.credentialsOf(request));
+          return dependencies.kernel.screenBody(operation, { token, origin: originOf(request) }, bytes);
         },
       },
       handler: answer,
@@ -94,40 +94,44 @@ declare module "fastify" {
 export type Query = Record<string, string | string[]>;
 type Route = (request: FastifyRequest, reply: FastifyReply) => Promise<FastifyReply>;
 
-function readRoute(parts: RouteParts, operation: RegisteredOperation): Route {
+function readRoute(dependencies: RouteDependencies, operation: RegisteredOperation): Route {
   const inputOf = queryReader(operation.input);
   return async (request, reply) => {
-    const result = await runRead(parts, operation, reply, inputOf(request.query as Query));
+    const result = await runRead(dependencies, operation, reply, inputOf(request.query as Query));
     const { answer, digest, ticketed } = result;
     if (operation.returns === "blob") {
       const file = answer.output as FileReference;
-      return sendAddress(request, reply, await parts.fileUrl(file, await ticketed()), file);
+      return sendAddress(request, reply, await dependencies.fileUrl(file, await ticketed()), file);
     }
     if (operation.returns === "archive") {
-      const { services, store } = parts.kernel;
-      const url = await archiveUrl({ tokens: services.tokens, store }, await ticketed(), parts.clock.now());
+      const { services, store } = dependencies.kernel;
+      const url = await archiveUrl(
+        { tokens: services.tokens, store },
+        await ticketed(),
+        dependencies.clock.now(),
+      );
       return sendAddress(request, reply, url, answer.output as JsonObject);
     }
     if (digest !== null) reply.header("lyceum-digest", digest);
     return operation.returns === "text" && !prefersJson(request.headers.accept)
       ? sendText(request, reply, answer.output as TextFile)
-      : sendRead(request, reply, await jsonOf(parts, request, result));
+      : sendRead(request, reply, await jsonOf(dependencies, request, result));
   };
 }
 
 /** Runs a read for the sender of a request. */
 export async function runRead(
-  parts: RouteParts,
+  dependencies: RouteDependencies,
   operation: RegisteredOperation,
   reply: FastifyReply,
   query: JsonValue,
 ) {
   const { request } = reply;
-  const input = (await parts.kernel.readInstants(operation, query)) as JsonObject;
-  const answer = await callFrom(parts, operation, request, reply, { input, idempotencyKey: null });
+  const input = (await dependencies.kernel.readInstants(operation, query)) as JsonObject;
+  const answer = await callFrom(dependencies, operation, request, reply, { input, idempotencyKey: null });
   const ticketed = () => {
-    const { token } = parts.cookies.credentialsOf(request);
-    return parts.kernel.ticketedRead({ operation: operation.name, input, token }, answer.position);
+    const { token } = dependencies.cookies.credentialsOf(request);
+    return dependencies.kernel.ticketedRead({ operation: operation.name, input, token }, answer.position);
   };
   const digest = canBeWatched(operation) ? digestOf(operation, answer.output) : null;
   return { operation, answer, digest, ticketed };
@@ -135,27 +139,30 @@ export async function runRead(
 
 /** The output of a read as its sender gets it: translated, and with the addresses of its files. */
 export async function jsonOf(
-  parts: RouteParts,
+  dependencies: RouteDependencies,
   request: FastifyRequest,
   { operation, answer, ticketed }: Awaited<ReturnType<typeof runRead>>,
 ): Promise<JsonValue> {
   const output =
-    operation.returns === "blobs" ? await withUrls(parts, answer.output, await ticketed()) : answer.output;
+    operation.returns === "blobs"
+      ? await withUrls(dependencies, answer.output, await ticketed())
+      : answer.output;
   return translatedFor(request, operation.output, output);
 }
 
-function commandRoute(parts: RouteParts, operation: RegisteredOperation): Route {
-  const opensSession = parts.sessions.opens.includes(operation.name);
-  const endsSession = parts.sessions.ends.includes(operation.name);
+function commandRoute(dependencies: RouteDependencies, operation: RegisteredOperation): Route {
+  const opensSession = dependencies.sessions.opens.includes(operation.name);
+  const endsSession = dependencies.sessions.ends.includes(operation.name);
   return async (request, reply) => {
-    const input = await parts.kernel.readInstants(operation, (request.body ?? {}) as JsonValue);
-    const answer = await callFrom(parts, operation, request, reply, {
+    const input = await dependencies.kernel.readInstants(operation, (request.body ?? {}) as JsonValue);
+    const answer = await callFrom(dependencies, operation, request, reply, {
       input,
       idempotencyKey: keyOf(request),
     });
     let { output } = answer;
-    if (opensSession && parts.cookies.wantsCookie(request)) output = moveToken(parts, reply, answer);
-    else if (endsSession) parts.cookies.clear(reply);
+    if (opensSession && dependencies.cookies.wantsCookie(request))
+      output = moveToken(dependencies, reply, answer);
+    else if (endsSession) dependencies.cookies.clear(reply);
     if (answer.replayed) reply.header("lyceum-replayed", "true");
     return reply
       .header("content-type", "application/json; charset=utf-8")
@@ -164,8 +171,8 @@ function commandRoute(parts: RouteParts, operation: RegisteredOperation): Route 
   };
 }
 
-function streamRoute(parts: RouteParts, operation: RegisteredOperation): Route {
-  const { kernel, cookies, positions } = parts;
+function streamRoute(dependencies: RouteDependencies, operation: RegisteredOperation): Route {
+  const { kernel, cookies, positions } = dependencies;
   return async (request, reply) => {
     const credentials = cookies.credentialsOf(request);
     cookies.refuseForgery(request, credentials);
@@ -180,27 +187,27 @@ function streamRoute(parts: RouteParts, operation: RegisteredOperation): Route {
       origin: originOf(request),
       signal: clientLeft(reply),
     });
-    await sendStream(parts, reply, answer, operation.output);
+    await sendStream(dependencies, reply, answer, operation.output);
     return reply;
   };
 }
 
 async function callFrom(
-  parts: RouteParts,
+  dependencies: RouteDependencies,
   operation: RegisteredOperation,
   request: FastifyRequest,
   reply: FastifyReply,
   asked: { readonly input: JsonValue; readonly idempotencyKey: string | null },
 ): Promise<CallAnswer> {
-  const { cookies, positions } = parts;
-  const endsSession = parts.sessions.ends.includes(operation.name);
+  const { cookies, positions } = dependencies;
+  const endsSession = dependencies.sessions.ends.includes(operation.name);
   const credentials = endsSession ? cookies.credentialsToEnd(request) : cookies.credentialsOf(request);
   if (operation.kind === "command") cookies.refuseForgery(request, credentials);
   const browserToken = credentials.fromCookie ? credentials.token : null;
   const wanted = positions.wantedBy(request, browserToken);
-  const token = tokenFor(parts, operation, credentials);
+  const token = tokenFor(dependencies, operation, credentials);
   try {
-    const answer = await parts.kernel.call({
+    const answer = await dependencies.kernel.call({
       operation: operation.name,
       input: asked.input,
       token,
@@ -221,21 +228,21 @@ async function callFrom(
 
 /** People who sign in don't need their old cookie, which may have expired. */
 function tokenFor(
-  parts: RouteParts,
+  dependencies: RouteDependencies,
   operation: RegisteredOperation,
   credentials: Credentials,
 ): string | null {
-  const startsAnew = credentials.fromCookie && parts.sessions.anonymous.includes(operation.name);
+  const startsAnew = credentials.fromCookie && dependencies.sessions.anonymous.includes(operation.name);
   return startsAnew ? null : credentials.token;
 }
 
 /** Moves the new token from the body to the cookie, so that scripts never see it. */
-function moveToken(parts: RouteParts, reply: FastifyReply, answer: CallAnswer): JsonValue {
+function moveToken(dependencies: RouteDependencies, reply: FastifyReply, answer: CallAnswer): JsonValue {
   const { token, ...rest } = answer.output as JsonObject;
   // Empty while a second step is required, because there is no session yet.
   if (typeof token !== "string" || token === "") return answer.output;
-  parts.cookies.set(reply, token);
-  parts.positions.tell(reply, { position: answer.position, wanted: null, sessionToken: token });
+  dependencies.cookies.set(reply, token);
+  dependencies.positions.tell(reply, { position: answer.position, wanted: null, sessionToken: token });
   return rest;
 }
 
@@ -291,14 +298,20 @@ function prefersJson(accept: string | undefined): boolean {
 }
 
 /** The output with a `url` for each file. */
-async function withUrls(parts: RouteParts, value: JsonValue, read: TicketedRead): Promise<JsonValue> {
+async function withUrls(
+  dependencies: RouteDependencies,
+  value: JsonValue,
+  read: TicketedRead,
+): Promise<JsonValue> {
   if (value === null || typeof value !== "object") return value;
-  if (Array.isArray(value)) return Promise.all(value.map((each) => withUrls(parts, each, read)));
+  if (Array.isArray(value)) return Promise.all(value.map((each) => withUrls(dependencies, each, read)));
   const entries = await Promise.all(
-    Object.entries(value).map(async ([name, field]) => [name, await withUrls(parts, field, read)] as const),
+    Object.entries(value).map(
+      async ([name, field]) => [name, await withUrls(dependencies, field, read)] as const,
+    ),
   );
   const copy: JsonObject = Object.fromEntries(entries);
-  if (isFileReference(copy)) return { url: await parts.fileUrl(copy, read), ...copy };
+  if (isFileReference(copy)) return { url: await dependencies.fileUrl(copy, read), ...copy };
   return copy;
 }
 

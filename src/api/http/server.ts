@@ -38,7 +38,7 @@ import { addDocs } from "./reference/docs-page.ts";
 import { openApiDocument } from "./reference/openapi.ts";
 import { createRequestCounts, type RequestCounts } from "./request-counts.ts";
 import { addRequestSpans } from "./request-spans.ts";
-import { addOperationRoutes, publicOperations, type RouteParts } from "./routes.ts";
+import { addOperationRoutes, publicOperations, type RouteDependencies } from "./routes.ts";
 import { type Headers, securityHeaders } from "./security-headers.ts";
 import { type SessionOperations, sessionCookies } from "./session-cookie.ts";
 import { addSisterNodes, connectingTo, sisterNodes } from "./sister-nodes.ts";
@@ -244,7 +244,7 @@ async function metricsPageOf({ kernel, figures, metricsText }: HttpTransportOpti
   }));
 }
 
-interface ApiParts extends Pick<RouteParts, "cookies" | "positions"> {
+interface ApiDependencies extends Pick<RouteDependencies, "cookies" | "positions"> {
   readonly headers: { readonly page: Headers };
   readonly webApp: Awaited<ReturnType<typeof addWebApp>>;
   readonly publicUrl: () => string;
@@ -256,11 +256,11 @@ interface ApiParts extends Pick<RouteParts, "cookies" | "positions"> {
 async function addApiAndPages(
   app: FastifyInstance,
   options: HttpTransportOptions,
-  parts: ApiParts,
+  dependencies: ApiDependencies,
 ): Promise<void> {
   const { kernel, log, clock } = options;
-  const { cookies, positions, headers, webApp, publicUrl, limits, requests } = parts;
-  const routeParts = {
+  const { cookies, positions, headers, webApp, publicUrl, limits, requests } = dependencies;
+  const routeDependencies = {
     kernel,
     cookies,
     positions,
@@ -269,9 +269,9 @@ async function addApiAndPages(
     clock,
     fileUrl: cachedFileUrls(kernel, clock),
   };
-  addOperationRoutes(app, routeParts);
+  addOperationRoutes(app, routeDependencies);
   addReadBatch(app, {
-    ...routeParts,
+    ...routeDependencies,
     countAgain: (request) =>
       countCall(limits, requests, { token: cookies.credentialsOf(request).token, origin: senderOf(request) }),
     onBug: (request, cause) => logBug(log, request, cause),

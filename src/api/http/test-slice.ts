@@ -14,7 +14,7 @@ import type { Slice } from "#kernel/declare/slice.ts";
 import { Archive, textEntry } from "#kernel/files/archive.ts";
 import { FileReference, uploadIdField } from "#kernel/files/held-blobs.ts";
 import { TextFile } from "#kernel/files/text-file.ts";
-import type { TicketedRead, TicketParts } from "#kernel/run/read-tickets.ts";
+import type { TicketedRead, TicketDependencies } from "#kernel/run/read-tickets.ts";
 import type { TestKernel } from "#kernel/testing.ts";
 
 interface Tables {
@@ -253,7 +253,7 @@ export function openRead({ sha256 }: { readonly sha256: string }): TicketedRead 
 }
 
 /** What creating links to files needs. */
-export function partsOfLinks({ tokens, kernel }: TestKernel): TicketParts {
+export function partsOfLinks({ tokens, kernel }: TestKernel): TicketDependencies {
   return { tokens, store: kernel.store };
 }
 

@@ -6,14 +6,14 @@ import type { Kernel } from "#kernel/kernel.ts";
 
 const openMetricsMediaType = "application/openmetrics-text; version=1.0.0; charset=utf-8";
 
-export interface WellKnownParts {
+export interface WellKnownDependencies {
   readonly kernel: Kernel;
   readonly metricsText: () => Promise<string>;
   /** True once the node has been told to stop. */
   readonly isDraining: () => boolean;
 }
 
-export function addWellKnown(app: FastifyInstance, parts: WellKnownParts): void {
+export function addWellKnown(app: FastifyInstance, dependencies: WellKnownDependencies): void {
   const config = { rateLimit: false } as const;
   app.get("/healthz", { config }, async (_request, reply) =>
     reply.header("cache-control", "no-store").send({ status: "ok" }),
@@ -21,9 +21,9 @@ export function addWellKnown(app: FastifyInstance, parts: WellKnownParts): void 
 
   app.get("/readyz", { config }, async (_request, reply) => {
     reply.header("cache-control", "no-store");
-    if (parts.isDraining()) return reply.code(503).send({ status: "draining" });
+    if (dependencies.isDraining()) return reply.code(503).send({ status: "draining" });
     // Reads from the store, because a node without a working store isn't ready.
-    const ready = await parts.kernel.store
+    const ready = await dependencies.kernel.store
       .read(async () => true)
       .then(
         () => true,
@@ -31,9 +31,9 @@ export function addWellKnown(app: FastifyInstance, parts: WellKnownParts): void 
       );
     if (!ready) return reply.code(503).send({ status: "database not responding" });
     // An isolated node can still read, but its data may be old.
-    const because = parts.kernel.unready();
+    const because = dependencies.kernel.unready();
     if (because !== null) return reply.code(503).send({ status: "not ready", because });
-    const { readOnlyBecause, position } = parts.kernel.store.status();
+    const { readOnlyBecause, position } = dependencies.kernel.store.status();
     return reply.send({
       status: readOnlyBecause === null ? "ready" : "read-only",
       readOnlyBecause,
@@ -49,7 +49,7 @@ export function addWellKnown(app: FastifyInstance, parts: WellKnownParts): void 
       );
     if (!isNear(request.ip))
       throw new Refusal("forbidden", "Metrics are only available on this machine and its private network.");
-    const text = await parts.metricsText();
+    const text = await dependencies.metricsText();
     return reply.header("content-type", openMetricsMediaType).header("cache-control", "no-store").send(text);
   });
 }

@@ -6,7 +6,7 @@ import { McpServer } from "@modelcontextprotocol/server";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import type { RegisteredOperation, Registry } from "#kernel/run/registry.ts";
 
-export interface ToolServerParts {
+export interface ToolServerDependencies {
   readonly registry: Registry;
   readonly version: string;
   /** The address of the web app. */
@@ -24,7 +24,7 @@ export function createToolServer({
   publicUrl,
   courseIds,
   run,
-}: ToolServerParts): McpServer {
+}: ToolServerDependencies): McpServer {
   const instructions = [
     "These tools use a Lyceum school with the rights of the person who connected you.",
     `To link to a source, put ${publicUrl} before its path.`,

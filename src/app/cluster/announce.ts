@@ -22,7 +22,7 @@ const About = z.object({
   grpcAddress: z.string().nullable(),
 });
 
-export interface AnnounceParts {
+export interface AnnounceDependencies {
   readonly cluster: Cluster;
   /** Null for a single node. */
   readonly peers: Peers | null;
@@ -36,7 +36,7 @@ export interface Announcer {
   close(): void;
 }
 
-export function createAnnouncer({ cluster, peers, clock, log }: AnnounceParts): Announcer {
+export function createAnnouncer({ cluster, peers, clock, log }: AnnounceDependencies): Announcer {
   let about: MemberAbout | null = null;
   let isTelling = false;
   let cancel = () => {};

@@ -25,7 +25,7 @@ const timeoutMs = 15_000;
 /** If clocks differ by more, submissions can be late by mistake. Less is only a warning. */
 const clockMsBad = 60_000;
 
-export interface CheckupParts {
+export interface CheckupDependencies {
   readonly kernel: Kernel;
   readonly cluster: Cluster;
   /** Null for a single node. */
@@ -34,8 +34,8 @@ export interface CheckupParts {
 }
 
 /** Answers other nodes from now on. Returns a function that checks all of them. */
-export function createCheckup(parts: CheckupParts): () => Promise<Finding[]> {
-  const { kernel, cluster, peers, clock } = parts;
+export function createCheckup(dependencies: CheckupDependencies): () => Promise<Finding[]> {
+  const { kernel, cluster, peers, clock } = dependencies;
   const actor = { kind: "system", name: "doctor" } as const;
 
   async function probe({ key, value }: ProbeQuestion): Promise<ProbeAnswer> {

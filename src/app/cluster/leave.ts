@@ -37,14 +37,14 @@ export async function leave(
   return exits.ok;
 }
 
-export interface LeaveParts {
+export interface LeaveDependencies {
   readonly kernel: Kernel;
   readonly cluster: Cluster;
   readonly clock: Clock;
 }
 
 /** Removes this node from inside. It first makes another node the leader, so that commands barely wait. */
-export async function leaveCluster({ kernel, cluster, clock }: LeaveParts): Promise<void> {
+export async function leaveCluster({ kernel, cluster, clock }: LeaveDependencies): Promise<void> {
   const actor = { kind: "system", name: "cluster leave" } as const;
   const { selfId, role, nodes } = cluster.view();
   if (nodes.length <= 1)
@@ -67,7 +67,7 @@ export async function untilRemoved({
   cluster,
   clock,
   signal,
-}: Pick<LeaveParts, "cluster" | "clock"> & { readonly signal: AbortSignal }): Promise<boolean> {
+}: Pick<LeaveDependencies, "cluster" | "clock"> & { readonly signal: AbortSignal }): Promise<boolean> {
   // A new node is only a member once the leader has told it.
   await until(() => cluster.view().wasMember, { clock, signal });
   await removed(cluster, clock, signal);

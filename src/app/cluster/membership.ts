@@ -25,7 +25,7 @@ export interface Membership {
   readonly admission: ClusterAdmission;
 }
 
-export interface MembershipParts {
+export interface MembershipDependencies {
   readonly config: Config;
   /** The data folder, and the cluster folder in it. */
   readonly paths: { readonly data: string; readonly cluster: string };
@@ -40,8 +40,8 @@ export interface MembershipParts {
 }
 
 /** Opens the peer port. Returns null if the folder doesn't belong to a cluster. */
-export async function openMembership(parts: MembershipParts): Promise<Membership | null> {
-  const { config, paths, masterKey, cluster, clock, random, log } = parts;
+export async function openMembership(dependencies: MembershipDependencies): Promise<Membership | null> {
+  const { config, paths, masterKey, cluster, clock, random, log } = dependencies;
   if (config.databaseUrl !== null) return null;
   refuseLeft(paths.cluster, paths.data);
   const stored = await identityIn(paths.cluster);
@@ -65,7 +65,7 @@ export async function openMembership(parts: MembershipParts): Promise<Membership
   );
   await transport.listen();
   const admission = clusterAdmission(
-    { masterKey, allKeys: parts.masterKeys.master, clusterId },
+    { masterKey, allKeys: dependencies.masterKeys.master, clusterId },
     stored.credentials.authority,
   );
   const about = aboutOf(config, expectedListening(config));

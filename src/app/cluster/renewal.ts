@@ -12,7 +12,7 @@ import type { ClusterAdmission } from "#kernel/declare/services.ts";
 const lookEveryMs = 12 * hourMs;
 const retryMs = 600_000;
 
-export interface RenewalParts {
+export interface RenewalDependencies {
   readonly nodeId: string;
   readonly folder: string;
   readonly credentials: NodeCredentials;
@@ -26,15 +26,15 @@ export interface RenewalParts {
 }
 
 /** Checks regularly whether it's time. Returns a function that stops this. */
-export function keepCertificateFresh(parts: RenewalParts): () => void {
-  const { clock, log } = parts;
-  let { credentials } = parts;
+export function keepCertificateFresh(dependencies: RenewalDependencies): () => void {
+  const { clock, log } = dependencies;
+  let { credentials } = dependencies;
   let cancel = () => {};
   const look = async (): Promise<void> => {
     let nextMs = lookEveryMs;
     try {
       if (isRenewalDue(credentials.certificate, clock.now())) {
-        const renewed = await renew(parts, credentials);
+        const renewed = await renew(dependencies, credentials);
         if (renewed === null) nextMs = retryMs;
         else credentials = renewed;
       }
@@ -50,18 +50,21 @@ export function keepCertificateFresh(parts: RenewalParts): () => void {
   return () => cancel();
 }
 
-async function renew(parts: RenewalParts, before: NodeCredentials): Promise<NodeCredentials | null> {
-  const sealedAuthority = await parts.sealedAuthority();
+async function renew(
+  dependencies: RenewalDependencies,
+  before: NodeCredentials,
+): Promise<NodeCredentials | null> {
+  const sealedAuthority = await dependencies.sealedAuthority();
   if (sealedAuthority === null) return null;
-  const certificate = await parts.admission.issue({
+  const certificate = await dependencies.admission.issue({
     sealedAuthority,
     certificateRequest: await createRequestForKey(before.privateKey),
-    nodeId: parts.nodeId,
-    now: parts.clock.now(),
+    nodeId: dependencies.nodeId,
+    now: dependencies.clock.now(),
   });
   const credentials = { ...before, certificate };
-  await saveCertificate(parts.folder, certificate);
-  parts.use(credentials);
-  parts.log("info", "renewed this node's certificate");
+  await saveCertificate(dependencies.folder, certificate);
+  dependencies.use(credentials);
+  dependencies.log("info", "renewed this node's certificate");
   return credentials;
 }

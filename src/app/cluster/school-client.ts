@@ -1,7 +1,7 @@
 /** An HTTP client for the school's operations, for parts of the program that work on a running cluster. */
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { type ClientParts, callOperation } from "#api/cli/client.ts";
+import { type ClientDependencies, callOperation } from "#api/cli/client.ts";
 import { createServers } from "#api/cli/servers.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import { createRegistry } from "#kernel/run/registry.ts";
@@ -10,7 +10,7 @@ import { version } from "../version.ts";
 
 export type SchoolClient = (operation: string, input: JsonObject) => Promise<JsonValue>;
 
-const parts: ClientParts = {
+const dependencies: ClientDependencies = {
   fetch,
   agent: `lyceum/${version}`,
   wait: (durationMs) => sleep(durationMs),
@@ -26,7 +26,7 @@ export function schoolClient(urls: readonly [string, ...string[]], token: string
   return async (name, input) => {
     const operation = registry.byName(name);
     if (operation === undefined) throw new Error(`there is no operation ${name}`);
-    const { output } = await callOperation(parts, session, operation, {
+    const { output } = await callOperation(dependencies, session, operation, {
       input,
       idempotencyKey: randomUUID(),
     });

@@ -105,7 +105,7 @@ async function* ownBackup(
       "Warning: the school has moved away from this database, so this backup has no work from after the move.\n",
     );
   const masterKeys = masterKeysAt(dataPathsOf(config).masterKey);
-  const parts = {
+  const dependencies = {
     config,
     store: school,
     masterKeys,
@@ -113,7 +113,7 @@ async function* ownBackup(
     random: systemRandom,
     log: () => {},
   };
-  const blobs = cleanUp.adopt(await openBlobs(parts), (each) => each.close());
+  const blobs = cleanUp.adopt(await openBlobs(dependencies), (each) => each.close());
   const store =
     school.engine === "sqlite" ? school : await snapshotInSqlite(config, school, cleanUp, progress);
   yield* backUp({

@@ -24,7 +24,7 @@ import { createKeyring } from "#kernel/access/keyring.ts";
 import { createAttemptLimiter } from "#kernel/access/limiter.ts";
 import { createTokenSealer } from "#kernel/access/tokens.ts";
 import { toFailure } from "#kernel/declare/errors.ts";
-import { type Kernel, type KernelParts, openKernel } from "#kernel/kernel.ts";
+import { type Kernel, type KernelDependencies, openKernel } from "#kernel/kernel.ts";
 import { createAuthenticator, setUpToken } from "#slices/identity/api.ts";
 import { slices } from "../testing/slow-slices.ts";
 import { createHeavyReaders, type HeavyReaderLimits, type HeavyReaders } from "./heavy-reader.ts";
@@ -96,7 +96,7 @@ async function openSchool(
     clock: timers,
   });
   const textIndex = openTextIndex({ folder: join(folder, "text-index") });
-  const parts: KernelParts = {
+  const dependencies: KernelDependencies = {
     store,
     blobs,
     documents: createDocumentReader(),
@@ -114,8 +114,8 @@ async function openSchool(
     log,
     heavyReader: null,
   };
-  const near = await openKernel(parts);
-  const far = await openKernel({ ...parts, heavyReader: readers.read });
+  const near = await openKernel(dependencies);
+  const far = await openKernel({ ...dependencies, heavyReader: readers.read });
   t.after(async () => {
     await readers.close();
     await near.close();

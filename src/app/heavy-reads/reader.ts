@@ -9,7 +9,7 @@ import { type Failure, toFailure } from "#kernel/declare/errors.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { withTextKeys } from "#kernel/encryption/encrypted-texts.ts";
 import type { CallAnswer } from "#kernel/run/call.ts";
-import { answerRead, type PlannedRead, type ReadParts } from "#kernel/run/read.ts";
+import { answerRead, type PlannedRead, type ReadDependencies } from "#kernel/run/read.ts";
 import { createRegistry } from "#kernel/run/registry.ts";
 import { actorOfSession } from "#slices/identity/api.ts";
 import { openStoreToRead, type ReadSource } from "./read-store.ts";
@@ -72,7 +72,7 @@ async function open({ source, slicesModule }: Opening): Promise<Answering> {
     if (operation?.kind !== "read")
       throw new Error(`${read.operation} is not a read of this process's slices`);
     const keys = fixedKeys(textKeys.map(({ id, bytes }) => ({ id, bytes: Uint8Array.from(bytes) })));
-    const store: ReadParts["store"] = {
+    const store: ReadDependencies["store"] = {
       read: (work, options) => reader.read((database) => work(withTextKeys(database, keys)), options),
     };
     return answerRead({ store, authenticator: { actorOf: actorOfSession }, slices }, operation, read);

@@ -44,8 +44,15 @@ export function placeOfFiles({ bucket, keyOf }: FilePlace): string {
 
 /** Opens the store in this process, with its log archive, until `cleanUp` is disposed. */
 export async function openOwnStore(config: Config, cleanUp: AsyncDisposableStack): Promise<Store> {
-  const parts = { config, folder: dataPathsOf(config).store, membership: null, clock, random, log: quiet };
-  return cleanUp.adopt(await openStore(parts), (store) => store.close());
+  const dependencies = {
+    config,
+    folder: dataPathsOf(config).store,
+    membership: null,
+    clock,
+    random,
+    log: quiet,
+  };
+  return cleanUp.adopt(await openStore(dependencies), (store) => store.close());
 }
 
 export async function openOldSchool(config: Config, cleanUp: AsyncDisposableStack): Promise<OldSchool> {

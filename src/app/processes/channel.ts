@@ -17,7 +17,7 @@ interface Call {
   readonly type: "call";
   /** Null if no one waits for the result. */
   readonly id: number | null;
-  readonly part: string;
+  readonly service: string;
   readonly method: string;
   readonly args: unknown[];
   /** Which argument is a signal, or -1. */
@@ -40,13 +40,13 @@ type SentError =
   | { readonly leaderId: string | null }
   | { readonly failure: Failure; readonly stack: string };
 
-type Parts = Record<string, Record<string, (...args: unknown[]) => unknown>>;
+type Services = Record<string, Record<string, (...args: unknown[]) => unknown>>;
 
 export interface Channel<Theirs> {
   /** An object of the other process. `local` must replace everything in it but asynchronous methods. */
-  remote<Name extends keyof Theirs & string>(part: Name, local?: Partial<Theirs[Name]>): Theirs[Name];
+  remote<Name extends keyof Theirs & string>(service: Name, local?: Partial<Theirs[Name]>): Theirs[Name];
   /** The same for methods without a result, which need no reply. */
-  oneWay<Name extends keyof Theirs & string>(part: Name): Theirs[Name];
+  oneWay<Name extends keyof Theirs & string>(service: Name): Theirs[Name];
 }
 
 /** Answers calls with the objects in `ours()`. When the other process ends, calls to it throw `Unavailable`. */
@@ -59,10 +59,10 @@ export function openChannel<Theirs>(endpoint: Endpoint, ours: () => object): Cha
   // If this fails, "disconnect" follows.
   const send = (message: Message) => endpoint.send?.(message, () => {});
 
-  async function answer({ id, part, method, args, signalAt, traceparent }: Call): Promise<void> {
+  async function answer({ id, service, method, args, signalAt, traceparent }: Call): Promise<void> {
     const run = () => {
-      const target = (ours() as Parts)[part];
-      if (target?.[method] === undefined) throw new Error(`${part}.${method} doesn't exist`);
+      const target = (ours() as Services)[service];
+      if (target?.[method] === undefined) throw new Error(`${service}.${method} doesn't exist`);
       return target[method](...args);
     };
     if (id === null) return void run();
@@ -72,7 +72,7 @@ export function openChannel<Theirs>(endpoint: Endpoint, ours: () => object): Cha
       args[signalAt] = controller.signal;
     }
     try {
-      const span = continueTrace(`${part}.${method}`, { kind: "internal", traceparent });
+      const span = continueTrace(`${service}.${method}`, { kind: "internal", traceparent });
       send({ type: "result", id, value: await inSpan(span, async () => run()) });
     } catch (error) {
       send({ type: "error", id, error: encodeError(error) });
@@ -81,14 +81,14 @@ export function openChannel<Theirs>(endpoint: Endpoint, ours: () => object): Cha
     }
   }
 
-  async function call(part: string, method: string, given: unknown[]): Promise<unknown> {
+  async function call(service: string, method: string, given: unknown[]): Promise<unknown> {
     if (!isOpen) throw gone();
     const id = ++lastId;
     const signalAt = given.findIndex((each) => each instanceof AbortSignal);
     const signal = given[signalAt] as AbortSignal | undefined;
     const args = signal ? given.with(signalAt, null) : given;
     const traceparent = currentTraceparent();
-    send({ type: "call", id, part, method, args, signalAt, caller: currentCaller(), traceparent });
+    send({ type: "call", id, service, method, args, signalAt, caller: currentCaller(), traceparent });
     const result = Promise.withResolvers<unknown>();
     waiting.set(id, result);
     const abort = () => send({ type: "abort", id });
@@ -117,22 +117,22 @@ export function openChannel<Theirs>(endpoint: Endpoint, ours: () => object): Cha
     });
 
   return {
-    remote: (part, local = {}) => proxy(local, (method, args) => call(part, method, args)),
-    oneWay: (part) =>
+    remote: (service, local = {}) => proxy(local, (method, args) => call(service, method, args)),
+    oneWay: (service) =>
       proxy({}, (method, args) =>
-        send({ type: "call", id: null, part, method, args, signalAt: -1, caller: currentCaller() }),
+        send({ type: "call", id: null, service, method, args, signalAt: -1, caller: currentCaller() }),
       ),
   };
 }
 
-function proxy<Part>(local: object, call: (method: string, args: unknown[]) => unknown): Part {
+function proxy<Service>(local: object, call: (method: string, args: unknown[]) => unknown): Service {
   return new Proxy(local, {
     // With a `then`, it would be taken for a promise.
     get: (target, name) =>
       name in target || typeof name !== "string" || name === "then"
         ? Reflect.get(target, name)
         : (...args: unknown[]) => call(name, args),
-  }) as Part;
+  }) as Service;
 }
 
 function encodeError(error: unknown): SentError {

@@ -11,20 +11,20 @@ import { blobNotFound } from "#engines/blobs/refusals.ts";
 import type { Keys } from "#engines/encryption/keys.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { Channel } from "./channel.ts";
-import type { HelperParts, MainParts } from "./protocol.ts";
+import type { HelperServices, MainServices } from "./protocol.ts";
 
 const chunkBytes = 4 * 1024 ** 2;
 
 /** The blob store's port, and what the main process calls to fetch the bytes of uploads. */
 export function helperBlobs(
-  main: Channel<MainParts>,
+  main: Channel<MainServices>,
   {
     shared,
     folder,
     keys,
   }: { readonly shared: SharedStorage | undefined; readonly folder: string; readonly keys: Keys },
   log: Log,
-): { readonly blobs: BlobStore } & Pick<HelperParts, "uploads"> {
+): { readonly blobs: BlobStore } & Pick<HelperServices, "uploads"> {
   const node = main.remote("node");
   const sources = new Map<number, () => Promise<Uint8Array | null>>();
   let lastSource = 0;

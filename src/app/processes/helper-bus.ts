@@ -1,9 +1,12 @@
 /** The bus in a helper process. Everything goes through the main process. */
 import type { Bus, BusListener } from "#engines/bus/port.ts";
 import type { Channel } from "./channel.ts";
-import type { HelperParts, MainParts } from "./protocol.ts";
+import type { HelperServices, MainServices } from "./protocol.ts";
 
-export function helperBus(main: Channel<MainParts>, node: string): { bus: Bus; inbox: HelperParts["inbox"] } {
+export function helperBus(
+  main: Channel<MainServices>,
+  node: string,
+): { bus: Bus; inbox: HelperServices["inbox"] } {
   const relay = main.oneWay("bus");
   const listeners = new Map<string, BusListener>();
   return {

@@ -1,13 +1,13 @@
 /** A helper reaches models through the main process, so that a model file is only loaded once. */
 import type { ModelHost } from "#engines/chat/host.ts";
 import { Inbox } from "#engines/chat/relay.ts";
-import type { HelperParts, MainParts } from "./protocol.ts";
+import type { HelperServices, MainServices } from "./protocol.ts";
 
-/** The host, and the part that the main process delivers chunks to. */
+/** The host, and the service that the main process delivers chunks to. */
 export function helperModels(
-  node: MainParts["node"],
-  files: MainParts["chatFiles"],
-): { modelHost: ModelHost } & Pick<HelperParts, "answers"> {
+  node: MainServices["node"],
+  files: MainServices["chatFiles"],
+): { modelHost: ModelHost } & Pick<HelperServices, "answers"> {
   const inbox = new Inbox();
   return {
     answers: inbox,

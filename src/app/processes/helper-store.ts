@@ -6,19 +6,19 @@ import { NotLeader, Unavailable } from "#engines/errors.ts";
 import type { Store } from "#engines/store/port.ts";
 import type { StoreReader } from "#engines/store/sqlite/reader.ts";
 import type { Channel } from "./channel.ts";
-import type { HelperParts, MainParts, NodeState } from "./protocol.ts";
+import type { HelperServices, MainServices, NodeState } from "./protocol.ts";
 
 /** If the main process hangs, the data gets old. After this time, clients are sent to other nodes. */
 const silenceMsMax = 10_000;
 
-export interface HelperStore extends Pick<HelperParts, "commits"> {
+export interface HelperStore extends Pick<HelperServices, "commits"> {
   readonly store: Store;
   state(): NodeState;
   update(state: NodeState): void;
 }
 
 export interface HelperStoreOptions {
-  readonly main: Channel<MainParts>;
+  readonly main: Channel<MainServices>;
   readonly reader: Pick<StoreReader, "read" | "changed" | "close">;
   readonly state: NodeState;
   readonly clock: Clock;

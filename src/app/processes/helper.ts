@@ -30,7 +30,7 @@ import { helperBlobs } from "./helper-blobs.ts";
 import { helperBus } from "./helper-bus.ts";
 import { helperModels } from "./helper-models.ts";
 import { helperStore } from "./helper-store.ts";
-import type { HelperParts, MainParts, PortMessage } from "./protocol.ts";
+import type { HelperServices, MainServices, PortMessage } from "./protocol.ts";
 
 /** PostgreSQL allows few connections, and one process can't keep many busy. */
 const readersMax = 4;
@@ -43,7 +43,7 @@ for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => {
 void endWithParent();
 process.on("disconnect", () => process.kill(process.pid, "SIGKILL"));
 
-const main = openChannel<MainParts>(process, (): HelperParts => parts);
+const main = openChannel<MainServices>(process, (): HelperServices => services);
 const node = main.remote("node");
 const { config, masterKey, webRoot, limits, busNode, storage, state: first } = await node.setup();
 const log = createLog(config.logLevel);
@@ -111,7 +111,7 @@ const transports = await openTransports({
   metricsText: node.metricsText,
 });
 
-const parts: HelperParts = {
+const services: HelperServices = {
   commits,
   answers,
   inbox,

@@ -53,7 +53,7 @@ export interface Usage {
   readonly figures: Readonly<Record<string, number>>;
 }
 
-export interface MainParts {
+export interface MainServices {
   readonly node: {
     setup(): Promise<Setup & { readonly state: NodeState; readonly storage: BlobStore["shared"] }>;
     /** The helper can answer now. It gets the ports, each in a `PortMessage`. */
@@ -89,7 +89,7 @@ export interface MainParts {
   readonly chatFiles: ModelHost["files"];
 }
 
-export interface HelperParts {
+export interface HelperServices {
   readonly helper: {
     /** `requests` is what the other processes have counted. */
     sync(state: NodeState, requests: readonly Counted[]): Promise<Usage>;

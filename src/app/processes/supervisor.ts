@@ -7,8 +7,14 @@ import { record } from "#engines/telemetry/measurements.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import { buildVersion } from "../version.ts";
 import { type Channel, openChannel } from "./channel.ts";
-import { type MainOptions, mainParts, stateOf } from "./main-parts.ts";
-import { type HelperParts, type NodeState, type PortMessage, syncEveryMs, type Usage } from "./protocol.ts";
+import { type MainOptions, mainServices, stateOf } from "./main-services.ts";
+import {
+  type HelperServices,
+  type NodeState,
+  type PortMessage,
+  syncEveryMs,
+  type Usage,
+} from "./protocol.ts";
 
 const program = new URL("./helper.ts", import.meta.url);
 /** A helper that takes longer to start or to respond is replaced. */
@@ -33,7 +39,7 @@ export interface HelpersOptions extends MainOptions {
 
 interface Helper {
   readonly child: ChildProcess;
-  readonly channel: Channel<HelperParts>;
+  readonly channel: Channel<HelperServices>;
   readonly ended: Promise<unknown>;
   /** What other processes have counted since its last sync. */
   readonly requests: Counted[];
@@ -71,7 +77,7 @@ export function startHelpers(options: HelpersOptions): Helpers {
       prints: true,
       serialization: "advanced",
     });
-    const channel = openChannel<HelperParts>(child, (): object => parts);
+    const channel = openChannel<HelperServices>(child, (): object => services);
     const helper: Helper = {
       child,
       channel,
@@ -81,7 +87,7 @@ export function startHelpers(options: HelpersOptions): Helpers {
       silentRounds: 0,
       figures: {},
     };
-    const parts = mainParts(options, {
+    const services = mainServices(options, {
       uploads: channel.remote("uploads"),
       answers: channel.oneWay("answers"),
       inbox: channel.oneWay("inbox"),

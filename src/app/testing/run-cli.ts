@@ -1,7 +1,7 @@
 /** The command line inside the test's process, because each start of the real program takes seconds. */
 import { PassThrough } from "node:stream";
 import { setTimeout } from "node:timers/promises";
-import { type CliParts, runCli } from "#api/cli/program.ts";
+import { type CliDependencies, runCli } from "#api/cli/program.ts";
 import { createRegistry } from "#kernel/run/registry.ts";
 import { modelCommands } from "../commands/models.ts";
 import { sessionOperations } from "../session-operations.ts";
@@ -13,7 +13,7 @@ export interface Outcome {
   readonly err: string;
 }
 
-type Terminal = Pick<CliParts["terminal"], "stdin" | "stdout" | "stderr" | "environment">;
+type Terminal = Pick<CliDependencies["terminal"], "stdin" | "stdout" | "stderr" | "environment">;
 
 const registry = createRegistry(slices);
 
@@ -33,7 +33,7 @@ export async function runInScript(
 
 /** Runs `lyceum` with these words at a terminal. Returns the exit status. */
 export function runAt(terminal: Terminal, words: readonly string[]): Promise<number> {
-  const parts: CliParts = {
+  const dependencies: CliDependencies = {
     registry,
     version: "test",
     nodeCommands: [],
@@ -44,5 +44,5 @@ export function runAt(terminal: Terminal, words: readonly string[]): Promise<num
     nodes: { operation: null, addressesIn: () => [] },
     terminal: { ...terminal, wait: () => setTimeout(20), timeLimit: AbortSignal.timeout, now: Date.now },
   };
-  return runCli(parts, words);
+  return runCli(dependencies, words);
 }

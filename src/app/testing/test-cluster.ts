@@ -44,7 +44,7 @@ export interface TestCluster {
   close(): Promise<void>;
 }
 
-export interface TestClusterParts {
+export interface TestClusterDependencies {
   /** Default: the system's clock. */
   readonly clock?: Clock;
   readonly log?: Log;
@@ -58,7 +58,7 @@ const betweenMs = 20;
 const settledMsMax = 20_000;
 
 /** A cluster with one node, which others can join. */
-export async function openTestCluster(parts: TestClusterParts = {}): Promise<TestCluster> {
+export async function openTestCluster(dependencies: TestClusterDependencies = {}): Promise<TestCluster> {
   const folder = await mkdtemp(join(tmpdir(), "lyceum-cluster-"));
   const members: ClusterMember[] = [];
   let adminToken = "";
@@ -83,7 +83,8 @@ export async function openTestCluster(parts: TestClusterParts = {}): Promise<Tes
         "grpc-port": "0",
         "peer-port": String(peerPort),
       };
-      return readConfig({ flags, environment: { ...withoutModel, ...parts.environment }, file: null }).config;
+      return readConfig({ flags, environment: { ...withoutModel, ...dependencies.environment }, file: null })
+        .config;
     },
     async add(name) {
       const config = await cluster.configOf(name);
@@ -91,7 +92,7 @@ export async function openTestCluster(parts: TestClusterParts = {}): Promise<Tes
       return cluster.start(name, config);
     },
     async start(name, config) {
-      const node = await openNode({ config, log: () => {}, webRoot: null, ...parts });
+      const node = await openNode({ config, log: () => {}, webRoot: null, ...dependencies });
       const addresses = await node.listen();
       if (addresses === null) throw new Error("a node with the role web listens");
       node.start();
@@ -128,7 +129,7 @@ export async function openTestCluster(parts: TestClusterParts = {}): Promise<Tes
   const config = await cluster.configOf("a");
   await initCluster(config);
   const { node, addresses } = await cluster.start("a", config);
-  const token = await setUpToken(node.kernel.services.tokens, (parts.clock ?? systemClock).now());
+  const token = await setUpToken(node.kernel.services.tokens, (dependencies.clock ?? systemClock).now());
   const first = schoolClient([addresses.http.url], null);
   const person = { setUpToken: token, schoolName: "A school", name: "Rowan", email: adminEmail, password };
   ({ token: adminToken } = (await first("identity.setUpSchool", person)) as { token: string });

@@ -12,14 +12,14 @@ export const failoverMsMax = 10_000;
 const pauseMsMin = 5;
 const pauseMsMax = 250;
 
-export interface FailoverParts {
+export interface FailoverDependencies {
   readonly clock: Clock;
   readonly leadership: Leadership;
 }
 
 /** Repeats `attempt` until it returns something other than a change of leader, time runs out, or no one is waiting. */
 export async function throughFailover<T>(
-  { clock, leadership }: FailoverParts,
+  { clock, leadership }: FailoverDependencies,
   signal: AbortSignal | undefined,
   attempt: (msLeft: number) => Promise<T>,
 ): Promise<T> {

@@ -30,7 +30,7 @@ export interface Readiness {
   close(): void;
 }
 
-export function createReadiness(parts: {
+export function createReadiness(dependencies: {
   readonly store: Pick<Store, "read" | "status">;
   readonly cluster: Pick<Cluster, "view">;
   readonly leadership: Pick<Leadership, "changed" | "leaderId" | "leaderlessSince">;
@@ -38,7 +38,7 @@ export function createReadiness(parts: {
   readonly reports: () => ReadonlyMap<string, { readonly appliedIndex: number }>;
   readonly clock: Clock;
 }): Readiness {
-  const { store, cluster, leadership, reports, clock } = parts;
+  const { store, cluster, leadership, reports, clock } = dependencies;
   let hasArrived = false;
   let isClosed = false;
   let lookedAt = Number.NEGATIVE_INFINITY;

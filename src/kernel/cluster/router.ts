@@ -22,7 +22,7 @@ import {
 } from "./forwarded-call.ts";
 import type { Leadership } from "./leadership.ts";
 
-export interface RouterParts {
+export interface RouterDependencies {
   readonly leadership: Leadership;
   readonly peers: Peers;
   readonly clock: Clock;
@@ -41,8 +41,8 @@ export interface CommandRouter {
 }
 
 /** Answers commands from other nodes, and returns the way to send them. */
-export function createRouter(parts: RouterParts): CommandRouter {
-  const { leadership, peers, log } = parts;
+export function createRouter(dependencies: RouterDependencies): CommandRouter {
+  const { leadership, peers, log } = dependencies;
 
   /**
    * If this node refuses because it has just stopped being the leader, for example with a full disk, the next leader
@@ -50,7 +50,7 @@ export function createRouter(parts: RouterParts): CommandRouter {
    */
   async function here(call: ForwardedCall): Promise<CallAnswer> {
     try {
-      return await parts.here(call);
+      return await dependencies.here(call);
     } catch (error) {
       const isOurs = error instanceof Unavailable && !passes(error);
       throw isOurs && !leadership.isLeader ? new NotLeader(leadership.leaderId, { cause: error }) : error;
@@ -62,7 +62,7 @@ export function createRouter(parts: RouterParts): CommandRouter {
     let errorType: string | undefined;
     const run = async () => {
       // A connection can outlive the node's membership.
-      if (!parts.isMember(from))
+      if (!dependencies.isMember(from))
         throw new Unavailable("This node was removed from the cluster. Use another one.");
       return here(decodeCall(body));
     };
@@ -78,17 +78,17 @@ export function createRouter(parts: RouterParts): CommandRouter {
     async run(call) {
       const { request } = call;
       const isNamed = request.idempotencyKey !== null;
-      const keyed = isNamed ? call : withKey(call, parts.newKey());
+      const keyed = isNamed ? call : withKey(call, dependencies.newKey());
       /** The leader according to the last node that was asked, which may know better. */
       let hint: string | null = null;
-      const answer = await throughFailover(parts, request.signal, async (msLeft) => {
+      const answer = await throughFailover(dependencies, request.signal, async (msLeft) => {
         const leader = leadership.isLeader ? leadership.selfId : (hint ?? leadership.leaderId);
         hint = null;
         if (leader === null) throw new NotLeader(null);
         try {
           return leader === leadership.selfId
             ? await here(keyed)
-            : await askLeader(parts, leader, keyed, msLeft);
+            : await askLeader(dependencies, leader, keyed, msLeft);
         } catch (error) {
           if (error instanceof NotLeader && error.leaderId !== leader) hint = error.leaderId;
           throw error;
@@ -102,7 +102,7 @@ export function createRouter(parts: RouterParts): CommandRouter {
 
 /** Asks `leader`, but stops when there is a new one, because a node that hangs would answer too late. */
 async function askLeader(
-  { leadership, peers }: RouterParts,
+  { leadership, peers }: RouterDependencies,
   leader: string,
   call: ForwardedCall,
   timeoutMs: number,

@@ -1,7 +1,7 @@
 /** Scheduled work of a slice on every node, for the node's own files. */
-import type { NodeParts } from "./subscriber.ts";
+import type { NodeDependencies } from "./subscriber.ts";
 
-export interface NodeScheduleRun extends NodeParts {
+export interface NodeScheduleRun extends NodeDependencies {
   /** Milliseconds UTC. */
   readonly now: number;
   /** Aborted when the node stops. Long work must then end. */

@@ -43,7 +43,7 @@ export interface Steps<Tables> {
   write<Result>(work: (step: Step<Tables>) => Promise<Result>): Promise<Result>;
 }
 
-export interface StepParts {
+export interface StepDependencies {
   readonly store: Store;
   readonly clock: Clock;
   readonly random: Random;
@@ -73,7 +73,7 @@ export function stepIn<Tables>(
 /** Runs `work` as a step in an open transaction. */
 export async function takeStep<Tables, Result>(
   transaction: WriteTransaction,
-  { clock, random, nextId }: Omit<StepParts, "store"> & { readonly nextId: (now: number) => string },
+  { clock, random, nextId }: Omit<StepDependencies, "store"> & { readonly nextId: (now: number) => string },
   work: (step: Step<Tables>) => Promise<Result>,
 ): Promise<Result> {
   const now = clock.now();
@@ -91,7 +91,7 @@ export async function takeStep<Tables, Result>(
 
 /** The steps of one job. `check` runs first in each transaction, and throws if the job is no longer ours. */
 export function stepsOf<Tables>(
-  { store, clock, random }: StepParts,
+  { store, clock, random }: StepDependencies,
   check: (database: Database) => Promise<void> = async () => {},
 ): Steps<Tables> {
   const nextId = createIdSource(random);

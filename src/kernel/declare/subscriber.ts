@@ -12,7 +12,7 @@ import type { Step } from "./step.ts";
 export type FollowedEvents = readonly EventType[] | ((slices: Contributors) => readonly EventType[]);
 
 /** What work on every node can use: reads, and the node's own files and indexes. */
-export interface NodeParts {
+export interface NodeDependencies {
   readonly services: Services;
   /** Reads on a new snapshot. Do slow work outside of it. */
   read<Result>(work: (database: Database) => Promise<Result>): Promise<Result>;
@@ -28,7 +28,11 @@ export interface LocalSubscriber {
   position(services: Services): Promise<number>;
   /** Processes the next events in order, and saves the position of the last one. */
   take(
-    step: NodeParts & { readonly log: Log; readonly events: readonly LoggedEvent[]; readonly upTo: number },
+    step: NodeDependencies & {
+      readonly log: Log;
+      readonly events: readonly LoggedEvent[];
+      readonly upTo: number;
+    },
   ): Promise<void>;
   /** Called when there were no events for it up to this position. */
   pass?(upTo: number, services: Services): void;
@@ -36,7 +40,7 @@ export interface LocalSubscriber {
    * Rebuilds everything from the source tables at `position` or later, because that position was trimmed. Later events
    * arrive again, so processing an event twice must be harmless.
    */
-  rebuild(step: NodeParts & { readonly log: Log; readonly position: number }): Promise<void>;
+  rebuild(step: NodeDependencies & { readonly log: Log; readonly position: number }): Promise<void>;
 }
 
 /**

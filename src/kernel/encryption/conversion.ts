@@ -48,12 +48,12 @@ export function textConversions(store: Store, slices: readonly Pick<Slice, "tabl
 }
 
 /** Converts this node's files, or the shared ones. */
-export function fileConversion(parts: {
+export function fileConversion(dependencies: {
   readonly store: Store;
   readonly blobs: Blobs;
   readonly log: Log;
 }): Schedule {
-  const { store, blobs } = parts;
+  const { store, blobs } = dependencies;
   async function convertPage(after: string): Promise<Page> {
     // If this node lacks the key, this throws, and the work waits instead of skipping every file.
     await store.read((database) => currentKey(database, textKeysOf(database)));
@@ -68,7 +68,7 @@ export function fileConversion(parts: {
         .execute(),
     );
     let isChanged = false;
-    for (const { sha256 } of rows) isChanged = (await convertFile(parts, sha256)) || isChanged;
+    for (const { sha256 } of rows) isChanged = (await convertFile(dependencies, sha256)) || isChanged;
     return { ids: rows.map(({ sha256 }) => sha256), isChanged };
   }
   return conversion({ store, name: filesName, isShared: blobs.shared !== undefined, convertPage });

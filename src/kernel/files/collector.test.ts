@@ -25,14 +25,14 @@ async function setUp(t: TestContext, engine: TestEngine) {
     await rm(folder, { recursive: true });
   });
   const logged: string[] = [];
-  const parts = {
+  const dependencies = {
     store,
     blobs,
     log: (level: string, message: string) => void logged.push(`${level}: ${message}`),
   };
-  const collect = collectSchedule({ ...parts, replicas: null });
-  const sweep = sweepSchedule(parts);
-  const scrub = scrubSchedule(parts);
+  const collect = collectSchedule({ ...dependencies, replicas: null });
+  const sweep = sweepSchedule(dependencies);
+  const scrub = scrubSchedule(dependencies);
   return {
     clock,
     blobs,

@@ -21,7 +21,7 @@ const collectEveryMs = 10 * minuteMs;
 /** When to delete a blob that no command has ever used: uploads live for a day, and a call may still be running. */
 export const orphanAgeMs = 25 * hourMs;
 
-export interface CollectorParts {
+export interface CollectorDependencies {
   readonly store: Store;
   readonly blobs: BlobStore;
   readonly log: Log;
@@ -29,21 +29,23 @@ export interface CollectorParts {
 
 /** The schedule that deletes blobs after the grace period, on all nodes. Runs once in the cluster. */
 export function collectSchedule(
-  parts: CollectorParts & { readonly replicas: Pick<ReplicatedBlobs, "removeElsewhere"> | null },
+  dependencies: CollectorDependencies & {
+    readonly replicas: Pick<ReplicatedBlobs, "removeElsewhere"> | null;
+  },
 ): Schedule {
   return {
     name: "collect-blobs",
     everyMs: collectEveryMs,
     async run(now) {
-      const { deleted, more } = await collectReleased(parts, parts.replicas, now);
-      if (deleted > 0) parts.log("info", "deleted unused files", { deleted });
+      const { deleted, more } = await collectReleased(dependencies, dependencies.replicas, now);
+      if (deleted > 0) dependencies.log("info", "deleted unused files", { deleted });
       return more;
     },
   };
 }
 
 /** The schedule that deletes expired uploads, and blobs without a row. */
-export function sweepSchedule({ store, blobs, log }: CollectorParts): Schedule {
+export function sweepSchedule({ store, blobs, log }: CollectorDependencies): Schedule {
   // Listing a whole bucket takes long and costs money.
   const listEveryMs = blobs.shared === undefined ? 0 : dayMs;
   let listedAt = Number.NEGATIVE_INFINITY;
@@ -62,7 +64,7 @@ export function sweepSchedule({ store, blobs, log }: CollectorParts): Schedule {
 }
 
 async function collectReleased(
-  { store, blobs }: CollectorParts,
+  { store, blobs }: CollectorDependencies,
   replicas: Pick<ReplicatedBlobs, "removeElsewhere"> | null,
   now: number,
 ): Promise<{ deleted: number; more: boolean }> {

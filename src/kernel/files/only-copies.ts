@@ -11,11 +11,11 @@ const chunkMax = 500;
 
 /** Whether `node` has the only known copy of a file in use. */
 export async function hasOnlyCopies(
-  parts: { readonly store: Pick<Store, "read">; readonly replicas: Pick<ReplicatedBlobs, "onlyAt"> },
+  dependencies: { readonly store: Pick<Store, "read">; readonly replicas: Pick<ReplicatedBlobs, "onlyAt"> },
   node: string,
 ): Promise<boolean> {
   for (let after = ""; ; ) {
-    const { value: rows } = await parts.store.read((database) =>
+    const { value: rows } = await dependencies.store.read((database) =>
       tablesOf<BlobTables>(database)
         .selectFrom("blobs")
         .select("sha256")
@@ -26,7 +26,7 @@ export async function hasOnlyCopies(
         .execute(),
     );
     const names = rows.map(({ sha256 }) => sha256);
-    if ((await parts.replicas.onlyAt(node, names)).length > 0) return true;
+    if ((await dependencies.replicas.onlyAt(node, names)).length > 0) return true;
     const last = names.at(-1);
     if (last === undefined || names.length < chunkMax) return false;
     after = last;

@@ -18,12 +18,12 @@ const scrubBytesMax = 256 * 1024 ** 2;
 const scrubBlobsMax = 100;
 
 /** The schedule that reads blobs again, in the order of their names, over and over. */
-export function scrubSchedule(parts: {
+export function scrubSchedule(dependencies: {
   readonly store: Store;
   readonly blobs: Blobs;
   readonly log: Log;
 }): Schedule {
-  const { store, blobs, log } = parts;
+  const { store, blobs, log } = dependencies;
   let after = "";
   return {
     name: "scrub-blobs",

@@ -17,7 +17,7 @@ export type UploadFacts =
   | { readonly owner: string; readonly blob: Omit<UploadedBlob, "sentBy"> }
   | { readonly refusal: Failure };
 
-export interface UploadParts {
+export interface UploadDependencies {
   readonly services: Pick<Services, "blobs">;
   /** The other nodes' files. Null for a single node. */
   readonly replicas: ReplicatedBlobs | null;
@@ -27,16 +27,16 @@ export interface UploadParts {
  * The finished upload in `input`, stored on a majority of nodes. Refuses uploads that are incomplete or someone else's.
  */
 export async function uploadedBlob(
-  parts: UploadParts,
+  dependencies: UploadDependencies,
   actor: Actor,
   input: JsonObject,
 ): Promise<UploadedBlob> {
-  const upload = await parts.services.blobs.upload(String(input.uploadId));
+  const upload = await dependencies.services.blobs.upload(String(input.uploadId));
   if (upload === null || upload.owner !== actorKey(actor)) throw noSuchUpload();
-  const finished = upload.finished ?? (await finishIfWhole(parts, upload));
+  const finished = upload.finished ?? (await finishIfWhole(dependencies, upload));
   if (finished === null)
     throw missingUpload(`This upload isn't finished. ${upload.bytesReceived} bytes have arrived so far.`);
-  await parts.replicas?.ensure(finished);
+  await dependencies.replicas?.ensure(finished);
   const { sha256, bytes, mediaType } = finished;
   return { sha256, bytes, mediaType, fileName: upload.fileName, sentBy: upload.owner };
 }
@@ -49,7 +49,10 @@ export function foundBlob(facts: UploadFacts, actor: Actor): UploadedBlob {
 }
 
 /** If the server crashed right after the last byte, the upload is complete but not finished. This finishes it. */
-async function finishIfWhole({ services }: UploadParts, upload: Upload): Promise<FinishedUpload | null> {
+async function finishIfWhole(
+  { services }: UploadDependencies,
+  upload: Upload,
+): Promise<FinishedUpload | null> {
   const isWhole = upload.bytesReceived === upload.bytesExpected;
   return isWhole ? (await services.blobs.finishUpload(upload.id)).finished : null;
 }

@@ -9,7 +9,7 @@ import { passes } from "../cluster/failover.ts";
 import { type AnyNodeRun, FinalFailure, type Job, type JobRun, NotYet } from "../declare/job.ts";
 import type { Log } from "../declare/log.ts";
 import type { Services } from "../declare/services.ts";
-import { type StepParts, stepsOf } from "../declare/step.ts";
+import { type StepDependencies, stepsOf } from "../declare/step.ts";
 import { heldJob, leaseMs } from "./leases.ts";
 import type { Claim, Dispatch, JobAnswer, JobRequest, Lease, Progress } from "./messages.ts";
 
@@ -29,7 +29,7 @@ class Interrupted extends Error {
   override readonly name = "Interrupted";
 }
 
-export interface AttemptOptions extends StepParts {
+export interface AttemptOptions extends StepDependencies {
   readonly dispatch: Dispatch;
   /** The position of the dispatcher's newest answer. This node's own copy can be behind it. */
   readonly position: () => number;

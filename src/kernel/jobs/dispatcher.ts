@@ -10,7 +10,7 @@ import { Unavailable } from "#engines/errors.ts";
 import type { WriteTransaction } from "#engines/store/port.ts";
 import type { Job } from "../declare/job.ts";
 import type { Log } from "../declare/log.ts";
-import { type StepParts, takeStep } from "../declare/step.ts";
+import { type StepDependencies, takeStep } from "../declare/step.ts";
 import { hasJobQueues, type JobsTable } from "../events/event-log-tables.ts";
 import { nextJobs } from "./fair-order.ts";
 import {
@@ -36,7 +36,7 @@ export function retryDelayMs(attempt: number): number {
   return Math.min(retryMsMax, retryMsMin * 4 ** (attempt - 1));
 }
 
-export interface DispatcherOptions extends StepParts {
+export interface DispatcherOptions extends StepDependencies {
   readonly jobs: ReadonlyMap<string, Job>;
   /** This node in its cluster. Null with PostgreSQL. */
   readonly nodeId: string | null;

@@ -4,7 +4,7 @@ import { assert } from "#base/assert.ts";
 import { createIdSource, uuidv7 } from "#base/ids.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { Job } from "../declare/job.ts";
-import { type StepParts, takeStep } from "../declare/step.ts";
+import { type StepDependencies, takeStep } from "../declare/step.ts";
 import type { EventLogTables } from "../events/event-log-tables.ts";
 import { endedJobRetentionMs } from "../run/trim.ts";
 import { findJob } from "./job-admin.ts";
@@ -15,7 +15,10 @@ const discardedMax = 64;
 const discardReason = "On hold since the school was restored, and not sent.";
 
 /** Returns a function that enqueues each job with `everyMs` once per period. Missed periods are skipped. */
-export function createScheduler({ store, clock }: StepParts, jobs: readonly Job[]): () => Promise<void> {
+export function createScheduler(
+  { store, clock }: StepDependencies,
+  jobs: readonly Job[],
+): () => Promise<void> {
   for (const { name, everyMs = 1 } of jobs)
     assert(everyMs > 0 && everyMs <= endedJobRetentionMs, `the row of ${name} is kept for its whole period`);
   const periods = new Map<Job, number>();
@@ -39,7 +42,7 @@ export function createScheduler({ store, clock }: StepParts, jobs: readonly Job[
 
 /** Discards the jobs that were held while a restored school was closed. A few per transaction. */
 export async function discardHeld(
-  { store, clock, random }: StepParts,
+  { store, clock, random }: StepDependencies,
   jobs: readonly Job[],
   before: number,
 ): Promise<void> {

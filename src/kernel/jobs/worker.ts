@@ -14,7 +14,7 @@ import type { Job, Lane } from "../declare/job.ts";
 import type { Log } from "../declare/log.ts";
 import { type Parameter, prepared } from "../declare/prepared.ts";
 import type { Services } from "../declare/services.ts";
-import type { StepParts } from "../declare/step.ts";
+import type { StepDependencies } from "../declare/step.ts";
 import type { EventLogTables } from "../events/event-log-tables.ts";
 import type { CallQueue } from "../run/call-queue.ts";
 import { createWorkLoop } from "../run/work-loop.ts";
@@ -25,7 +25,7 @@ import type { Claim, ClaimRequest } from "./messages.ts";
 import { dispatchOnLeader } from "./remote.ts";
 import { createScheduler, discardHeld } from "./upkeep.ts";
 
-export interface WorkerOptions extends StepParts {
+export interface WorkerOptions extends StepDependencies {
   readonly jobs: readonly Job[];
   readonly services: Services;
   readonly log: Log;

@@ -127,11 +127,13 @@ export class LiveConnection extends Check implements Subscriber {
   }
 
   async read(found: Dependency[]): Promise<void> {
-    const { parts, cache, checks } = this.hub;
-    const now = parts.clock.now();
-    const claims = await parts.authenticator.verify(this.#token, now);
-    await parts.store.read((database) =>
-      cache.tracer.trace(database, found, (traced) => parts.authenticator.actorOf(traced, claims, now)),
+    const { dependencies, cache, checks } = this.hub;
+    const now = dependencies.clock.now();
+    const claims = await dependencies.authenticator.verify(this.#token, now);
+    await dependencies.store.read((database) =>
+      cache.tracer.trace(database, found, (traced) =>
+        dependencies.authenticator.actorOf(traced, claims, now),
+      ),
     );
     checks.touchAfter(this, Math.max(0, Math.min(recheckMsMax, claims.expiresAt - now)));
   }
@@ -141,7 +143,7 @@ export class LiveConnection extends Check implements Subscriber {
   }
 
   async #handle({ position, drop = [], watch = [], listen = [], sync }: LiveRequest): Promise<void> {
-    const { store } = this.hub.parts;
+    const { store } = this.hub.dependencies;
     this.#share.spend(1 + watch.length + listen.length + (sync === undefined ? 0 : this.#subscriptions.size));
     const atLeast = position === undefined ? null : positionOf(position, store);
     // On PostgreSQL, watches read from the primary, which has everything.
@@ -171,8 +173,11 @@ export class LiveConnection extends Check implements Subscriber {
 
   /** Doesn't rely on dependencies: the news of a commit can be late, and some answers don't come from the store. */
   async #sync(sync: number): Promise<void> {
-    const { checks, parts } = this.hub;
-    for (const some of batchesOf([...this.#subscriptions.values()], syncedTogether[parts.store.engine])) {
+    const { checks, dependencies } = this.hub;
+    for (const some of batchesOf(
+      [...this.#subscriptions.values()],
+      syncedTogether[dependencies.store.engine],
+    )) {
       for (const subscription of some) checks.touch(subscription);
       await Promise.all(some.map((subscription) => checks.catchUp(subscription)));
       await nextTurn();
@@ -200,7 +205,8 @@ export class LiveConnection extends Check implements Subscriber {
 
   #failureOf(err: unknown): Failure {
     const failure = toFailure(err);
-    if (failure.kind === "bug") this.hub.parts.log("error", "a live update failed because of a bug", { err });
+    if (failure.kind === "bug")
+      this.hub.dependencies.log("error", "a live update failed because of a bug", { err });
     return failure;
   }
 }

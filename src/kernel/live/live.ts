@@ -37,18 +37,18 @@ interface Session extends SessionShare {
 }
 
 export function createLive(
-  parts: Hub["parts"] & { readonly readCache: ReadCache },
+  dependencies: Hub["dependencies"] & { readonly readCache: ReadCache },
   registry: Registry,
   callQueue: CallQueue,
 ): Live {
-  const { store, clock, authenticator, readCache: cache } = parts;
+  const { store, clock, authenticator, readCache: cache } = dependencies;
   const checks = new Checks(clock, () => callQueue.isOverloaded());
   const topics = new Topics(
     store,
     checks,
     registry.slices.flatMap((slice) => slice.topics ?? []),
   );
-  const hub: Hub = { parts, registry, checks, topics, cache };
+  const hub: Hub = { dependencies, registry, checks, topics, cache };
   const sessions = new Map<string, Session>();
   const connections = () => [...sessions.values()].flatMap((session) => [...session.connections]);
   const unsubscribe = store.onChange(changed);

@@ -8,10 +8,10 @@ import type { Origin } from "../declare/operation.ts";
 import { systemOnly } from "../declare/policy.ts";
 import { parseInput } from "../declare/problems.ts";
 import type { Topic } from "../declare/topic.ts";
-import type { KernelParts } from "../kernel.ts";
+import type { KernelDependencies } from "../kernel.ts";
 import { type ReadCache, type Watched, watchedOf } from "../reads/read-cache.ts";
 import { positionText } from "../run/position.ts";
-import { admit, type PlannedRead, type ReadParts } from "../run/read.ts";
+import { admit, type PlannedRead, type ReadDependencies } from "../run/read.ts";
 import type { RegisteredOperation, Registry } from "../run/registry.ts";
 import { Check, type Checks } from "./checks.ts";
 import { canBeWatched, type LiveMessage, watchInputLengthMax } from "./protocol.ts";
@@ -26,7 +26,7 @@ const pollMs = 15_000;
 
 /** What all connections of a node share. */
 export interface Hub {
-  readonly parts: KernelParts & ReadParts;
+  readonly dependencies: KernelDependencies & ReadDependencies;
   readonly registry: Registry;
   readonly checks: Checks;
   readonly topics: Topics;
@@ -84,7 +84,7 @@ export abstract class Subscription extends Check {
 
   protected planned(): PlannedRead {
     const { hub, claims, origin } = this.subscriber;
-    const now = hub.parts.clock.now();
+    const now = hub.dependencies.clock.now();
     return {
       operation: this.operation.name,
       input: this.input,
@@ -128,20 +128,25 @@ export class Watch extends Subscription {
   }
 
   async read(found: Dependency[]): Promise<void> {
-    const { parts, cache } = this.subscriber.hub;
-    if (parts.hasSearchAndModels === false && this.operation.prepareRead !== null) return this.#poll();
+    const { dependencies, cache } = this.subscriber.hub;
+    if (dependencies.hasSearchAndModels === false && this.operation.prepareRead !== null) return this.#poll();
     const planned = this.planned();
-    const answer = await cache.repeat(parts, this.operation, planned, found).catch((error: unknown) => {
-      const refusal = asRefusal(error);
-      if (refusal === null || refusal.kind === "unauthenticated") throw error;
-      return null;
-    });
+    const answer = await cache
+      .repeat(dependencies, this.operation, planned, found)
+      .catch((error: unknown) => {
+        const refusal = asRefusal(error);
+        if (refusal === null || refusal.kind === "unauthenticated") throw error;
+        return null;
+      });
     const watched = answer && watchedOf(this.operation, answer.output, planned.now);
     if (watched !== null) this.#recheck(watched, planned.now);
     const digest = watched?.digest ?? null;
     if (digest === this.digest || this.isEnded) return;
     this.digest = digest;
-    const position = positionText(answer?.position ?? parts.store.status().position, parts.store);
+    const position = positionText(
+      answer?.position ?? dependencies.store.status().position,
+      dependencies.store,
+    );
     this.subscriber.tell({ type: "changed", id: this.id, digest, position });
   }
 
@@ -150,9 +155,9 @@ export class Watch extends Subscription {
    * nothing. A client whose answer was different says so, and is then asked again after `disagreeMs`.
    */
   #poll(): void {
-    const { parts, checks } = this.subscriber.hub;
+    const { dependencies, checks } = this.subscriber.hub;
     checks.touchAfter(this, this.#isPolling ? pollMs : disagreeMs);
-    const position = positionText(parts.store.status().position, parts.store);
+    const position = positionText(dependencies.store.status().position, dependencies.store);
     if (this.#isPolling)
       this.subscriber.tell({ type: "changed", id: this.id, digest: this.digest, position });
     this.#isPolling = true;
@@ -171,10 +176,10 @@ export class TopicListener extends Subscription implements Listener {
   }
 
   async read(found: Dependency[]): Promise<void> {
-    const { parts, cache } = this.subscriber.hub;
-    await parts.store.read((snapshot) =>
+    const { dependencies, cache } = this.subscriber.hub;
+    await dependencies.store.read((snapshot) =>
       cache.tracer.trace(snapshot, found, (database) =>
-        admit(parts, database, this.operation, this.planned()),
+        admit(dependencies, database, this.operation, this.planned()),
       ),
     );
   }

@@ -39,7 +39,7 @@ export interface ErasedShare {
   readonly files: number;
 }
 
-export interface ErasureParts {
+export interface ErasureDependencies {
   readonly slices: readonly Slice[];
   readonly steps: Pick<Steps<never>, "read" | "write">;
   /** The account, and accounts that were merged into it. */
@@ -60,7 +60,7 @@ export async function wordsOf({
   steps,
   personIds,
   signal,
-}: Omit<ErasureParts, "words">): Promise<string[]> {
+}: Omit<ErasureDependencies, "words">): Promise<string[]> {
   const words = new Set<string>();
   for (const slice of slices)
     for (const [table, plan] of plansOf(slice)) {
@@ -83,15 +83,18 @@ export async function wordsOf({
 }
 
 /** Counts the rows that belong to the person or name them, by slice. Changes nothing. */
-export async function countPerson(parts: ErasureParts): Promise<ErasedShare[]> {
+export async function countPerson(dependencies: ErasureDependencies): Promise<ErasedShare[]> {
   const shares: ErasedShare[] = [];
-  for (const slice of parts.slices) {
+  for (const slice of dependencies.slices) {
     const share = { slice: slice.name, removed: 0, kept: 0, files: 0 };
     for (const [table, plan] of plansOf(slice)) {
       if (hasPrivateRows(plan)) continue;
-      const theirs = await count(parts, table, plan.key, plan.theirs ?? []);
-      const named = await count(parts, table, plan.key, [...(plan.theirs ?? []), ...(plan.authored ?? [])]);
-      share.removed += theirs + (await countSaying(parts, table, plan));
+      const theirs = await count(dependencies, table, plan.key, plan.theirs ?? []);
+      const named = await count(dependencies, table, plan.key, [
+        ...(plan.theirs ?? []),
+        ...(plan.authored ?? []),
+      ]);
+      share.removed += theirs + (await countSaying(dependencies, table, plan));
       share.kept += named - theirs;
     }
     if (share.removed + share.kept > 0) shares.push(share);
@@ -101,29 +104,29 @@ export async function countPerson(parts: ErasureParts): Promise<ErasedShare[]> {
 
 /** Erases the person from every slice. Calls `done` after each. Can be repeated at any time. */
 export async function erasePerson(
-  parts: ErasureParts,
+  dependencies: ErasureDependencies,
   done: (share: ErasedShare) => Promise<void>,
 ): Promise<void> {
-  for (const slice of [...parts.slices].reverse()) {
-    const share = await eraseFrom(parts, slice);
+  for (const slice of [...dependencies.slices].reverse()) {
+    const share = await eraseFrom(dependencies, slice);
     if (share.removed + share.kept + share.files > 0) await done(share);
   }
 }
 
-async function eraseFrom(parts: ErasureParts, slice: Slice): Promise<ErasedShare> {
-  const { personIds } = parts;
+async function eraseFrom(dependencies: ErasureDependencies, slice: Slice): Promise<ErasedShare> {
+  const { personIds } = dependencies;
   const reported = { slice: slice.name, removed: 0, kept: 0, files: 0 };
   for (const [table, plan] of plansOf(slice)) {
     // Private rows are counted in a copy, which is thrown away.
     const share = hasPrivateRows(plan) ? { ...reported } : reported;
     const theirs = { table, key: plan.key, columns: plan.theirs ?? [] };
-    if (plan.erase !== undefined) await eraseOneByOne(parts, { ...theirs, erase: plan.erase }, share);
-    share.removed += await inSteps(parts, theirs, (database, keys) =>
+    if (plan.erase !== undefined) await eraseOneByOne(dependencies, { ...theirs, erase: plan.erase }, share);
+    share.removed += await inSteps(dependencies, theirs, (database, keys) =>
       deleteRows(database, { table, plan, personIds }, keys),
     );
-    await eraseSaying(parts, table, plan, share);
+    await eraseSaying(dependencies, table, plan, share);
     const authored = { ...theirs, columns: plan.authored ?? [] };
-    share.kept += await inSteps(parts, authored, (database, keys) =>
+    share.kept += await inSteps(dependencies, authored, (database, keys) =>
       rewriteAuthors(database, { table, plan, personIds, to: erasedPersonId }, keys),
     );
   }
@@ -132,7 +135,7 @@ async function eraseFrom(parts: ErasureParts, slice: Slice): Promise<ErasedShare
 
 /** Rows that need more than deleting, each in its own steps. */
 async function eraseOneByOne(
-  parts: ErasureParts,
+  dependencies: ErasureDependencies,
   {
     erase,
     ...where
@@ -145,29 +148,29 @@ async function eraseOneByOne(
   share: { removed: number; files: number },
 ): Promise<void> {
   // One account at a time, because a row can be about several people.
-  for (const personId of parts.personIds)
-    for await (const keys of rowsNaming(parts.steps.read as Read, { ...where, personIds: [personId] }))
+  for (const personId of dependencies.personIds)
+    for await (const keys of rowsNaming(dependencies.steps.read as Read, { ...where, personIds: [personId] }))
       for (const key of keys)
-        await eraseRow(parts, share, (step) => erase(step as never, key.map(String), personId));
+        await eraseRow(dependencies, share, (step) => erase(step as never, key.map(String), personId));
 }
 
 /** Rows that name the person without their id. */
 async function eraseSaying(
-  parts: ErasureParts,
+  dependencies: ErasureDependencies,
   table: string,
   plan: Plan,
   share: { removed: number; files: number },
 ): Promise<void> {
-  const saysWho = saysOneOf(plan, parts.words);
-  for await (const keys of rowsSaying(parts.steps.read as Read, { table, plan }, saysWho))
+  const saysWho = saysOneOf(plan, dependencies.words);
+  for await (const keys of rowsSaying(dependencies.steps.read as Read, { table, plan }, saysWho))
     for (const key of keys)
-      await eraseRow(parts, share, async (step) => {
+      await eraseRow(dependencies, share, async (step) => {
         const database = step.tx as Database;
         // In the meantime, the row may have been matched to someone.
         const row = await rowWith(database, { table, plan }, key);
         if (row === undefined || !saysWho(row)) return false;
         if (plan.erase !== undefined)
-          return plan.erase(step as never, key.map(String), parts.personIds[0] ?? "");
+          return plan.erase(step as never, key.map(String), dependencies.personIds[0] ?? "");
         await tablesOf<Record<string, AnyRow>>(database)
           .deleteFrom(table)
           .where(isRow(plan.key, key))
@@ -179,7 +182,7 @@ async function eraseSaying(
 
 /** Erases a row in as many steps as needed. */
 async function eraseRow(
-  { steps, signal }: ErasureParts,
+  { steps, signal }: ErasureDependencies,
   share: { removed: number; files: number },
   erase: (step: EraseStep<never>) => Promise<boolean>,
 ): Promise<void> {
@@ -207,7 +210,7 @@ function counting(step: Step<never>, counted: { rows: number; files: number }): 
 }
 
 async function inSteps(
-  { steps, personIds, signal }: ErasureParts,
+  { steps, personIds, signal }: ErasureDependencies,
   where: { readonly table: string; readonly key: Plan["key"]; readonly columns: readonly string[] },
   change: (database: Database, keys: readonly Key[]) => Promise<number>,
 ): Promise<number> {
@@ -221,7 +224,7 @@ async function inSteps(
 }
 
 async function count(
-  { steps, personIds, signal }: ErasureParts,
+  { steps, personIds, signal }: ErasureDependencies,
   table: string,
   key: Plan["key"],
   columns: readonly string[],
@@ -235,7 +238,7 @@ async function count(
 }
 
 async function countSaying(
-  { steps, words, signal }: ErasureParts,
+  { steps, words, signal }: ErasureDependencies,
   table: string,
   plan: Plan,
 ): Promise<number> {

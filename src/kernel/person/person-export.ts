@@ -44,7 +44,7 @@ interface Taken {
   readonly files: number;
 }
 
-export interface ExportParts {
+export interface ExportDependencies {
   readonly slices: readonly Slice[];
   /** The only slice to export. Without it, all of them, and the person's actions from the audit trail. */
   readonly area: string | undefined;
@@ -61,7 +61,7 @@ export interface ExportParts {
 /** The entries of the export. Refuses with `export_too_large` if it must be downloaded in parts. */
 export async function exportPerson(
   database: Database,
-  { slices, area, actor, personId, mergedIds, personName, schoolName, now }: ExportParts,
+  { slices, area, actor, personId, mergedIds, personName, schoolName, now }: ExportDependencies,
 ): Promise<ArchiveEntry[]> {
   const entries = new Entries(now);
   const taken: Taken[] = [];
@@ -78,8 +78,8 @@ export async function exportPerson(
   }
   const courses = courseNames(taken);
   const byFolder = Map.groupBy(taken, ({ section }) => section.folder);
-  for (const [folder, parts] of byFolder)
-    entries.text(`${folder}/overview.md`, overviewOf(folder, parts, courses));
+  for (const [folder, dependencies] of byFolder)
+    entries.text(`${folder}/overview.md`, overviewOf(folder, dependencies, courses));
   const summary = summaryOf({ taken, personName, schoolName, now });
   return entries.withFirst([
     ["overview.md", summary],

@@ -21,7 +21,7 @@ export interface MergedShare {
   readonly ended: number;
 }
 
-export interface MergeParts {
+export interface MergeDependencies {
   readonly slices: readonly Slice[];
   readonly steps: Pick<Steps<never>, "read" | "write">;
   readonly merge: AccountMerge;
@@ -36,14 +36,14 @@ const rowsPerStep = 100;
 
 /** Merges slice by slice. Calls `done` after each. Can be repeated at any time. */
 export async function mergePerson(
-  parts: MergeParts,
+  dependencies: MergeDependencies,
   done: (share: MergedShare) => Promise<void>,
 ): Promise<void> {
-  for (const slice of [...parts.slices].reverse()) await done(await mergeSlice(parts, slice));
+  for (const slice of [...dependencies.slices].reverse()) await done(await mergeSlice(dependencies, slice));
 }
 
-async function mergeSlice(parts: MergeParts, slice: Slice): Promise<MergedShare> {
-  const { steps, merge, signal } = parts;
+async function mergeSlice(dependencies: MergeDependencies, slice: Slice): Promise<MergedShare> {
+  const { steps, merge, signal } = dependencies;
   while (await steps.write((step) => slice.person.merge(step as never, merge))) signal.throwIfAborted();
   for await (const rows of findPrivateRows(steps.read as Read, [slice], merge.from))
     await steps.write((step) => erasePrivateRows(step, [slice], rows));

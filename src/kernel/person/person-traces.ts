@@ -23,7 +23,7 @@ export interface Traces {
   readonly words: readonly string[];
 }
 
-export interface TraceParts extends Traces {
+export interface TraceDependencies extends Traces {
   readonly read: Read;
   readonly write: (work: (database: Database) => Promise<void>) => Promise<void>;
 }
@@ -44,9 +44,9 @@ const answerErased: Outcome = {
 };
 
 /** Removes what the kernel's tables have about a person. Returns the number of rows. Safe to repeat. */
-export async function eraseTraces(parts: TraceParts): Promise<number> {
-  const { personIds } = parts;
-  const named = [...personIds, ...parts.words.filter((word) => word !== "").map(inJson)];
+export async function eraseTraces(dependencies: TraceDependencies): Promise<number> {
+  const { personIds } = dependencies;
+  const named = [...personIds, ...dependencies.words.filter((word) => word !== "").map(inJson)];
   const names = (text: string | null) => text !== null && named.some((word) => text.includes(word));
   const actors = new Set(personIds.map((id) => `person:${id}`));
   const isTheirs = (row: AnyRow) => actors.has(String(row.actor));
@@ -54,7 +54,7 @@ export async function eraseTraces(parts: TraceParts): Promise<number> {
   const replaced = (text: string) =>
     personIds.reduce((rest, id) => rest.replaceAll(id, erasedPersonId), text);
 
-  const records = await forEach(parts, {
+  const records = await forEach(dependencies, {
     table: "idempotency_records",
     key: ["actor", "operation", "key"],
     wanted: (row) => isTheirs(row) || names(String(row.outcome)),
@@ -70,7 +70,7 @@ export async function eraseTraces(parts: TraceParts): Promise<number> {
           .execute();
     },
   });
-  const audited = await forEach(parts, {
+  const audited = await forEach(dependencies, {
     table: "audit_entries",
     key: ["id"],
     wanted: (row) => isTheirs(row) && (row.address !== null || row.agent !== null),
@@ -82,7 +82,7 @@ export async function eraseTraces(parts: TraceParts): Promise<number> {
         .execute();
     },
   });
-  const jobs = await forEach(parts, {
+  const jobs = await forEach(dependencies, {
     table: "jobs",
     key: ["id"],
     wanted: (row) => [row.input, row.result, row.reason].some((text) => names(text as string | null)),
@@ -98,7 +98,7 @@ export async function eraseTraces(parts: TraceParts): Promise<number> {
         .execute();
     },
   });
-  const events = await forEach(parts, {
+  const events = await forEach(dependencies, {
     table: "event_log",
     key: ["position"],
     wanted: (row) => personIds.some((id) => String(row.data).includes(id)),
@@ -124,7 +124,7 @@ type AnyRow = Record<string, unknown>;
 
 /** Goes through a table by its key and changes matching rows, a few at a time. */
 async function forEach(
-  { read, write }: TraceParts,
+  { read, write }: TraceDependencies,
   {
     table,
     key,

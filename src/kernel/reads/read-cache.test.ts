@@ -62,7 +62,7 @@ eachEngine("the read cache", (engine) => {
     const operation =
       createRegistry([{ ...slice, migrations: [migration], operations: [getLamp] }]).byName(getLamp.name) ??
       assert.fail();
-    const parts = {
+    const dependencies = {
       store,
       slices: [],
       authenticator: { actorOf: async () => ({ kind: "system", name: "test" }) as const },
@@ -92,7 +92,7 @@ eachEngine("the read cache", (engine) => {
       set,
       counts: () => ({ runs, statements: cache.tracer.rows.misses }),
       read: async (now = 0, session?: string) =>
-        (await cache.request(parts, operation, planned(now, session), false)).output,
+        (await cache.request(dependencies, operation, planned(now, session), false)).output,
       canTakeOver: (level: number, now: number, session?: string) =>
         cache.handOver(planned(now, session), digestOf(operation, { level })) !== null,
     };

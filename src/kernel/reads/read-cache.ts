@@ -9,7 +9,7 @@ import type { Changes } from "#engines/store/changes.ts";
 import { snapshotStamp } from "#engines/store/port.ts";
 import { digestOf } from "../live/protocol.ts";
 import type { CallAnswer } from "../run/call.ts";
-import { type Admitted, answerRead, type PlannedRead, type ReadParts } from "../run/read.ts";
+import { type Admitted, answerRead, type PlannedRead, type ReadDependencies } from "../run/read.ts";
 import type { RegisteredOperation } from "../run/registry.ts";
 import { isInHistory, Tracer } from "./dependency-tracer.ts";
 import { KeptValues } from "./kept-values.ts";
@@ -52,7 +52,7 @@ export class ReadCache {
 
   /** Answers a request like `answerRead`. */
   async request(
-    parts: ReadParts,
+    environment: ReadDependencies,
     operation: RegisteredOperation,
     read: PlannedRead,
     strong: boolean,
@@ -60,7 +60,7 @@ export class ReadCache {
     const stamp = this.#told.stamp(this.#toldCount);
     const dependencies: Dependency[] = [];
     const run = { dependencies, isWatched: false, strong };
-    const { answer, isTraced } = await this.#run(parts, operation, read, run);
+    const { answer, isTraced } = await this.#run(environment, operation, read, run);
     if (isTraced && operation.prepareRead === null) {
       const value = { ...watchedOf(operation, answer.output, read.now), readAt: read.now };
       this.#forWatches.set(keyOf(read), { value, dependencies, stamp }, 0);
@@ -70,12 +70,13 @@ export class ReadCache {
 
   /** Answers for a watch, and adds to `dependencies`, even if it refuses. */
   async repeat(
-    parts: ReadParts,
+    environment: ReadDependencies,
     operation: RegisteredOperation,
     read: PlannedRead,
     dependencies: Dependency[],
   ): Promise<CallAnswer> {
-    return (await this.#run(parts, operation, read, { dependencies, isWatched: true, strong: false })).answer;
+    return (await this.#run(environment, operation, read, { dependencies, isWatched: true, strong: false }))
+      .answer;
   }
 
   /** What a new watch can take over from the request that gave its client `digest`. */
@@ -107,15 +108,15 @@ export class ReadCache {
   }
 
   async #run(
-    parts: ReadParts,
+    environment: ReadDependencies,
     operation: RegisteredOperation,
     read: PlannedRead,
     { dependencies, isWatched, strong }: { dependencies: Dependency[]; isWatched: boolean; strong: boolean },
   ): Promise<{ readonly answer: CallAnswer; readonly isTraced: boolean }> {
     let stamp: SnapshotStamp | undefined;
-    const store: ReadParts["store"] = {
+    const store: ReadDependencies["store"] = {
       read: (work, options) =>
-        parts.store.read(
+        environment.store.read(
           (snapshot) => {
             stamp = snapshot[snapshotStamp];
             // Without a stamp, nothing can be kept. Then only a watch has a use for the dependencies.
@@ -127,7 +128,7 @@ export class ReadCache {
         ),
     };
     // The session and the policy have been checked by now, with the present time.
-    const reuse: ReadParts["reuse"] = async (context, handle) => {
+    const reuse: ReadDependencies["reuse"] = async (context, handle) => {
       if (stamp === undefined) return handle(context);
       const { actor, found } = context;
       const key = keyOf(read);
@@ -153,7 +154,7 @@ export class ReadCache {
       }
       return output;
     };
-    const answer = await answerRead({ ...parts, store, reuse }, operation, read, strong);
+    const answer = await answerRead({ ...environment, store, reuse }, operation, read, strong);
     return { answer, isTraced: stamp !== undefined };
   }
 }

@@ -13,7 +13,7 @@ import { refuseIfUpdating } from "../run/during-update.ts";
 import { Codes } from "./codes.ts";
 import { Guesses } from "./guesses.ts";
 import type { RoomRequest } from "./protocol.ts";
-import { Rights, type RightsListener, type RightsParts } from "./rights.ts";
+import { Rights, type RightsListener, type RightsDependencies } from "./rights.ts";
 
 /** No other part of Lyceum opens tokens with this purpose. */
 const guestPurpose = "room-guest";
@@ -35,7 +35,7 @@ export interface Admitted {
   readonly release?: () => void;
 }
 
-export interface AdmissionParts extends RightsParts {
+export interface AdmissionDependencies extends RightsDependencies {
   readonly bus: Bus;
   readonly tokens: TokenSealer;
   readonly random: Random;
@@ -45,17 +45,17 @@ type Hello = Extract<RoomRequest, { type: "hello" }>;
 
 export class Admission {
   readonly #rights: Rights;
-  readonly #parts: AdmissionParts;
+  readonly #dependencies: AdmissionDependencies;
   readonly #rooms: ReadonlyMap<string, Room>;
   readonly #guesses: Guesses;
   readonly #codes: Codes;
 
-  constructor(parts: AdmissionParts, rooms: ReadonlyMap<string, Room>) {
-    this.#parts = parts;
+  constructor(dependencies: AdmissionDependencies, rooms: ReadonlyMap<string, Room>) {
+    this.#dependencies = dependencies;
     this.#rooms = rooms;
-    this.#rights = new Rights(parts);
-    this.#guesses = new Guesses(parts);
-    this.#codes = new Codes(parts);
+    this.#rights = new Rights(dependencies);
+    this.#guesses = new Guesses(dependencies);
+    this.#codes = new Codes(dependencies);
   }
 
   /** Throws like a call. `listener` is called if a person's rights change later. */
@@ -72,7 +72,7 @@ export class Admission {
       const member = { ...admitted.member, network: networkOf(visitor.address) };
       return { ...admitted, member, release: await this.#rights.watchGuest(room, admitted.id, listener) };
     } catch (error) {
-      return refuseIfUpdating(this.#parts, error);
+      return refuseIfUpdating(this.#dependencies, error);
     }
   }
 
@@ -118,7 +118,7 @@ export class Admission {
   }
 
   async #returningGuest(room: Room, token: string): Promise<Admitted | null> {
-    const { tokens, clock } = this.#parts;
+    const { tokens, clock } = this.#dependencies;
     const claims = await tokens.open(guestPurpose, token, clock.now());
     if (claims?.room !== room.name) return null;
     this.#demandOpen();
@@ -126,7 +126,7 @@ export class Admission {
   }
 
   async #newGuest(room: Room, id: string): Promise<Admitted> {
-    const { tokens, clock, random } = this.#parts;
+    const { tokens, clock, random } = this.#dependencies;
     this.#demandOpen();
     const guestId = uuidv4(random.bytes(16));
     const expiresAt = clock.now() + guestTokenLifetimeMs;
@@ -135,6 +135,7 @@ export class Admission {
   }
 
   #demandOpen(): void {
-    if (this.#parts.restoredCopy.closedSince() !== null) throw new Refusal(schoolClosed, closedMessage);
+    if (this.#dependencies.restoredCopy.closedSince() !== null)
+      throw new Refusal(schoolClosed, closedMessage);
   }
 }

@@ -22,7 +22,7 @@ const roundTripSamples = 4;
 const helloMsMax = 5_000;
 
 /** What the connections of one process share. */
-export interface ConnectionParts {
+export interface ConnectionDependencies {
   readonly admission: Admission;
   readonly gateway: Gateway;
   readonly outbox: Outbox;
@@ -51,7 +51,7 @@ export class RoomConnection implements Attendee, RightsListener {
   isJoined = false;
   isEnded = false;
   readonly translate: Translate;
-  readonly #parts: ConnectionParts;
+  readonly #dependencies: ConnectionDependencies;
   readonly #wire: RoomWire;
   readonly #openedAt: number;
   /** Null after the `hello`. */
@@ -61,20 +61,20 @@ export class RoomConnection implements Attendee, RightsListener {
   #roundTripsMs: readonly number[] = [];
   #bucketFullAt = 0;
 
-  constructor(parts: ConnectionParts, client: Client, wire: RoomWire) {
-    this.#parts = parts;
+  constructor(dependencies: ConnectionDependencies, client: Client, wire: RoomWire) {
+    this.#dependencies = dependencies;
     this.#client = client;
     this.#wire = wire;
     this.translate = translator(client.language ?? "en");
-    this.#openedAt = parts.clock.monotonic();
-    parts.connections.add(this);
+    this.#openedAt = dependencies.clock.monotonic();
+    dependencies.connections.add(this);
   }
 
   /** Handles a request. An invalid one ends the connection. */
   receive(json: unknown): void {
     if (this.isEnded) return;
     try {
-      const fullAt = takeToken(this.#bucketFullAt, requestRate, this.#parts.clock.monotonic());
+      const fullAt = takeToken(this.#bucketFullAt, requestRate, this.#dependencies.clock.monotonic());
       if (fullAt === null) throw tooFast();
       this.#bucketFullAt = fullAt;
       const { data: request } = RoomRequest.safeParse(json);
@@ -95,7 +95,7 @@ export class RoomConnection implements Attendee, RightsListener {
 
   /** The transport calls this regularly. Only every other call is answered, because rooms can have very many clients. */
   heartbeat(isDue: boolean): void {
-    const { clock } = this.#parts;
+    const { clock } = this.#dependencies;
     if (this.#client !== null && clock.monotonic() - this.#openedAt > helloMsMax)
       this.failed(new Refusal("timeout", "No hello arrived in time.", { retryAfterMs: 0 }));
     else if (isDue && this.roomId !== "") this.#tell({ type: "heartbeat", now: clock.now() });
@@ -114,8 +114,8 @@ export class RoomConnection implements Attendee, RightsListener {
         }),
         ...(isLocked && { me: me && { ...me, ...this.#room?.whileLocked } }),
       };
-      this.#parts.outbox.add(this.#wire, JSON.stringify(narrowed), "");
-    } else this.#parts.outbox.add(this.#wire, shared, personal);
+      this.#dependencies.outbox.add(this.#wire, JSON.stringify(narrowed), "");
+    } else this.#dependencies.outbox.add(this.#wire, shared, personal);
   }
 
   /** Tells the client why, and closes. */
@@ -123,16 +123,16 @@ export class RoomConnection implements Attendee, RightsListener {
     if (this.isEnded) return;
     const { kind, code, message, retryAfterMs } = toFailure(error);
     if (kind === "bug")
-      this.#parts.log("error", "a connection to a room failed because of a bug", { err: error });
+      this.#dependencies.log("error", "a connection to a room failed because of a bug", { err: error });
     const end: RoomMessage = { type: "end", code, message: this.translate(message), retryAfterMs };
-    this.#parts.outbox.add(this.#wire, JSON.stringify(end), null);
+    this.#dependencies.outbox.add(this.#wire, JSON.stringify(end), null);
     this.closed();
   }
 
   changed(member: Member): void {
     if (this.member.isClosedBook) this.after = unknownSeq;
     this.member = member;
-    this.#parts.gateway.rejoin(this);
+    this.#dependencies.gateway.rejoin(this);
   }
 
   /** Call this when the client is gone. */
@@ -140,12 +140,12 @@ export class RoomConnection implements Attendee, RightsListener {
     if (this.isEnded) return;
     this.isEnded = true;
     this.#release?.();
-    this.#parts.gateway.leave(this);
-    this.#parts.connections.delete(this);
+    this.#dependencies.gateway.leave(this);
+    this.#dependencies.connections.delete(this);
   }
 
   async #greet(hello: Extract<RoomRequest, { type: "hello" }>): Promise<void> {
-    const { admission, gateway, clock } = this.#parts;
+    const { admission, gateway, clock } = this.#dependencies;
     const client = this.#client;
     if (client === null) return;
     this.#client = null;
@@ -166,9 +166,9 @@ export class RoomConnection implements Attendee, RightsListener {
     if (this.pending.has(id)) return;
     if (this.pending.size >= pendingMax) throw tooFast();
     const roundTripMs = Math.round(Math.min(roundTripMsMax, ...this.#roundTripsMs));
-    const sent = { id, name, data, receivedAt: this.#parts.clock.now(), roundTripMs };
+    const sent = { id, name, data, receivedAt: this.#dependencies.clock.now(), roundTripMs };
     this.pending.set(id, sent);
-    this.#parts.gateway.send(this, sent);
+    this.#dependencies.gateway.send(this, sent);
   }
 
   #tell(message: RoomMessage): void {

@@ -48,7 +48,7 @@ const recordBatch = histogram<"room">(
 );
 
 /** What the rooms of one owner share. */
-export interface OwnerParts {
+export interface OwnerDependencies {
   readonly address: string;
   readonly store: Store;
   readonly clock: Clock;
@@ -69,7 +69,7 @@ export class OwnedRoom {
   readonly gateways = new Set<Gateway>();
   /** Resolves when the current work is done. Null if there is none. */
   running: Promise<void> | null;
-  readonly #parts: OwnerParts;
+  readonly #dependencies: OwnerDependencies;
   readonly #room: Room;
   readonly #id: string;
   #loaded: { readonly machine: Machine; readonly lease: Lease } | null = null;
@@ -85,12 +85,17 @@ export class OwnedRoom {
   #isDropped = false;
   #cancelTimer = () => {};
 
-  constructor(parts: OwnerParts, room: Room, roomId: string, mayTakeFrom: (owner: string) => boolean) {
-    this.#parts = parts;
+  constructor(
+    dependencies: OwnerDependencies,
+    room: Room,
+    roomId: string,
+    mayTakeFrom: (owner: string) => boolean,
+  ) {
+    this.#dependencies = dependencies;
     this.#room = room;
     this.roomId = roomId;
     this.#id = roomId.slice(room.name.length + 1);
-    this.running = this.#run(() => parts.queued(() => this.#load(mayTakeFrom)));
+    this.running = this.#run(() => dependencies.queued(() => this.#load(mayTakeFrom)));
   }
 
   receive(gateway: Gateway, item: ToOwner): void {
@@ -112,7 +117,7 @@ export class OwnedRoom {
     if (this.#isDropped) return;
     this.#isDropped = true;
     this.#cancelTimer();
-    this.#parts.dropped(this);
+    this.#dependencies.dropped(this);
     if (last !== null) for (const gateway of this.gateways) gateway.send(last);
   }
 
@@ -133,7 +138,7 @@ export class OwnedRoom {
   }
 
   async #load(mayTakeFrom: (owner: string) => boolean): Promise<void> {
-    const { store, clock, address, nextId, log } = this.#parts;
+    const { store, clock, address, nextId, log } = this.#dependencies;
     const { roomId } = this;
     if (this.#isDropped) return;
     const { value: claim } = await store.write(({ database }) =>
@@ -168,7 +173,7 @@ export class OwnedRoom {
   #nextWork(): Promise<void> | null {
     if (this.#isDropped || this.#loaded === null) return null;
     const { machine, lease } = this.#loaded;
-    const { clock, queued } = this.#parts;
+    const { clock, queued } = this.#dependencies;
     if (this.#isLeaseInDoubt) return queued(() => this.#verify(lease));
     this.#applyInbox(machine);
     const { batch } = machine;
@@ -182,7 +187,7 @@ export class OwnedRoom {
   }
 
   #applyInbox(machine: Machine): void {
-    const { clock } = this.#parts;
+    const { clock } = this.#dependencies;
     const now = clock.now();
     let applied = 0;
     for (const [gateway, item] of this.#inbox) {
@@ -203,7 +208,7 @@ export class OwnedRoom {
   }
 
   async #finishBatch(machine: Machine, lease: Lease): Promise<void> {
-    const { store, clock, committed } = this.#parts;
+    const { store, clock, committed } = this.#dependencies;
     if (this.#isDropped) return;
     // More may have arrived while this room waited for its turn.
     if (this.#inbox.length > 0) this.#applyInbox(machine);
@@ -239,7 +244,7 @@ export class OwnedRoom {
   async #save(transaction: WriteTransaction, lease: Lease, { changes, hashes }: Batch): Promise<void> {
     const { database } = transaction;
     if (!(await isLeaseValid(database, lease))) throw new LeaseLost();
-    await takeStep<never, void>(transaction, this.#parts, async (step) => {
+    await takeStep<never, void>(transaction, this.#dependencies, async (step) => {
       for (const batch of batchesOf(changes, saveChangesMax)) await this.#room.save(step, this.#id, batch);
       const record = { room_id: this.roomId, fence: lease.fence, seq: this.#seq, saved_at: step.now };
       if (hashes.length > 0) await addIdempotencyRecord(database, { ...record, hashes: hashes.join(" ") });
@@ -248,16 +253,17 @@ export class OwnedRoom {
 
   async #verify(lease: Lease): Promise<void> {
     this.#isLeaseInDoubt = false;
-    if (!(await this.#parts.store.read((database) => isLeaseValid(database, lease))).value) this.drop();
+    if (!(await this.#dependencies.store.read((database) => isLeaseValid(database, lease))).value)
+      this.drop();
   }
 
   async #unload(lease: Lease): Promise<void> {
-    await this.#parts.store.write(({ database }) => releaseLease(database, lease));
+    await this.#dependencies.store.write(({ database }) => releaseLease(database, lease));
     this.drop();
   }
 
   #msUntilTimer(machine: Machine): number {
-    const { clock } = this.#parts;
+    const { clock } = this.#dependencies;
     const wakeAt = machine.audience.size === 0 ? null : machine.wakeAt();
     if (wakeAt === null) return Number.POSITIVE_INFINITY;
     return Math.max(wakeAt - clock.now(), this.#timersFrom - clock.monotonic());
@@ -266,7 +272,7 @@ export class OwnedRoom {
   #setTimer(): void {
     this.#cancelTimer();
     if (this.#isDropped || this.#loaded === null) return;
-    const { clock } = this.#parts;
+    const { clock } = this.#dependencies;
     const { machine } = this.#loaded;
     const waitMs = Math.min(
       timerMsMax,
@@ -279,7 +285,7 @@ export class OwnedRoom {
 
   #failed(error: unknown): void {
     if (!(error instanceof LeaseLost || error instanceof Unavailable)) {
-      this.#parts.log("error", "a room failed because of a bug", { room: this.roomId, err: error });
+      this.#dependencies.log("error", "a room failed because of a bug", { room: this.roomId, err: error });
       // Otherwise their messages would be sent again, and fail again.
       const ending = { code: "bug", message: toFailure(error).message };
       for (const { gateway, connection } of this.#suspects)

@@ -12,7 +12,7 @@ import type { Leadership } from "../cluster/leadership.ts";
 import type { Log } from "../declare/log.ts";
 import type { Room } from "../declare/room.ts";
 import { Link, type Packet, type ToGateway, type ToOwner, ticker } from "./link.ts";
-import { OwnedRoom, type OwnerParts } from "./owned-room.ts";
+import { OwnedRoom, type OwnerDependencies } from "./owned-room.ts";
 
 /** After ten seconds of silence, a gateway's members count as gone. */
 const silentTicksMax = 40;
@@ -40,7 +40,7 @@ class GatewayLink extends Link<ToGateway> {
 export class Owner {
   commits = 0;
   readonly #options: OwnerOptions;
-  readonly #parts: OwnerParts;
+  readonly #dependencies: OwnerDependencies;
   readonly #rooms = new Map<string, OwnedRoom>();
   /** By the key that a change of their lease has. Long ids are cut there, so rooms can share one. */
   readonly #byLeaseKey = new Map<string, Set<OwnedRoom>>();
@@ -54,7 +54,7 @@ export class Owner {
   constructor(options: OwnerOptions) {
     const { bus, clock, random, leadership } = options;
     this.#options = options;
-    this.#parts = {
+    this.#dependencies = {
       ...options,
       address: ownerAddress(bus.node),
       nextId: createIdSource(random),
@@ -64,7 +64,9 @@ export class Owner {
     };
     this.#startTicking = ticker(clock, () => this.#tick());
     this.#stops = [
-      bus.listen(this.#parts.address, (packet, from) => this.#receive(packet as Packet<ToOwner>, from)),
+      bus.listen(this.#dependencies.address, (packet, from) =>
+        this.#receive(packet as Packet<ToOwner>, from),
+      ),
     ];
     if (leadership === null) return;
     this.#stops.push(
@@ -100,7 +102,7 @@ export class Owner {
 
   #receive(packet: Packet<ToOwner>, from: string): void {
     const { bus, clock } = this.#options;
-    const ends = { bus, clock, from: this.#parts.address, to: from, id: packet.link };
+    const ends = { bus, clock, from: this.#dependencies.address, to: from, id: packet.link };
     if (packet.number === 1) {
       this.#dropLink(from);
       this.#links.set(from, new GatewayLink(ends));
@@ -138,7 +140,7 @@ export class Owner {
     if (!this.#isWatching) this.#stops.push(store.onChange((changes) => this.#changed(changes)));
     this.#isWatching = true;
     const room = new OwnedRoom(
-      this.#parts,
+      this.#dependencies,
       declared,
       roomId,
       (owner) => leadership !== null || owner === suspect,

@@ -21,7 +21,7 @@ import { Tracer } from "../reads/dependency-tracer.ts";
 /** In all rooms together, in one process. */
 const sessionConnectionsMax = 50;
 
-export interface RightsParts {
+export interface RightsDependencies {
   readonly store: Store;
   readonly clock: Clock;
   readonly slices: readonly Slice[];
@@ -58,7 +58,7 @@ class RightsCheck extends Check {
 }
 
 export class Rights {
-  readonly #parts: RightsParts;
+  readonly #dependencies: RightsDependencies;
   readonly #checks: Checks;
   readonly #tracer = new Tracer();
   /** By room. Thousands of guests share one check. */
@@ -68,14 +68,14 @@ export class Rights {
   >();
   #unsubscribe: (() => void) | null = null;
 
-  constructor(parts: RightsParts) {
-    this.#parts = parts;
-    this.#checks = new Checks(parts.clock);
+  constructor(dependencies: RightsDependencies) {
+    this.#dependencies = dependencies;
+    this.#checks = new Checks(dependencies.clock);
   }
 
   /** Returns the member, or throws the policy's refusal. Call `release` when they have left. */
   async watch(request: Request): Promise<{ readonly member: Member; readonly release: () => void }> {
-    const { store, clock, authenticator } = this.#parts;
+    const { store, clock, authenticator } = this.#dependencies;
     const { sessionId, expiresAt } =
       request.session === null
         ? { sessionId: request.id, expiresAt: Infinity }
@@ -138,13 +138,13 @@ export class Rights {
       return await this.#decideOnce(request, found, false);
     } catch (error) {
       // The session or the room may just have been created on another node.
-      if (!(error instanceof Refusal) || this.#parts.store.cluster === null) throw error;
+      if (!(error instanceof Refusal) || this.#dependencies.store.cluster === null) throw error;
       return this.#decideOnce(request, found, true);
     }
   }
 
   async #decideOnce({ room, id, session }: Request, found: Dependency[], strong: boolean): Promise<Member> {
-    const { store, clock, authenticator, restoredCopy, slices } = this.#parts;
+    const { store, clock, authenticator, restoredCopy, slices } = this.#dependencies;
     const now = clock.now();
     const claims = session === null ? null : await authenticator.verify(session, now);
     const slice = slices.find(({ rooms }) => rooms?.includes(room));

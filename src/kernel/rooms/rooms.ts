@@ -5,8 +5,8 @@ import type { Leadership } from "../cluster/leadership.ts";
 import type { Log } from "../declare/log.ts";
 import type { Room } from "../declare/room.ts";
 import type { Slice } from "../declare/slice.ts";
-import { Admission, type AdmissionParts } from "./admission.ts";
-import { type Client, type ConnectionParts, RoomConnection } from "./connection.ts";
+import { Admission, type AdmissionDependencies } from "./admission.ts";
+import { type Client, type ConnectionDependencies, RoomConnection } from "./connection.ts";
 import { Gateway } from "./gateway.ts";
 import { Outbox, type RoomWire } from "./outbox.ts";
 import { Owner } from "./owner.ts";
@@ -24,22 +24,22 @@ export interface Rooms {
   close(): Promise<void>;
 }
 
-export interface RoomsParts extends AdmissionParts {
+export interface RoomsDependencies extends AdmissionDependencies {
   readonly log: Log;
   readonly leadership: Leadership | null;
   /** False in a helper process, which can't commit. */
   readonly canOwn: boolean;
 }
 
-export function createRooms(parts: RoomsParts): Rooms {
-  const rooms = declaredRooms(parts.slices);
-  const owner = parts.canOwn ? new Owner({ ...parts, rooms }) : null;
-  const shared: ConnectionParts = {
-    admission: new Admission(parts, rooms),
-    gateway: new Gateway(parts),
+export function createRooms(dependencies: RoomsDependencies): Rooms {
+  const rooms = declaredRooms(dependencies.slices);
+  const owner = dependencies.canOwn ? new Owner({ ...dependencies, rooms }) : null;
+  const shared: ConnectionDependencies = {
+    admission: new Admission(dependencies, rooms),
+    gateway: new Gateway(dependencies),
     outbox: new Outbox(),
-    clock: parts.clock,
-    log: parts.log,
+    clock: dependencies.clock,
+    log: dependencies.log,
     connections: new Set(),
   };
   return {

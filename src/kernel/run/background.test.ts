@@ -5,11 +5,11 @@ import { seededRandom } from "#base/random.ts";
 import { NotLeader } from "#engines/errors.ts";
 import { clusterWork } from "./background.ts";
 
-type Parts = Parameters<typeof clusterWork>[0];
+type Dependencies = Parameters<typeof clusterWork>[0];
 
 const starting = (refusal: Error) =>
   clusterWork({
-    parts: {
+    dependencies: {
       store: { write: () => Promise.reject(refusal) },
       slices: [{ subscribers: [{ name: "mails.send", where: "once", events: [] }] }],
       clock: new ManualClock(),
@@ -19,7 +19,7 @@ const starting = (refusal: Error) =>
     services: {},
     leadership: { isLeader: true, onChange: () => () => {} },
     restoredCopy: {},
-  } as unknown as Parts);
+  } as unknown as Dependencies);
 
 test("a node starts even if another one takes over the leadership meanwhile", async () => {
   await starting(new NotLeader("b"));

@@ -13,39 +13,39 @@ import type { Log } from "../declare/log.ts";
 import type { NodeScheduleRun } from "../declare/node-schedule.ts";
 import type { Services } from "../declare/services.ts";
 import type { Slice } from "../declare/slice.ts";
-import { type StepParts, stepsOf } from "../declare/step.ts";
+import { type StepDependencies, stepsOf } from "../declare/step.ts";
 import { fileConversion, oldTextRemoval, textConversions } from "../encryption/conversion.ts";
 import { createSubscribers } from "../events/subscribers.ts";
-import { type CollectorParts, collectSchedule, sweepSchedule } from "../files/collector.ts";
+import { type CollectorDependencies, collectSchedule, sweepSchedule } from "../files/collector.ts";
 import { keepFilesSchedule } from "../files/keep-files.ts";
 import { scrubSchedule } from "../files/scrub.ts";
 import { createSchedules, type Schedule } from "../jobs/schedules.ts";
 import { createWorker } from "../jobs/worker.ts";
-import type { KernelParts } from "../kernel.ts";
+import type { KernelDependencies } from "../kernel.ts";
 import type { CallQueue } from "./call-queue.ts";
 import { trimSchedule } from "./trim.ts";
 
 /** Work that runs once in the cluster: jobs on any node, and subscribers, trimming and collecting on the leader. */
 export async function clusterWork({
-  parts,
+  dependencies,
   services,
   leadership,
   restoredCopy,
   callQueue,
 }: {
-  readonly parts: KernelParts;
+  readonly dependencies: KernelDependencies;
   readonly services: Services;
   readonly leadership: Leadership | null;
   readonly restoredCopy: RestoredCopy;
   readonly callQueue: CallQueue;
 }): Promise<Background> {
-  const { store, blobs, clock, random, slices } = parts;
-  const log = leadership === null ? parts.log : quietAboutLeaders(parts.log);
+  const { store, blobs, clock, random, slices } = dependencies;
+  const log = leadership === null ? dependencies.log : quietAboutLeaders(dependencies.log);
   const subscribers = slices
     .flatMap((slice) => slice.subscribers ?? [])
     .filter(({ where }) => where === "once");
   const jobs = slices.flatMap((slice) => slice.jobs ?? []);
-  const replicas = parts.group?.blobs ?? null;
+  const replicas = dependencies.group?.blobs ?? null;
   const follow = () => createSubscribers({ store, subscribers, services, clock, random, log });
   // Before the first command if possible: a new subscriber never gets the events that it missed.
   if (leadership === null || leadership.isLeader)
@@ -56,7 +56,7 @@ export async function clusterWork({
         if (!isAboutLeaders(error)) throw error;
       });
 
-  const peers = parts.group?.peers ?? null;
+  const peers = dependencies.group?.peers ?? null;
   const worker = createWorker({
     store,
     jobs,
@@ -122,16 +122,16 @@ export async function clusterWork({
 
 /** Subscribers that write local files, and the care of this node's files. */
 export function nodeWork({
-  parts,
+  dependencies,
   services,
   leadership,
 }: {
-  readonly parts: KernelParts;
+  readonly dependencies: KernelDependencies;
   readonly services: Services;
   readonly leadership: Leadership | null;
 }): Background {
-  const { store, blobs, clock, random, slices } = parts;
-  const log = leadership === null ? parts.log : quietAboutLeaders(parts.log);
+  const { store, blobs, clock, random, slices } = dependencies;
+  const log = leadership === null ? dependencies.log : quietAboutLeaders(dependencies.log);
   const subscribers = slices
     .flatMap((slice) => slice.subscribers ?? [])
     .filter(({ where }) => where !== "once");
@@ -141,7 +141,7 @@ export function nodeWork({
     schedules: [
       ...(blobs.shared === undefined ? fileCare({ store, blobs, log }) : []),
       oldTextRemoval(store),
-      ...(parts.group == null ? [] : [keepFilesSchedule({ store, blobs, clock })]),
+      ...(dependencies.group == null ? [] : [keepFilesSchedule({ store, blobs, clock })]),
       ...slices.flatMap((slice) => nodeSchedulesOf(slice, { store, services, signal: closing.signal })),
     ],
     clock,
@@ -165,8 +165,8 @@ export function nodeWork({
 }
 
 /** Each node looks after its own files. Shared ones are left to the nodes that run jobs. */
-function fileCare(parts: CollectorParts): readonly Schedule[] {
-  return [sweepSchedule(parts), scrubSchedule(parts), fileConversion(parts)];
+function fileCare(dependencies: CollectorDependencies): readonly Schedule[] {
+  return [sweepSchedule(dependencies), scrubSchedule(dependencies), fileConversion(dependencies)];
 }
 
 /** Schedules that rest this long clean up what is old. */
@@ -185,8 +185,8 @@ function oncePerInstant(schedule: Schedule): Schedule {
   };
 }
 
-function scheduled(slice: Slice, parts: StepParts, services: Services): readonly Schedule[] {
-  const steps = stepsOf<never>(parts);
+function scheduled(slice: Slice, dependencies: StepDependencies, services: Services): readonly Schedule[] {
+  const steps = stepsOf<never>(dependencies);
   let hasTables = false;
   return (slice.schedules ?? []).map(({ name, everyMs, run }) => ({
     name,
@@ -200,7 +200,11 @@ function scheduled(slice: Slice, parts: StepParts, services: Services): readonly
 
 function nodeSchedulesOf(
   { nodeSchedules = [] }: Slice,
-  { store, services, signal }: Pick<KernelParts, "store"> & Pick<NodeScheduleRun, "services" | "signal">,
+  {
+    store,
+    services,
+    signal,
+  }: Pick<KernelDependencies, "store"> & Pick<NodeScheduleRun, "services" | "signal">,
 ): readonly Schedule[] {
   return nodeSchedules.map(({ name, everyMs, run }) => ({
     name,

@@ -26,7 +26,7 @@ import type { Origin } from "../declare/operation.ts";
 import { refusalOfDecision } from "../declare/policy.ts";
 import { parseInput } from "../declare/problems.ts";
 import { type UploadFacts, uploadedBlob } from "../files/upload-facts.ts";
-import type { Kernel, KernelParts } from "../kernel.ts";
+import type { Kernel, KernelDependencies } from "../kernel.ts";
 import { canBeWatched } from "../live/protocol.ts";
 import type { ReadCache } from "../reads/read-cache.ts";
 import type { CallQueue } from "./call-queue.ts";
@@ -78,8 +78,8 @@ export interface Redeemed extends CallAnswer {
   readonly actor: Actor;
 }
 
-/** What calls need: the parts of the kernel, and the connection to the other nodes. */
-export interface CallParts extends KernelParts {
+/** What calls need: the dependencies of the kernel, and the connection to the other nodes. */
+export interface CallDependencies extends KernelDependencies {
   readonly restoredCopy: RestoredCopy;
   /** Null unless Lyceum replicates the store itself. */
   readonly membership: Membership | null;
@@ -110,14 +110,18 @@ export interface Call extends Asker {
 }
 
 /** Answers a request. Throws `Refusal`, `Unavailable`, or anything else for a bug. */
-export async function call(kernel: Kernel, parts: CallParts, request: CallRequest): Promise<CallAnswer> {
+export async function call(
+  kernel: Kernel,
+  dependencies: CallDependencies,
+  request: CallRequest,
+): Promise<CallAnswer> {
   const operation = operationOf(kernel, request);
   return inSpan(startSpan(operation.name), () =>
     operation.kind === "command"
-      ? command(kernel, parts, { request, system: null, upload: null })
-      : screen(parts, operation, request).then((screened) =>
-          whilePending(parts, operation, request, () =>
-            asCaller(screened.caller, () => answer(parts, { operation, request, ...screened })),
+      ? command(kernel, dependencies, { request, system: null, upload: null })
+      : screen(dependencies, operation, request).then((screened) =>
+          whilePending(dependencies, operation, request, () =>
+            asCaller(screened.caller, () => answer(dependencies, { operation, request, ...screened })),
           ),
         ),
   );
@@ -126,17 +130,17 @@ export async function call(kernel: Kernel, parts: CallParts, request: CallReques
 /** The same for Lyceum itself: no token, but an actor that the caller vouches for. Transports never call it. */
 export async function callAs(
   kernel: Kernel,
-  parts: CallParts,
+  dependencies: CallDependencies,
   actor: Extract<Actor, { kind: "system" }>,
   request: CallRequest,
 ): Promise<CallAnswer> {
   const operation = operationOf(kernel, request);
   return inSpan(startSpan(operation.name), () => {
     if (operation.kind === "command")
-      return command(kernel, parts, { request, system: actor.name, upload: null });
+      return command(kernel, dependencies, { request, system: actor.name, upload: null });
     const input = inputOf(operation, request);
-    const now = parts.clock.now();
-    return answer(parts, {
+    const now = dependencies.clock.now();
+    return answer(dependencies, {
       operation,
       request,
       input,
@@ -151,12 +155,12 @@ export async function callAs(
 /** A read that can be repeated later without the token, as answered at `position`. */
 export async function ticketedRead(
   kernel: Kernel,
-  parts: CallParts,
+  dependencies: CallDependencies,
   request: Pick<CallRequest, "operation" | "input" | "token">,
   position: number,
 ): Promise<TicketedRead> {
-  const now = parts.clock.now();
-  const claims = request.token === null ? null : await parts.authenticator.verify(request.token, now);
+  const now = dependencies.clock.now();
+  const claims = request.token === null ? null : await dependencies.authenticator.verify(request.token, now);
   const input = parseInput(operationOf(kernel, request).input, request.input) as JsonObject;
   return { operation: request.operation, input, claims, atLeast: position };
 }
@@ -167,39 +171,40 @@ export async function ticketedRead(
  */
 export async function demandStillGiven(
   kernel: Kernel,
-  parts: CallParts,
+  dependencies: CallDependencies,
   { read, sha256, knownAt, origin }: GivenFile,
 ): Promise<StillGiven> {
   const { claims, input, atLeast } = read;
   const operation = operationOf(kernel, read);
-  const asked = { claims, input, internalActor: null, now: parts.clock.now(), origin };
+  const asked = { claims, input, internalActor: null, now: dependencies.clock.now(), origin };
   demandSession(read, asked.now);
   const check = async (options: Pick<ReadOptions, "strong">) => {
     const seen = { ...(atLeast === null ? {} : { atLeast }), ...options };
-    const { position, value } = await parts.store.read(
-      (database) => admit(parts, database, operation, asked),
+    const { position, value } = await dependencies.store.read(
+      (database) => admit(dependencies, database, operation, asked),
       seen,
     );
     // On PostgreSQL, two different snapshots can have the same position, and some providers only give 0.
-    if (position === knownAt && parts.store.engine === "sqlite") return { actor: value.actor, position };
+    if (position === knownAt && dependencies.store.engine === "sqlite")
+      return { actor: value.actor, position };
     const planned = { ...asked, operation: operation.name, atLeast: position };
-    const answer = await answerRead(parts, operation, planned);
+    const answer = await answerRead(dependencies, operation, planned);
     if (!JSON.stringify(answer.output).includes(sha256)) throw linkExpired();
     return { actor: value.actor, position: answer.position };
   };
-  const caller = await callerOf(parts, claims, { origin });
-  return asCaller(caller, () => asSeen(parts, asked, undefined, check));
+  const caller = await callerOf(dependencies, claims, { origin });
+  return asCaller(caller, () => asSeen(dependencies, asked, undefined, check));
 }
 
 /** Answers the read of a ticket, with the session's current rights. */
 export async function redeem(
   kernel: Kernel,
-  parts: CallParts,
+  dependencies: CallDependencies,
   ticket: string,
   asked: Pick<CallRequest, "requestId" | "origin" | "signal">,
 ): Promise<Redeemed> {
-  const now = parts.clock.now();
-  const { claims, ...read } = await openTicket(parts, ticket, now);
+  const now = dependencies.clock.now();
+  const { claims, ...read } = await openTicket(dependencies, ticket, now);
   demandSession({ claims }, now);
   const operation = operationOf(kernel, read);
   const request = { ...read, token: null, idempotencyKey: null, ...asked };
@@ -212,76 +217,80 @@ export async function redeem(
     now,
     origin: asked.origin,
   };
-  return asCaller(await callerOf(parts, claims, asked), async () => ({
-    ...(await answer(parts, one)),
-    actor: (await admitted(parts, one)).actor,
+  return asCaller(await callerOf(dependencies, claims, asked), async () => ({
+    ...(await answer(dependencies, one)),
+    actor: (await admitted(dependencies, one)).actor,
   }));
 }
 
 /** Runs a command on this node. Throws `NotLeader` if another node is the leader. */
 export async function callHere(
   kernel: Kernel,
-  parts: CallParts,
+  dependencies: CallDependencies,
   { request, system, upload }: ForwardedCall,
 ): Promise<CallAnswer> {
   const operation = operationOf(kernel, request);
   if (operation.kind !== "command") throw new Error(`${operation.name} is not a command`);
-  const screened = await screen(parts, operation, request, system);
+  const screened = await screen(dependencies, operation, request, system);
   return asCaller(screened.caller, () =>
-    runCommand(parts, kernel, { operation, request, ...screened }, upload),
-  ).catch((error: unknown) => refuseIfUpdating(parts, error));
+    runCommand(dependencies, kernel, { operation, request, ...screened }, upload),
+  ).catch((error: unknown) => refuseIfUpdating(dependencies, error));
 }
 
 /**
  * Checks who asks and whether they may, without doing it. A transport uses this before it accepts a large file, with a
  * placeholder for the upload. The call itself checks again.
  */
-export async function admission(kernel: Kernel, parts: CallParts, request: CallRequest): Promise<Admitted> {
+export async function admission(
+  kernel: Kernel,
+  dependencies: CallDependencies,
+  request: CallRequest,
+): Promise<Admitted> {
   const operation = operationOf(kernel, request);
-  const screened = await screen(parts, operation, request);
-  return asCaller(screened.caller, () => admitted(parts, { operation, request, ...screened }));
+  const screened = await screen(dependencies, operation, request);
+  return asCaller(screened.caller, () => admitted(dependencies, { operation, request, ...screened }));
 }
 
 /** Checks the policy for a call that has been screened. */
-export async function admitted(parts: CallParts, one: Call): Promise<Admitted> {
+export async function admitted(dependencies: CallDependencies, one: Call): Promise<Admitted> {
   if (one.denial !== undefined) throw one.denial;
   const { operation, request } = one;
   const seen = request.atLeast === null ? {} : { atLeast: request.atLeast };
-  return asSeen(parts, one, request.signal, async (options) => {
-    const read = (database: Database) => admit(parts, database, operation, one);
-    return (await parts.store.read(read, { ...seen, ...options })).value;
+  return asSeen(dependencies, one, request.signal, async (options) => {
+    const read = (database: Database) => admit(dependencies, database, operation, one);
+    return (await dependencies.store.read(read, { ...seen, ...options })).value;
   });
 }
 
 /** Who a token belongs to. For transports that do something outside any operation. */
-export async function whoIs(parts: CallParts, token: string | null): Promise<Actor> {
+export async function whoIs(dependencies: CallDependencies, token: string | null): Promise<Actor> {
   if (token === null) return anonymous;
-  const now = parts.clock.now();
-  const claims = await parts.authenticator.verify(token, now);
-  return asSeen(parts, { claims }, undefined, async (options) => {
-    const read = await parts.store.read(
-      (database) => parts.authenticator.actorOf(database, claims, now),
+  const now = dependencies.clock.now();
+  const claims = await dependencies.authenticator.verify(token, now);
+  return asSeen(dependencies, { claims }, undefined, async (options) => {
+    const read = await dependencies.store.read(
+      (database) => dependencies.authenticator.actorOf(database, claims, now),
       options,
     );
-    parts.restoredCopy.demandOpen({ whileClosed: null }, read.value);
+    dependencies.restoredCopy.demandOpen({ whileClosed: null }, read.value);
     return read.value;
   });
 }
 
 /** The same for accepting files. They are only uploaded to change something, which views and some tokens can't. */
-export async function whoUploads(parts: CallParts, token: string | null): Promise<Actor> {
-  const actor = await whoIs(parts, token);
+export async function whoUploads(dependencies: CallDependencies, token: string | null): Promise<Actor> {
+  const actor = await whoIs(dependencies, token);
   if (isView(actor)) throw refusalOfDecision(readOnly);
   if (actor.kind === "person" && actor.limits?.readOnly === true)
     throw new Refusal(tokenLimited, "This access token can only read.", { kind: "forbidden" });
   return actor;
 }
 
-async function answer(parts: CallParts, one: Call): Promise<CallAnswer> {
+async function answer(dependencies: CallDependencies, one: Call): Promise<CallAnswer> {
   const { operation, request, input, claims, internalActor, now } = one;
   assert(operation.kind === "read", `${operation.name} is a stream: use kernel.stream()`);
   const { origin, signal } = request;
-  const { membership } = parts;
+  const { membership } = dependencies;
   membership?.readiness.demandReadable();
   const isStrong = request.strong === true || operation.strong(input as never);
   // Lyceum's own calls send no position, and expect to see what they have just written.
@@ -289,21 +298,24 @@ async function answer(parts: CallParts, one: Call): Promise<CallAnswer> {
   const read = { operation: operation.name, input, claims, internalActor, now, origin, mayUseReplica };
   const attempt = async ({ atLeast = null, strong = false }: Freshness): Promise<CallAnswer> => {
     if (claims !== null && canBeWatched(operation))
-      return parts.readCache.request(parts, operation, { ...read, atLeast }, strong);
-    if (!operation.heavy || parts.heavyReader === null)
-      return answerRead(parts, operation, { ...read, atLeast }, strong);
+      return dependencies.readCache.request(dependencies, operation, { ...read, atLeast }, strong);
+    if (!operation.heavy || dependencies.heavyReader === null)
+      return answerRead(dependencies, operation, { ...read, atLeast }, strong);
     // Only people who may do the read get a place in its queue.
-    const { position } = await parts.store.read((database) => admit(parts, database, operation, one), {
-      ...(atLeast === null ? {} : { atLeast }),
-      ...(strong ? { strong } : {}),
-    });
+    const { position } = await dependencies.store.read(
+      (database) => admit(dependencies, database, operation, one),
+      {
+        ...(atLeast === null ? {} : { atLeast }),
+        ...(strong ? { strong } : {}),
+      },
+    );
     // The separate process doesn't know the cluster, so it's told which position to wait for.
-    return parts.heavyReader({ ...read, atLeast: membership === null ? atLeast : position }, signal);
+    return dependencies.heavyReader({ ...read, atLeast: membership === null ? atLeast : position }, signal);
   };
   const atLeast = request.atLeast;
-  if (!isStrong) return asSeen(parts, one, signal, (options) => attempt({ atLeast, ...options }));
+  if (!isStrong) return asSeen(dependencies, one, signal, (options) => attempt({ atLeast, ...options }));
   if (membership === null) return attempt({ atLeast, strong: true });
-  return throughFailover({ clock: parts.clock, leadership: membership.leadership }, signal, () =>
+  return throughFailover({ clock: dependencies.clock, leadership: membership.leadership }, signal, () =>
     attempt({ atLeast, strong: true }),
   );
 }
@@ -314,17 +326,21 @@ interface Freshness {
 }
 
 /** Sends a command to the leader, with what only this node can find out about it. */
-export async function command(kernel: Kernel, parts: CallParts, asked: ForwardedCall): Promise<CallAnswer> {
-  const { membership, mainProcess } = parts;
+export async function command(
+  kernel: Kernel,
+  dependencies: CallDependencies,
+  asked: ForwardedCall,
+): Promise<CallAnswer> {
+  const { membership, mainProcess } = dependencies;
   if (mainProcess !== undefined) return mainProcess.command(asked);
-  if (membership === null) return callHere(kernel, parts, asked);
+  if (membership === null) return callHere(kernel, dependencies, asked);
   const { router, leadership } = membership;
   if (router === null) {
     // A single node is always the leader, and no one else can have run the command.
     const { signal, idempotencyKey } = asked.request;
-    return throughFailover({ clock: parts.clock, leadership }, signal, async () => {
+    return throughFailover({ clock: dependencies.clock, leadership }, signal, async () => {
       try {
-        return await callHere(kernel, parts, asked);
+        return await callHere(kernel, dependencies, asked);
       } catch (error) {
         throw error instanceof OutcomeUnknown && idempotencyKey === null ? asFinal(error) : error;
       }
@@ -332,11 +348,12 @@ export async function command(kernel: Kernel, parts: CallParts, asked: Forwarded
   }
   const operation = operationOf(kernel, asked.request);
   try {
-    if (!leadership.isLeader && asked.system === null) await authenticate(parts, operation, asked.request);
+    if (!leadership.isLeader && asked.system === null)
+      await authenticate(dependencies, operation, asked.request);
     if (operation.accepts === null || leadership.isLeader) return await router.run(asked);
-    return await router.run({ ...asked, upload: await lookUpUpload(kernel, parts, operation, asked) });
+    return await router.run({ ...asked, upload: await lookUpUpload(kernel, dependencies, operation, asked) });
   } catch (error) {
-    return refuseIfUpdating(parts, error);
+    return refuseIfUpdating(dependencies, error);
   }
 }
 
@@ -346,24 +363,27 @@ export async function command(kernel: Kernel, parts: CallParts, asked: Forwarded
  */
 async function lookUpUpload(
   kernel: Kernel,
-  parts: CallParts,
+  dependencies: CallDependencies,
   operation: RegisteredOperation,
   { request, system }: ForwardedCall,
 ): Promise<UploadFacts> {
-  const one = await screen(parts, operation, request, system);
+  const one = await screen(dependencies, operation, request, system);
   try {
     if (one.denial !== undefined) throw one.denial;
     const actor = await throughFailover(
-      { clock: parts.clock, leadership: present(parts.membership, "a group to ask").leadership },
+      {
+        clock: dependencies.clock,
+        leadership: present(dependencies.membership, "a group to ask").leadership,
+      },
       request.signal,
       async () => {
-        const read = (database: Database) => admit(parts, database, operation, one);
-        return (await parts.store.read(read, { strong: true })).value.actor;
+        const read = (database: Database) => admit(dependencies, database, operation, one);
+        return (await dependencies.store.read(read, { strong: true })).value.actor;
       },
     );
     return {
       owner: actorKey(actor),
-      blob: await uploadedBlob(partsOfUpload(kernel, parts), actor, one.input),
+      blob: await uploadedBlob(partsOfUpload(kernel, dependencies), actor, one.input),
     };
   } catch (error) {
     const refusal = asRefusal(error);

@@ -2,7 +2,7 @@
 import { asCaller } from "#engines/caller.ts";
 import { systemOnly } from "../declare/policy.ts";
 import type { Kernel } from "../kernel.ts";
-import { type CallAnswer, type CallParts, type CallRequest, call, callAs } from "./call.ts";
+import { type CallAnswer, type CallDependencies, type CallRequest, call, callAs } from "./call.ts";
 import { callerOf } from "./screening.ts";
 
 export type EndpointCall = Pick<CallRequest, "operation" | "input" | "requestId" | "origin">;
@@ -13,7 +13,7 @@ export type EndpointCall = Pick<CallRequest, "operation" | "input" | "requestId"
  */
 export async function callForEndpoint(
   kernel: Kernel,
-  dependencies: CallParts,
+  dependencies: CallDependencies,
   asked: EndpointCall,
 ): Promise<CallAnswer> {
   const request = { ...asked, token: null, idempotencyKey: null, atLeast: null };

@@ -42,18 +42,22 @@ export interface StillGiven {
   readonly position: number;
 }
 
-export interface TicketParts {
+export interface TicketDependencies {
   readonly tokens: TokenSealer;
   readonly store: Pick<Store, "history">;
 }
 
 /** Creates a ticket for this read. */
-export function sealTicket(parts: TicketParts, read: TicketedRead, now: number): Promise<string> {
-  return parts.tokens.seal(purpose, sealedRead(parts, read), now + linkMs);
+export function sealTicket(
+  dependencies: TicketDependencies,
+  read: TicketedRead,
+  now: number,
+): Promise<string> {
+  return dependencies.tokens.seal(purpose, sealedRead(dependencies, read), now + linkMs);
 }
 
 /** The read as sealed in a token. */
-export function sealedRead({ store }: Pick<TicketParts, "store">, read: TicketedRead): JsonObject {
+export function sealedRead({ store }: Pick<TicketDependencies, "store">, read: TicketedRead): JsonObject {
   const { operation, input, claims } = read;
   const atLeast = positionText(read.atLeast ?? 0, store);
   const session = claims === null ? null : { sessionId: claims.sessionId, expiresAt: claims.expiresAt };
@@ -61,12 +65,19 @@ export function sealedRead({ store }: Pick<TicketParts, "store">, read: Ticketed
 }
 
 /** The read in a ticket. Refuses forged and expired tickets. */
-export async function openTicket(parts: TicketParts, ticket: string, now: number): Promise<TicketedRead> {
-  return openedRead(parts, await parts.tokens.open(purpose, ticket, now));
+export async function openTicket(
+  dependencies: TicketDependencies,
+  ticket: string,
+  now: number,
+): Promise<TicketedRead> {
+  return openedRead(dependencies, await dependencies.tokens.open(purpose, ticket, now));
 }
 
 /** The read in an opened token. Refuses if it couldn't be opened. */
-export function openedRead({ store }: Pick<TicketParts, "store">, sealed: JsonObject | null): TicketedRead {
+export function openedRead(
+  { store }: Pick<TicketDependencies, "store">,
+  sealed: JsonObject | null,
+): TicketedRead {
   if (sealed === null) throw linkExpired();
   const session = sealed.session as JsonObject | null | undefined;
   return {

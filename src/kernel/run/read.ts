@@ -48,7 +48,7 @@ export interface PlannedRead extends Asker {
 export type HeavyReader = (read: PlannedRead, signal?: AbortSignal) => Promise<CallAnswer>;
 
 /** What answering a read needs. */
-export interface ReadParts {
+export interface ReadDependencies {
   readonly store: Pick<Store, "read">;
   readonly authenticator: Pick<Authenticator, "actorOf">;
   /** Missing in a separate process. */
@@ -76,24 +76,24 @@ export interface ReadParts {
 
 /** Answers a read, or throws like `call`. */
 export async function answerRead(
-  parts: ReadParts,
+  dependencies: ReadDependencies,
   operation: RegisteredOperation,
   read: PlannedRead,
   strong = false,
 ): Promise<CallAnswer> {
-  const { store, slices, clusterStatus = null, mailer, restoredCopy } = parts;
+  const { store, slices, clusterStatus = null, mailer, restoredCopy } = dependencies;
   const { input, origin, now } = read;
   const options = {
     ...(read.atLeast === null ? {} : { atLeast: read.atLeast }),
     ...(strong ? { strong } : { mayUseReplica: read.mayUseReplica === true }),
   };
-  const refuse = (error: unknown) => refuseIfUpdating(parts, error);
+  const refuse = (error: unknown) => refuseIfUpdating(dependencies, error);
   const handle = async (context: Admitted) =>
     operation.output.parse(await operation.handle(context as never)) as JsonValue;
-  const facts = await factsOf(parts, operation, read, options).catch(refuse);
+  const facts = await factsOf(dependencies, operation, read, options).catch(refuse);
   const { value, position } = await store
     .read(async (database) => {
-      const { actor, found } = await admit(parts, database, operation, read);
+      const { actor, found } = await admit(dependencies, database, operation, read);
       const db = tablesOf<never>(databaseFor(actor, database, slices, operation));
       const context = {
         input,
@@ -106,10 +106,10 @@ export async function answerRead(
         slices,
         facts,
         sendsMail: mailer?.kind === "smtp",
-        hasMediaServer: parts.mediaServer != null,
+        hasMediaServer: dependencies.mediaServer != null,
         closedSince: restoredCopy?.closedSince() ?? null,
       };
-      return parts.reuse?.(context, handle) ?? handle(context);
+      return dependencies.reuse?.(context, handle) ?? handle(context);
     }, options)
     .catch(refuse);
   return { output: value, position, replayed: false };
@@ -117,33 +117,34 @@ export async function answerRead(
 
 /** What the read finds out before its snapshot, after the policy. The policy then decides again. */
 async function factsOf(
-  parts: ReadParts,
+  dependencies: ReadDependencies,
   operation: RegisteredOperation,
   read: PlannedRead,
   options: ReadOptions,
 ): Promise<unknown> {
   if (operation.prepareRead === null) return undefined;
-  const { store, textIndex, blobs } = parts;
+  const { store, textIndex, blobs } = dependencies;
   const { input, origin, now } = read;
-  const { actor, found } = (await store.read((database) => admit(parts, database, operation, read), options))
-    .value;
+  const { actor, found } = (
+    await store.read((database) => admit(dependencies, database, operation, read), options)
+  ).value;
   return operation.prepareRead({
     input: input as never,
     actor,
     found,
     origin,
     now,
-    slices: parts.slices,
+    slices: dependencies.slices,
     textIndex: present(textIndex ?? null, `${operation.name} runs where there is an index`),
-    embedder: parts.embedder ?? noEmbedder,
+    embedder: dependencies.embedder ?? noEmbedder,
     files: present(blobs ?? null, `${operation.name} runs where there are files`),
     uploads: present(blobs ?? null, `${operation.name} runs where there are files`),
-    publicUrl: present(parts.publicUrl, `${operation.name} runs where there is a transport`),
-    lastBackupAt: parts.lastBackupAt ?? (async () => null),
-    defaultModel: parts.languageModels?.defaultName ?? null,
+    publicUrl: present(dependencies.publicUrl, `${operation.name} runs where there is a transport`),
+    lastBackupAt: dependencies.lastBackupAt ?? (async () => null),
+    defaultModel: dependencies.languageModels?.defaultName ?? null,
     modelFiles() {
       const { nodeFiles, host } = present(
-        parts.languageModels,
+        dependencies.languageModels,
         `${operation.name} runs where there are models`,
       );
       return { node: nodeFiles, chat: host.files };
@@ -151,7 +152,7 @@ async function factsOf(
     read: async (work) =>
       (
         await store.read(
-          (database) => work(tablesOf<never>(databaseFor(actor, database, parts.slices, operation))),
+          (database) => work(tablesOf<never>(databaseFor(actor, database, dependencies.slices, operation))),
           options,
         )
       ).value,
@@ -176,7 +177,11 @@ export interface Admitted {
 
 /** Identifies the actor and checks the policy. Throws its refusal. */
 export async function admit(
-  { authenticator, restoredCopy, slices }: Pick<ReadParts, "authenticator" | "restoredCopy" | "slices">,
+  {
+    authenticator,
+    restoredCopy,
+    slices,
+  }: Pick<ReadDependencies, "authenticator" | "restoredCopy" | "slices">,
   snapshot: Database,
   operation: RegisteredOperation,
   asked: Asker & { readonly input: JsonObject },

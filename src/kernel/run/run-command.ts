@@ -29,15 +29,15 @@ import { refusalOfDecision } from "../declare/policy.ts";
 import { stepIn } from "../declare/step.ts";
 import { appendEvents, type NewEvent } from "../events/event-log.ts";
 import type { UploadedBlob } from "../files/held-blobs.ts";
-import { foundBlob, type UploadFacts, type UploadParts, uploadedBlob } from "../files/upload-facts.ts";
+import { foundBlob, type UploadFacts, type UploadDependencies, uploadedBlob } from "../files/upload-facts.ts";
 import type { Kernel } from "../kernel.ts";
-import type { Call, CallAnswer, CallParts } from "./call.ts";
+import type { Call, CallAnswer, CallDependencies } from "./call.ts";
 import { admit, authorize, identify } from "./read.ts";
 import type { RegisteredOperation } from "./registry.ts";
 
 /** Runs a command. `upload` is what another node found out about its file. */
 export async function runCommand(
-  parts: CallParts,
+  dependencies: CallDependencies,
   kernel: Kernel,
   one: Call,
   upload: UploadFacts | null,
@@ -51,7 +51,7 @@ export async function runCommand(
       `An idempotency key must have 1 to ${idempotencyKeyLengthMax} characters.`,
     );
   const countPost = postCounter(kernel.services.limiter, now);
-  const prepared = { ...(await prepare(parts, kernel, one, upload)), countPost };
+  const prepared = { ...(await prepare(dependencies, kernel, one, upload)), countPost };
   // Nor can one without its file. The key stays as it is, for when the file has been sent again.
   const key = prepared.refusal?.code === uploadMissing ? null : given;
   const inputHash =
@@ -62,15 +62,22 @@ export async function runCommand(
         );
 
   const transact = async (tx: WriteTransaction, mayBeRetry: boolean) => {
-    const actor = await identify(parts.authenticator, tx.database, one);
-    parts.restoredCopy.demandOpen(operation, actor);
+    const actor = await identify(dependencies.authenticator, tx.database, one);
+    dependencies.restoredCopy.demandOpen(operation, actor);
     const name = { actor: idempotencyHolder(actor), operation: operation.name, key: key ?? "" };
     const earlier = mayBeRetry ? await findIdempotencyRecord(tx.database, name, inputHash) : null;
     if (earlier !== null) {
-      await mayMintAgain(parts, tx, one, actor);
+      await mayMintAgain(dependencies, tx, one, actor);
       return { outcome: earlier, replayed: true };
     }
-    const { outcome, events, who, isAudited } = await runHandler(parts, kernel, tx, one, actor, prepared);
+    const { outcome, events, who, isAudited } = await runHandler(
+      dependencies,
+      kernel,
+      tx,
+      one,
+      actor,
+      prepared,
+    );
     // Together, they take one round trip.
     await Promise.all([
       key !== null && keepIdempotencyRecord(tx.database, name, inputHash, outcome, now),
@@ -100,7 +107,7 @@ export async function runCommand(
     if (events.length > 0) await appendEvents(tx, events, now);
     return { outcome, replayed: false };
   };
-  const { value, position } = await commit(parts, operation, key !== null, transact);
+  const { value, position } = await commit(dependencies, operation, key !== null, transact);
   if ("refusal" in value.outcome) throw refusalOf(value.outcome.refusal);
   const output = await withSecrets(kernel, one, value.outcome.output);
   return { output, position, replayed: value.replayed };
@@ -108,7 +115,7 @@ export async function runCommand(
 
 /** Runs a command's transaction, which only looks for an earlier answer if it `mayBeRetry`. */
 function commit<T>(
-  { store, turns }: CallParts,
+  { store, turns }: CallDependencies,
   { queue }: RegisteredOperation,
   hasKey: boolean,
   transact: (tx: WriteTransaction, mayBeRetry: boolean) => Promise<T>,
@@ -133,7 +140,7 @@ interface Prepared {
 
 /** The slow part, outside the transaction: the person and the policy, then the upload and the operation's own facts. */
 async function prepare(
-  parts: CallParts,
+  dependencies: CallDependencies,
   kernel: Kernel,
   one: Call,
   upload: UploadFacts | null,
@@ -145,17 +152,17 @@ async function prepare(
     return { facts: undefined, blob, refusal: null };
   // A new leader may not have applied everything that was confirmed before. This read waits for it. A single node has
   // everything.
-  const options = parts.membership?.router == null ? {} : { strong: true };
+  const options = dependencies.membership?.router == null ? {} : { strong: true };
   try {
-    const { value: admitted } = await parts.store.read(
-      (database) => admit(parts, database, operation, one),
+    const { value: admitted } = await dependencies.store.read(
+      (database) => admit(dependencies, database, operation, one),
       options,
     );
     const { actor, found } = admitted;
     if (operation.accepts !== null)
       blob =
         upload === null
-          ? await uploadedBlob(partsOfUpload(kernel, parts), actor, input)
+          ? await uploadedBlob(partsOfUpload(kernel, dependencies), actor, input)
           : foundBlob(upload, actor);
     const facts = await operation.prepare?.({
       input,
@@ -165,11 +172,11 @@ async function prepare(
       now,
       read: async (work: (db: never) => Promise<unknown>) =>
         (
-          await parts.store.read((database) =>
-            work(tablesOf<never>(databaseFor(actor, database, parts.slices, operation)) as never),
+          await dependencies.store.read((database) =>
+            work(tablesOf<never>(databaseFor(actor, database, dependencies.slices, operation)) as never),
           )
         ).value,
-      random: (count: number) => parts.random.bytes(count),
+      random: (count: number) => dependencies.random.bytes(count),
       services: kernel.services,
       blob,
     } as never);
@@ -189,7 +196,7 @@ export function isWritten(refusal: Refusal): boolean {
 }
 
 async function runHandler(
-  parts: CallParts,
+  dependencies: CallDependencies,
   kernel: Kernel,
   tx: WriteTransaction,
   one: Call,
@@ -200,11 +207,11 @@ async function runHandler(
   const events: NewEvent[] = [];
   let who: Identified | null = null;
   let isAudited = true;
-  const database = databaseFor(actor, tx.database, parts.slices, operation);
-  const stepParts = {
+  const database = databaseFor(actor, tx.database, dependencies.slices, operation);
+  const stepDependencies = {
     now,
     newId: () => kernel.newId(now),
-    random: (count: number) => parts.random.bytes(count),
+    random: (count: number) => dependencies.random.bytes(count),
     events,
     causedBy: actor.kind === "person" ? actor.personId : undefined,
   };
@@ -214,22 +221,22 @@ async function runHandler(
     origin: request.origin,
     facts: prepared.facts,
     blob: prepared.blob,
-    slices: parts.slices,
+    slices: dependencies.slices,
     identified: (person) => {
       who = person;
     },
     skipAudit: () => {
       isAudited = false;
     },
-    ...stepIn<never>(database, stepParts),
+    ...stepIn<never>(database, stepDependencies),
   };
   try {
     const output = await tx.attempt(async () => {
       if (prepared.refusal !== null) throw prepared.refusal;
-      const question = { actor, input, database, now, origin: one.origin, slices: parts.slices };
+      const question = { actor, input, database, now, origin: one.origin, slices: dependencies.slices };
       const permission = await authorize(operation, question);
       await admitPost(operation.audience, question, permission, prepared.countPost);
-      const checks = await gather(changeGuards.of(parts.slices), (guard) =>
+      const checks = await gather(changeGuards.of(dependencies.slices), (guard) =>
         guard(permission, question, operation),
       );
       const handled = await operation.handle({ ...context, found: permission.found } as never);
@@ -241,8 +248,8 @@ async function runHandler(
     if (!(error instanceof Refusal) || !isWritten(error)) throw error;
     events.length = 0;
     if (error instanceof Muted && error.post !== null)
-      for (const take of await mutedPosts.ready(tx.database, parts.slices))
-        await take(stepIn<never>(tx.database, stepParts), error.post);
+      for (const take of await mutedPosts.ready(tx.database, dependencies.slices))
+        await take(stepIn<never>(tx.database, stepDependencies), error.post);
     return { outcome: { refusal: asDeclared(operation, error) }, events, who: null, isAudited: true };
   }
 }
@@ -269,7 +276,7 @@ function idempotencyHolder(actor: Actor): string {
  * session.
  */
 async function mayMintAgain(
-  { slices }: CallParts,
+  { slices }: CallDependencies,
   { database }: WriteTransaction,
   { operation, input, now, origin }: Call,
   actor: Actor,
@@ -305,6 +312,6 @@ function hashable({ accepts, anonymousFields }: RegisteredOperation, input: Json
 }
 
 /** What looking up an upload needs. */
-export function partsOfUpload(kernel: Kernel, parts: CallParts): UploadParts {
-  return { services: kernel.services, replicas: parts.group?.blobs ?? null };
+export function partsOfUpload(kernel: Kernel, dependencies: CallDependencies): UploadDependencies {
+  return { services: kernel.services, replicas: dependencies.group?.blobs ?? null };
 }

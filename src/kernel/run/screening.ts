@@ -14,7 +14,7 @@ import { anonymous, callerKey } from "../declare/actor.ts";
 import { asRefusal, Refusal } from "../declare/errors.ts";
 import { anyone } from "../declare/policy.ts";
 import { parseInput } from "../declare/problems.ts";
-import type { CallParts, CallRequest } from "./call.ts";
+import type { CallDependencies, CallRequest } from "./call.ts";
 import { hasMoreValues } from "./input-limits.ts";
 import { type Asker, admit } from "./read.ts";
 import type { RegisteredOperation } from "./registry.ts";
@@ -53,7 +53,7 @@ type Sender = Pick<CallRequest, "token" | "origin" | "signal">;
  * of Lyceum that makes the call, if it's one of its own.
  */
 export async function screen(
-  parts: CallParts,
+  dependencies: CallDependencies,
   operation: RegisteredOperation,
   request: CallRequest,
   system: string | null = null,
@@ -64,15 +64,15 @@ export async function screen(
     return {
       claims: null,
       internalActor,
-      now: parts.clock.now(),
+      now: dependencies.clock.now(),
       origin: request.origin,
       caller: currentCaller(),
       input,
     };
   }
-  const sender = await authenticate(parts, operation, request);
+  const sender = await authenticate(dependencies, operation, request);
   if (request.origin.transport !== "internal")
-    await parts.callQueue.enter({
+    await dependencies.callQueue.enter({
       caller: sender.caller,
       priority: operation.priority,
       access: operation.kind === "command" ? "write" : "read",
@@ -80,69 +80,74 @@ export async function screen(
   return asCaller(sender.caller, async () => {
     if (hasMoreValues(request.input, smallValuesMax)) {
       const { input, validated } = lazyInput(operation, request.input);
-      const denial = await earlyDenial(parts, operation, request, { ...sender, input });
+      const denial = await earlyDenial(dependencies, operation, request, { ...sender, input });
       if (denial !== null && operation.kind !== "command") throw denial;
       if (denial !== null) return { ...sender, input: validated, denial };
-      await parts.fairShare.wait();
+      await dependencies.fairShare.wait();
     }
     const stopsEarly = hasMoreValues(request.input, explainedValuesMax);
-    const input = parts.fairShare.charged(() => parseInput(operation.input, request.input, { stopsEarly }));
+    const input = dependencies.fairShare.charged(() =>
+      parseInput(operation.input, request.input, { stopsEarly }),
+    );
     return { ...sender, input: input as JsonObject };
   });
 }
 
 /** What a transport does before it parses a body. Refuses a large one unless its sender is known and within their share. */
 export async function screenBody(
-  parts: CallParts,
+  dependencies: CallDependencies,
   operation: RegisteredOperation,
   request: Sender,
   bytes: number,
 ): Promise<void> {
   if (bytes <= smallBodyBytesMax) return;
-  const { caller } = await authenticate(parts, operation, request, { checksSession: true });
+  const { caller } = await authenticate(dependencies, operation, request, { checksSession: true });
   await asCaller(caller, async () => {
-    await parts.fairShare.wait();
-    parts.fairShare.charge(Math.min(parsing.msMax, bytes / parsing.bytesPerMs));
+    await dependencies.fairShare.wait();
+    dependencies.fairShare.charge(Math.min(parsing.msMax, bytes / parsing.bytesPerMs));
   });
 }
 
 /** Finds out who is calling. Refuses an invalid token, and a missing one if the operation needs it. */
 export async function authenticate(
-  parts: CallParts,
+  dependencies: CallDependencies,
   operation: RegisteredOperation,
   request: Sender,
   { checksSession = false } = {},
 ): Promise<Asker & { readonly caller: string }> {
-  const now = parts.clock.now();
-  const claims = request.token === null ? null : await parts.authenticator.verify(request.token, now);
+  const now = dependencies.clock.now();
+  const claims = request.token === null ? null : await dependencies.authenticator.verify(request.token, now);
   const asker = { claims, internalActor: null, now, origin: request.origin };
-  if (claims !== null && checksSession) parts.knownCallers.delete(claims.sessionId);
-  const caller = await callerOf(parts, claims, request);
+  if (claims !== null && checksSession) dependencies.knownCallers.delete(claims.sessionId);
+  const caller = await callerOf(dependencies, claims, request);
   if (claims === null && operation.policy !== anyone)
-    await asCaller(caller, () => requireOpenToAnonymous(parts, operation, asker));
+    await asCaller(caller, () => requireOpenToAnonymous(dependencies, operation, asker));
   return { ...asker, caller };
 }
 
 /** The person behind a session, because anyone can open more sessions. Refuses a session that it sees has ended. */
 export async function callerOf(
-  parts: CallParts,
+  dependencies: CallDependencies,
   claims: SessionClaims | null,
   { origin, signal }: Pick<Sender, "origin" | "signal">,
 ): Promise<string> {
   // Calls from within Lyceum are part of whatever started them.
   if (origin.transport === "internal") return currentCaller();
   if (claims === null) return callerKey(anonymous, origin.address);
-  const known = parts.knownCallers.get(claims.sessionId);
+  const known = dependencies.knownCallers.get(claims.sessionId);
   if (known !== undefined) return known;
   const session = `session:${claims.sessionId}`;
   try {
     const { value: actor } = await asCaller(session, () =>
-      asSeen(parts, { claims }, signal, (options) =>
-        parts.store.read((db) => parts.authenticator.actorOf(db, claims, parts.clock.now()), options),
+      asSeen(dependencies, { claims }, signal, (options) =>
+        dependencies.store.read(
+          (db) => dependencies.authenticator.actorOf(db, claims, dependencies.clock.now()),
+          options,
+        ),
       ),
     );
     const caller = callerKey(actor, origin.address);
-    parts.knownCallers.set(claims.sessionId, caller);
+    dependencies.knownCallers.set(claims.sessionId, caller);
     return caller;
   } catch (error) {
     // A node that can't read right now can still pass a command on.
@@ -156,7 +161,7 @@ export async function callerOf(
  * session may just have been opened on another node.
  */
 export async function asSeen<T>(
-  { membership, clock }: CallParts,
+  { membership, clock }: CallDependencies,
   { claims }: Pick<Asker, "claims">,
   signal: AbortSignal | undefined,
   read: (options: Pick<ReadOptions, "strong">) => Promise<T>,
@@ -174,7 +179,7 @@ export async function asSeen<T>(
 
 /** Asks the policy without an input. Nearly all of them turn anonymous callers away before they look at it. */
 async function requireOpenToAnonymous(
-  parts: CallParts,
+  dependencies: CallDependencies,
   operation: RegisteredOperation,
   asker: Asker,
 ): Promise<void> {
@@ -187,7 +192,9 @@ async function requireOpenToAnonymous(
     },
   );
   try {
-    await parts.store.read((database) => admit(parts, database, operation, { ...asker, input }));
+    await dependencies.store.read((database) =>
+      admit(dependencies, database, operation, { ...asker, input }),
+    );
   } catch (error) {
     // Everything else is for the call itself to find.
     if (asRefusal(error)?.kind === "unauthenticated") throw error;
@@ -198,21 +205,24 @@ class NeedsInput extends Error {}
 
 /** The policy's refusal, or null. Throws if there is no valid session, or a mistake in a field that the policy needs. */
 async function earlyDenial(
-  parts: CallParts,
+  dependencies: CallDependencies,
   operation: RegisteredOperation,
   request: CallRequest,
   asked: Asker & { readonly input: JsonObject },
 ): Promise<Refusal | null> {
   // As in `prepare`: a new leader may not have applied everything that was confirmed before.
   const isStrong =
-    request.strong === true || (operation.kind === "command" && parts.membership?.router != null);
+    request.strong === true || (operation.kind === "command" && dependencies.membership?.router != null);
   const seen = {
     ...(request.atLeast === null ? {} : { atLeast: request.atLeast }),
     ...(isStrong ? { strong: true } : {}),
   };
   try {
-    await asSeen(parts, asked, request.signal, (options) =>
-      parts.store.read((database) => admit(parts, database, operation, asked), { ...seen, ...options }),
+    await asSeen(dependencies, asked, request.signal, (options) =>
+      dependencies.store.read((database) => admit(dependencies, database, operation, asked), {
+        ...seen,
+        ...options,
+      }),
     );
     return null;
   } catch (error) {

@@ -14,7 +14,7 @@ import { callerKey } from "../declare/actor.ts";
 import { toFailure } from "../declare/errors.ts";
 import type { StreamContext } from "../declare/stream.ts";
 import type { Kernel } from "../kernel.ts";
-import { admitted, type CallParts, type CallRequest, callAs, operationOf } from "../run/call.ts";
+import { admitted, type CallDependencies, type CallRequest, callAs, operationOf } from "../run/call.ts";
 import { admit } from "../run/read.ts";
 import { screen } from "../run/screening.ts";
 import { endWith, type Outcome } from "../run/traced.ts";
@@ -43,18 +43,18 @@ type Context = StreamContext<never, JsonObject>;
 /** Checks the input and the policy, and returns the answer. Throws like `call`. */
 export async function runStream(
   kernel: Kernel,
-  parts: CallParts,
+  dependencies: CallDependencies,
   streams: OpenStreams,
   request: CallRequest,
 ): Promise<StreamAnswer> {
-  const { clock, store, log } = parts;
+  const { clock, store, log } = dependencies;
   const { origin, requestId } = request;
   const operation = operationOf(kernel, request);
   const { deadlineMs, commands } = present(operation.stream, `${operation.name} is a stream`);
-  parts.membership?.readiness.demandReadable();
-  const asked = await screen(parts, operation, request);
+  dependencies.membership?.readiness.demandReadable();
+  const asked = await screen(dependencies, operation, request);
   const { actor, found } = await asCaller(asked.caller, () =>
-    admitted(parts, { operation, request, ...asked }),
+    admitted(dependencies, { operation, request, ...asked }),
   );
   const caller = callerKey(actor, origin.address);
   let decidedAt = clock.monotonic();
@@ -62,11 +62,11 @@ export async function runStream(
   let commandCount = 0;
 
   const read: Context["read"] = async (work) => {
-    parts.membership?.readiness.demandReadable();
+    dependencies.membership?.readiness.demandReadable();
     const seen = await store.read(
       async (database) => {
-        const reader = (await admit(parts, database, operation, { ...asked, now: clock.now() })).actor;
-        return work(tablesOf<never>(databaseFor(reader, database, parts.slices, operation)), reader);
+        const reader = (await admit(dependencies, database, operation, { ...asked, now: clock.now() })).actor;
+        return work(tablesOf<never>(databaseFor(reader, database, dependencies.slices, operation)), reader);
       },
       { atLeast: position, strong: request.strong === true },
     );
@@ -82,11 +82,11 @@ export async function runStream(
     const key = isOnce ? JSON.stringify([caller, request.idempotencyKey, ++commandCount]) : null;
     await decideAgain();
     const system = { kind: "system", name: operation.name } as const;
-    const answer = await callAs(kernel, parts, system, {
+    const answer = await callAs(kernel, dependencies, system, {
       operation: name,
       input: input as JsonValue,
       token: null,
-      idempotencyKey: key === null ? null : parts.tokens.fingerprint(key),
+      idempotencyKey: key === null ? null : dependencies.tokens.fingerprint(key),
       atLeast: null,
       requestId,
       // Erasing a person doesn't look for their address in what Lyceum itself did.
@@ -147,7 +147,7 @@ export async function runStream(
     return new Promise((resolve, reject) => {
       const abort = () => reject(signal.reason);
       signal.addEventListener("abort", abort);
-      forCaller(() => parts.fairShare.charged(() => handler.next()))
+      forCaller(() => dependencies.fairShare.charged(() => handler.next()))
         .finally(() => signal.removeEventListener("abort", abort))
         .then(resolve, (error: unknown) => {
           if (signal.aborted) logIfBug(error);

@@ -5,7 +5,7 @@ import type { Contributors } from "#kernel/contributions/point.ts";
 import type { LoggedEvent } from "#kernel/declare/event.ts";
 import { type IndexedKind, type SourceChange, searchable } from "#kernel/declare/indexed-source.ts";
 import type { Log } from "#kernel/declare/log.ts";
-import type { LocalSubscriber, NodeParts } from "#kernel/declare/subscriber.ts";
+import type { LocalSubscriber, NodeDependencies } from "#kernel/declare/subscriber.ts";
 import { audienceOfCourse, audienceOfStaff, courseCopied, courseDeleted } from "#slices/courses/api.ts";
 import { indexRebuildAsked } from "./events.ts";
 import { indexAllLanguages, indexLanguagesAfter, languageEvents } from "./index-languages.ts";
@@ -49,7 +49,7 @@ export const indexEvents: LocalSubscriber = {
 
 const noVersion = 0;
 
-function isToRebuild(event: LoggedEvent, { cluster }: NodeParts["services"]): boolean {
+function isToRebuild(event: LoggedEvent, { cluster }: NodeDependencies["services"]): boolean {
   if (!indexRebuildAsked.matches(event)) return false;
   return event.data.nodeId === null || event.data.nodeId === (cluster?.view().selfId ?? null);
 }
@@ -60,7 +60,7 @@ async function indexAll({
   read,
   log,
   courseId,
-}: NodeParts & {
+}: NodeDependencies & {
   readonly log: Log;
   readonly courseId?: string;
 }): Promise<void> {
@@ -76,7 +76,7 @@ async function indexAll({
 }
 
 interface Reading {
-  readonly read: NodeParts["read"];
+  readonly read: NodeDependencies["read"];
   readonly log: Log;
 }
 

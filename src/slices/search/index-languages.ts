@@ -2,7 +2,7 @@
 import type { Language } from "#base/languages.ts";
 import type { LoggedEvent } from "#kernel/declare/event.ts";
 import type { SourceChange } from "#kernel/declare/indexed-source.ts";
-import type { NodeParts } from "#kernel/declare/subscriber.ts";
+import type { NodeDependencies } from "#kernel/declare/subscriber.ts";
 import {
   audienceOfCourse,
   audienceOfStaff,
@@ -18,7 +18,10 @@ const coursesAtOnce = 200;
 /** The events after which a course can have another language. */
 export const languageEvents = [courseCreated, courseUpdated, courseCopied];
 
-export async function indexLanguagesAfter({ services, read }: NodeParts, events: readonly LoggedEvent[]) {
+export async function indexLanguagesAfter(
+  { services, read }: NodeDependencies,
+  events: readonly LoggedEvent[],
+) {
   const courseIds = events.flatMap((event) =>
     courseCreated.matches(event) || courseUpdated.matches(event) || courseCopied.matches(event)
       ? [event.data.courseId]
@@ -30,7 +33,7 @@ export async function indexLanguagesAfter({ services, read }: NodeParts, events:
   }
 }
 
-export async function indexAllLanguages({ services, read }: NodeParts): Promise<void> {
+export async function indexAllLanguages({ services, read }: NodeDependencies): Promise<void> {
   let after: string | undefined = "";
   while (after !== undefined) {
     const from: string = after;

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { Readable, Writable } from "node:stream";
 import { flagsOf } from "#api/cli/flags.ts";
-import { type CliParts, runCli } from "#api/cli/program.ts";
+import { type CliDependencies, runCli } from "#api/cli/program.ts";
 import { systemClock } from "#base/clock.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
@@ -103,7 +103,7 @@ async function runWords(
 ): Promise<Outcome> {
   const [stdout, stderr] = [new Sink(), new Sink()];
   const { words, secrets } = wordsOf(operation, input);
-  const parts: CliParts = {
+  const dependencies: CliDependencies = {
     registry: kernel.kernel.registry,
     version: "proof",
     nodeCommands: [],
@@ -123,7 +123,7 @@ async function runWords(
       now: () => systemClock.now(),
     },
   };
-  const status = await runCli(parts, [...words, ...more]);
+  const status = await runCli(dependencies, [...words, ...more]);
   const isStream = operation.kind === "stream";
   const documents = (isStream ? stdout.text.split("\n") : [stdout.text])
     .filter((text) => text !== "")

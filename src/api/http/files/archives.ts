@@ -6,14 +6,18 @@ import type { FastifyInstance } from "fastify";
 import { zipStream } from "#engines/blobs/zip-stream.ts";
 import type { Archive } from "#kernel/files/archive.ts";
 import type { Kernel } from "#kernel/kernel.ts";
-import { sealTicket, type TicketedRead, type TicketParts } from "#kernel/run/read-tickets.ts";
+import { sealTicket, type TicketedRead, type TicketDependencies } from "#kernel/run/read-tickets.ts";
 import { originOf } from "../origin.ts";
 import { contentDisposition } from "./content-disposition.ts";
 import { countReply } from "./count-reply.ts";
 
 /** The path of the archive for `read`. */
-export async function archiveUrl(parts: TicketParts, read: TicketedRead, now: number): Promise<string> {
-  return `/archives/${await sealTicket(parts, read, now)}`;
+export async function archiveUrl(
+  dependencies: TicketDependencies,
+  read: TicketedRead,
+  now: number,
+): Promise<string> {
+  return `/archives/${await sealTicket(dependencies, read, now)}`;
 }
 
 export function addArchives(app: FastifyInstance, kernel: Kernel): void {

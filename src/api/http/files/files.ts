@@ -20,7 +20,7 @@ import {
   type StillGiven,
   sealedRead,
   type TicketedRead,
-  type TicketParts,
+  type TicketDependencies,
 } from "#kernel/run/read-tickets.ts";
 import { originOf } from "../origin.ts";
 import { HttpRefusal } from "../problem.ts";
@@ -49,22 +49,22 @@ const headers = {
  * browsers save the file.
  */
 export async function fileUrl(
-  parts: TicketParts,
+  dependencies: TicketDependencies,
   file: Pick<FileReference, "sha256" | "fileName" | "mediaType">,
   read: TicketedRead,
   now: number,
 ): Promise<string> {
   const { sha256, fileName, mediaType } = file;
-  const claims = { sha256, fileName, mediaType, read: sealedRead(parts, read) };
-  return `/files/${await parts.tokens.seal(purpose, claims, now + linkMs)}`;
+  const claims = { sha256, fileName, mediaType, read: sealedRead(dependencies, read) };
+  return `/files/${await dependencies.tokens.seal(purpose, claims, now + linkMs)}`;
 }
 
 export function addFiles(
   app: FastifyInstance,
-  parts: {
+  dependencies: {
     readonly blobs: Blobs;
     readonly tokens: TokenSealer;
-    readonly store: TicketParts["store"];
+    readonly store: TicketDependencies["store"];
     readonly clock: Clock;
     readonly demandStillGiven: Kernel["demandStillGiven"];
     readonly countDownload: Kernel["countDownload"];
@@ -79,16 +79,16 @@ export function addFiles(
     compress: false,
     handler: async (request, reply) => {
       const { token } = request.params;
-      const { read, ...file } = await openToken(parts, token, parts.clock.now());
+      const { read, ...file } = await openToken(dependencies, token, dependencies.clock.now());
       const given = {
         read,
         sha256: file.sha256,
         knownAt: knownAt.get(token) ?? null,
         origin: originOf(request),
       };
-      const { actor, position } = await demandGiven(parts, given);
+      const { actor, position } = await demandGiven(dependencies, given);
       knownAt.set(token, position);
-      const stat = await parts.blobs.stat(file.sha256);
+      const stat = await dependencies.blobs.stat(file.sha256);
       if (stat === null) throw new Refusal("not_found", "This file no longer exists.");
       const etag = `"${file.sha256}"`;
       reply.headers(headers);
@@ -103,14 +103,14 @@ export function addFiles(
         contentDisposition: contentDisposition(inline ? "inline" : "attachment", file.fileName),
       };
       const link =
-        parts.blobs.shared?.linkOrigin &&
+        dependencies.blobs.shared?.linkOrigin &&
         canFollowLink(request) &&
-        (await parts.blobs.link?.(file.sha256, servedAs));
+        (await dependencies.blobs.link?.(file.sha256, servedAs));
       if (link) return reply.removeHeader("etag").header("cache-control", "no-store").redirect(link, 307);
-      countReply(parts, reply, "file", actor);
+      countReply(dependencies, reply, "file", actor);
       reply.header("content-disposition", servedAs.contentDisposition);
       reply.header("content-type", servedAs.contentType);
-      return send(request, reply, parts.blobs, { ...stat, etag });
+      return send(request, reply, dependencies.blobs, { ...stat, etag });
     },
   });
 }
@@ -181,14 +181,14 @@ function isKnown(ifNoneMatch: string | undefined, etag: string): boolean {
 }
 
 async function openToken(
-  parts: TicketParts,
+  dependencies: TicketDependencies,
   token: string,
   now: number,
 ): Promise<{ sha256: string; fileName: string; mediaType: string; read: TicketedRead }> {
-  const claims = await parts.tokens.open(purpose, token, now);
+  const claims = await dependencies.tokens.open(purpose, token, now);
   if (claims === null) throw linkExpired();
   return {
-    read: openedRead(parts, claims.read as JsonObject),
+    read: openedRead(dependencies, claims.read as JsonObject),
     sha256: String(claims.sha256),
     fileName: String(claims.fileName),
     mediaType: String(claims.mediaType),

@@ -61,14 +61,14 @@ export function keepHostsApart(app: FastifyInstance, contentUrl: string | null):
 
 export function addPackages(
   app: FastifyInstance,
-  parts: {
+  dependencies: {
     readonly blobs: Pick<Blobs, "open">;
     readonly tokens: TokenSealer;
     readonly clock: Clock;
     readonly contentUrl: string | null;
   },
 ): void {
-  const { blobs, tokens, clock, contentUrl } = parts;
+  const { blobs, tokens, clock, contentUrl } = dependencies;
   const indexes = new LRUCache<string, ReadonlyMap<string, PackagedFile>>({
     maxSize: indexedFilesMax,
     sizeCalculation: (index) => index.size + 1,

@@ -24,7 +24,7 @@ export const uploadsPath = "/api/v1/uploads";
 const awayMsMax = 10_000;
 const askAgainMs = 250;
 
-export interface UploadParts {
+export interface UploadDependencies {
   readonly blobs: Uploads;
   readonly clock: Clock;
   /** Identifies the sender. Refuses requests that another site may have caused. */
@@ -44,10 +44,10 @@ interface Exchange {
 }
 
 /** Serves the protocol, in its own scope so that bodies aren't read early. */
-export async function addUploads(app: FastifyInstance, parts: UploadParts): Promise<void> {
+export async function addUploads(app: FastifyInstance, dependencies: UploadDependencies): Promise<void> {
   const exchanges = new AsyncLocalStorage<Exchange>();
   const current = () => present(exchanges.getStore(), "the library calls back within a request");
-  const store = new BlobDataStore(parts, current);
+  const store = new BlobDataStore(dependencies, current);
   const server = new Server({
     path: uploadsPath,
     relativeLocation: true,
@@ -57,7 +57,7 @@ export async function addUploads(app: FastifyInstance, parts: UploadParts): Prom
       // A new upload has no owner yet, and looking for it would fail while any node is away.
       if (method !== "POST") await store.demandOwner(id);
     },
-    locker: new UploadTurns(() => current().body, parts.blobs),
+    locker: new UploadTurns(() => current().body, dependencies.blobs),
     onResponseError: (_request, error) => {
       current().error = error;
       return undefined;
@@ -65,7 +65,7 @@ export async function addUploads(app: FastifyInstance, parts: UploadParts): Prom
   });
 
   const answer = async (request: FastifyRequest, reply: FastifyReply) => {
-    const actor = await parts.identify(request);
+    const actor = await dependencies.identify(request);
     if (actor.kind === "anonymous") throw new Refusal("unauthenticated", "Sign in before you send files.");
     const exchange: Exchange = {
       owner: actorKey(actor),
@@ -138,7 +138,7 @@ class BlobDataStore extends DataStore {
   readonly #clock: Clock;
   readonly #current: () => Exchange;
 
-  constructor({ blobs, clock }: UploadParts, current: () => Exchange) {
+  constructor({ blobs, clock }: UploadDependencies, current: () => Exchange) {
     super();
     this.#blobs = blobs;
     this.#clock = clock;

@@ -26,7 +26,7 @@ export const roomsPath = "/api/v1/rooms";
 /** Guests need no account, so one address must leave some of the connections to everyone else. */
 const addressShareMax = 0.75;
 
-export interface RoomSocketParts {
+export interface RoomSocketDependencies {
   readonly kernel: Kernel;
   readonly clock: Clock;
   readonly cookies: SessionCookies;
@@ -39,10 +39,10 @@ export interface RoomSocketParts {
 export type Upgrade = (request: IncomingMessage, socket: Socket, head: Buffer) => void;
 
 /** Returns the handler of handshakes. */
-export function roomSockets(clients: Clients, parts: RoomSocketParts): Upgrade {
-  const { kernel, clock, cookies, sisters, requests, limits } = parts;
+export function roomSockets(clients: Clients, dependencies: RoomSocketDependencies): Upgrade {
+  const { kernel, clock, cookies, sisters, requests, limits } = dependencies;
   const server = createSocketServer(roomRequestLimits);
-  const isTrusted = proxyAddress.compile([...parts.trustedProxies]);
+  const isTrusted = proxyAddress.compile([...dependencies.trustedProxies]);
   const openByAddress = new Map<string, number>();
 
   function countOpen(address: string, change: 1 | -1): void {

@@ -13,9 +13,9 @@ import type { Caller } from "#kernel/live/connection.ts";
 import { LiveRequest, requestLimits } from "#kernel/live/protocol.ts";
 import { originOf } from "../origin.ts";
 import { HttpRefusal } from "../problem.ts";
-import type { RouteParts } from "../routes.ts";
+import type { RouteDependencies } from "../routes.ts";
 import { Clients } from "./clients.ts";
-import { type RoomSocketParts, roomSockets, roomsPath, type Upgrade } from "./room-sockets.ts";
+import { type RoomSocketDependencies, roomSockets, roomsPath, type Upgrade } from "./room-sockets.ts";
 import { createSocketServer, SocketTransport } from "./socket.ts";
 
 export const livePath = "/api/v1/live";
@@ -23,11 +23,11 @@ export const livePath = "/api/v1/live";
 /** Adds both routes, and the one for rooms. Call `drain` before the transport closes. */
 export function addLive(
   app: FastifyInstance,
-  parts: RoomSocketParts & Pick<RouteParts, "positions">,
+  dependencies: RoomSocketDependencies & Pick<RouteDependencies, "positions">,
 ): Pick<Clients, "drain"> {
-  const { kernel, cookies, positions, clock } = parts;
+  const { kernel, cookies, positions, clock } = dependencies;
   const clients = new Clients(kernel, clock);
-  const upgrades = routeUpgrades(app, roomSockets(clients, parts));
+  const upgrades = routeUpgrades(app, roomSockets(clients, dependencies));
   const sockets = createSocketServer(requestLimits);
 
   async function admit(request: FastifyRequest): Promise<Caller> {

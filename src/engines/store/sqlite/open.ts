@@ -38,7 +38,7 @@ import type { Report } from "./report.ts";
 import { installedSnapshot, removeStaleGenerations } from "./snapshots/snapshot-install.ts";
 import type { SnapshotWorker } from "./snapshots/snapshot-tasks.ts";
 import { snapshotThread } from "./snapshots/snapshot-thread.ts";
-import { SqliteStore, type SqliteStoreParts } from "./store.ts";
+import { SqliteStore, type SqliteStoreDependencies } from "./store.ts";
 import { TurnWatch } from "./turn-watch.ts";
 
 /** A node's role in a cluster. */
@@ -172,7 +172,7 @@ function openFolder({ folder, member }: SqliteStoreOptions): FolderPaths {
   return paths;
 }
 
-async function openLog(parts: {
+async function openLog(dependencies: {
   paths: FolderPaths;
   meta: Meta;
   limits: SqliteLimits;
@@ -180,7 +180,7 @@ async function openLog(parts: {
   random: Random;
   files: LogFiles | undefined;
 }): Promise<DurableLog> {
-  const { paths, meta, limits, report, random, files } = parts;
+  const { paths, meta, limits, report, random, files } = dependencies;
   const log = await DurableLog.open({
     folder: paths.log,
     storeId: meta.storeId,
@@ -209,12 +209,12 @@ async function openLog(parts: {
 
 function archiverOf(
   folder: string | null,
-  parts: Pick<ArchiverOptions, "storeId" | "disk" | "clock" | "random" | "keepMs"> & {
+  dependencies: Pick<ArchiverOptions, "storeId" | "disk" | "clock" | "random" | "keepMs"> & {
     readonly report: Report;
   },
-): SqliteStoreParts["openArchiver"] {
+): SqliteStoreDependencies["openArchiver"] {
   if (folder === null) return null;
-  const { report, ...more } = parts;
+  const { report, ...more } = dependencies;
   const onTrouble = (message: string) =>
     report({ level: "error", event: "log-not-archived", message, facts: { folder } });
   return (source) => new Archiver({ ...more, ...source, folder, onTrouble });

@@ -45,7 +45,7 @@ import { Trouble } from "./trouble.ts";
 import type { TurnWatch } from "./turn-watch.ts";
 import { Writer } from "./writer.ts";
 
-export interface SqliteStoreParts {
+export interface SqliteStoreDependencies {
   readonly paths: FolderPaths;
   /** Null for a group of one that no one joins. */
   readonly member: MemberOptions | null;
@@ -76,7 +76,7 @@ export class SqliteStore implements Store {
   readonly cluster: GroupCluster;
   readonly history: string;
   readonly departure: SqliteDeparture;
-  readonly #parts: SqliteStoreParts;
+  readonly #dependencies: SqliteStoreDependencies;
   readonly #schema = new Schema();
   readonly #trouble: Trouble;
   readonly #writer: Writer;
@@ -93,11 +93,11 @@ export class SqliteStore implements Store {
   #origin: { readonly generation: Generation; readonly value: Origin | null } | null = null;
   #closed: Promise<void> | null = null;
 
-  /** Puts the parts together. The database and the log in `parts` must already agree. */
-  constructor(parts: SqliteStoreParts) {
-    this.#parts = parts;
-    this.history = parts.storeId;
-    const { disk, limits, clock, report, turns, member, version } = parts;
+  /** Puts the parts together. The database and the log in `dependencies` must already agree. */
+  constructor(dependencies: SqliteStoreDependencies) {
+    this.#dependencies = dependencies;
+    this.history = dependencies.storeId;
+    const { disk, limits, clock, report, turns, member, version } = dependencies;
     this.#trouble = new Trouble({
       clock,
       limits,
@@ -108,13 +108,13 @@ export class SqliteStore implements Store {
       onMended: () => this.#mended(),
     });
     const openGeneration = (paths: FolderPaths) =>
-      parts.generation(paths, {
+      dependencies.generation(paths, {
         onDurable: (position) => this.#trim(position),
         onTrouble: (error) => this.#trouble.refuse("checkpoint", error),
       });
-    const generation = openGeneration(parts.paths);
+    const generation = openGeneration(dependencies.paths);
     this.#writer = new Writer({
-      selfId: parts.selfId,
+      selfId: dependencies.selfId,
       generation,
       schema: this.#schema,
       trouble: this.#trouble,
@@ -149,18 +149,18 @@ export class SqliteStore implements Store {
     this.#rebuild = new Rebuild({ ...shared, logStart: () => disk.start.index });
     this.#hashRounds = new HashRounds({
       ...shared,
-      selfId: parts.selfId,
-      hasher: parts.stateHasher,
+      selfId: dependencies.selfId,
+      hasher: dependencies.stateHasher,
       everyMs: limits.stateHashEveryMs,
       onDiffers: (reason) => this.#differs(reason),
     });
     this.#transfers = new Transfers({
       ...shared,
-      folder: parts.paths.folder,
-      storeId: parts.storeId,
+      folder: dependencies.paths.folder,
+      storeId: dependencies.storeId,
       disk,
-      worker: parts.snapshotWorker,
-      selfId: parts.selfId,
+      worker: dependencies.snapshotWorker,
+      selfId: dependencies.selfId,
       transport: member?.transport ?? null,
       retention: this.#retention,
       readers: this.#readers,
@@ -172,14 +172,14 @@ export class SqliteStore implements Store {
       },
     });
     this.#group = new Group({
-      id: parts.selfId,
+      id: dependencies.selfId,
       disk,
       machine: this.#machine(),
       transport: member?.transport ?? null,
       clock,
       report,
-      draw: parts.draw,
-      timing: parts.timing,
+      draw: dependencies.draw,
+      timing: dependencies.timing,
       unappliedMax: limits.unappliedMax,
       snapshots: this.#transfers,
       nextTurn: () => turns.next(),
@@ -187,11 +187,12 @@ export class SqliteStore implements Store {
     });
     this.#writer.attach(this.#group);
     this.#archiver =
-      parts.openArchiver?.({ position: () => this.#writer.position, origin: () => this.origin }) ?? null;
+      dependencies.openArchiver?.({ position: () => this.#writer.position, origin: () => this.origin }) ??
+      null;
     this.cluster = new GroupCluster({
       group: this.#group,
-      selfId: parts.selfId,
-      clusterId: parts.storeId,
+      selfId: dependencies.selfId,
+      clusterId: dependencies.storeId,
       version,
       transport: member?.transport ?? null,
       clock,
@@ -207,7 +208,7 @@ export class SqliteStore implements Store {
 
   /** When this resolves, a group of one accepts commands. */
   async start(): Promise<void> {
-    this.#rebuild.resume(this.#parts.paths);
+    this.#rebuild.resume(this.#dependencies.paths);
     await this.#group.lead();
     await this.#writer.idle();
     this.#transfers.tidy();
@@ -231,8 +232,8 @@ export class SqliteStore implements Store {
     if (options.strong !== true) return this.#readers.read(work, options);
     const confirmed = await confirmedPosition({
       group: this.#group,
-      clock: this.#parts.clock,
-      waitMsMax: this.#parts.limits.readWaitMsMax,
+      clock: this.#dependencies.clock,
+      waitMsMax: this.#dependencies.limits.readWaitMsMax,
       isClosed: () => this.#closed !== null,
     });
     return this.#readers.read(work, { ...options, atLeast: Math.max(confirmed, options.atLeast ?? 0) });
@@ -240,7 +241,7 @@ export class SqliteStore implements Store {
 
   async migrate(migrations: readonly Migration[]): Promise<void> {
     const { database } = this.#writer.generation.connection;
-    this.#schema.tell(migrations.map(compileMigration), database, this.#parts.paths.folder);
+    this.#schema.tell(migrations.map(compileMigration), database, this.#dependencies.paths.folder);
     const there = this.#schema.waitUntil(() => this.#isSchemaThere());
     // Only the last line reports whether it failed.
     there.catch(() => undefined);
@@ -266,7 +267,11 @@ export class SqliteStore implements Store {
   }
 
   async snapshotTo(file: string): Promise<{ readonly position: number; readonly bytes: number }> {
-    const snapshot = takeSnapshot(this.#writer.generation.paths.database, file, this.#parts.snapshotWorker);
+    const snapshot = takeSnapshot(
+      this.#writer.generation.paths.database,
+      file,
+      this.#dependencies.snapshotWorker,
+    );
     this.#snapshots.add(snapshot);
     try {
       return await snapshot;
@@ -276,7 +281,7 @@ export class SqliteStore implements Store {
   }
 
   leaveNoTraceOf(deletedAt: number): void {
-    requestCompaction(this.#parts.paths.folder, deletedAt);
+    requestCompaction(this.#dependencies.paths.folder, deletedAt);
   }
 
   status(): StoreStatus {
@@ -287,7 +292,7 @@ export class SqliteStore implements Store {
       readOnlyBecause: this.#trouble.reason ?? this.#writer.stalled ?? this.#whyUnled(),
       figures: figuresOf({
         writer: this.#writer,
-        disk: this.#parts.disk,
+        disk: this.#dependencies.disk,
         group: this.#group,
         transfers: this.#transfers,
         hashRounds: this.#hashRounds,
@@ -304,7 +309,7 @@ export class SqliteStore implements Store {
   }
 
   async #close(): Promise<void> {
-    const { disk, release } = this.#parts;
+    const { disk, release } = this.#dependencies;
     await this.#writer.close();
     await this.#trouble.close();
     // Closing the links also stops snapshots that are being sent.
@@ -379,7 +384,7 @@ export class SqliteStore implements Store {
   }
 
   #trim(reached: number): void {
-    const { disk } = this.#parts;
+    const { disk } = this.#dependencies;
     // A replaced copy may report its position late. The new one is older and needs the log from its own position on.
     const durable = Math.min(reached, this.#writer.position);
     const { configuration, progress } = this.#group.status;
@@ -395,7 +400,7 @@ export class SqliteStore implements Store {
   }
 
   #trimThrough(index: number): void {
-    this.#parts.disk.trimThrough(this.#archiver?.trimIndex(index) ?? index);
+    this.#dependencies.disk.trimThrough(this.#archiver?.trimIndex(index) ?? index);
   }
 
   #ticked(): void {
@@ -423,7 +428,7 @@ export class SqliteStore implements Store {
     try {
       return changesets === undefined ? null : changedRows(this.#writer.generation.connection, changesets);
     } catch (error) {
-      this.#parts.report({
+      this.#dependencies.report({
         level: "error",
         event: "changed-rows-unknown",
         message: `The rows of a commit couldn't be read: ${String(error)}`,
@@ -443,7 +448,7 @@ export class SqliteStore implements Store {
       try {
         listener(position, changes);
       } catch (error) {
-        this.#parts.report({
+        this.#dependencies.report({
           level: "error",
           event: "commit-listener-failed",
           message: `A listener for commits failed: ${String(error)}`,

@@ -20,7 +20,7 @@ const cachedBytesMax = 16 * 1024 ** 2;
 /** A deletion that began this long ago is over, also if its node died. Requests time out much sooner. */
 export const deletionMsMax = 15 * minuteMs;
 
-export interface SharedParts {
+export interface SharedDependencies {
   readonly rows: SharedRows;
   readonly bucket: EncryptedBucket;
   readonly folder: SchoolFolder;
@@ -29,7 +29,7 @@ export interface SharedParts {
   readonly log: Log;
 }
 
-export function sharedBlobs({ rows, bucket, folder, cache, clock, log }: SharedParts): Blobs {
+export function sharedBlobs({ rows, bucket, folder, cache, clock, log }: SharedDependencies): Blobs {
   async function keyOfBlob(sha256: string): Promise<string> {
     if (!sha256Pattern.test(sha256)) throw blobNotFound();
     return (await folder.keys()).blob(sha256);

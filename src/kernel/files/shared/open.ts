@@ -9,7 +9,7 @@ import type { Store } from "#engines/store/port.ts";
 import type { Log } from "../../declare/log.ts";
 import { usedBlobsOf } from "../collector.ts";
 import { sharedBlobs } from "./blobs.ts";
-import { type FolderParts, type SchoolFolder, schoolFolder } from "./school-folder.ts";
+import { type FolderDependencies, type SchoolFolder, schoolFolder } from "./school-folder.ts";
 import { sharedRows } from "./tables.ts";
 import { sharedUploads } from "./uploads.ts";
 
@@ -17,7 +17,7 @@ export interface SharedBlobStore extends BlobStore {
   readonly folder: SchoolFolder;
 }
 
-export interface SharedBlobOptions extends FolderParts {
+export interface SharedBlobOptions extends FolderDependencies {
   readonly store: Store;
   readonly cacheFolder: string;
   readonly log: Log;
@@ -32,15 +32,15 @@ export async function openSharedBlobStore(options: SharedBlobOptions): Promise<S
   const bucket = encryptedBucket(options.bucket, options.encryption ?? noEncryption);
   const cache = await openFileCache({ parent: options.cacheFolder, bytesMax: cacheBytesMax, clock });
   const folder = schoolFolder(options);
-  const parts = { rows: sharedRows(store), bucket, folder, cache, clock, log };
+  const dependencies = { rows: sharedRows(store), bucket, folder, cache, clock, log };
   const uploads = sharedUploads({
-    ...parts,
+    ...dependencies,
     random,
     limits: { ...defaultBlobLimits, ...options.limits },
     usedBlobs: (names) => usedBlobsOf(store, names),
   });
   return {
-    ...sharedBlobs(parts),
+    ...sharedBlobs(dependencies),
     ...uploads,
     folder,
     async close() {

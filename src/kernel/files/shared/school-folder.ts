@@ -50,7 +50,7 @@ export interface SchoolFolder {
   otherClaims(): Promise<readonly string[]>;
 }
 
-export interface FolderParts {
+export interface FolderDependencies {
   readonly store: Pick<Store, "read" | "write" | "history" | "origin">;
   readonly bucket: Bucket;
   readonly clock: Clock;
@@ -59,8 +59,8 @@ export interface FolderParts {
 
 type School = Pick<Store, "read" | "history" | "origin">;
 
-export function schoolFolder(parts: FolderParts): SchoolFolder {
-  const { store, bucket, clock } = parts;
+export function schoolFolder(dependencies: FolderDependencies): SchoolFolder {
+  const { store, bucket, clock } = dependencies;
   let opening: Promise<Keys> | null = null;
   let seen: { readonly at: number; readonly others: readonly string[] } | null = null;
 
@@ -74,7 +74,7 @@ export function schoolFolder(parts: FolderParts): SchoolFolder {
     const found = await Promise.all(inUse.map(({ sha256 }) => bucket.stat(blobKey(sha256))));
     if (found.length > 0 && found.every((each) => each === null))
       throw new WrongStorage(bucket.location, "the data folder of the node that received them");
-    await setUpFolder(parts);
+    await setUpFolder(dependencies);
     return open();
   }
 
@@ -99,7 +99,7 @@ export function schoolFolder(parts: FolderParts): SchoolFolder {
 }
 
 /** Gives the school a new folder. The claim comes first, so that a node that finds the row also finds the claim. */
-export async function setUpFolder({ store, bucket, clock, random }: FolderParts): Promise<void> {
+export async function setUpFolder({ store, bucket, clock, random }: FolderDependencies): Promise<void> {
   const schoolId = uuidv7(clock.now(), random);
   const keys = keysIn(bucket, store, schoolId);
   await bucket.create();

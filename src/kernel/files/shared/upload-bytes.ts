@@ -15,7 +15,7 @@ import { hashOf } from "#engines/blobs/local/take-bytes.ts";
 import { BlobError } from "#engines/blobs/port.ts";
 import { alreadyFinished, noSuchUpload, wrongOffset } from "#engines/blobs/refusals.ts";
 import { Unavailable } from "#engines/errors.ts";
-import { isBeingDeleted, type SharedParts } from "./blobs.ts";
+import { isBeingDeleted, type SharedDependencies } from "./blobs.ts";
 import type { SharedDatabase, UploadChunksTable, UploadsTable } from "./tables.ts";
 
 /** The same as S3's limit for the parts of an object. */
@@ -34,11 +34,11 @@ export interface Spool {
 }
 
 export function withSpool(
-  parts: SharedParts & { readonly newExpiry: () => number },
+  dependencies: SharedDependencies & { readonly newExpiry: () => number },
   upload: UploadsTable,
   use: (spool: Spool) => Promise<void>,
 ): Promise<void> {
-  const { rows, bucket, folder, cache, newExpiry } = parts;
+  const { rows, bucket, folder, cache, newExpiry } = dependencies;
   const { id, bytes_received: from } = upload;
   const hash = createHash("sha256");
   let saved = from;
@@ -131,7 +131,10 @@ async function addChunk(db: SharedDatabase, chunk: UploadChunksTable, expiresAt:
     .where("upload_id", "=", id)
     .executeTakeFirstOrThrow();
   if (Number(count) >= chunksMax)
-    throw new BlobError("too_large", `An upload can have ${chunksMax} parts. Send the rest in one request.`);
+    throw new BlobError(
+      "too_large",
+      `An upload can have ${chunksMax} dependencies. Send the rest in one request.`,
+    );
   await db.insertInto("upload_chunks").values(chunk).execute();
   await db
     .updateTable("uploads")

@@ -9,20 +9,20 @@ import { Interruption, takeBytes, watchSilence } from "#engines/blobs/local/take
 import type { BlobStore, Upload, Uploads } from "#engines/blobs/port.ts";
 import * as refusals from "#engines/blobs/refusals.ts";
 import { NoDiskSpace } from "#engines/errors.ts";
-import { deletionMsMax, type SharedParts } from "./blobs.ts";
+import { deletionMsMax, type SharedDependencies } from "./blobs.ts";
 import type { UploadsTable } from "./tables.ts";
 import { deleteUploads, type Spool, withSpool } from "./upload-bytes.ts";
 
 const expireBatchMax = 500;
 
 export function sharedUploads(
-  parts: SharedParts & {
+  dependencies: SharedDependencies & {
     readonly random: Random;
     readonly limits: BlobLimits;
     readonly usedBlobs: UsedBlobs;
   },
 ): Uploads & Pick<BlobStore, "close"> {
-  const { rows, bucket, folder, cache, clock, random, limits, usedBlobs } = parts;
+  const { rows, bucket, folder, cache, clock, random, limits, usedBlobs } = dependencies;
   /** The uploads that this node is working on. */
   const active = new Map<string, { readonly interruption: Interruption; readonly over: Promise<unknown> }>();
   const newExpiry = () => clock.now() + limits.uploadLifetimeMs;
@@ -75,9 +75,9 @@ export function sharedUploads(
     if (isClosed) throw refusals.closing();
     if (active.has(row.id)) throw refusals.uploadBusy();
     const interruption = new Interruption();
-    const running = withSpool({ ...parts, newExpiry }, row, (spool) => work(spool, interruption)).finally(
-      () => active.delete(row.id),
-    );
+    const running = withSpool({ ...dependencies, newExpiry }, row, (spool) =>
+      work(spool, interruption),
+    ).finally(() => active.delete(row.id));
     active.set(row.id, { interruption, over: Promise.allSettled([running]) });
     await running;
     return viewOf(await demand(row.id));

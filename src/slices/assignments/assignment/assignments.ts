@@ -57,18 +57,18 @@ export function msUntilNextWindow(assignments: readonly Assignment[], now: numbe
   return msUntilNext(dates.flatMap(windowStarts), now);
 }
 
-export interface GradeParts {
+export interface GradeLookups {
   readonly people: ReadonlyMap<string, Person>;
   readonly levels: (row: GradesTable) => ChosenLevel[];
   readonly files: (row: GradesTable) => FeedbackFilesTable[];
 }
 
 /** Looks all of that up in a fixed number of queries. */
-export async function gradeParts(
+export async function gradeLookups(
   db: Kysely<AssignmentsTables>,
   rows: readonly GradesTable[],
   personIds: readonly string[] = [],
-): Promise<GradeParts> {
+): Promise<GradeLookups> {
   return {
     people: await peopleByIds(db, [...personIds, ...rows.map((row) => row.graded_by)]),
     levels: await levelReader(db, rows),
@@ -80,7 +80,7 @@ export async function gradeParts(
 export function gradeOf(
   given: GradesTable,
   pointsMaxHundredths: number,
-  parts: GradeParts,
+  lookups: GradeLookups,
   { hidesNames, attemptOf }: Pick<NameView, "hidesNames" | "attemptOf"> = openNames(new Map()),
 ): Grade {
   const row = hidesNames ? { ...given, ...withoutLateness(given) } : given;
@@ -89,13 +89,13 @@ export function gradeOf(
     pointsMax: fromHundredths(pointsMaxHundredths),
     feedback: row.feedback,
     attempt: attemptOf(row.attempt),
-    gradedBy: { personId: row.graded_by, name: parts.people.get(row.graded_by)?.name ?? "" },
+    gradedBy: { personId: row.graded_by, name: lookups.people.get(row.graded_by)?.name ?? "" },
     gradedAt: row.graded_at,
     releasedAt: row.released_at,
     rawPoints: fromHundredths(row.raw_hundredths ?? row.points_hundredths),
     latePercent: row.late_percent,
     lateDueAt: row.late_due_at,
-    levels: parts.levels(row),
-    feedbackFiles: parts.files(row).map(feedbackFileOf),
+    levels: lookups.levels(row),
+    feedbackFiles: lookups.files(row).map(feedbackFileOf),
   };
 }

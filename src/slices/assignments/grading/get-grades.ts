@@ -4,7 +4,7 @@ import { isLookedAs } from "#kernel/access/view.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { courseIdField, idField, isAmong, teaches, visibleStudents } from "#slices/courses/api.ts";
-import { gradeOf, gradeParts } from "../assignment/assignments.ts";
+import { gradeOf, gradeLookups } from "../assignment/assignments.ts";
 import { takesPartInCourse } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { workThatCounts } from "../submissions/belonging.ts";
@@ -73,12 +73,12 @@ export const getGrades = operation({
       );
     }
     const rows = await select.limit(input.limit + 1).execute();
-    const parts = await gradeParts(
+    const lookups = await gradeLookups(
       db,
       rows,
       rows.map((row) => row.student_id),
     );
-    const open = openNames(parts.people);
+    const open = openNames(lookups.people);
     const keys = isStaff
       ? await pseudonymKeys(
           db,
@@ -99,7 +99,7 @@ export const getGrades = operation({
         submissionId: row.submission_id,
         studentId: namesOf(row.assignment_id).idOf(row.student_id),
         studentName: namesOf(row.assignment_id).nameOf(row.student_id),
-        grade: gradeOf(row, hundredthsMax, parts, namesOf(row.assignment_id)),
+        grade: gradeOf(row, hundredthsMax, lookups, namesOf(row.assignment_id)),
       }),
     );
     if (isStaff) return page;

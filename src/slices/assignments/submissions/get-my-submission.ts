@@ -6,7 +6,7 @@ import { personOf } from "#kernel/declare/policy.ts";
 import { msUntilNext } from "#kernel/declare/recheck.ts";
 import { type Person, peopleByIds } from "#slices/identity/api.ts";
 import { regradeRequestsForStudent, mayRequestRegrade } from "../regrade-requests/regrade-request.ts";
-import { gradeOf, gradeParts } from "../assignment/assignments.ts";
+import { gradeOf, gradeLookups } from "../assignment/assignments.ts";
 import { isLate, windowAt, windowStarts } from "../deadlines/dates.ts";
 import { datesOfWork, isExtended } from "../deadlines/extensions.ts";
 import { latePercentAt } from "../deadlines/late-now.ts";
@@ -100,7 +100,7 @@ async function mySubmissionOf(
     row.student_id,
     ...attempts.flatMap(({ submitted_by }) => submitted_by ?? []),
   ]);
-  const parts = await gradeParts(db, grade === undefined ? [] : [grade]);
+  const lookups = await gradeLookups(db, grade === undefined ? [] : [grade]);
   return {
     submissionId: row.id,
     assignmentId: assignment.id,
@@ -120,7 +120,7 @@ async function mySubmissionOf(
         receipt: each.receipt_text,
       };
     }),
-    grade: grade === undefined ? null : gradeOf(grade, assignment.points_max_hundredths, parts),
+    grade: grade === undefined ? null : gradeOf(grade, assignment.points_max_hundredths, lookups),
     ...(await myRegradeRequests(db, { assignment, submissionId: row.id, personId, grade, now })),
   };
 }

@@ -5,7 +5,7 @@ import { personOf } from "#kernel/declare/policy.ts";
 import { courseIdField, idField, loadAssigned, loadCourseAccess, teaches } from "#slices/courses/api.ts";
 import { hiddenActivities } from "#slices/materials/api.ts";
 import { observesStudentInCourse } from "#slices/observers/api.ts";
-import { gradeOf, gradeParts } from "../assignment/assignments.ts";
+import { gradeOf, gradeLookups } from "../assignment/assignments.ts";
 import { fromHundredths } from "../grading/points.ts";
 import { hiddenAssignments } from "../grading/pseudonyms.ts";
 import { type AssignmentsTables, type GradesTable, operation } from "../tables.ts";
@@ -61,7 +61,7 @@ export const listObservedWork = operation({
       studentId,
       assignmentIds: page.items.map(({ id }) => id),
     });
-    const parts = await gradeParts(db, [...grades.values()]);
+    const lookups = await gradeLookups(db, [...grades.values()]);
     return {
       nextCursor: page.nextCursor,
       items: page.items.flatMap(({ id, title, points_max_hundredths }) => {
@@ -77,7 +77,7 @@ export const listObservedWork = operation({
             ...shown,
             // Drafts are private.
             state: state.state === "draft" ? ("to_do" as const) : state.state,
-            grade: grade === undefined ? null : gradeOf(grade, points_max_hundredths, parts),
+            grade: grade === undefined ? null : gradeOf(grade, points_max_hundredths, lookups),
           },
         ];
       }),

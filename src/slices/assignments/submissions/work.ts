@@ -1,7 +1,7 @@
 /** Submissions as graders see them, with their latest files and grades, in a fixed number of queries. */
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
-import { gradeOf, gradeParts } from "../assignment/assignments.ts";
+import { gradeOf, gradeLookups } from "../assignment/assignments.ts";
 import { isLate } from "../deadlines/dates.ts";
 import { loadDeadlines } from "../deadlines/extensions.ts";
 import { nameView } from "../grading/pseudonyms.ts";
@@ -37,7 +37,7 @@ export async function workOf(
     ...rows.map((row) => row.student_id),
     ...[...members.values()].flat(),
   ]);
-  const parts = await gradeParts(db, grades);
+  const lookups = await gradeLookups(db, grades);
   return rows.map((row) => {
     const attempt = present(attemptBy.get(row.id), "every submission has its latest attempt");
     const ofAttempt = (files.get(attemptKey(attempt)) ?? []).map((file, at) => ({
@@ -61,7 +61,7 @@ export async function workOf(
       late: !names.hidesNames && isLate(dueAt, attempt.received_at),
       groupId: names.hidesNames ? null : row.group_id,
       members: names.membersOf(row.student_id, members.get(row.id) ?? [row.student_id]).map(name),
-      grade: grade === undefined ? null : gradeOf(grade, assignment.points_max_hundredths, parts, names),
+      grade: grade === undefined ? null : gradeOf(grade, assignment.points_max_hundredths, lookups, names),
       version: names.versionOf(row),
     };
   });

@@ -3,7 +3,7 @@
  * addresses, and what files said about them. Collected once before anything is deleted, because it would be impossible
  * later, and stored in the erasure's row.
  */
-import { type ErasureParts, wordsOf } from "#kernel/person/person-erasure.ts";
+import { type ErasureDependencies, wordsOf } from "#kernel/person/person-erasure.ts";
 import type { PersonWords } from "#kernel/person/person-words.ts";
 import { displayNameOf } from "../people/names.ts";
 import type { PeopleTable, PersonErasuresTable } from "../tables.ts";
@@ -20,7 +20,7 @@ export interface KnownAs {
 
 /** Collects it. `accounts` are their own, and any that were merged into it. */
 export async function gatherKnownAs(
-  parts: Omit<ErasureParts, "words" | "personIds">,
+  dependencies: Omit<ErasureDependencies, "words" | "personIds">,
   { person_id, name, email }: Pick<PersonErasuresTable, "person_id" | "name" | "email">,
   accounts: readonly PeopleTable[],
 ): Promise<KnownAs> {
@@ -31,7 +31,7 @@ export async function gatherKnownAs(
   const personIds = [person_id ?? "", ...merged.map(({ id }) => id)];
   const addresses = [email ?? "", ...merged.map((account) => account.email)];
   const names = [...new Set([name ?? "", ...merged.map((account) => account.name), ...onRecord])];
-  const words = await wordsOf({ ...parts, personIds });
+  const words = await wordsOf({ ...dependencies, personIds });
   const others = words.filter((word) => !addresses.includes(word) && !names.includes(word));
   return { personIds, addresses, names, others };
 }

@@ -9,7 +9,7 @@ import { z } from "zod";
 import { hourMs } from "#base/time-units.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import { withExistingTables } from "#kernel/person/existing-tables.ts";
-import { type MergedShare, type MergeParts, mergePerson } from "#kernel/person/person-merge.ts";
+import { type MergedShare, type MergeDependencies, mergePerson } from "#kernel/person/person-merge.ts";
 import { personMerged } from "../events.ts";
 import { type IdentityTables, job } from "../tables.ts";
 import { mergePeopleType, type Share } from "./merges.ts";
@@ -28,18 +28,18 @@ export const mergePeopleJob = job({
     const row = await read((db) => findMerge(db, mergeId));
     if (row === undefined || (row.state === "done") !== sweep) return {};
     const { from_id: from, into_id: into, asked_by: by } = row;
-    const parts: MergeParts = {
+    const dependencies: MergeDependencies = {
       slices: await read((db) => withExistingTables(db, services.slices)),
-      steps: { read, write } as unknown as MergeParts["steps"],
+      steps: { read, write } as unknown as MergeDependencies["steps"],
       merge: { from, into, by },
       signal,
     };
     const shares = new Map((JSON.parse(row.shares) as Share[]).map((share) => [share.slice, share]));
-    const total = parts.slices.length;
+    const total = dependencies.slices.length;
     let done = 0;
     for (let round = 0, rows = 1; rows > 0 && round < roundsMax; round++) {
       rows = 0;
-      await mergePerson(parts, async (share) => {
+      await mergePerson(dependencies, async (share) => {
         rows += share.moved + share.ended;
         add(shares, share);
         done = Math.min(done + 1, total);

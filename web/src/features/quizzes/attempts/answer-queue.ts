@@ -15,7 +15,7 @@ export interface Entry {
   readonly error?: unknown;
 }
 
-export interface QueueParts {
+export interface QueueDependencies {
   send(answer: Answer): Promise<unknown>;
   /** Whether sending again can help. */
   isPassing(error: unknown): boolean;
@@ -28,7 +28,7 @@ export interface QueueParts {
 const retryMs = 1_500;
 
 export class AnswerQueue {
-  readonly #parts: QueueParts;
+  readonly #dependencies: QueueDependencies;
   readonly #listeners = new Listeners();
   readonly #timers = new Map<number, ReturnType<typeof setTimeout>>();
   readonly #sending = new Map<number, Promise<void>>();
@@ -36,8 +36,8 @@ export class AnswerQueue {
   #isRetryPlanned = false;
   #retries = 0;
 
-  constructor(parts: QueueParts) {
-    this.#parts = parts;
+  constructor(dependencies: QueueDependencies) {
+    this.#dependencies = dependencies;
   }
 
   /** By position. */
@@ -49,10 +49,10 @@ export class AnswerQueue {
   adopt(questions: readonly (Answer & Pick<AnsweredQuestion, "result">)[]): void {
     for (const { position, sequence, response, certainty, isFlagged, result } of questions) {
       const isFinal = result?.triesLeft === 0;
-      const kept = this.#parts.kept(position);
+      const kept = this.#dependencies.kept(position);
       const unsent = kept !== undefined && kept.sequence > sequence && !isFinal ? kept : undefined;
       const own = this.#entries[position];
-      this.#parts.keep(position, unsent);
+      this.#dependencies.keep(position, unsent);
       if (
         own !== undefined &&
         own.state !== "refused" &&
@@ -75,7 +75,7 @@ export class AnswerQueue {
     const before = this.#entries[position];
     if (before === undefined) return;
     const answer = { ...before.answer, ...fields, sequence: Math.max(before.answer.sequence + 1, at) };
-    this.#parts.keep(position, answer);
+    this.#dependencies.keep(position, answer);
     this.#set({ answer, state: before.state === "waiting" ? "waiting" : "saving" });
     if (delayMs === 0) void this.#send(position);
     else this.#sendAfter(position, delayMs);
@@ -105,13 +105,14 @@ export class AnswerQueue {
 
   async #deliver(sent: Answer): Promise<void> {
     const { position, sequence } = sent;
-    const outcome = await this.#parts.send(sent).then(
+    const outcome = await this.#dependencies.send(sent).then(
       () => ({ state: "saved" }) as const,
-      (error: unknown) => ({ state: this.#parts.isPassing(error) ? "waiting" : "refused", error }) as const,
+      (error: unknown) =>
+        ({ state: this.#dependencies.isPassing(error) ? "waiting" : "refused", error }) as const,
     );
     const entry = this.#entries[position];
-    if (outcome.state === "saved" && this.#parts.kept(position)?.sequence === sequence)
-      this.#parts.keep(position, undefined);
+    if (outcome.state === "saved" && this.#dependencies.kept(position)?.sequence === sequence)
+      this.#dependencies.keep(position, undefined);
     if (entry === undefined || entry.state === "saved") return;
     // The tick is only for the answer that is on the screen.
     const applies = entry.answer.sequence === sequence || outcome.state === "waiting";

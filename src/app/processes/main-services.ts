@@ -8,7 +8,7 @@ import type { Kernel } from "#kernel/kernel.ts";
 import type { HeavyReader } from "#kernel/run/read.ts";
 import type { Transports } from "../open-transports.ts";
 import type { TlsPair } from "../served-certificate.ts";
-import type { HelperParts, MainParts, NodeState, Setup } from "./protocol.ts";
+import type { HelperServices, MainServices, NodeState, Setup } from "./protocol.ts";
 
 export interface MainOptions {
   readonly setup: Setup;
@@ -37,16 +37,16 @@ export function stateOf({ kernel, tls, isDraining }: MainOptions): NodeState {
 
 /** What the main process has of one helper. */
 interface HelperEnd
-  extends Pick<HelperParts, "uploads" | "answers" | "inbox">,
-    Pick<MainParts["node"], "ready"> {
+  extends Pick<HelperServices, "uploads" | "answers" | "inbox">,
+    Pick<MainServices["node"], "ready"> {
   readonly ended: Promise<unknown>;
 }
 
 /** The objects that one helper can call. */
-export function mainParts(
+export function mainServices(
   options: MainOptions,
   { uploads, answers, inbox, ready, ended }: HelperEnd,
-): MainParts {
+): MainServices {
   const { kernel, bus, transports, heavyRead } = options;
   const { store } = kernel;
   const { blobs, textIndex, embedder } = kernel.services;
