@@ -1,14 +1,10 @@
 /** Measures knowledge tracing: how well the product's model forecasts each next answer of students it wasn't trained on. */
 import { join } from "node:path";
 import { auc, calibration } from "#slices/predictions/api.ts";
-import {
-  type AnswerCounts,
-  countAnswers,
-  type Difficulties,
-  difficultiesOf,
-} from "#slices/skills/model/difficulty.ts";
+import { countAnswers, type Difficulties, difficultiesOf } from "#slices/skills/model/difficulty.ts";
 import { withFeatures } from "#slices/skills/model/learner.ts";
 import { chanceOf, shippedWeights, trainWeights, type Weights } from "#slices/skills/model/weights.ts";
+import type { AnswerCounts } from "#slices/skills/stored-values.ts";
 import { type Report, table } from "./figures.ts";
 import { BadInput, readText } from "./inputs.ts";
 

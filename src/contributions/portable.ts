@@ -3,13 +3,15 @@
  * The slice that owns a kind of content adds, removes and lists it, under its own rules.
  */
 import type { Kysely } from "kysely";
+import { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
 import { type Contribution, type Contributors, contributionPoint } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
+import { anyJsonObject } from "#kernel/declare/json-schemas.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import type { FileReference } from "#kernel/files/held-blobs.ts";
+import { FileReference } from "#kernel/files/held-blobs.ts";
 
 export const portableKinds = [
   "module",
@@ -27,21 +29,22 @@ export const portableKinds = [
 export type PortableKindName = (typeof portableKinds)[number];
 
 /** One piece of content, in the same shape for imports and exports. */
-export interface PortableItem {
+export const PortableItem = z.object({
   /** An import chooses it in advance, so that texts can link to what comes later. */
-  readonly id: string;
+  id: z.string(),
   /** One line of at most 200 characters. */
-  readonly title: string;
+  title: z.string(),
   /** Markdown. It shows `images` with `![description](image:ID)`, where the ID is the start of the file's SHA-256. */
-  readonly text: string;
-  readonly images: readonly FileReference[];
-  readonly isPublished: boolean;
+  text: z.string(),
+  images: z.array(FileReference).readonly(),
+  isPublished: z.boolean(),
   /** Null for the general contents. Only materials need it: activities are placed for their slice. */
-  readonly moduleId: string | null;
-  readonly file: FileReference | null;
+  moduleId: z.string().nullable(),
+  file: FileReference.nullable(),
   /** Named as in the operation that creates it, such as `dueAt`. Links and tool links have a `url`. Never trust them. */
-  readonly settings: JsonObject;
-}
+  settings: anyJsonObject,
+});
+export type PortableItem = z.output<typeof PortableItem>;
 
 /** For the fields that a kind doesn't have. */
 export const emptyPortableItem = { text: "", images: [], moduleId: null, file: null, settings: {} } as const;

@@ -1,25 +1,25 @@
 /** What every identity provider tells us, whatever its protocol. The libraries are loaded when they're first used. */
+import { z } from "zod";
 import { OutboundFailure } from "../outbound/port.ts";
 
-export interface Claim {
-  readonly name: string;
-  readonly values: readonly string[];
-}
+export const Claim = z.object({ name: z.string(), values: z.array(z.string()).readonly() });
+export type Claim = z.output<typeof Claim>;
 
 /** Who a provider has vouched for. */
-export interface Profile {
+export const Profile = z.object({
   /** The provider's lasting id of the account. */
-  readonly subject: string;
-  readonly name: string | null;
-  readonly email: string | null;
+  subject: z.string(),
+  name: z.string().nullable(),
+  email: z.string().nullable(),
   /** All addresses, if there are several. The school's rules choose `email` among them. */
-  readonly emails?: readonly string[];
+  emails: z.array(z.string()).readonly().exactOptional(),
   /** Null if the provider doesn't say. */
-  readonly isEmailVerified: boolean | null;
-  readonly claims: readonly Claim[];
+  isEmailVerified: z.boolean().nullable(),
+  claims: z.array(Claim).readonly(),
   /** For SAML: the certificate that signed. */
-  readonly key?: string;
-}
+  key: z.string().exactOptional(),
+});
+export type Profile = z.output<typeof Profile>;
 
 /** The message is for admins. Others must not see it, because the details would help to forge a response. */
 export class ProviderFailure extends Error {

@@ -1,5 +1,6 @@
 /** What the two sides of SAML tell each other once: addresses and certificates (SAML Metadata 2.0). */
 import { X509Certificate } from "node:crypto";
+import { z } from "zod";
 import { dayMs } from "#base/time-units.ts";
 import { ProviderFailure } from "./port.ts";
 import { contentOf, elementsAt, namespaces, parseXml } from "./saml-xml.ts";
@@ -8,12 +9,13 @@ const redirectBinding = "urn:oasis:names:tc:SAML:2.0:bindings:HTTP-Redirect";
 const certificatesMax = 4;
 const ownCertificateDays = 3_653;
 
-export interface IdpMetadata {
-  readonly entityId: string;
-  readonly signInUrl: string;
+export const IdpMetadata = z.object({
+  entityId: z.string(),
+  signInUrl: z.string(),
   /** PEM. There are several while the provider changes its key. */
-  readonly certificates: readonly string[];
-}
+  certificates: z.array(z.string()).readonly(),
+});
+export type IdpMetadata = z.output<typeof IdpMetadata>;
 
 /** Reads the metadata of one identity provider. */
 export async function readIdpMetadata(xml: string): Promise<IdpMetadata> {

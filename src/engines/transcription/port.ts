@@ -1,4 +1,5 @@
 /** Speech to text, by a server with OpenAI's `/audio/transcriptions`. */
+import { z } from "zod";
 
 /** A short file with sound only. Servers know its format by the ending of its name. */
 export interface Sound {
@@ -8,7 +9,8 @@ export interface Sound {
 }
 
 /** What is said between two moments. */
-export type Cue = { readonly startMs: number; readonly endMs: number; readonly text: string };
+export const Cue = z.object({ startMs: z.number(), endMs: z.number(), text: z.string() });
+export type Cue = z.output<typeof Cue>;
 
 export interface TranscriptionRequest {
   readonly sound: Sound;

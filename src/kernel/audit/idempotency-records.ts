@@ -2,10 +2,12 @@
  * Idempotency records keep the answer of each command under the caller's key, in the command's own transaction. A client that
  * retries gets the first answer, and the work is done once.
  */
-import { canonicalJson, type JsonValue } from "#base/json.ts";
+import { z } from "zod";
+import { canonicalJson } from "#base/json.ts";
 import { dayMs, hourMs } from "#base/time-units.ts";
 import type { Database, Migration } from "#engines/store/port.ts";
-import { type Failure, Refusal } from "../declare/errors.ts";
+import { Refusal } from "../declare/errors.ts";
+import { anyJson, FailureShape } from "../declare/json-schemas.ts";
 import { type Parameter, prepared } from "../declare/prepared.ts";
 
 /** How long a retry gets the first answer. Then the idempotency record is deleted. */
@@ -34,7 +36,8 @@ export interface IdempotencyRecordsTable {
 }
 
 /** The result of a command: its output without secret fields, or the refusal. */
-export type Outcome = { readonly output: JsonValue } | { readonly refusal: Failure };
+export const Outcome = z.union([z.object({ output: anyJson }), z.object({ refusal: FailureShape })]);
+export type Outcome = z.output<typeof Outcome>;
 
 export const idempotencyMigrations: readonly Migration[] = [
   {

@@ -6,7 +6,8 @@ import { z } from "zod";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import { NotLeader, OutcomeUnknown, Unavailable } from "#engines/errors.ts";
 import { isTracing, noSpan, type Span, startTrace } from "#engines/telemetry/spans.ts";
-import { type Failure, failureTable, refusalOf, toFailure } from "../declare/errors.ts";
+import { refusalOf, toFailure } from "../declare/errors.ts";
+import { FailureShape } from "../declare/json-schemas.ts";
 import type { UploadFacts } from "../files/upload-facts.ts";
 import type { CallAnswer, CallRequest } from "../run/call.ts";
 
@@ -22,14 +23,6 @@ export interface ForwardedCall {
   readonly upload: UploadFacts | null;
 }
 
-const Problem = z.object({ field: z.string(), message: z.string() });
-const FailureShape = z.object({
-  kind: z.enum(Object.keys(failureTable) as [Failure["kind"], ...Failure["kind"][]]),
-  code: z.string(),
-  message: z.string(),
-  problems: z.array(Problem),
-  retryAfterMs: z.number().nullable(),
-});
 const Call = z.object({
   operation: z.string(),
   // Checked by the operation's schema where the command runs.

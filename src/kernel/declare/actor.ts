@@ -1,4 +1,5 @@
 /** Who makes a request. Every policy starts from one of these three. */
+import { z } from "zod";
 import { networkOf } from "#base/network.ts";
 
 export const schoolRoles = ["admin", "instructor", "student"] as const;
@@ -33,12 +34,13 @@ export interface Person {
 }
 
 /** What an access token can be used for. An empty list means no limit. */
-export interface TokenLimits {
-  readonly readOnly: boolean;
+export const TokenLimits = z.object({
+  readOnly: z.boolean(),
   /** Names of slices: `grades`. */
-  readonly areas: readonly string[];
-  readonly courseIds: readonly string[];
-}
+  areas: z.array(z.string()).readonly(),
+  courseIds: z.array(z.string()).readonly(),
+});
+export type TokenLimits = z.output<typeof TokenLimits>;
 
 /** Whether a token's limits allow this course. */
 export function isWithinCourses(actor: Actor, courseId: string): boolean {

@@ -137,8 +137,14 @@ eachEngine("column values", (engine) => {
 
   test("a value of the wrong type isn't written", async (t) => {
     const { run } = await open(t);
-    for (const wrong of [{ lit: 1 }, { bulbs: "[]" }, { bulbs: [{ watts: "40" }] }, { bulbs: [{ w: 1 }] }]) {
-      const row = { ...on, ...wrong } as Lamp;
+    const wrongs: object[] = [
+      { lit: 1 },
+      { bulbs: "[]" },
+      { bulbs: [{ watts: "40" }] },
+      { bulbs: [{ w: 1 }] },
+    ];
+    for (const wrong of wrongs) {
+      const row = { ...on, ...wrong };
       const writes: ((db: Db) => Promise<unknown>)[] = [
         (db) => addLamp(db, row),
         (db) =>

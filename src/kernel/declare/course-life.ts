@@ -3,6 +3,7 @@
  * the others in the order of the list of slices, without knowing their tables.
  */
 import type { Kysely } from "kysely";
+import { z } from "zod";
 import type { Step } from "./step.ts";
 
 /** The maximum number of rows that one step of a copy changes. */
@@ -19,12 +20,13 @@ export interface CourseDate {
 }
 
 /** Something that can't be copied as it is. People see this before and after the copy. */
-export interface CopyNote {
+export const CopyNote = z.object({
   /** One of the `notes` of a copy choice. */
-  readonly kind: string;
+  kind: z.string(),
   /** The title of the item. */
-  readonly title: string;
-}
+  title: z.string(),
+});
+export type CopyNote = z.output<typeof CopyNote>;
 
 /** What a copy step needs, and how ids of the old course map to the new one. */
 export interface CopyStep<Tables> extends Step<Tables> {

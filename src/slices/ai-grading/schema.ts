@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { idField, versionField } from "#slices/courses/api.ts";
 import { noModelReasonField } from "#slices/language-models/api.ts";
-import { concerns } from "./grader/task.ts";
+import { Concern, concerns, Grade } from "./grader/task.ts";
 
 export const notesLengthMax = 4_000;
 /** Answers that one command grades. Each can count for a whole group. */
@@ -51,13 +51,12 @@ export const DecidedGrade = z
   })
   .meta({ id: "DecidedGrade" });
 
-export const ProposedGrade = z
-  .object({ points: z.number(), levels: z.array(z.object(levelFields)) })
-  .meta({ id: "ProposedGrade" });
+export const ProposedGrade = Grade.meta({ id: "ProposedGrade" });
 
 export const CriterionReason = z
   .object({
     ...levelFields,
+    /** Copied from the visible text by code. Only the lowest level can do without. */
     evidence: z.array(z.string()).meta({ description: "Exact quotes from the text." }),
     reason: z.string(),
     votes: z.int().meta({ description: "How many runs chose this level." }),
@@ -74,7 +73,7 @@ export const AnswerLine = z
       id: "AnswerLineState",
       description: "Only `proposed` answers can be accepted together. `flagged` ones need a person.",
     }),
-    concerns: z.array(z.enum(concerns).meta({ id: "GradingConcern" })),
+    concerns: z.array(Concern.meta({ id: "GradingConcern" })),
     points: z.number().nullable(),
     proposedPoints: z.number().nullable(),
     runId: z.string().nullable().meta({ description: "Null unless there is a current proposal." }),

@@ -101,7 +101,7 @@ export const StorageLimits = z.object({
 });
 export type StorageLimits = z.output<typeof StorageLimits>;
 
-const MissingDemoCourse = z
+export const MissingDemoCourse = z
   .object({
     title: z.string(),
     hasFailed: z.boolean().meta({ description: "True if adding it failed. It won't be tried again." }),

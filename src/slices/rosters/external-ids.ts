@@ -5,9 +5,8 @@ import type { SyncedRecord } from "#kernel/imports/synced-record.ts";
 import { syncedCourses, syncedEnrollments, syncedTerms } from "#slices/courses/api.ts";
 import { syncedPeople } from "#slices/identity/api.ts";
 import type { Kind } from "./schema.ts";
+import type { Fields } from "./stored-values.ts";
 import type { ExternalIdsTable, RostersTables } from "./tables.ts";
-
-export type Fields = Readonly<Record<string, string>>;
 
 export const records: Readonly<Record<Kind, SyncedRecord<Fields>>> = {
   person: syncedPeople,

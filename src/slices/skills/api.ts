@@ -3,14 +3,7 @@
 export { masteryUpdated, skillsDerived } from "./events.ts";
 export { questionsBySkill, skillByQuestion } from "./map/matches.ts";
 export { loadTopicFinder, objectivesBySkill, skillOfPassage } from "./map/sections.ts";
-export {
-  courseSkills,
-  moduleTitles,
-  type Skill,
-  type SkillSource,
-  skillsByMaterial,
-  skillsOfStudent,
-} from "./map/skills.ts";
+export { courseSkills, moduleTitles, type Skill, skillsByMaterial, skillsOfStudent } from "./map/skills.ts";
 export {
   type SkillEvidence,
   type SourcedEvidence,
@@ -25,12 +18,7 @@ export {
   rightInARowToMoveOn,
   type SkillMastery,
 } from "./mastery/fold.ts";
-export {
-  type ClassMastery,
-  classActivity,
-  classMastery,
-  type DayOfActivity,
-} from "./mastery/stored-mastery.ts";
+export { classActivity, type ClassMastery, classMastery } from "./mastery/stored-mastery.ts";
 export {
   type MasteryFacts,
   masteryOfStudent,
@@ -38,4 +26,5 @@ export {
   type StudentMastery,
 } from "./mastery/student-mastery.ts";
 export { isPersonalized, loadPersonalized } from "./personalization/opt-outs.ts";
+export type { DayOfActivity, SkillSource } from "./stored-values.ts";
 export { updateSkillsNow } from "./updates/update-now.ts";

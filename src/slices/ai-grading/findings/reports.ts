@@ -1,28 +1,17 @@
 /** Makes and loads the two reports. They name copies, so work that is submitted again drops out of them. */
 import { actorOfPerson } from "#slices/identity/api.ts";
 import { materialSubject } from "#slices/materials/api.ts";
-import { type Passage, retrieve } from "#slices/search/api.ts";
-import { findIssues, type Issue } from "../grader/issues.ts";
+import { retrieve } from "#slices/search/api.ts";
+import { findIssues } from "../grader/issues.ts";
 import { findSimilar } from "../grader/similarity.ts";
 import type { Grade } from "../grader/task.ts";
 import { chatFor, cleanCopies, type Outcome, type Run, spaceOf, type Work } from "../steps/run.ts";
+import type { Issue, LinkedPassage, Reports } from "../stored-values.ts";
 import type { Db } from "../task/task.ts";
 
 const passagesPerMistake = 2;
 /** Without the embedding model: the share of a mistake's words that a passage must have. */
 const coverageMin = 0.4;
-
-type LinkedPassage = Pick<Passage, "sourceId" | "place" | "heading" | "text">;
-
-interface Reports {
-  readonly mistakes: {
-    readonly model: string | null;
-    /** How many answers were looked at. */
-    readonly covered: number;
-    readonly issues: readonly (Issue & { readonly passages: readonly LinkedPassage[] })[];
-  };
-  readonly similarity: Awaited<ReturnType<typeof findSimilar>> & { readonly covered: number };
-}
 
 async function saveReport<Kind extends keyof Reports>(
   run: Run,

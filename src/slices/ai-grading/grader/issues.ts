@@ -3,21 +3,13 @@ import { z } from "zod";
 import type { ChatModel } from "#engines/chat/port.ts";
 import { isInjection, tagged } from "#engines/chat/untrusted.ts";
 import { sentenceGap } from "#engines/prose/sentence-ends.ts";
+import type { Issue } from "../stored-values.ts";
 import { type AnswerSpace, answerSpace, type OnProgress, type Point, similarity } from "./answer-space.ts";
 import { nearest } from "./groups.ts";
 import { type Pause, pacer } from "./pace.ts";
 import { quoteFinder, quoteOf, tokensIn, wordsIn } from "./quotes.ts";
 import { concernOf, plainLine, requestFor } from "./request.ts";
 import type { Grades } from "./task.ts";
-
-export interface Issue {
-  /** Without a chat model, the most typical sentence. */
-  readonly title: string;
-  /** What is right instead. Empty without a chat model. */
-  readonly description: string;
-  /** One for each answer with this mistake. */
-  readonly examples: { readonly id: string; readonly quote: string }[];
-}
 
 export interface Issues {
   /** The most frequent first. */

@@ -4,17 +4,10 @@
  */
 import { crc32 } from "node:zlib";
 import { sanitizeText, withoutHidden } from "#base/folding.ts";
+import type { SimilarPair } from "../stored-values.ts";
 import { type Pause, pacer } from "./pace.ts";
 import { quoteOf, tokensIn } from "./quotes.ts";
 import type { Answer, GradingTask } from "./task.ts";
-
-export interface SimilarPair {
-  readonly ids: [string, string];
-  /** How much of the shorter answer's own text is in the other, from 0 to 1. */
-  readonly share: number;
-  /** The longest ones, as each of the two has them. */
-  readonly passages: { readonly one: string; readonly other: string }[];
-}
 
 const runWords = 5;
 const sampleSize = 256;

@@ -1,4 +1,6 @@
 /** What the grader is given and what it proposes. Nothing here names a student, and ids never reach a model. */
+import { z } from "zod";
+import type { CriterionReason } from "../schema.ts";
 
 export interface Level {
   readonly levelId: string;
@@ -34,11 +36,12 @@ export interface Answer {
   readonly unreadable?: readonly string[];
 }
 
-export interface Grade {
-  readonly points: number;
+export const Grade = z.object({
+  points: z.number(),
   /** Empty without a rubric. */
-  readonly levels: readonly { readonly criterionId: string; readonly levelId: string }[];
-}
+  levels: z.array(z.object({ criterionId: z.string(), levelId: z.string() })),
+});
+export type Grade = z.output<typeof Grade>;
 
 /** By the id of the answer. */
 export type Grades = ReadonlyMap<string, Grade>;
@@ -56,23 +59,14 @@ export const concerns = [
   "unusable_reply",
   "unchecked",
 ] as const;
-export type Concern = (typeof concerns)[number];
-
-export interface ProposedLevel {
-  readonly criterionId: string;
-  readonly levelId: string;
-  /** Copied from the answer's visible text by code. Only the lowest level can do without. */
-  readonly evidence: string[];
-  readonly reason: string;
-  /** How many runs chose this level. */
-  readonly votes: number;
-}
+export const Concern = z.enum(concerns);
+export type Concern = z.output<typeof Concern>;
 
 export interface Proposal {
   /** Null if nothing is proposed. `concerns` says why. */
   readonly grade: Grade | null;
   /** From a chat model. Without a rubric there is one, called `overall`. */
-  readonly criteria: ProposedLevel[];
+  readonly criteria: CriterionReason[];
   /** The points of each run of a chat model. */
   readonly runs: number[];
   /** Without a chat model: the most similar graded answers. */

@@ -7,7 +7,8 @@ import { proposeByModel } from "../grader/by-model.ts";
 import { gradeFirst, proposeByNeighbors } from "../grader/by-neighbors.ts";
 import { groupAnswers } from "../grader/groups.ts";
 import { gradesNeeded, type Proposal, withheld } from "../grader/task.ts";
-import { gradeKey, type StoredProposal } from "../task/entries.ts";
+import type { StoredProposal } from "../stored-values.ts";
+import { gradeKey } from "../task/entries.ts";
 import { currentTrial, hasPassed } from "../task/task.ts";
 import {
   type Copy,

@@ -2,18 +2,10 @@
 
 import type { GradableAnswer } from "#contributions/gradable.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
-import { type Concern, type Grade, type GradingTask, levelIn, type Proposal } from "../grader/task.ts";
+import { type Concern, type Grade, type GradingTask, levelIn } from "../grader/task.ts";
 import type { AnswerLine } from "../schema.ts";
+import type { StoredProposal } from "../stored-values.ts";
 import { type Db, hasPassed, type Task } from "./task.ts";
-
-export interface StoredProposal extends Pick<Proposal, "grade" | "runs" | "concerns"> {
-  /** The id of the job. */
-  readonly runId: string;
-  readonly basis: string;
-  readonly model: string | null;
-  /** The graded answers that it follows, each with the `gradeKey` that it had. */
-  readonly neighbors: readonly { readonly answerId: string; readonly gradeKey: string }[];
-}
 
 export interface Entry extends GradableAnswer {
   /** Null until this edition has been read. */

@@ -14,17 +14,10 @@ import { trialVerdict } from "../grader/agreement.ts";
 import type { GradingTask } from "../grader/task.ts";
 import type { Trial } from "../schema.ts";
 import type { AiGradingTables, ProposalTasksTable } from "../tables.ts";
+import type { Sorting } from "../stored-values.ts";
 
 export type Db = Kysely<AiGradingTables>;
 
-/** It names copies, so an answer that is submitted again drops out. */
-export type Sorting = {
-  isDone: boolean;
-  /** What to grade first, the most informative first. */
-  first: string[];
-  /** Answers that say the same. */
-  groups: string[][];
-};
 export const unsorted = JSON.stringify({ isDone: false, first: [], groups: [] } satisfies Sorting);
 
 export type StoredTrial = Omit<Trial, "matched" | "verdict"> & { basis: string };

@@ -2,29 +2,29 @@
  * Rubrics: criteria with levels that give points. The grade depends only on the chosen levels, so we can tell how a
  * changed rubric affects each grade before we change anything.
  */
+import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { fromHundredths } from "../grading/points.ts";
 
-export interface Level {
-  readonly levelId: string;
-  readonly title: string;
-  readonly description: string;
-  readonly hundredths: number;
-}
+export const Level = z.object({
+  levelId: z.string(),
+  title: z.string(),
+  description: z.string(),
+  hundredths: z.number(),
+});
+export type Level = z.output<typeof Level>;
 
-export interface Criterion {
-  readonly criterionId: string;
-  readonly title: string;
-  readonly description: string;
-  readonly levels: readonly Level[];
-}
+export const Criterion = z.object({
+  criterionId: z.string(),
+  title: z.string(),
+  description: z.string(),
+  levels: z.array(Level).readonly(),
+});
+export type Criterion = z.output<typeof Criterion>;
 
 /** The level that a grader chose for a criterion, with a comment. */
-export interface Choice {
-  readonly criterionId: string;
-  readonly levelId: string;
-  readonly note: string;
-}
+export const Choice = z.object({ criterionId: z.string(), levelId: z.string(), note: z.string() });
+export type Choice = z.output<typeof Choice>;
 
 /** What a changed rubric does to a grade. */
 export type Move =

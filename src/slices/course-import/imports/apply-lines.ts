@@ -14,7 +14,7 @@ import { actorOfPerson, unlessAllowed } from "#slices/identity/api.ts";
 import { placeInModule } from "#slices/materials/api.ts";
 import { teachesImport } from "../policy.ts";
 import type { CourseImportsTable, CourseImportLinesTable as Line, CourseImportTables } from "../tables.ts";
-import type { PlannedItem } from "./preview.ts";
+import type { PlannedItem } from "../stored-values.ts";
 
 const stepLinesMax = 8;
 const stepImagesMax = 20;

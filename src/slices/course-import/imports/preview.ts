@@ -11,20 +11,10 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import type { NewLine } from "#kernel/imports/spec.ts";
 import { ContentKind } from "../schema.ts";
+import type { PlannedItem } from "../stored-values.ts";
 import type { CourseImportLinesTable } from "../tables.ts";
 import { fitted, type Targets, withLinks } from "./fit-item.ts";
 import { type Context, type ReceivedItem, type ReceivedPackage, receivePackage } from "./receive-package.ts";
-
-/** What a line keeps until it's applied. */
-export interface PlannedItem {
-  readonly item: PortableItem;
-  readonly key: string;
-  readonly fingerprint: string;
-  /** Whether the outline has it. */
-  readonly isPlaced: boolean;
-  /** Its column in the gradebook, unless that has the usual settings. */
-  readonly column?: { readonly categoryId: string | null; readonly counts: boolean };
-}
 
 /** Lines are saved in transactions of about this many characters. */
 const savedLengthMax = 256 * 1024;

@@ -1,4 +1,5 @@
 /** The rows of "Assign to". An activity without any is for everyone. */
+import { z } from "zod";
 import type { Database } from "#engines/store/port.ts";
 import { hasMigration } from "#kernel/declare/has-migration.ts";
 import { assignTo } from "../migrations/0014-assign-to.ts";
@@ -33,15 +34,16 @@ interface KeptActivitiesTable {
   activities: string;
 }
 
-export interface KeptActivity {
-  readonly id: string;
+export const KeptActivity = z.object({
+  id: z.string(),
   /** The assignees whose dates the student still has. */
-  readonly assigneeIds: readonly string[];
+  assigneeIds: z.array(z.string()).readonly(),
   /** They had started it, so their new sections give them no more time. */
-  readonly isStarted?: true;
+  isStarted: z.literal(true).exactOptional(),
   /** When the change gave them the activity. 0 if they had it before. */
-  readonly since: number;
-}
+  since: z.number(),
+});
+export type KeptActivity = z.output<typeof KeptActivity>;
 
 export interface AssignTables {
   assigned_activities: AssignedActivitiesTable;

@@ -7,8 +7,9 @@ import type { Step } from "#kernel/declare/step.ts";
 import type { Confirmation } from "#slices/question-bank/api.ts";
 import { gameCreated } from "../events.ts";
 import { confirmedWork } from "../migrations/0002-confirmed-work.ts";
-import { type FrozenQuestion, isItem } from "../rules/questions.ts";
+import { isItem } from "../rules/questions.ts";
 import { codeDigits, type GameSettings, gamesMax } from "../schema.ts";
+import type { FrozenQuestion } from "../stored-values.ts";
 import type { GamesTable, GamesTables } from "../tables.ts";
 
 /** A game without its questions, which lists don't need. */

@@ -15,8 +15,9 @@ import {
   usesOfItems,
 } from "#slices/question-bank/api.ts";
 import { drawQuiz, drawRefusals, examsInProgress } from "#slices/quizzes/api.ts";
-import { type FrozenItem, type FrozenQuestion, isItem, isPlayable } from "../rules/questions.ts";
+import { isItem, isPlayable } from "../rules/questions.ts";
 import { gameIdField, questionsMax } from "../schema.ts";
+import type { FrozenItem, FrozenQuestion } from "../stored-values.ts";
 import { frozenQuestions, gameById, itemIdsIn } from "./games.ts";
 
 type Bytes = (count: number) => Uint8Array;

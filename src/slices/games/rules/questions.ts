@@ -16,17 +16,8 @@ import {
   variantOf,
 } from "#slices/question-bank/api.ts";
 import { type GamePoll, type GameSettings, optionsMax } from "../schema.ts";
+import type { FrozenItem, FrozenQuestion } from "../stored-values.ts";
 import { type GameAnswer, type GameQuestion, type GameReveal, playableTypes } from "./views.ts";
-
-/** A version of an item never changes, so editing the bank or the quiz doesn't change a game. */
-export interface FrozenItem {
-  readonly itemId: string;
-  readonly version: number;
-  /** Decides the variant and the order of options, which are the same for all players. */
-  readonly seed: number;
-  readonly imageIds: readonly string[];
-}
-export type FrozenQuestion = FrozenItem | GamePoll;
 
 export interface Question {
   readonly shown: GameQuestion;

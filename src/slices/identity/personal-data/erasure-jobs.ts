@@ -7,10 +7,11 @@ import { countPerson, type ErasedShare, erasePerson } from "#kernel/person/perso
 import type { Read } from "#kernel/person/person-rows.ts";
 import { eraseTraces } from "#kernel/person/person-traces.ts";
 import { personErased } from "../events.ts";
+import type { KnownAs } from "../stored-values.ts";
 import { type IdentityTables, job, type PersonErasuresTable } from "../tables.ts";
 import { remainsAfter } from "./erasure-remains.ts";
 import { countErasureType, erasePersonType, forgetErased, sharesOf } from "./erasures.ts";
-import { gatherKnownAs, type KnownAs, knownAsOf, personWordsOf, wordsWithin } from "./known-as.ts";
+import { gatherKnownAs, knownAsOf, personWordsOf, wordsWithin } from "./known-as.ts";
 
 /** Others may still write something about the person, so we repeat until nothing is found. */
 const roundsMax = 5;

@@ -8,6 +8,7 @@ import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import type { ErasedShare } from "#kernel/person/person-erasure.ts";
+import { ErasureShare } from "../stored-values.ts";
 import type { IdentityTables, PersonErasuresTable } from "../tables.ts";
 import { ErasureRemains } from "./erasure-remains.ts";
 
@@ -19,17 +20,6 @@ export const erasureConfirmMs = dayMs;
 
 export const countErasureType: JobType<{ erasureId: string }> = { name: "identity.countErasure" };
 export const erasePersonType: JobType<{ erasureId: string }> = { name: "identity.eraseEverywhere" };
-
-const count = z.int().nonnegative();
-
-const ErasureShare = z
-  .object({
-    slice: z.string().meta({ description: "The area of the school, such as `assignments`." }),
-    removed: count.meta({ description: "Entries that are deleted or emptied." }),
-    kept: count.meta({ description: "Entries that stay, without the person's name." }),
-    files: count.meta({ description: "Files that are deleted. Known when the erasure is done." }),
-  })
-  .meta({ id: "ErasureShare" });
 
 export const Erasure = z
   .object({

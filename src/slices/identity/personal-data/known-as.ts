@@ -6,17 +6,8 @@
 import { type ErasureDependencies, wordsOf } from "#kernel/person/person-erasure.ts";
 import type { PersonWords } from "#kernel/person/person-words.ts";
 import { displayNameOf } from "../people/names.ts";
+import type { KnownAs } from "../stored-values.ts";
 import type { PeopleTable, PersonErasuresTable } from "../tables.ts";
-
-export interface KnownAs {
-  readonly personIds: readonly string[];
-  /** The email addresses of their accounts. No one else has them. */
-  readonly addresses: readonly string[];
-  /** The names of their accounts. */
-  readonly names: readonly string[];
-  /** What else their rows say: former addresses, and names as in files. */
-  readonly others: readonly string[];
-}
 
 /** Collects it. `accounts` are their own, and any that were merged into it. */
 export async function gatherKnownAs(

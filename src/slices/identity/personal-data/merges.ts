@@ -9,6 +9,7 @@ import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import { findPerson } from "../people/people.ts";
 import { idField, Person } from "../schema.ts";
+import { MergedShare } from "../stored-values.ts";
 import type { IdentityTables, PersonMergesTable } from "../tables.ts";
 import { isBeingErased } from "./erasures.ts";
 
@@ -35,17 +36,7 @@ export const PersonMerge = z
     state: z.enum(["running", "done"]).meta({ id: "PersonMergeState" }),
     slicesDone: count.meta({ description: "The number of areas processed so far." }),
     slicesTotal: count,
-    shares: z.array(
-      z
-        .object({
-          slice: z.string(),
-          moved: count.meta({ description: "The number of rows moved to the kept account." }),
-          ended: count.meta({
-            description: "The number of rows that were dropped, or that the kept account already had.",
-          }),
-        })
-        .meta({ id: "MergedShare" }),
-    ),
+    shares: z.array(MergedShare),
     askedAt: z.int(),
     endedAt: z.int().nullable(),
     job: jobField,

@@ -8,19 +8,10 @@ import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { beingUpdated } from "#kernel/declare/has-migration.ts";
+import type { Credential } from "../stored-values.ts";
 import type { IdentityTables } from "../tables.ts";
 
 type Db = Kysely<IdentityTables>;
-
-/** A way into an account. Its email address is one too, because password links go there. */
-export interface Credential {
-  /** `password`, `address`, or the id of a passkey or of an external identity. */
-  readonly id: string;
-  /** Differs as soon as someone else could hold it. */
-  readonly version: string;
-  /** The key that last signed for an external identity. It stays trusted if the settings change. */
-  readonly key?: string;
-}
 
 /** Whose word was taken for an external identity. */
 export interface Signature {

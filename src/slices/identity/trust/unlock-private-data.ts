@@ -8,9 +8,10 @@ import {
 } from "../passwords/confirm-password.ts";
 import { eraseAllPrivateData } from "../personal-data/erase-private-data.ts";
 import { signedInThemselves } from "../policy.ts";
+import type { Credential } from "../stored-values.ts";
 import { operation } from "../tables.ts";
 import { endOtherAccess } from "./end-other-access.ts";
-import { type Credential, credentialOf, includes, loadTrust, trustOnly } from "./trusted-credentials.ts";
+import { credentialOf, includes, loadTrust, trustOnly } from "./trusted-credentials.ts";
 
 /** Trusts the way that this session was opened. It changes nothing if the session isn't locked. */
 export const unlockPrivateData = operation({

@@ -1,8 +1,8 @@
 /** The flashcards of one student in a course. */
 import { hourMs } from "#base/time-units.ts";
 import type { Attending, Catalog, Practicing } from "../questions/catalog.ts";
+import type { CardReview } from "../stored-values.ts";
 import type { PracticeCardsTable } from "../tables.ts";
-import type { CardReview } from "./schedule.ts";
 
 export const sessionLength = 10;
 /** About how long one card takes. */

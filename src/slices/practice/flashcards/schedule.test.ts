@@ -3,8 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { dayMs, hourMs } from "#base/time-units.ts";
 import { CardRating } from "../schema.ts";
+import type { CardReview } from "../stored-values.ts";
 import { isDue } from "./deck.ts";
-import { type CardReview, loadScheduler } from "./schedule.ts";
+import { loadScheduler } from "./schedule.ts";
 
 const schedule = await loadScheduler();
 const evening = Date.parse("2027-03-01T22:00:00Z");

@@ -1,11 +1,6 @@
 /** When a flashcard is due, by FSRS (Ye, Su and Cao, KDD 2022). Only reviews are stored, so the library can change. */
 import { CardRating } from "../schema.ts";
-
-export interface CardReview {
-  /** Milliseconds UTC. */
-  readonly at: number;
-  readonly rating: CardRating;
-}
+import type { CardReview } from "../stored-values.ts";
 
 /** When a card with these reviews is due after each rating that it can get `now`, in milliseconds UTC. */
 export type Scheduler = (reviews: readonly CardReview[], now: number) => Record<CardRating, number>;

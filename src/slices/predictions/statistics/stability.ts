@@ -1,12 +1,14 @@
 /** Whether the inputs of a model still look like those that it was trained on. */
+import { z } from "zod";
 import { binIndex, quantileEdges } from "./scores.ts";
 
 /** A histogram with the deciles of the reference values as its edges. */
-export type Distribution = {
-  readonly edges: number[];
+export const Distribution = z.object({
+  edges: z.array(z.number()),
   /** One more than edges. They add up to 1. */
-  readonly shares: number[];
-};
+  shares: z.array(z.number()),
+});
+export type Distribution = z.output<typeof Distribution>;
 
 export function distribution(values: ArrayLike<number>): Distribution {
   const edges = quantileEdges(values, 10);

@@ -10,6 +10,7 @@ import { modelsForJob, type NoModelReason } from "#slices/language-models/api.ts
 import { passagesOfSources } from "#slices/search/api.ts";
 import { draftsWritten } from "../events.ts";
 import { NewItem } from "../schema.ts";
+import type { Asked } from "../stored-values.ts";
 import { type QuestionBankTables, job } from "../tables.ts";
 import { countDrafts, draftsOf, findGeneration, updateGeneration } from "./generations.ts";
 import { loadGuideReview } from "./guide-reviews.ts";
@@ -18,7 +19,7 @@ import type { ItemDraftsTable, ItemGenerationsTable } from "./tables.ts";
 import { questionsTrial } from "./trial.ts";
 import type { Flaw } from "./writing/checks.ts";
 import { contentOf } from "./writing/content-of.ts";
-import type { Asked, Question } from "./writing/question.ts";
+import type { Question } from "./writing/question.ts";
 import { writeQuestions } from "./writing/write-questions.ts";
 
 /** New questions are compared with this many of the newest drafts, and as many items. */

@@ -2,18 +2,10 @@
  * What the key says about an answer's responses. Each is scored when it's saved, because matching the patterns of a
  * whole quiz in one request could block the node for minutes.
  */
-import { type ItemContent, type ItemScore, score, variantOf } from "#slices/question-bank/api.ts";
+import { type ItemContent, score, variantOf } from "#slices/question-bank/api.ts";
+import type { KeyScores } from "../stored-values.ts";
 import type { QuizAnswersTable } from "../tables.ts";
 import { responseOf, triesOf } from "./attempts.ts";
-
-export interface KeyScores {
-  /** Of the saved response. Students must not learn it before they check or submit. */
-  readonly saved: ItemScore | null;
-  /** Of the latest try. */
-  readonly checked: ItemScore | null;
-  /** The fraction of each try. */
-  readonly tries: readonly ItemScore["fraction"][];
-}
 
 const columnOf = (scores: KeyScores) => JSON.stringify(scores);
 

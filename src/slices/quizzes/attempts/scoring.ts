@@ -3,9 +3,10 @@ import { stakes } from "#base/certainty.ts";
 import { preparedForRow } from "#kernel/declare/prepared.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
+import type { KeyScores } from "../stored-values.ts";
 import type { QuizAnswersTable, QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 import { answersOf, scoringOf } from "./attempts.ts";
-import { type KeyScores, keyScoresOf } from "./key-scores.ts";
+import { keyScoresOf } from "./key-scores.ts";
 import type { Scoring } from "./schema.ts";
 
 type Given = Pick<QuizAnswersTable, "certainty" | "points_max_hundredths">;

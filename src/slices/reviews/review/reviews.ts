@@ -4,9 +4,10 @@ import { gradeKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { type Annotation, type ChosenLevel, loadAttempt, type Submitter } from "#slices/assignments/api.ts";
+import { type ChosenLevel, loadAttempt, type Submitter } from "#slices/assignments/api.ts";
 import { dueAfter } from "../rounds/rounds.ts";
 import type { ReviewState } from "../schema.ts";
+import type { Note } from "../stored-values.ts";
 import type { ReviewsTable, ReviewsTables, RoundsTable } from "../tables.ts";
 
 const headColumns = [
@@ -22,7 +23,6 @@ const headColumns = [
 ] as const;
 /** A review without its texts. */
 export type ReviewHead = Pick<ReviewsTable, (typeof headColumns)[number]>;
-type Note = Omit<Annotation, "author">;
 
 /** What a submitted review becomes when the work is erased. It still earns points, but its words may quote the work. */
 export const emptiedReview = { submission_id: "", comment: "", levels: "[]", scores: "{}", notes: "[]" };

@@ -5,6 +5,7 @@ import { PersonName, sectionFilterField, studentsByName, visibleStudents } from 
 import { teachesRound } from "../policy.ts";
 import { progressOf, selectReviews, stateOf } from "../review/reviews.ts";
 import { roundIdField } from "../schema.ts";
+import type { Scores } from "../stored-values.ts";
 import { operation } from "../tables.ts";
 import { loadRound } from "./rounds.ts";
 
@@ -38,9 +39,6 @@ const ReviewedWork = z
     disputedCriterion: z.string().nullable().meta({ description: "The criterion with the widest gap." }),
   })
   .meta({ id: "ReviewedWork" });
-
-/** Hundredths by the id of the criterion. */
-type Scores = Readonly<Record<string, number>>;
 
 /** Lists overdue reviewers first, and the submissions with the widest gap first. Otherwise both go by name. */
 export const getReviewOverview = operation({

@@ -8,15 +8,14 @@ import type { Applier } from "#kernel/imports/spec.ts";
 import { unlessAllowed } from "#slices/identity/api.ts";
 import {
   dropOtherIds,
-  type Fields,
   loadRecords,
   recordIdOf,
   records,
   saveExternalId,
   selectExternalIds,
 } from "../external-ids.ts";
+import type { Fields, Plan } from "../stored-values.ts";
 import type { RosterSyncLinesTable, RosterSyncsTable, RostersTables } from "../tables.ts";
-import type { Plan } from "./compare.ts";
 import { areEqual } from "./decide.ts";
 
 type Line = RosterSyncLinesTable;

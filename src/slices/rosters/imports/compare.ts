@@ -1,34 +1,15 @@
 /** Compares the records of one kind with Lyceum, and makes the lines of the preview. */
 import type { Kysely } from "kysely";
 import type { NewLine } from "#kernel/imports/spec.ts";
-import {
-  type Fields,
-  idColumn,
-  loadRecords,
-  recordIdOf,
-  records,
-  selectExternalIds,
-  syncedOf,
-} from "../external-ids.ts";
+import { idColumn, loadRecords, recordIdOf, records, selectExternalIds, syncedOf } from "../external-ids.ts";
 import type { Kind } from "../schema.ts";
+import type { Fields, Plan } from "../stored-values.ts";
 import type { ExternalIdsTable, RosterSyncLinesTable, RostersTables } from "../tables.ts";
 import { areEqual, decide } from "./decide.ts";
 import type { FileRecord } from "./read-records.ts";
 
 type Db = Kysely<RostersTables>;
 export type Line = NewLine<RosterSyncLinesTable>;
-
-/** What applying a line does. */
-export interface Plan {
-  /** Null to create the record. */
-  readonly id: string | null;
-  /** If it differs from this by then, the line is skipped. */
-  readonly before: Fields | null;
-  readonly after: Fields;
-  /** What to remember for the next roster. Null if the external id now belongs to another record. */
-  readonly synced: Fields | null;
-  readonly parents: FileRecord["parents"];
-}
 
 /** A record as it will be. `id` is null if the roster adds it. */
 export interface Known {

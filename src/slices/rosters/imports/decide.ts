@@ -3,8 +3,8 @@
  * someone changed by hand stays until the file changes too. That goes for being removed or added back as well.
  */
 import { settle } from "#slices/identity/api.ts";
-import type { Fields } from "../external-ids.ts";
 import type { Outcome } from "../schema.ts";
+import type { Fields } from "../stored-values.ts";
 
 export interface Decision {
   /** `same` needs no line. */

@@ -11,8 +11,8 @@ import {
   nameField,
   studentNumberField,
 } from "#slices/identity/api.ts";
-import type { Fields } from "../external-ids.ts";
 import { externalIdField } from "../schema.ts";
+import type { Fields } from "../stored-values.ts";
 import type { Roster } from "./archive.ts";
 import type { CombinedClasses } from "./combined-classes.ts";
 

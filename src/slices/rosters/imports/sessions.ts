@@ -4,9 +4,10 @@
  */
 import type { Kysely } from "kysely";
 import { foldKey } from "#slices/courses/api.ts";
-import { type Fields, loadRecords, records, selectExternalIds, syncedOf } from "../external-ids.ts";
+import { loadRecords, records, selectExternalIds, syncedOf } from "../external-ids.ts";
+import type { Fields, Plan } from "../stored-values.ts";
 import type { ExternalIdsTable, RostersTables } from "../tables.ts";
-import { Comparison, type Known, type Line, type Plan } from "./compare.ts";
+import { Comparison, type Known, type Line } from "./compare.ts";
 import { areEqual } from "./decide.ts";
 import type { FileRecord } from "./read-records.ts";
 

@@ -3,9 +3,9 @@ import { foldText } from "#base/folding.ts";
 import { type Topic, topicsOf } from "#engines/guide/topics.ts";
 import { type Prose, teachingPartsOf } from "#engines/prose/statements.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
-import { type SkillOutline, type SkillSection, spanOf, splitOrigin } from "../map/sections.ts";
-import type { SkillSource } from "../map/skills.ts";
+import { spanOf, splitOrigin } from "../map/sections.ts";
 import { skillTitleLengthMax, sourcesMax } from "../schema.ts";
+import type { SkillOutline, SkillSection, SkillSource } from "../stored-values.ts";
 
 export interface ReadMaterial {
   readonly materialId: string;

@@ -2,30 +2,9 @@
 import { foldText } from "#base/folding.ts";
 import type { Database } from "#engines/store/port.ts";
 import type { OutlinedMaterial } from "#slices/materials/api.ts";
+import type { SkillOutline, SkillSection, SkillSource } from "../stored-values.ts";
 import type { SkillsTable } from "../tables.ts";
-import {
-  currentSkillIds,
-  materialEdition,
-  type Skill,
-  type SkillSource,
-  skillRows,
-  sourcesOf,
-} from "./skills.ts";
-
-export interface SkillSection extends Pick<SkillSource, "materialId" | "heading" | "place"> {
-  /** Its own heading, as the name of a topic. */
-  readonly name: string;
-}
-
-export interface SkillOutline {
-  readonly sections: readonly SkillSection[];
-  /** Markdown, each with the `materialEdition` that states it. */
-  readonly objectives: readonly {
-    readonly text: string;
-    readonly materialId: string;
-    readonly edition: string;
-  }[];
-}
+import { currentSkillIds, materialEdition, type Skill, skillRows, sourcesOf } from "./skills.ts";
 
 type Located = Pick<SkillSource, "materialId" | "heading">;
 

@@ -3,16 +3,10 @@ import type { Kysely } from "kysely";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { listMaterialOutline } from "#slices/materials/api.ts";
 import { skillsMax } from "../schema.ts";
+import type { SkillSource } from "../stored-values.ts";
 import type { SkillsTable, SkillsTables } from "../tables.ts";
 import { cycleThrough } from "./prerequisites.ts";
-import {
-  currentSkillIds,
-  editedFieldsOf,
-  prerequisitesOf,
-  type SkillSource,
-  skillRows,
-  sourcesOf,
-} from "./skills.ts";
+import { currentSkillIds, editedFieldsOf, prerequisitesOf, skillRows, sourcesOf } from "./skills.ts";
 
 interface SkillChanges {
   readonly title: string;

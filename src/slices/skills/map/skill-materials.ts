@@ -3,7 +3,7 @@ import type { z } from "zod";
 import { placeAddress } from "#base/place-address.ts";
 import { materialSubject, type OutlinedMaterial } from "#slices/materials/api.ts";
 import type { SkillMaterial } from "../schema.ts";
-import type { SkillSource } from "./skills.ts";
+import type { SkillSource } from "../stored-values.ts";
 
 /** One for each material. Sources whose material has been removed are left out. */
 export function skillMaterials(

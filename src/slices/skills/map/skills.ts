@@ -9,20 +9,8 @@ import { outlineOf } from "#slices/courses/api.ts";
 import { listMaterialOutline, type OutlinedMaterial, readingOfStudent } from "#slices/materials/api.ts";
 import { skills as migration } from "../migrations/0001-skills.ts";
 import { topics } from "../migrations/0002-topics.ts";
+import type { EditableField, SkillSource } from "../stored-values.ts";
 import type { SkillsTable, SkillsTables } from "../tables.ts";
-
-/** Where a skill is taught. */
-export interface SkillSource {
-  readonly materialId: string;
-  /** Such as `page=3`. Empty for the whole material. */
-  readonly place: string;
-  /** The headings of its section, joined by " › ". Passages with this `heading`, or one below it, teach the skill. */
-  readonly heading: string;
-  /** Further sections, such as the rest of a run of slides. */
-  readonly moreHeadings?: readonly string[];
-  /** The `materialEdition` that a skill's title was read from, if students couldn't open it then. */
-  readonly draftEdition?: string;
-}
 
 export interface Skill {
   readonly skillId: string;
@@ -45,8 +33,6 @@ export interface StudentQuestion {
    */
   readonly isForGraders: boolean;
 }
-
-export type EditableField = "title" | "sources" | "prerequisites";
 
 /** Changes with a material's title and its text. */
 export const materialEdition = ({ title, revision }: OutlinedMaterial): string => editionOf(title, revision);

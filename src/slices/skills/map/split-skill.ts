@@ -3,9 +3,10 @@ import { invalidField } from "#kernel/declare/errors.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { editsSkill, skillRow } from "../policy.ts";
 import { SavedSkill, skillIdField } from "../schema.ts";
+import type { SkillSection } from "../stored-values.ts";
 import { operation } from "../tables.ts";
 import { requestCourseUpdates } from "../updates/requests.ts";
-import { outlineOfSkill, type SkillSection, spanOf, splitOrigin, splitPoints } from "./sections.ts";
+import { outlineOfSkill, spanOf, splitOrigin, splitPoints } from "./sections.ts";
 import { requireRoom } from "./skill-changes.ts";
 import { sourcesOf } from "./skills.ts";
 

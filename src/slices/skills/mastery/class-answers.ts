@@ -2,8 +2,9 @@
 import { setImmediate } from "node:timers/promises";
 import { studentIdsOf } from "#slices/courses/api.ts";
 import type { ExampleSource } from "#slices/predictions/api.ts";
-import { type AnswerCounts, countAnswers } from "../model/difficulty.ts";
+import { countAnswers } from "../model/difficulty.ts";
 import { loadPersonalized } from "../personalization/opt-outs.ts";
+import type { AnswerCounts } from "../stored-values.ts";
 import { loadSkillAssigner, type SkillEvidence, shownEvidence } from "./evidence.ts";
 
 /** With 1,000 answers each, they take about 50 ms. */

@@ -2,8 +2,9 @@
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { activeVersion } from "#slices/predictions/api.ts";
 import { hasSkillTables } from "../map/skills.ts";
-import { type AnswerCounts, difficultiesOf } from "../model/difficulty.ts";
+import { difficultiesOf } from "../model/difficulty.ts";
 import { tracingModel } from "../model/tracing-model.ts";
+import type { AnswerCounts } from "../stored-values.ts";
 import type { SkillsTables } from "../tables.ts";
 import type { MasteryModel } from "./fold.ts";
 

@@ -6,30 +6,10 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { studentIdsOf } from "#slices/courses/api.ts";
 import { courseSkills, hasSkillTables, type Skill } from "../map/skills.ts";
 import { isRight } from "../model/counters.ts";
+import type { DayOfActivity, StoredSkill } from "../stored-values.ts";
 import type { SkillsTables } from "../tables.ts";
 import type { SourcedEvidence } from "./evidence.ts";
-import type { MasteryLevel, SkillMastery } from "./fold.ts";
-
-/** A class has tens of thousands of these, so they're stored without the names of the fields. */
-type StoredSkill = [
-  level: MasteryLevel,
-  chance: number | null,
-  answers: number,
-  right: number,
-  rightInARow: number,
-  lastAt: number | null,
-  masteredAt: number | null,
-];
-
-/** What a student did on one day, whether it belongs to a skill or not. */
-export interface DayOfActivity {
-  /** `2027-03-14`, in the course's time zone. */
-  readonly day: string;
-  readonly answers: number;
-  readonly right: number;
-  /** Materials read to the end. */
-  readonly readings: number;
-}
+import type { SkillMastery } from "./fold.ts";
 
 export interface ClassMastery {
   /** In the order of the outline, with those of drafts. */

@@ -1,14 +1,6 @@
 /** How hard each skill is, counted from a class's answers. */
 import { logit } from "#slices/predictions/api.ts";
-
-/** The answers of many students in one skill. `right` is the sum of their credit. */
-export interface AnswerCounts {
-  answers: number;
-  right: number;
-  /** How many students answered, and the credit of their first answers. */
-  students: number;
-  firstRight: number;
-}
+import type { AnswerCounts } from "../stored-values.ts";
 
 /** The log-odds of a right answer in a skill: for a student's first answer, or for any. */
 export type Difficulties = (skillId: string, isFirst: boolean) => number;

@@ -12,15 +12,9 @@ import {
   withdrawExternalRoles,
 } from "#slices/identity/api.ts";
 import type { StoredProvider } from "../providers/providers.ts";
+import type { SignedProfile } from "../stored-values.ts";
 import type { SsoTables } from "../tables.ts";
-import {
-  attemptEnded,
-  decisionFor,
-  isAnswered,
-  type OpenAttempt,
-  type SignedProfile,
-  vouchedFor,
-} from "./attempts.ts";
+import { attemptEnded, decisionFor, isAnswered, type OpenAttempt, vouchedFor } from "./attempts.ts";
 import { emailOf, isInDomains, lacksGroups, passesTest, rolesOf } from "./decision.ts";
 
 type Db = Kysely<SsoTables>;

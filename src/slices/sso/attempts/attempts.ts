@@ -15,6 +15,7 @@ import {
   type VerifiedIdentity,
 } from "#slices/identity/api.ts";
 import { findProvider, type StoredProvider } from "../providers/providers.ts";
+import type { SignedProfile } from "../stored-values.ts";
 import { type SignInAttemptsTable, type SsoTables, schedule } from "../tables.ts";
 import { type Decision, decide, emailOf } from "./decision.ts";
 
@@ -71,9 +72,6 @@ export async function decisionFor(db: Db, open: OpenAttempt): Promise<Decision> 
     },
   });
 }
-
-/** With the signer at the time of the check, because an admin could change the settings back afterward. */
-export type SignedProfile = Profile & { readonly signer: string };
 
 export function isAnswered({ profile, failure }: SignInAttemptsTable): boolean {
   return profile !== null || failure !== null;

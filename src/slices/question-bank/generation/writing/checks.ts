@@ -2,7 +2,8 @@
 import { setImmediate } from "node:timers/promises";
 import { plainShortText } from "#base/short-text.ts";
 import { phrasesIn, sharedCount, termsOf } from "#engines/prose/wording.ts";
-import type { Asked, Question } from "./question.ts";
+import type { Asked } from "../../stored-values.ts";
+import type { Question } from "./question.ts";
 
 /** Why a question is dropped before anyone sees it. */
 export const flaws = ["unreadable", "unsupported", "disputed", "guessable", "repeated"] as const;

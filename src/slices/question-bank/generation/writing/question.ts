@@ -2,22 +2,13 @@
 import type { Random } from "#base/random.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
+import type { Asked } from "../../stored-values.ts";
 import type { CourseTerm } from "./facts.ts";
 
 export const gapMark = "[[1]]";
 export const distractorCount = 3;
 /** Three options test as well as four (Rodriguez, 2005). */
 export const distractorsMin = 2;
-
-/** What is needed to recognize a question again. */
-export interface Asked {
-  /** Markdown. A gap text has `gapMark`. */
-  readonly text: string;
-  /** A short text, like the distractors. */
-  readonly key: string;
-  /** The words of the passage that support the key. */
-  readonly quote: string;
-}
 
 export interface Question extends Asked {
   readonly isGap: boolean;

@@ -1,4 +1,5 @@
 /** Asks for a key term by its definition, in the words of the material. Practice and Generate both start here. */
+import { z } from "zod";
 import { plainInlineText } from "#base/plain-text.ts";
 import { markdownToShortText } from "#base/short-text.ts";
 import { capitalized } from "#engines/prose/statements.ts";
@@ -10,15 +11,16 @@ import { distractorCount, distractorsMin, gapMark, type Question, type Writing }
 import type { Vocabulary } from "./vocabulary.ts";
 
 /** A question whose wrong options aren't chosen yet. Plain JSON. */
-export interface TermQuestion {
+export const TermQuestion = z.object({
   /** Markdown. It can have `gapMark`. */
-  readonly text: string;
-  readonly key: string;
+  text: z.string(),
+  key: z.string(),
   /** The most plausible first, each with the key term that it's a form of. */
-  readonly rivals: readonly { readonly term: string; readonly option: string }[];
+  rivals: z.array(z.object({ term: z.string(), option: z.string() })).readonly(),
   /** The same as a gap to type in, with all that is accepted. Null if other words would fit too. */
-  readonly typed: { readonly text: string; readonly answers: readonly string[] } | null;
-}
+  typed: z.object({ text: z.string(), answers: z.array(z.string()).readonly() }).nullable(),
+});
+export type TermQuestion = z.output<typeof TermQuestion>;
 
 /** A question without its source. */
 export type Wording = Pick<Question, "text" | "key" | "distractors" | "isGap" | "otherAnswers">;

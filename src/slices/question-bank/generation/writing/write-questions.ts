@@ -1,12 +1,13 @@
 /** Writes questions with the chat model as long as that works, and makes the rest from the text. */
 import { type ChatModel, ModelFailure } from "#engines/chat/port.ts";
 import { cosine } from "#engines/embedder/port.ts";
+import type { Asked } from "../../stored-values.ts";
 import { askAbout } from "./by-model.ts";
 import { type Flaw, repeatsAmong } from "./checks.ts";
 import { excerptsInTurn } from "./excerpts.ts";
 import { questionsFromText } from "./from-text.ts";
 import { problemsPerCall, sectionsInTurn, writeProblems } from "./problems.ts";
-import type { Asked, Question, Writing } from "./question.ts";
+import type { Question, Writing } from "./question.ts";
 
 export type Outcome =
   | { readonly kind: "question"; readonly question: Question; readonly model: string | null }

@@ -1,0 +1,64 @@
+/** What the slice's JSON columns hold, where the API has no schema for it. */
+import { z } from "zod";
+import { Concern, Grade } from "./grader/task.ts";
+
+/** It names copies, so an answer that is submitted again drops out. */
+export const Sorting = z.object({
+  isDone: z.boolean(),
+  /** What to grade first, the most informative first. */
+  first: z.array(z.string()),
+  /** Answers that say the same. */
+  groups: z.array(z.array(z.string())),
+});
+export type Sorting = z.output<typeof Sorting>;
+
+export const StoredProposal = z.object({
+  grade: Grade.nullable(),
+  runs: z.array(z.number()).readonly(),
+  concerns: z.array(Concern).readonly(),
+  /** The id of the job. */
+  runId: z.string(),
+  basis: z.string(),
+  model: z.string().nullable(),
+  /** The graded answers that it follows, each with the `gradeKey` that it had. */
+  neighbors: z.array(z.object({ answerId: z.string(), gradeKey: z.string() })).readonly(),
+});
+export type StoredProposal = z.output<typeof StoredProposal>;
+
+export const Issue = z.object({
+  /** Without a chat model, the most typical sentence. */
+  title: z.string(),
+  /** What is right instead. Empty without a chat model. */
+  description: z.string(),
+  /** One for each answer with this mistake. */
+  examples: z.array(z.object({ id: z.string(), quote: z.string() })),
+});
+export type Issue = z.output<typeof Issue>;
+
+export const SimilarPair = z.object({
+  ids: z.tuple([z.string(), z.string()]),
+  /** How much of the shorter answer's own text is in the other, from 0 to 1. */
+  share: z.number(),
+  /** The longest ones, as each of the two has them. */
+  passages: z.array(z.object({ one: z.string(), other: z.string() })),
+});
+export type SimilarPair = z.output<typeof SimilarPair>;
+
+export const LinkedPassage = z.object({
+  sourceId: z.string(),
+  place: z.string(),
+  heading: z.string(),
+  text: z.string(),
+});
+export type LinkedPassage = z.output<typeof LinkedPassage>;
+
+export const Reports = z.object({
+  mistakes: z.object({
+    model: z.string().nullable(),
+    /** How many answers were looked at. */
+    covered: z.number(),
+    issues: z.array(Issue.extend({ passages: z.array(LinkedPassage) })),
+  }),
+  similarity: z.object({ pairs: z.array(SimilarPair), total: z.number(), covered: z.number() }),
+});
+export type Reports = z.output<typeof Reports>;

@@ -1,0 +1,13 @@
+/** What the slice's JSON columns hold, where the API has no schema for it. */
+import { z } from "zod";
+import { ItemScore } from "#slices/question-bank/api.ts";
+
+export const KeyScores = z.object({
+  /** Of the saved response. Students must not learn it before they check or submit. */
+  saved: ItemScore.nullable(),
+  /** Of the latest try. */
+  checked: ItemScore.nullable(),
+  /** The fraction of each try. */
+  tries: z.array(z.number().nullable()).readonly(),
+});
+export type KeyScores = z.output<typeof KeyScores>;
