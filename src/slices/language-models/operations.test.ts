@@ -169,7 +169,11 @@ eachCourse(
       const { value: stored } = await school.kernel.store.read(async (database) => {
         const all = (table: string) =>
           tablesOf<Record<string, JsonObject>>(database).selectFrom(table).selectAll().execute();
-        return [await all("language_model_servers"), await all("idempotency_records"), await all("audit_entries")];
+        return [
+          await all("language_model_servers"),
+          await all("idempotency_records"),
+          await all("audit_entries"),
+        ];
       });
       assert.doesNotMatch(JSON.stringify([saved, stored, await admin("getSettings")]), /sk-secret/);
       await admin("setServer", { ...hosted, name: "another" });

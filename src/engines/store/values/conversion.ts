@@ -85,8 +85,8 @@ export async function runConverted<Row>(
     if (problem !== null) throw new AssertionError(`wrong value for ${column.name}: ${problem}`);
   }
   const result = await run(asStored({ ...query, parameters: query.parameters.map(toStored) }));
+  // During a rolling update, a declared column may not exist yet.
   for (const [name, { fromStored }] of results)
-    // During a rolling update, a declared column may not exist yet.
     for (const row of result.rows as Record<string, unknown>[])
       if (row[name] !== null && row[name] !== undefined) row[name] = fromStored(row[name]);
   return result as QueryResult<Row>;

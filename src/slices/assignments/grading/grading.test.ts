@@ -14,7 +14,13 @@ import type { Assignment } from "../schema.ts";
 import { assignmentsSlice } from "../slice.ts";
 import type { SubmissionListLine } from "../submissions/submission-list-schema.ts";
 import type { MySubmission, SubmissionReceipt, SubmittedWork } from "../submissions/submission-schema.ts";
-import type { RegradeRequest, GradeChange, GradingSettings, ProvisionalGrade, Rubric } from "./grading-schema.ts";
+import type {
+  RegradeRequest,
+  GradeChange,
+  GradingSettings,
+  ProvisionalGrade,
+  Rubric,
+} from "./grading-schema.ts";
 
 interface ToGrade {
   readonly work: SubmittedWork;
