@@ -3,7 +3,6 @@
 import type { Database } from "#engines/store/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { contributionPoint } from "#kernel/contributions/point.ts";
-import { hasMigration, migratedSlices } from "#kernel/declare/has-migration.ts";
 
 /** Something that people can choose to copy. People and their work are never copied. */
 export interface CopyChoice {
@@ -14,8 +13,6 @@ export interface CopyChoice {
   readonly needs?: readonly ("groups" | "gradebook" | "images" | "places" | "work_modes" | "items")[];
   /** The kinds of notes that its parts give. The app translates them. */
   readonly notes?: readonly string[];
-  /** For a new choice of an older slice: the migration that it waits for, because older nodes can't read its name. */
-  readonly migration?: string;
 }
 
 /** Declares a choice for copies of courses. */
@@ -31,18 +28,11 @@ export function copyChoicesOf(slices: Contributors): CopyChoice[] {
   return copyChoice.of(slices).sort((one, other) => Number(other.isDefault) - Number(one.isDefault));
 }
 
-/** The names of the choices among `asked`, or of the defaults. During an upgrade, new ones are left out. */
-export async function chosenOf(
-  database: Database,
-  slices: Contributors,
-  asked: readonly string[] | undefined,
-): Promise<string[]> {
-  const chosen: string[] = [];
-  for (const { name, isDefault, migration } of copyChoicesOf(await migratedSlices(database, slices))) {
-    const isReady = migration === undefined || (await hasMigration(database, migration));
-    if (isReady && (asked?.includes(name) ?? isDefault)) chosen.push(name);
-  }
-  return chosen;
+/** The names of the choices among `asked`, or of the defaults. */
+export function chosenOf(slices: Contributors, asked: readonly string[] | undefined): string[] {
+  return copyChoicesOf(slices).flatMap(({ name, isDefault }) =>
+    (asked?.includes(name) ?? isDefault) ? name : [],
+  );
 }
 
 /** Lists what uses a group set, to show before someone removes it. `groupIds` includes removed groups. */

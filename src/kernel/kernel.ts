@@ -67,6 +67,7 @@ import { createKnownCallers, screenBody } from "./run/screening.ts";
 import { tracedStore } from "./run/traced.ts";
 import { Turns } from "./run/turns.ts";
 import { readInstants, timeZoneOf } from "./run/typed-instants.ts";
+import { storeFollowedBy, waitForTables } from "./run/waiting-slices.ts";
 import { createOpenStreams } from "./streams/open-streams.ts";
 import { runStream, type StreamAnswer } from "./streams/run-stream.ts";
 import { migrationsOf } from "./tables.ts";
@@ -187,13 +188,21 @@ export interface Kernel {
 
 /** Updates the schema and returns the kernel. Nothing runs yet. */
 export async function openKernel(given: KernelDependencies): Promise<Kernel> {
-  const dependencies = { ...given, store: storeWithTextKeys(tracedStore(given.store), given.textKeys) };
+  const waiting = waitForTables(given.slices);
+  const followed = storeFollowedBy(tracedStore(given.store), waiting);
+  const dependencies = {
+    ...given,
+    slices: waiting.slices,
+    store: storeWithTextKeys(followed, given.textKeys),
+  };
   const { store, blobs, tokens, limiter, documents, mailer, textIndex, publicUrl, clock, random } =
     dependencies;
-  const registry = createRegistry(dependencies.slices);
+  const registry = createRegistry(given.slices);
   const migrations = migrationsOf(dependencies.slices);
   const isMain = dependencies.mainProcess === undefined;
   if (isMain) await store.migrate(migrations);
+  // Slices wait until a read has seen their tables. A node that is catching up can't read yet, and learns of them later.
+  await store.read(async () => {}).catch(() => undefined);
   const restoredCopy = await watchRestoredCopy(store);
   const { cluster } = store;
   const group = dependencies.group ?? null;

@@ -11,6 +11,7 @@ import { withTextKeys } from "#kernel/encryption/encrypted-texts.ts";
 import type { CallAnswer } from "#kernel/run/call.ts";
 import { answerRead, type PlannedRead, type ReadDependencies } from "#kernel/run/read.ts";
 import { createRegistry } from "#kernel/run/registry.ts";
+import { waitForTables } from "#kernel/run/waiting-slices.ts";
 import { actorOfSession } from "#slices/identity/api.ts";
 import { openStoreToRead, type ReadSource } from "./read-store.ts";
 
@@ -66,6 +67,7 @@ async function open({ source, slicesModule }: Opening): Promise<Answering> {
   await endWithParent();
   const { slices } = (await import(slicesModule)) as { readonly slices: readonly Slice[] };
   const registry = createRegistry(slices);
+  const waiting = waitForTables(slices);
   const reader = await openStoreToRead(source);
   return async ({ read, textKeys }) => {
     const operation = registry.byName(read.operation);
@@ -73,8 +75,13 @@ async function open({ source, slicesModule }: Opening): Promise<Answering> {
       throw new Error(`${read.operation} is not a read of this process's slices`);
     const keys = fixedKeys(textKeys.map(({ id, bytes }) => ({ id, bytes: Uint8Array.from(bytes) })));
     const store: ReadDependencies["store"] = {
-      read: (work, options) => reader.read((database) => work(withTextKeys(database, keys)), options),
+      read: (work, options) =>
+        reader.read((database) => waiting.run(database, () => work(withTextKeys(database, keys))), options),
     };
-    return answerRead({ store, authenticator: { actorOf: actorOfSession }, slices }, operation, read);
+    return answerRead(
+      { store, authenticator: { actorOf: actorOfSession }, slices: waiting.slices },
+      operation,
+      read,
+    );
   };
 }

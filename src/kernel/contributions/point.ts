@@ -2,8 +2,6 @@
  * How slices work together without knowing each other. A contribution point is a typed list: any slice adds to it
  * under `contributes` in its `slice.ts`, and another one reads it.
  */
-import type { Database, Migration } from "#engines/store/port.ts";
-import { migratedSlices } from "../declare/has-migration.ts";
 
 /** One entry for a contribution point. Only that point can read it. */
 export interface Contribution {
@@ -14,17 +12,14 @@ export interface Contribution {
 /** The slices of a school, as far as contribution points need them. */
 export type Contributors = readonly {
   readonly name: string;
-  readonly migrations?: readonly Migration[];
   readonly contributes?: readonly Contribution[];
 }[];
 
 export interface ContributionPoint<Value> {
   /** Declares an entry. It counts once it is in a slice's `contributes`. */
   (value: Value): Contribution;
-  /** All entries, in the order of the slices. */
+  /** All entries, in the order of the slices. Don't keep them: a new slice adds its own when a rolling update ends. */
   of(slices: Contributors): Value[];
-  /** The entries that can use the database. During an upgrade, a new slice has no tables yet and is left out. */
-  ready(database: Database, slices: Contributors): Promise<Value[]>;
 }
 
 /** Declares a contribution point: `export const searchable = contributionPoint<IndexedKind>()`. */
@@ -33,11 +28,7 @@ export function contributionPoint<Value>(): ContributionPoint<Value> {
   const isOwn = (each: Contribution) => each.point === point;
   const of = (slices: Contributors) =>
     slices.flatMap(({ contributes = [] }) => contributes.filter(isOwn)).map(({ value }) => value as Value);
-  const ready = async (database: Database, slices: Contributors) => {
-    const contributors = slices.filter(({ contributes }) => contributes?.some(isOwn));
-    return of(await migratedSlices(database, contributors));
-  };
-  return Object.assign((value: Value) => ({ point, value }), { of, ready });
+  return Object.assign((value: Value) => ({ point, value }), { of });
 }
 
 /** Asks each source and joins the answers. One after the other, because they share a snapshot. */

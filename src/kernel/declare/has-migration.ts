@@ -1,6 +1,6 @@
 /** During an upgrade, new code runs on the old schema until every voter has the new version. */
 import { PostgresAdapter } from "kysely";
-import { appliedMigrations, type Database, type Migration, tablesOf } from "#engines/store/port.ts";
+import { appliedMigrations, type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "./errors.ts";
 import { type Parameter, prepared } from "./prepared.ts";
 
@@ -14,7 +14,7 @@ export function isPostgres(database: Database): boolean {
   return tablesOf(database).getExecutor().adapter instanceof PostgresAdapter;
 }
 
-/** Whether a migration of this version has run. On PostgreSQL, a node runs them all before it starts. */
+/** For a guard, which lives for one release (see CONTRIBUTING.md). On PostgreSQL, a node runs all migrations before it starts. */
 export async function hasMigration(database: Database, name: string): Promise<boolean> {
   const applied = database[appliedMigrations];
   if (applied !== undefined) return applied.has(name);
@@ -24,17 +24,4 @@ export async function hasMigration(database: Database, name: string): Promise<bo
 /** For what needs a migration that hasn't run. It isn't `Unavailable`, because retrying or another node won't help. */
 export function beingUpdated(): Refusal {
   return new Refusal("failed_precondition", "The school is being updated. Try again when that's done.");
-}
-
-/** The slices without those that are new in this version and have no tables yet. For work that affects all slices. */
-export async function migratedSlices<Slice extends { readonly migrations?: readonly Migration[] }>(
-  database: Database,
-  slices: readonly Slice[],
-): Promise<readonly Slice[]> {
-  const migrated: Slice[] = [];
-  for (const slice of slices) {
-    const first = slice.migrations?.[0];
-    if (first === undefined || (await hasMigration(database, first.name))) migrated.push(slice);
-  }
-  return migrated;
 }

@@ -57,8 +57,6 @@ export interface PersonTableSpec<Row> {
   readonly disown?: RowErasure;
   /** For a table in which only some rows are private. Admins get no counts, and only what a section exports. */
   readonly isPartlyPrivate?: true;
-  /** The migration that added this table to an older slice. During that upgrade, the table is left out until it exists. */
-  readonly addedBy?: string;
 }
 
 /** Whether a table's rows, or their number, would tell an admin something private. */

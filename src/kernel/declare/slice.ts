@@ -55,7 +55,7 @@ export interface Slice {
   readonly schedules?: readonly SliceSchedule[];
   readonly nodeSchedules?: readonly NodeSchedule[];
   /** What belongs to courses: how it's copied, deleted and counted with them. */
-  readonly course?: CourseLife;
+  readonly course?: CourseLife | undefined;
   /** What belongs to people: how it's exported and erased. Without tables: `holdsNobody`. */
   readonly person: PersonLife;
   /** The time zone of a course, or of the school for null. Only one slice has this. */

@@ -8,7 +8,6 @@ import { batchesOf } from "#base/batches.ts";
 import type { JsonObject } from "#base/json.ts";
 import type { Database } from "#engines/store/port.ts";
 import { type Contributors, contributionPoint } from "../contributions/point.ts";
-import { migratedSlices } from "./has-migration.ts";
 import type { Operation } from "./operation.ts";
 import type { Slice } from "./slice.ts";
 
@@ -26,8 +25,8 @@ export interface Act {
 export const actsOn = contributionPoint<{ readonly kind: string; readonly acts: readonly Act[] }>();
 
 /** Everything that can be done with a kind of thing. */
-export async function actsOfKind(database: Database, slices: Contributors, kind: string): Promise<Act[]> {
-  return (await actsOn.ready(database, slices)).flatMap((each) => (each.kind === kind ? each.acts : []));
+export function actsOfKind(slices: Contributors, kind: string): Act[] {
+  return actsOn.of(slices).flatMap((each) => (each.kind === kind ? each.acts : []));
 }
 
 export interface ThingName {
@@ -55,10 +54,10 @@ export interface NamedThing extends ThingName {
 /** The names of all things in `ids`, by id. */
 export async function nameThings(
   database: Database,
-  slices: readonly Pick<Slice, "things" | "migrations">[],
+  slices: readonly Pick<Slice, "things">[],
   ids: Iterable<string>,
 ): Promise<ReadonlyMap<string, NamedThing>> {
-  const kinds = (await migratedSlices(database, slices)).flatMap(({ things }) => things ?? []);
+  const kinds = slices.flatMap(({ things }) => things ?? []);
   let unknown = [...new Set(ids)];
   const found = new Map<string, NamedThing>();
   for (const { kind, named } of kinds) {

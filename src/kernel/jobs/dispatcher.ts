@@ -11,7 +11,7 @@ import type { WriteTransaction } from "#engines/store/port.ts";
 import type { Job } from "../declare/job.ts";
 import type { Log } from "../declare/log.ts";
 import { type StepDependencies, takeStep } from "../declare/step.ts";
-import { hasJobQueues, type JobsTable } from "../events/event-log-tables.ts";
+import type { JobsTable } from "../events/event-log-tables.ts";
 import { nextJobs } from "./fair-order.ts";
 import {
   completeJob,
@@ -84,11 +84,8 @@ export function createDispatcher({ store, clock, random, jobs, nodeId, log }: Di
     );
     const taken = abandoned.slice(0, rowsPerClaimMax);
     for (const { id } of taken) await endLease(database, id, { state: "waiting" });
-    const isUpgraded = await hasJobQueues(database);
     const mayRun = (job: Job | undefined) =>
-      job !== undefined &&
-      (job.where === "anyNode" || nodeId === null || seeker.isLeader) &&
-      (job.save === undefined || isUpgraded);
+      job !== undefined && (job.where === "anyNode" || nodeId === null || seeker.isLeader);
     const claims: Claim[] = [];
     for (const { lane, names, free } of lanes) {
       const rows = await nextJobs(database, {
@@ -117,10 +114,8 @@ export function createDispatcher({ store, clock, random, jobs, nodeId, log }: Di
     const { id, attempt } = row;
     const now = clock.now();
     switch (request.kind) {
-      case "renew": {
-        const progress = (await hasJobQueues(database)) ? request.progress : null;
-        return updateJob(database, id, { lease_until: now + leaseMs, ...progress });
-      }
+      case "renew":
+        return updateJob(database, id, { lease_until: now + leaseMs, ...request.progress });
       case "save": {
         const { index, chunk } = request;
         // The answer was lost, and the worker asks again.

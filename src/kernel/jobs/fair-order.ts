@@ -4,7 +4,7 @@
  */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Parameter, prepared } from "../declare/prepared.ts";
-import { type EventLogTables, hasJobQueues, type JobsTable } from "../events/event-log-tables.ts";
+import type { EventLogTables, JobsTable } from "../events/event-log-tables.ts";
 
 export interface FairOrderOptions {
   /** The kinds of jobs to choose from. */
@@ -46,13 +46,6 @@ const oldestIn = prepared<EventLogTables>()(
 /** Up to `limit` jobs that are due, in the order in which they should start. */
 export async function nextJobs(database: Database, options: FairOrderOptions): Promise<JobsTable[]> {
   const { names, running, limit, now } = options;
-  if (!(await hasJobQueues(database)))
-    return dueJobs(database, now)
-      .selectAll()
-      .where("name", "in", names)
-      .orderBy("due_at")
-      .limit(limit)
-      .execute();
   const busy = Map.groupBy(running, (row) => row.queue);
   // Enough queues to fill every free place from an idle one.
   const queues = await nextQueues(database, options, limit + busy.size);

@@ -5,26 +5,23 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { startSpan } from "#engines/telemetry/spans.ts";
 import type { EnqueueOptions, JobType } from "../declare/job.ts";
 import { type Parameter, prepared } from "../declare/prepared.ts";
-import { type EventLogTables, hasJobQueues } from "../events/event-log-tables.ts";
+import type { EventLogTables } from "../events/event-log-tables.ts";
 
 type Values = { id: string; name: string; input: string; dueAt: number; now: number; queue: string };
 
-const inserting = (hasQueues: boolean) =>
-  prepared<EventLogTables>()((db, p: Parameter<Values>) =>
-    db.insertInto("jobs").values({
-      id: p("id"),
-      name: p("name"),
-      input: p("input"),
-      state: "waiting",
-      attempt: 0,
-      due_at: p("dueAt"),
-      fence: 0,
-      created_at: p("now"),
-      ...(hasQueues ? { queue: p("queue") } : {}),
-    }),
-  );
-const insert = inserting(true);
-const insertBeforeUpgrade = inserting(false);
+const insert = prepared<EventLogTables>()((db, p: Parameter<Values>) =>
+  db.insertInto("jobs").values({
+    id: p("id"),
+    name: p("name"),
+    input: p("input"),
+    state: "waiting",
+    attempt: 0,
+    due_at: p("dueAt"),
+    fence: 0,
+    created_at: p("now"),
+    queue: p("queue"),
+  }),
+);
 
 /** Adds a job and returns its id. It starts at `notBefore`, or as soon as its turn comes. */
 export async function enqueueJob<Input extends JsonObject>(
@@ -42,7 +39,7 @@ export async function enqueueJob<Input extends JsonObject>(
   const courseId = job.courseId ?? input.courseId;
   // Enough to tell people apart. Their id would show who did something private.
   const person = job.causedBy === undefined ? "" : ` ${hash("sha1", job.causedBy).slice(0, 4)}`;
-  await ((await hasJobQueues(database)) ? insert : insertBeforeUpgrade)(database, {
+  await insert(database, {
     id,
     name: type.name,
     input: JSON.stringify(input),
@@ -65,7 +62,6 @@ export async function updateWaitingJob<Input extends JsonObject & { readonly cou
   type: JobType<Input>,
   input: Input,
 ): Promise<boolean> {
-  if (!(await hasJobQueues(database))) return false;
   const { numUpdatedRows } = await tablesOf<EventLogTables>(database)
     .updateTable("jobs")
     .set({ input: JSON.stringify(input) })

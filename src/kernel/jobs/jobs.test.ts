@@ -12,7 +12,6 @@ import { eventType } from "../declare/event.ts";
 import { type EnqueueOptions, type Job, type JobRun, jobFor, lanes, NotYet } from "../declare/job.ts";
 import type { Services } from "../declare/services.ts";
 import { readEvents } from "../events/event-log.ts";
-import { jobQueuesMigration } from "../events/event-log-tables.ts";
 import { kernelMigrations } from "../tables.ts";
 import { createDispatcher, retryDelayMs } from "./dispatcher.ts";
 import { findJob, type JobEntry, jobPage, requeueJob, withdrawJob } from "./job-admin.ts";
@@ -59,9 +58,9 @@ function doubling(run: Run = async ({ input }) => ({ doubled: input.number * 2 }
   });
 }
 
-async function setUp(t: TestContext, engine: TestEngine, schema = migrations) {
+async function setUp(t: TestContext, engine: TestEngine) {
   const clock = new ManualClock();
-  const store: Store = await engine.open(t, { clock, migrations: schema });
+  const store: Store = await engine.open(t, { clock, migrations });
   const logged: string[] = [];
   let runners = 0;
   let enqueued = 0;
@@ -313,22 +312,6 @@ eachEngine("lanes and leases", (engine) => {
       assert.equal(runs, expected);
     }
   });
-
-  // PostgreSQL is migrated before new code runs.
-  if (engine.name === "sqlite")
-    test("jobs run on the previous schema, and those that wait survive the upgrade", async (t) => {
-      const previous = migrations.filter((each) => each !== jobQueuesMigration);
-      const { store, clock, runner, enqueue, results } = await setUp(t, engine, previous);
-      await enqueue(1, { courseId: "a" });
-      await enqueue(2, { notBefore: clock.now() + 5_000 });
-      const worker = runner(doubling());
-      await worker.settle();
-      assert.deepEqual(await results(), [2]);
-      await store.migrate(migrations);
-      clock.advance(5_000);
-      await worker.settle();
-      assert.deepEqual(await results(), [2, 4]);
-    });
 });
 
 eachEngine("jobs", (engine) => {

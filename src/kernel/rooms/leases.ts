@@ -6,7 +6,6 @@
 import { dayMs, minuteMs } from "#base/time-units.ts";
 import { type Database, isSnapshot, type Migration, tablesOf } from "#engines/store/port.ts";
 import { fenced } from "../declare/fence.ts";
-import { hasMigration } from "../declare/has-migration.ts";
 import { type Parameter, prepared, preparedForRow } from "../declare/prepared.ts";
 
 export interface RoomTables {
@@ -120,14 +119,12 @@ export async function releaseLease(database: Database, lease: Lease): Promise<vo
 
 /** Makes the owner load the room again. It writes even without an owner, so that it conflicts with a claim. */
 export async function revokeLease(database: Database, roomId: string): Promise<void> {
-  if (!(await hasMigration(database, roomsMigration.name))) return;
   const [last] = await leaseById(database, { roomId });
   await putLease(database, { room_id: roomId, owner: last?.owner ?? null, fence: (last?.fence ?? 0) + 1 });
 }
 
 /** Deletes up to `limit` old idempotency records and leases. Returns how many. */
 export async function trimRooms(database: Database, now: number, limit: number): Promise<number> {
-  if (!(await hasMigration(database, roomsMigration.name))) return 0;
   const records = await tables(database)
     .deleteFrom("room_idempotency_records")
     .where(({ eb, refTuple, selectFrom }) =>

@@ -8,7 +8,6 @@ import { NotLeader, OutcomeUnknown } from "#engines/errors.ts";
 import type { RestoredCopy } from "../access/restored-copy.ts";
 import { type Background, createLeaderWork } from "../cluster/leader-work.ts";
 import type { Leadership } from "../cluster/leadership.ts";
-import { migratedSlices } from "../declare/has-migration.ts";
 import type { Log } from "../declare/log.ts";
 import type { NodeScheduleRun } from "../declare/node-schedule.ts";
 import type { Services } from "../declare/services.ts";
@@ -187,14 +186,10 @@ function oncePerInstant(schedule: Schedule): Schedule {
 
 function scheduled(slice: Slice, dependencies: StepDependencies, services: Services): readonly Schedule[] {
   const steps = stepsOf<never>(dependencies);
-  let hasTables = false;
   return (slice.schedules ?? []).map(({ name, everyMs, run }) => ({
     name,
     everyMs,
-    async run(now) {
-      hasTables ||= (await steps.read((database) => migratedSlices(database, [slice]))).length > 0;
-      return hasTables && run({ now, services, ...steps } as never);
-    },
+    run: (now) => run({ now, services, ...steps } as never),
   }));
 }
 

@@ -248,7 +248,7 @@ async function runHandler(
     if (!(error instanceof Refusal) || !isWritten(error)) throw error;
     events.length = 0;
     if (error instanceof Muted && error.post !== null)
-      for (const take of await mutedPosts.ready(tx.database, dependencies.slices))
+      for (const take of mutedPosts.of(dependencies.slices))
         await take(stepIn<never>(tx.database, stepDependencies), error.post);
     return { outcome: { refusal: asDeclared(operation, error) }, events, who: null, isAudited: true };
   }

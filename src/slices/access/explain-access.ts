@@ -24,10 +24,7 @@ export function explainAccessWith(things: readonly ThingKind[]) {
       const { personId, kind, id } = input;
       const person = await requirePerson(db, personId);
       const thing = present(await findThing(things, db, { kind, id }), "the policy has found it");
-      return explain(
-        { db, slices, now },
-        { person, thing, asked: await actsOf({ db, slices }, kind, { id, personId }) },
-      );
+      return explain({ db, slices, now }, { person, thing, asked: actsOf(slices, kind, { id, personId }) });
     },
   });
 }

@@ -109,12 +109,12 @@ export async function requirePerson(db: Database, personId: string): Promise<Per
 }
 
 /** What can be done with this kind of thing, as questions about one person. */
-export async function actsOf(
-  { db, slices }: Pick<Asking, "db" | "slices">,
+export function actsOf(
+  slices: Asking["slices"],
   kind: string,
   about: { readonly id: string; readonly personId: string },
-): Promise<Asked[]> {
-  return (await actsOfKind(db, slices, kind)).map(({ act, operation, input }) => ({
+): Asked[] {
+  return actsOfKind(slices, kind).map(({ act, operation, input }) => ({
     act,
     operation,
     input: input(about),

@@ -54,7 +54,7 @@ export function listAccessWith(things: readonly ThingKind[]) {
         const asking = await actorOfPerson(db, personId);
         if (person === undefined || asking === null) continue;
         const decided = [];
-        for (const { act, operation: asked, input: about } of await actsOf({ db, slices }, input.kind, {
+        for (const { act, operation: asked, input: about } of actsOf(slices, input.kind, {
           id: input.id,
           personId,
         })) {

@@ -41,7 +41,7 @@ export async function gatherItems(
   const more = { ...stretch, limit: stretch.limit + 1 };
   const found = [
     ...(await eventItems(db, courses, more)),
-    ...(await gather(await calendarDates.ready(db, slices), async ({ about, between }) => {
+    ...(await gather(calendarDates.of(slices), async ({ about, between }) => {
       const things = await between({ database: db, actor, courses, ...more });
       const items = (await onlyAssigned({ database: db, actor }, things)).flatMap((thing) =>
         itemsOf(about, thing, stretch),

@@ -1,7 +1,6 @@
 /** A copy of a course gets its rooms, empty. Messages belong to people, so they are never copied. */
 import { courseLifeFor, coursePartFor, privateBytes } from "#kernel/declare/course-life.ts";
 import { chatFiles } from "./messages/files.ts";
-import { hasMutesAndBlocks } from "./migrations/0002-mutes-and-blocks.ts";
 import { dropSomeOfRoom } from "./rooms/delete-room.ts";
 import { insertRoom, selectRooms } from "./rooms/rooms.ts";
 import type { ChatTables } from "./tables.ts";
@@ -28,8 +27,7 @@ export const chatLife = courseLifeFor<ChatTables>()({
       .limit(1)
       .executeTakeFirst();
     if (room !== undefined) await dropSomeOfRoom(step, room);
-    else if (await hasMutesAndBlocks(step.tx))
-      await step.tx.deleteFrom("chat_muted_students").where("course_id", "=", courseId).execute();
+    else await step.tx.deleteFrom("chat_muted_students").where("course_id", "=", courseId).execute();
     return room !== undefined;
   },
   bytes: async (db, courseIds) => privateBytes(await chatFiles.bytes(db, courseIds)),

@@ -11,7 +11,6 @@ import { isPerson } from "#kernel/declare/policy.ts";
 import { dropMessages } from "./messages/drop-messages.ts";
 import { chatFiles } from "./messages/files.ts";
 import { readMessages } from "./messages/message-store.ts";
-import { mutesAndBlocks } from "./migrations/0002-mutes-and-blocks.ts";
 import { findRoom } from "./rooms/rooms.ts";
 import type { ChatTables } from "./tables.ts";
 
@@ -131,7 +130,6 @@ export const chatPerson = personLifeFor<ChatTables>()({
       theirs: ["person_id"],
       authored: ["muted_by"],
       shown: "Muted in the chat of a course",
-      addedBy: mutesAndBlocks.name,
     },
     // A block only belongs to the person who set it, so that no other export reveals it.
     chat_blocks: {
@@ -140,7 +138,6 @@ export const chatPerson = personLifeFor<ChatTables>()({
       authored: ["blocked_id"],
       shown: "Blocked people",
       isPrivate: true,
-      addedBy: mutesAndBlocks.name,
     },
     // An admin could merge an account into their own. So its direct conversations stay with the other person only.
     chat_direct_members: {

@@ -7,8 +7,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import type { HeldBlobs } from "#kernel/files/held-blobs.ts";
 import { announcementFiles } from "./announcements/announcement-files.ts";
 import { assignedRows } from "./assign/assign-life.ts";
-import { hasAssignTo } from "./assign/tables.ts";
-import { courseImages, hasImages, imageBytes, imageRows } from "./images/course-images.ts";
+import { courseImages, imageBytes, imageRows } from "./images/course-images.ts";
 import { memberImporter } from "./imports/importer.ts";
 import { purgeSections, sectionRows } from "./sections/section-life.ts";
 import type { CoursesTables } from "./tables.ts";
@@ -203,9 +202,9 @@ export const coursesLife = courseLifeFor<CoursesTables>()({
     if (await purgeGroups(tx, courseId)) return true;
     if (await purgeAroundAnnouncements(step, courseId)) return true;
     if (await purgeMemberImports(step, courseId)) return true;
-    if ((await hasImages(tx)) && (await courseImages.drop(step, { course_id: courseId })) > 0) return true;
+    if ((await courseImages.drop(step, { course_id: courseId })) > 0) return true;
     const assigned = ["kept_activities", "assignees", "assigned_activities"] as const;
-    if ((await hasAssignTo(tx)) && (await dropRowsOfCourse(tx, assigned, courseId))) return true;
+    if (await dropRowsOfCourse(tx, assigned, courseId)) return true;
     const tables = [
       "announcements",
       "course_modules",

@@ -3,7 +3,6 @@ import { courseLifeFor } from "#kernel/declare/course-life.ts";
 import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
 import { threadFiles } from "./attachments/attachments.ts";
 import { forumParts } from "./discussions/course-parts.ts";
-import { hasForum } from "./migrations/0003-forum.ts";
 import type { ForumTables } from "./tables.ts";
 
 const rowsAtOnce = 300;
@@ -12,11 +11,8 @@ const threadsAtOnce = 100;
 export const forumLife = courseLifeFor<ForumTables>()({
   parts: forumParts,
   async purge({ tx, blobs }, courseId) {
-    if (await hasForum(tx)) {
-      if (await dropRowsOfCourse(tx, ["forum_votes", "forum_follows", "forum_ballots"], courseId))
-        return true;
-      await tx.deleteFrom("forum_settings").where("course_id", "=", courseId).execute();
-    }
+    if (await dropRowsOfCourse(tx, ["forum_votes", "forum_follows", "forum_ballots"], courseId)) return true;
+    await tx.deleteFrom("forum_settings").where("course_id", "=", courseId).execute();
     if ((await threadFiles.drop({ tx, blobs }, { course_id: courseId })) > 0) return true;
     for (const table of ["thread_revisions", "replies"] as const) {
       const rows = await tx

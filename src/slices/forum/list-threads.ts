@@ -5,7 +5,6 @@ import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/pagin
 import { assignmentIdField, hiddenTaskIds } from "#slices/assignments/api.ts";
 import { closedAmong, courseIdField, coursesOf, loadCourseAccess, teaches } from "#slices/courses/api.ts";
 import { materialIdField } from "#slices/materials/api.ts";
-import { hasForum } from "./migrations/0003-forum.ts";
 import { listsThreads } from "./policy.ts";
 import { threadsOf, viewerIn } from "./threads.ts";
 import { categoryIdField, Thread, ThreadState, ThreadKind } from "./schema.ts";
@@ -84,26 +83,22 @@ export const listThreads = operation({
     if (input.materialId !== undefined) select = select.where("material_id", "=", input.materialId);
     if (input.assignmentId !== undefined) select = select.where("assignment_id", "=", input.assignmentId);
     if (input.state !== undefined) select = select.where("state", "=", input.state);
-    if (await hasForum(db)) {
-      if (input.state === "open") select = select.where("visibility_before_hiding", "is", null);
-      const hidden = await hiddenTaskIds({ database: db, actor, now }, studied);
-      if (hidden.length > 0)
-        select = select
-          .where("id", "not in", hidden)
-          .where((each) =>
-            each.or([
-              each("kind", "is", null),
-              each("assignment_id", "is", null),
-              each("assignment_id", "not in", hidden),
-            ]),
-          );
-      if (input.kind !== undefined)
-        select = select.where("kind", input.kind === "question" ? "is" : "is not", null);
-      if (input.categoryId !== undefined) select = select.where("category_id", "=", input.categoryId);
-      if (input.pinned !== undefined)
-        select = select.where("pinned_at", input.pinned ? "is not" : "is", null);
-    } else if (input.kind === "discussion" || input.categoryId !== undefined || input.pinned)
-      return { items: [], nextCursor: null };
+    if (input.state === "open") select = select.where("visibility_before_hiding", "is", null);
+    const hidden = await hiddenTaskIds({ database: db, actor, now }, studied);
+    if (hidden.length > 0)
+      select = select
+        .where("id", "not in", hidden)
+        .where((each) =>
+          each.or([
+            each("kind", "is", null),
+            each("assignment_id", "is", null),
+            each("assignment_id", "not in", hidden),
+          ]),
+        );
+    if (input.kind !== undefined)
+      select = select.where("kind", input.kind === "question" ? "is" : "is not", null);
+    if (input.categoryId !== undefined) select = select.where("category_id", "=", input.categoryId);
+    if (input.pinned !== undefined) select = select.where("pinned_at", input.pinned ? "is not" : "is", null);
     const page = await (input.order === "recent" ? latestFirst : longestWaitingFirst)(select, input);
     const viewer = await viewerIn(
       db,

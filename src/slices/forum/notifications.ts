@@ -13,7 +13,6 @@ import {
   threadMerged,
   threadReplied,
 } from "./events.ts";
-import { hasForum } from "./migrations/0003-forum.ts";
 import { threadSubject } from "./subjects.ts";
 import type { ForumTables } from "./tables.ts";
 
@@ -115,7 +114,6 @@ function askerOf(threadId: string, askerId: string | null): Occasion["to"] {
 
 /** Who follows the thread of a reply, and whom it responds to. The student who asked a question hears of answers anyway. */
 async function followersOf(database: Database, courseId: string, replyId: string): Promise<string[]> {
-  if (!(await hasForum(database))) return [];
   const db = tablesOf<ForumTables>(database);
   const reply = await db
     .selectFrom("replies")

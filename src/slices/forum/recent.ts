@@ -2,7 +2,6 @@
 
 import type { NewsQuestion, NewThing, UnansweredQuestion } from "#contributions/news.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { hasForum } from "./migrations/0003-forum.ts";
 import type { ForumTables } from "./tables.ts";
 
 /** Answers by others since `since` to the person's questions in these courses, latest first. */
@@ -37,7 +36,7 @@ export async function answersSince({
     .where("replies.kind", "=", "answer")
     .where("replies.author_id", "<>", personId)
     .where("replies.created_at", ">", since)
-    .$if(await hasForum(database), (select) => select.where("replies.hidden_at", "is", null))
+    .where("replies.hidden_at", "is", null)
     .groupBy(["threads.id", "threads.course_id", "threads.title"])
     .orderBy("answeredAt", "desc")
     .limit(limit)
@@ -67,7 +66,7 @@ export async function waitingThreads(
     .select(["id", "course_id as courseId", "title", "waiting_since as waitingSince"])
     .where("course_id", "in", courseIds)
     .where("state_rank", "=", 0)
-    .$if(await hasForum(database), (select) => select.where("visibility_before_hiding", "is", null))
+    .where("visibility_before_hiding", "is", null)
     .where("merged_into", "is", null)
     .orderBy("order_key")
     .orderBy("id")

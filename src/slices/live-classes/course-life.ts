@@ -7,7 +7,6 @@ import { dropClass, dropSomeActivity } from "./class/delete-class.ts";
 import { classFiles } from "./class/files.ts";
 import { classRoom } from "./live/room.ts";
 import { attendanceColumnsIn } from "./roll-call/column.ts";
-import { hasRollCall } from "./roll-call/records.ts";
 import type { LiveClassesTables } from "./tables.ts";
 
 const part = coursePartFor<LiveClassesTables>();
@@ -77,8 +76,7 @@ export const liveClassesLife = courseLifeFor<LiveClassesTables>()({
   async purge(step, courseId) {
     const { tx } = step;
     const row = await selectClasses(tx).where("course_id", "=", courseId).limit(1).executeTakeFirst();
-    if (row === undefined)
-      return (await hasRollCall(tx)) && dropRowsOfCourse(tx, ["attendance_columns"], courseId);
+    if (row === undefined) return dropRowsOfCourse(tx, ["attendance_columns"], courseId);
     if (row.live_since !== null) {
       // First, so that the room can't add rows afterward.
       await tx.updateTable("live_classes").set({ live_since: null }).where("id", "=", row.id).execute();

@@ -3,8 +3,6 @@ import type { Kysely } from "kysely";
 import { personLifeFor, rowErasureFor } from "#kernel/declare/person-life.ts";
 import { dropSomeVotes } from "./class/delete-class.ts";
 import { classRoom } from "./live/room.ts";
-import { rollCall } from "./migrations/0003-roll-call.ts";
-import { hasRollCall } from "./roll-call/records.ts";
 import type { LiveClassesTables } from "./tables.ts";
 
 const erasure = rowErasureFor<LiveClassesTables>();
@@ -57,7 +55,6 @@ async function dropFalseAbsences(
   from: string,
   into: string,
 ): Promise<boolean> {
-  if (!(await hasRollCall(tx))) return false;
   const marks = await tx
     .selectFrom("attendance_marks")
     .selectAll()
@@ -83,7 +80,6 @@ export const liveClassesPerson = personLifeFor<LiveClassesTables>()({
       authored: ["marked_by"],
       shown: "Roll calls",
       leaveOut: ["marked_by"],
-      addedBy: rollCall.name,
     },
     attendance_columns: "nobody",
     live_class_stages: "nobody",

@@ -12,7 +12,7 @@ import { releaseDueAt } from "./contents/release.ts";
 import { captionFiles, currentFiles, pageImages, releaseFiles } from "./material/material-files.ts";
 import { bytesByCourse } from "./material/storage.ts";
 import type { CaptionsTable, MaterialsTables, PageImagesTable } from "./tables.ts";
-import { dropTranscript, hasTranscripts } from "./transcripts/transcripts.ts";
+import { dropTranscript } from "./transcripts/transcripts.ts";
 
 const part = coursePartFor<MaterialsTables>();
 
@@ -223,7 +223,7 @@ export const materialsLife = courseLifeFor<MaterialsTables>()({
       "material_groups",
     ] as const)
       await tx.deleteFrom(table).where("material_id", "=", row.id).execute();
-    if (await hasTranscripts(tx)) await dropTranscript(tx, row.id);
+    await dropTranscript(tx, row.id);
     await tx.deleteFrom("materials").where("id", "=", row.id).execute();
     return true;
   },

@@ -98,7 +98,7 @@ export async function describeCases(
   const courseId = rows[0]?.course_id;
   if (courseId === undefined) return [];
   const contents = new Map(
-    await gather(await moderatedContent.ready(db, slices), async (source) => {
+    await gather(moderatedContent.of(slices), async (source) => {
       const ids = rows.filter(({ kind }) => kind === source.kind).map((row) => row.content_id);
       return ids.length === 0 ? [] : source.load(db, courseId, ids);
     }),

@@ -56,7 +56,7 @@ export async function findContent(
   slices: Contributors,
   { courseId, kind, contentId }: ContentAddress,
 ): Promise<{ readonly source: ModeratedContent; readonly content: Content } | null> {
-  const source = (await moderatedContent.ready(database, slices)).find((each) => each.kind === kind);
+  const source = moderatedContent.of(slices).find((each) => each.kind === kind);
   const content = (await source?.load(database, courseId, [contentId]))?.get(contentId);
   return source === undefined || content === undefined ? null : { source, content };
 }

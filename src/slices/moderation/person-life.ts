@@ -2,7 +2,6 @@
 
 import { personLifeFor, personSectionFor, rowErasureFor } from "#kernel/declare/person-life.ts";
 import { isPerson } from "#kernel/declare/policy.ts";
-import { backlogAuthors } from "./migrations/0002-backlog-authors.ts";
 import { caseTexts, type ModerationTables } from "./tables.ts";
 
 /** Leaves out what was only reported. A direct message has one reader, so its case would say who reported it. */
@@ -81,7 +80,6 @@ export const moderationPerson = personLifeFor<ModerationTables>()({
       key: ["id"],
       theirs: ["author_id"],
       shown: { never: "only a place in a queue" },
-      addedBy: backlogAuthors.name,
     },
     moderation_contacts: { key: ["id"], theirs: ["person_id"], shown: "Courses as support contact" },
   },

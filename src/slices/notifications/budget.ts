@@ -1,8 +1,6 @@
 /** How often Lyceum interrupts one person in a day, by push and by email together. The digest doesn't count. */
 import type { Kysely } from "kysely";
 import { dayMs } from "#base/time-units.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
-import { push } from "./migrations/0002-push.ts";
 import { alertsPerDayMax, mailsPerDayMax, minorPushesPerDayMax } from "./schema.ts";
 import type { NotificationsTables } from "./tables.ts";
 
@@ -28,13 +26,13 @@ export async function budgetOf(
     .where("made_at", ">", now - dayMs)
     .orderBy("made_at", "desc")
     .execute();
-  const recentPushes = db
+  const pushes = await db
     .selectFrom("notification_pushes")
     .select(["made_at", "is_urgent"])
     .where("person_id", "=", personId)
     .where("made_at", ">", now - dayMs)
-    .orderBy("made_at", "desc");
-  const pushes = (await hasMigration(db, push.name)) ? await recentPushes.execute() : [];
+    .orderBy("made_at", "desc")
+    .execute();
   const isLeft = mails.length + pushes.length < alertsPerDayMax;
   const minorPushes = pushes.filter(({ is_urgent }) => is_urgent === 0).length;
   return {

@@ -2,7 +2,6 @@
 import { z } from "zod";
 import { dayMs, minuteMs } from "#base/time-units.ts";
 import { notification } from "#contributions/notifications.ts";
-import type { Database } from "#engines/store/port.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import { draftCourseIds, membersOfCourse } from "#slices/courses/api.ts";
 import { newsOf } from "./kinds.ts";
@@ -18,9 +17,8 @@ const takenPerRun = 100;
 const peoplePerStep = 200;
 
 /** The kinds that due dates trigger. */
-async function remindersOf(database: Database, slices: Contributors) {
-  const all = await notification.ready(database, slices);
-  return all.flatMap(({ kind, when }) => ("dates" in when ? [{ kind, when }] : []));
+function remindersOf(slices: Contributors) {
+  return notification.of(slices).flatMap(({ kind, when }) => ("dates" in when ? [{ kind, when }] : []));
 }
 
 /** Finds due dates within a day, and creates a job for each that has no reminders yet. */
@@ -30,7 +28,7 @@ export const remindOfDueDates = schedule({
   async run({ read, write, now, services }) {
     const window = { from: now, to: now + remindBeforeMs, limit: datesPerRun };
     const dates = await read(async (db) => {
-      const all = await gather(await remindersOf(db, services.slices), ({ when }) => when.dates(db, window));
+      const all = await gather(remindersOf(services.slices), ({ when }) => when.dates(db, window));
       const drafts = await draftCourseIds(
         db,
         all.map(({ courseId }) => courseId),
@@ -75,7 +73,7 @@ export const remindStudents = job({
         membersOfCourse(db, { courseId, roles: ["student"], after: from, limit: peoplePerStep }),
       );
       if (page.personIds.length === 0) break;
-      for (const { kind, when } of await read((db) => remindersOf(db, services.slices))) {
+      for (const { kind, when } of remindersOf(services.slices)) {
         const owing = await read((db) => when.owing(db, { id, courseId, dueAt }, page.personIds));
         const news = newsOf(kind, { courseId, id, oncePer: dueAt });
         told += await tellFromJob(run, news, owing);

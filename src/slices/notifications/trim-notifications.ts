@@ -2,11 +2,9 @@
 
 import { z } from "zod";
 import { dayMs } from "#base/time-units.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { retentionRuleFor } from "#slices/consent/api.ts";
-import { push } from "./migrations/0002-push.ts";
 import { notificationRetentionMs } from "./schema.ts";
 import { job, type NotificationsTables } from "./tables.ts";
 
@@ -64,7 +62,6 @@ async function trimSome({ tx, now }: Step<NotificationsTables>): Promise<boolean
 
 /** They only count toward the budget of one day. */
 async function trimPushes({ tx, now }: Step<NotificationsTables>): Promise<boolean> {
-  if (!(await hasMigration(tx, push.name))) return false;
   const { numDeletedRows } = await tx
     .deleteFrom("notification_pushes")
     .where("id", "in", (each) =>

@@ -30,9 +30,7 @@ export const endLink = operation({
       .selectAll()
       .where("id", "=", input.linkId)
       .executeTakeFirstOrThrow();
-    const required = await gather(await requiredObservers.ready(tx, slices), (ask) =>
-      ask(tx, row.student_id),
-    );
+    const required = await gather(requiredObservers.of(slices), (ask) => ask(tx, row.student_id));
     if (isPerson(actor, row.student_id) && required.includes(row.observer_id))
       throw new Refusal(
         "observer_required",

@@ -2,7 +2,7 @@
 import { type Kysely, sql } from "kysely";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { dropSource } from "./extracts/read-materials.ts";
-import { decisionsIn, hasGuideTables, storeDecision } from "./guide/decisions.ts";
+import { decisionsIn, storeDecision } from "./guide/decisions.ts";
 import type { PracticeTables } from "./tables.ts";
 
 const rowsAtOnce = 200;
@@ -14,9 +14,9 @@ const keys = {
   practice_cards: ["person_id", "card_id"],
   practice_suggestions: ["person_id", "day", "step_id"],
   practice_rules: ["subject_id"],
+  practice_terms: ["id"],
+  practice_reports: ["subject_id", "person_id"],
 } as const;
-
-const guideKeys = { practice_terms: ["id"], practice_reports: ["subject_id", "person_id"] } as const;
 
 const rules = coursePartFor<PracticeTables>()({
   choice: "practice",
@@ -64,7 +64,7 @@ const terms = coursePartFor<PracticeTables>()({
 export const practiceLife = courseLifeFor<PracticeTables>()({
   parts: [rules, terms],
   async purge({ tx }, courseId) {
-    for (const [table, key] of Object.entries({ ...keys, ...((await hasGuideTables(tx)) && guideKeys) }))
+    for (const [table, key] of Object.entries(keys))
       if (await dropSome(tx, courseId, table, key)) return true;
     const source = await tx
       .selectFrom("practice_sources")

@@ -1,6 +1,5 @@
 /** Rounds, flashcards, suggestions and the profile belong to the person. Where both accounts have one, the kept account's stays. */
 import { personLifeFor } from "#kernel/declare/person-life.ts";
-import { studyGuide } from "./migrations/0002-study-guide.ts";
 import type { PracticeTables } from "./tables.ts";
 
 const theirs = ["person_id"] as const;
@@ -15,7 +14,6 @@ export const practicePerson = personLifeFor<PracticeTables>()({
       key: ["course_id", "subject_id", "person_id"],
       theirs,
       shown: "Reported flashcards and questions",
-      addedBy: studyGuide.name,
     },
     practice_rounds: { key: ["course_id", "id"], theirs, shown: "Practice rounds" },
     practice_answers: {

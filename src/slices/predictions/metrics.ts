@@ -1,9 +1,7 @@
 /** The quality and drift of the models, and the state of the deliveries, for a node's `/metrics`. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
 import { deliveryStates } from "./deliveries/list-deliveries.ts";
-import { predictions } from "./migrations/0001-predictions.ts";
 import { modelStatus } from "./registry/model-status.ts";
 import type { PredictionsTables } from "./tables.ts";
 import { trainableModels } from "./trainable-model.ts";
@@ -14,13 +12,12 @@ export async function predictionMetrics(
   database: Database,
   slices: Contributors,
 ): Promise<Record<string, number>> {
-  if (!(await hasMigration(database, predictions.name))) return {};
   const db = tablesOf<PredictionsTables>(database);
   const metrics: Record<string, number> = {};
   const add = (name: string, labels: string, value: number | boolean | null | undefined) => {
     if (value !== null && value !== undefined) metrics[`${name}{${labels}}`] = Number(value);
   };
-  for (const model of await trainableModels.ready(database, slices)) {
+  for (const model of trainableModels.of(slices)) {
     const { quality, drift, comparison } = await modelStatus(db, model);
     const labels = `model="${model.name}"`;
     add("prediction_auc", labels, quality?.auc);

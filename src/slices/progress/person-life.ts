@@ -1,6 +1,6 @@
 /** What progress knows about a person: their visits, and when instructors reached out to them. */
 import { personLifeFor, personSectionFor, rowErasureFor } from "#kernel/declare/person-life.ts";
-import { contactedIn, deleteIntervention, hasInterventions } from "./interventions/interventions.ts";
+import { contactedIn, deleteIntervention } from "./interventions/interventions.ts";
 import type { ProgressTables } from "./tables.ts";
 
 /** Without the topic, which would label the student, and without the other recipients. */
@@ -8,7 +8,6 @@ const contacts = personSectionFor<ProgressTables>()({
   name: "contacts",
   title: "Messages from instructors, and conversations with them",
   async page({ db, personId }, { limit, offset }) {
-    if (!(await hasInterventions(db))) return { rows: [] };
     const rows = await db
       .selectFrom("intervention_students")
       .innerJoin("interventions", "interventions.id", "intervention_id")

@@ -32,7 +32,7 @@ export function workOfPerson({ db, slices }: Sources, question: PersonQuestion) 
 
 /** The work of a class that counts as progress. `of` has a student's figures, one entry for each kind. */
 export async function workOfClass({ db, slices }: Sources, question: ClassQuestion) {
-  const kinds = await gather(await dueWork.ready(db, slices), async ({ progress }) =>
+  const kinds = await gather(dueWork.of(slices), async ({ progress }) =>
     progress === undefined ? [] : [await progress(db, question)],
   );
   return {
@@ -43,14 +43,12 @@ export async function workOfClass({ db, slices }: Sources, question: ClassQuesti
 
 /** Where activities are in the contents of a course, by id. */
 export async function positionsIn({ db, slices }: Sources, courseId: string) {
-  return new Map(
-    await gather(await activityPlaces.ready(db, slices), ({ positions }) => positions(db, courseId)),
-  );
+  return new Map(await gather(activityPlaces.of(slices), ({ positions }) => positions(db, courseId)));
 }
 
 /** What a student has to read in a course, of all kinds. */
 export async function readingOfStudent({ db, slices }: Sources, question: ReaderQuestion) {
-  return gather(await courseReading.ready(db, slices), async ({ about, ofStudent }) =>
+  return gather(courseReading.of(slices), async ({ about, ofStudent }) =>
     (await ofStudent(db, question)).map((reading) => ({
       ...reading,
       kind: about.kind,
@@ -61,9 +59,7 @@ export async function readingOfStudent({ db, slices }: Sources, question: Reader
 
 /** What a class has read. `of` has a student's figures, one entry for each kind. */
 export async function readingOfClass({ db, slices }: Sources, question: Omit<ClassQuestion, "excused">) {
-  const kinds = await gather(await courseReading.ready(db, slices), async ({ ofClass }) => [
-    await ofClass(db, question),
-  ]);
+  const kinds = await gather(courseReading.of(slices), async ({ ofClass }) => [await ofClass(db, question)]);
   return {
     of: (studentId: string): StudentReading[] => kinds.flatMap((students) => students.get(studentId) ?? []),
   };
@@ -72,16 +68,14 @@ export async function readingOfClass({ db, slices }: Sources, question: Omit<Cla
 /** What a student has started to read, latest first. */
 export async function startedReading({ db, slices }: Sources, question: StartedQuestion) {
   if (question.courseIds.length === 0) return [];
-  const all = await gather(await courseReading.ready(db, slices), ({ started }) => started(db, question));
+  const all = await gather(courseReading.of(slices), ({ started }) => started(db, question));
   return all.sort((one, other) => other.openedAt - one.openedAt).slice(0, question.limit);
 }
 
 /** What there is to answer in the courses that someone teaches, longest waiting first. */
 export async function waitingQuestions({ db, slices }: Sources, taught: readonly string[], limit: number) {
   if (taught.length === 0) return [];
-  const all = await gather(await unansweredQuestions.ready(db, slices), (waiting) =>
-    waiting(db, taught, limit),
-  );
+  const all = await gather(unansweredQuestions.of(slices), (waiting) => waiting(db, taught, limit));
   return all.sort((one, other) => one.waitingSince - other.waitingSince).slice(0, limit);
 }
 
@@ -104,7 +98,7 @@ export async function waitingWork(
       limit,
     });
   const all = await gather(questions, async (question) =>
-    gather(await gradedWork.ready(db, slices), async ({ about, waiting, gradingPath }) =>
+    gather(gradedWork.of(slices), async ({ about, waiting, gradingPath }) =>
       ((await waiting?.(db, question)) ?? []).map((work) => ({
         ...work,
         kind: about.kind,
@@ -119,11 +113,9 @@ export async function waitingWork(
 export async function newGrades({ db, slices }: Sources, question: NewGradesQuestion) {
   if (question.courseIds.length === 0) return [];
   const hidden = new Set(
-    await gather(await gradebookFacts.ready(db, slices), ({ hiddenColumns }) =>
-      hiddenColumns(db, question.courseIds),
-    ),
+    await gather(gradebookFacts.of(slices), ({ hiddenColumns }) => hiddenColumns(db, question.courseIds)),
   );
-  const all = await gather(await gradedWork.ready(db, slices), async ({ about, released }) =>
+  const all = await gather(gradedWork.of(slices), async ({ about, released }) =>
     ((await released?.(db, question)) ?? []).map((grade) => ({
       ...grade,
       kind: "grade",
@@ -138,22 +130,20 @@ export async function newGrades({ db, slices }: Sources, question: NewGradesQues
 
 /** Who is excused from what, by `gradeKey`: everyone in the course, or one student. */
 export async function excusedIn({ db, slices }: Sources, courseId: string, studentId?: string) {
-  return new Set(
-    await gather(await gradebookFacts.ready(db, slices), ({ excused }) => excused(db, courseId, studentId)),
-  );
+  return new Set(await gather(gradebookFacts.of(slices), ({ excused }) => excused(db, courseId, studentId)));
 }
 
 /** Each student's total and grades. */
 export async function totalsOf({ db, slices }: Sources, question: Omit<TotalsQuestion, "slices">) {
   return new Map(
-    await gather(await gradebookFacts.ready(db, slices), ({ totals }) => totals(db, { ...question, slices })),
+    await gather(gradebookFacts.of(slices), ({ totals }) => totals(db, { ...question, slices })),
   );
 }
 
 /** What someone with these courses can join right now. */
 export async function liveThings({ db, slices }: Sources, actor: Actor, courses: readonly AttendedCourse[]) {
   if (courses.length === 0) return [];
-  return gather(await liveNow.ready(db, slices), async ({ about, inCourses }) =>
+  return gather(liveNow.of(slices), async ({ about, inCourses }) =>
     (await onlyAssigned({ database: db, actor }, await inCourses(db, courses))).map((thing) => ({
       ...thing,
       path: about.path(thing),
@@ -164,7 +154,7 @@ export async function liveThings({ db, slices }: Sources, actor: Actor, courses:
 /** Everything else that is new for a student. */
 export async function newThings(slices: Contributors, question: NewsQuestion) {
   if (question.courses.length === 0) return [];
-  return gather(await news.ready(question.database, slices), async ({ kind, about, since }) =>
+  return gather(news.of(slices), async ({ kind, about, since }) =>
     (await onlyAssigned(question, await since(question))).map((thing) => ({
       ...thing,
       kind,

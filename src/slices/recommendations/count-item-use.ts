@@ -63,7 +63,7 @@ async function countInCourse(
   if (students.length < peopleMin) return counter.result();
   for (const some of batchesOf(students, peopleAtOnce.inCourse)) {
     const uses = await read(async (db) =>
-      gather(await studyItems.ready(db, services.slices), (source) => source.uses(db, courseId, some)),
+      gather(studyItems.of(services.slices), (source) => source.uses(db, courseId, some)),
     );
     uses.sort((one, other) => one.at - other.at);
     for (const own of Map.groupBy(uses, ({ studentId }) => studentId).values())

@@ -32,11 +32,9 @@ export async function itemsOfStudent(
     ...headings.flatMap((heading) => heading.modules),
   ];
   const placed = new Map(
-    await gather(await activityPlaces.ready(database, slices), ({ positions }) =>
-      positions(database, courseId),
-    ),
+    await gather(activityPlaces.of(slices), ({ positions }) => positions(database, courseId)),
   );
-  const items = await gather(await studyItems.ready(database, slices), async ({ about, inCourse, uses }) => {
+  const items = await gather(studyItems.of(slices), async ({ about, inCourse, uses }) => {
     const all = await inCourse(database, courseId, now);
     if (all.length === 0) return [];
     const seen = await about.seenBy(

@@ -1,7 +1,6 @@
 /** A person's reviews are erased with them. The reviews of their work, and its copies, follow their submission. */
 import { tablesOf } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
 import { personLifeFor, personSectionFor } from "#kernel/declare/person-life.ts";
 import { isPerson } from "#kernel/declare/policy.ts";
 import type { Step } from "#kernel/declare/step.ts";
@@ -10,7 +9,6 @@ import { loadSubmitters, placeOfAttempt, submissionDeleted } from "#slices/assig
 import { coursesTakenBy } from "#slices/courses/api.ts";
 import { checkAt } from "./allocation/checks.ts";
 import { reviewFiles } from "./files/files.ts";
-import { createReviews } from "./migrations/0001-reviews.ts";
 import { emptiedReview, levelsOf, notesOf, receivedReviews, selectReviews } from "./review/reviews.ts";
 import { isRunning, roundsWith } from "./rounds/rounds.ts";
 import type { ReviewsTables } from "./tables.ts";
@@ -58,9 +56,8 @@ export const followSubmissions: Subscriber = {
   where: "once",
   name: "reviews.followSubmissions",
   events: [submissionDeleted],
-  async take({ database, event, inStep }) {
-    if (await hasMigration(database, createReviews.name))
-      await inStep<ReviewsTables>((step) => moveOrDelete(step, String(event.data.submissionId)));
+  async take({ event, inStep }) {
+    await inStep<ReviewsTables>((step) => moveOrDelete(step, String(event.data.submissionId)));
   },
 };
 

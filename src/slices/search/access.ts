@@ -37,7 +37,7 @@ export async function readableOf(
   sources: readonly Source[],
 ): Promise<Readable> {
   const readable = new Map<string, Map<string, ReadableSource>>();
-  for (const { kind, readable: decide } of await searchable.ready(database, slices)) {
+  for (const { kind, readable: decide } of searchable.of(slices)) {
     const ids = [...new Set(sources.filter((each) => each.kind === kind).map(({ sourceId }) => sourceId))];
     const found: [string, ReadableSource][] = [];
     for (const batch of batchesOf(ids, idsAtOnce))

@@ -64,7 +64,7 @@ async function indexAll({
   readonly log: Log;
   readonly courseId?: string;
 }): Promise<void> {
-  for (const kind of await read((database) => searchable.ready(database, slices))) {
+  for (const kind of searchable.of(slices)) {
     let after: string | undefined = "";
     while (after !== undefined) {
       const range = { after, limit: chunkMax, courseId };

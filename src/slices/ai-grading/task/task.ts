@@ -34,7 +34,7 @@ export interface Task {
 
 /** The task from the slice that has it. Refuses if none does. */
 export async function ownerOf(db: Db, slices: Contributors, address: TaskAddress): Promise<GradableTask> {
-  for (const { gradableTask } of await gradedWork.ready(db, slices)) {
+  for (const { gradableTask } of gradedWork.of(slices)) {
     const task = await gradableTask?.(db, address);
     if (task) return task;
   }

@@ -6,7 +6,6 @@ import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { ownStorageRefusals } from "#kernel/attachments/own-storage.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
 import type { HeldBlobs } from "#kernel/files/held-blobs.ts";
 import { keepGroupWork } from "#slices/courses/api.ts";
@@ -14,7 +13,6 @@ import { type AssignmentDates, isLate, windowAt } from "../deadlines/dates.ts";
 import { type Deadline, loadDeadline } from "../deadlines/extensions.ts";
 import { submissionReceived } from "../events.ts";
 import { pseudonymKeyOf } from "../grading/pseudonyms.ts";
-import { queuedAttempts } from "../migrations/0007-queued-attempts.ts";
 import { type Sign, writeReceipt } from "../receipts/receipt.ts";
 import type {
   AssignmentExtensionsTable,
@@ -150,10 +148,8 @@ export async function takeAttempt(
   const [first, ...further] = files;
   const step = { tx, blobs };
   const ofAttempt = { submission_id: submissionId, attempt };
-  // During an upgrade, the work matters more than this note about it.
-  const hasQueuedAt = queuedAt !== undefined && (await hasMigration(tx, queuedAttempts.name));
   await attemptRows.insert(step, {
-    ...(hasQueuedAt && { queued_at: Math.min(queuedAt, now) }),
+    ...(queuedAt !== undefined && { queued_at: Math.min(queuedAt, now) }),
     ...ofAttempt,
     ...fileColumnsOf(first ?? noFile),
     received_at: now,

@@ -5,7 +5,6 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Audience, mutedMessage } from "#kernel/access/posting.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { roleOf, rolesIn, staffRoles } from "#slices/courses/api.ts";
-import { hasMutesAndBlocks } from "../migrations/0002-mutes-and-blocks.ts";
 import type { DirectMessages } from "../schema.ts";
 import type { ChatRoomsTable, ChatTables } from "../tables.ts";
 import { partnersIn } from "./members.ts";
@@ -41,7 +40,6 @@ export async function canWriteDirectly(
 
 /** Whether the first person has blocked the second. */
 export async function hasBlocked(database: Database, personId: string, otherId: string): Promise<boolean> {
-  if (!(await hasMutesAndBlocks(database))) return false;
   const row = await tablesOf<ChatTables>(database)
     .selectFrom("chat_blocks")
     .select("id")
@@ -57,7 +55,6 @@ export async function mutedAmong(
   courseId: string,
   personIds: readonly string[],
 ): Promise<string[]> {
-  if (!(await hasMutesAndBlocks(database))) return [];
   const rows = await tablesOf<ChatTables>(database)
     .selectFrom("chat_muted_students")
     .select("person_id")

@@ -5,8 +5,6 @@
 import { hourMs } from "#base/time-units.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { databaseNow } from "#engines/store/postgres/clock.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
-import { cluster0002 } from "../migrations/0002-nodes.ts";
 import type { ClusterTables } from "../tables.ts";
 import { NodeReport } from "./schema.ts";
 
@@ -43,7 +41,6 @@ export async function trimHeartbeats(database: Database): Promise<void> {
 
 /** The nodes that are running or crashed recently, by name. */
 export async function knownNodes(database: Database): Promise<KnownNode[]> {
-  if (!(await hasMigration(database, cluster0002.name))) return [];
   // Only nodes on PostgreSQL have rows here, and only PostgreSQL has a clock to ask.
   const any = await tables(database).selectFrom("cluster_nodes").select("seen_at").limit(1).execute();
   if (any.length === 0) return [];

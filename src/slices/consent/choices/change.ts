@@ -2,10 +2,9 @@
 import { present } from "#base/assert.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { beingUpdated } from "#kernel/declare/has-migration.ts";
 import { isMinor } from "../guardians/guardians.ts";
 import { type ChoiceSource, PurposeName } from "../schema.ts";
-import { consentTablesOf, hasConsentTables } from "../tables.ts";
+import { consentTablesOf } from "../tables.ts";
 import { type Consent, consentOf } from "./decide.ts";
 import { type AnyStep, consentPurpose, type Purpose } from "./purpose.ts";
 
@@ -31,7 +30,6 @@ export function changeOwnConsent(step: ConsentStep, purpose: Purpose, personId: 
 export async function changeConsent(step: ConsentStep, purpose: Purpose, choice: NewChoice): Promise<void> {
   const { tx } = step;
   const { personId, isGiven, source } = choice;
-  if (!(await hasConsentTables(tx))) throw beingUpdated();
   const current = await consentOf(tx, purpose, personId);
   if (current.basis === "choice" && current.isGiven === isGiven) return;
   if (isGiven && source === "self" && (await isMinor(tx, personId)))

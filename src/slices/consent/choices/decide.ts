@@ -1,7 +1,7 @@
 /** Decides whether a person's data may be used for a purpose. Every use asks here, and so does the privacy page. */
 import type { Database } from "#engines/store/port.ts";
 import type { ChoiceSource, ConsentBasis } from "../schema.ts";
-import { consentTablesOf, hasConsentTables } from "../tables.ts";
+import { consentTablesOf } from "../tables.ts";
 import type { Purpose } from "./purpose.ts";
 
 interface Choice {
@@ -62,9 +62,7 @@ export async function loadConsent(
   personIds?: readonly string[],
 ): Promise<{ readonly of: (personId: string) => Consent; readonly chosenIds: readonly string[] }> {
   const among = personIds !== undefined && personIds.length <= idsPerQuery ? personIds : null;
-  const { choices, minors, isGivenByDefault } = (await hasConsentTables(database))
-    ? await readFacts(database, purpose, among)
-    : { choices: new Map<string, Choice>(), minors: new Set(), isGivenByDefault: purpose.mode === "opt_out" };
+  const { choices, minors, isGivenByDefault } = await readFacts(database, purpose, among);
   const onlyId = among?.length === 1 ? (among[0] ?? null) : null;
   // A new choice deletes the earlier one. If an older node or a merge has added one since, a refusal wins.
   for (const { personId, isGiven, at } of (await purpose.earlier?.read(database, onlyId)) ?? [])

@@ -10,7 +10,7 @@ import { systemOnly } from "#kernel/declare/policy.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import { peopleByIds, schoolDay } from "#slices/identity/api.ts";
 import { DisclosureKind, disclosedAtOnceMax, personIdField } from "../schema.ts";
-import { consentTablesOf, hasConsentTables, operation } from "../tables.ts";
+import { consentTablesOf, operation } from "../tables.ts";
 
 export interface Disclosure {
   readonly kind: DisclosureKind;
@@ -48,7 +48,7 @@ export async function logDisclosure({ tx, now }: LogStep, disclosure: Disclosure
 
 /** Null if there is nothing to write. */
 async function findUnlogged(database: Database, disclosure: Disclosure, now: number) {
-  if (disclosure.personIds.length === 0 || !(await hasConsentTables(database))) return null;
+  if (disclosure.personIds.length === 0) return null;
   const day = await schoolDay(database, now);
   const { kind, recipient, recipientId, key = day.slice(0, 7) } = disclosure;
   const id = createHash("sha256")

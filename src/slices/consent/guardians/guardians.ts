@@ -1,6 +1,6 @@
 /** Who is a minor, and who decides for them. */
 import type { Database } from "#engines/store/port.ts";
-import { consentTablesOf, hasConsentTables, type MinorsTable } from "../tables.ts";
+import { consentTablesOf, type MinorsTable } from "../tables.ts";
 
 export function findMinor(database: Database, personId: string): Promise<MinorsTable | undefined> {
   return consentTablesOf(database)
@@ -16,7 +16,6 @@ export async function isMinor(database: Database, personId: string): Promise<boo
 
 /** Empty for adults. */
 export async function guardianIdsOf(database: Database, studentId: string): Promise<string[]> {
-  if (!(await hasConsentTables(database))) return [];
   const rows = await consentTablesOf(database)
     .selectFrom("guardians")
     .select("guardian_id")

@@ -19,7 +19,7 @@ export const applyRetention = schedule({
     // Someone may have restored this copy to get deleted records back.
     if (restoredCopy.closedSince() !== null) return false;
     let hasMore = false;
-    for (const rule of await read((db) => retentionRules.ready(db, slices))) {
+    for (const rule of retentionRules.of(slices)) {
       if ((await read((db) => findExpired(db, rule, now))).length === 0) continue;
       hasMore = true;
       await write(async (step) => {

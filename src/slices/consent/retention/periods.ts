@@ -55,7 +55,7 @@ export async function planPeriod(
   { slices, now }: { readonly slices: Contributors; readonly now: number },
   wanted: { readonly kind: string; readonly days: number | null },
 ) {
-  const rule = (await retentionRules.ready(db, slices)).find(({ kind }) => kind === wanted.kind);
+  const rule = retentionRules.of(slices).find(({ kind }) => kind === wanted.kind);
   if (rule === undefined) throw invalidField("kind", "There is no such kind of record.");
   const days = wanted.days ?? rule.daysMax;
   const longest = rule.daysMax ?? daysMax;

@@ -29,7 +29,7 @@ export const listRetentionPeriods = operation({
   output: z.object({ periods: z.array(RetentionPeriod) }),
   policy: seesPrivacy,
   handle: async ({ db, slices, now }) => ({
-    periods: await gather(await retentionRules.ready(db, slices), async (rule) => [
+    periods: await gather(retentionRules.of(slices), async (rule) => [
       { kind: rule.kind, daysMin: rule.daysMin, daysMax: rule.daysMax, ...(await periodOf(db, rule, now)) },
     ]),
   }),

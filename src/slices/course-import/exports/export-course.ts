@@ -24,9 +24,9 @@ export const exportCourse = operation({
   refusals: { export_too_large: "failed_precondition" },
   async handle({ input: { courseId }, db, slices, now }) {
     const positions = new Map(
-      await gather(await activityPlaces.ready(db, slices), ({ positions }) => positions(db, courseId)),
+      await gather(activityPlaces.of(slices), ({ positions }) => positions(db, courseId)),
     );
-    const items = await gather(await portableContent.ready(db, slices), async ({ kind, list }) =>
+    const items = await gather(portableContent.of(slices), async ({ kind, list }) =>
       ((await list?.(db as never, courseId)) ?? []).map((item): ExportedItem => {
         const position = positions.get(item.id);
         return {

@@ -20,8 +20,8 @@ import { type Context, type ReceivedItem, type ReceivedPackage, receivePackage }
 const savedLengthMax = 256 * 1024;
 
 export async function previewCourse(context: Context): Promise<readonly string[]> {
-  const { row, read, write, save, slices } = context;
-  const available = await read((db) => portableContent.ready(db, slices));
+  const { row, write, save, slices } = context;
+  const available = portableContent.of(slices);
   const kinds = new Map<string, PortableKind>(available.map((each) => [each.kind, each]));
   const received = await receivePackage(context, available);
   const { items } = received;

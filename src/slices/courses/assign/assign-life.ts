@@ -5,13 +5,11 @@ import { coursePartFor } from "#kernel/declare/course-life.ts";
 import type { CoursesTables } from "../tables.ts";
 import { assignToOf, insertAssignTo } from "./save-assign-to.ts";
 import { assigneesMax } from "./schema.ts";
-import { hasAssignTo } from "./tables.ts";
 
 export const assignedRows = coursePartFor<CoursesTables>()({
   choice: "sections",
   rowsEach: 1 + assigneesMax,
   async read({ db, courseId }) {
-    if (!(await hasAssignTo(db))) return [];
     const rows = await db
       .selectFrom("assigned_activities")
       .selectAll()

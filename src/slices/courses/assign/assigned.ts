@@ -5,7 +5,7 @@ import { membersBySet } from "../groups/groups-of-people.ts";
 import { sectionIdsByPerson } from "../sections/sections-of-people.ts";
 import type { CoursesTables } from "../tables.ts";
 import { decideDates, noDates } from "./dates.ts";
-import { type AssigneesTable, hasAssignTo, type KeptActivity } from "./tables.ts";
+import type { AssigneesTable, KeptActivity } from "./tables.ts";
 
 /** Represents all students that no assignee covers. */
 export const everyoneElse = "";
@@ -96,7 +96,7 @@ async function loadActivities(
   database: Database,
   courseIds: readonly string[],
 ): Promise<Map<string, Activity>> {
-  if (courseIds.length === 0 || !(await hasAssignTo(database))) return new Map();
+  if (courseIds.length === 0) return new Map();
   const db = tablesOf<CoursesTables>(database);
   const ids = [...new Set(courseIds)].sort();
   const rows = await db.selectFrom("assigned_activities").selectAll().where("course_id", "in", ids).execute();

@@ -8,7 +8,7 @@ import { teaches } from "../access/course-access.ts";
 import { loadAccessByCourse } from "../access/load-course-access.ts";
 import { studentIdsOf } from "../members/students.ts";
 import { loadAssigned } from "./assigned.ts";
-import { type AssignTables, hasAssignTo } from "./tables.ts";
+import type { AssignTables } from "./tables.ts";
 
 type Reader = Omit<Viewing, "now">;
 
@@ -58,7 +58,6 @@ export async function assignedDeadlines(
   column: "due_at" | "closes_at",
   { from, to }: { readonly from: number; readonly to: number },
 ): Promise<DueDate[]> {
-  if (!(await hasAssignTo(database))) return [];
   return tablesOf<AssignTables>(database)
     .selectFrom("assignees")
     .select(({ ref }) => ["activity_id as id", "course_id as courseId", ref(column).$notNull().as("dueAt")])

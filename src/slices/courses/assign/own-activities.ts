@@ -4,11 +4,10 @@ import type { InCourse } from "../access/decide-in-course.ts";
 import { loadIsOwn } from "./checks.ts";
 import { assignToOf } from "./save-assign-to.ts";
 import type { AssignTo } from "./schema.ts";
-import { type AssignTables, hasAssignTo } from "./tables.ts";
+import type { AssignTables } from "./tables.ts";
 
 /** The activities that are only for the assistant's sections and students. */
 export async function ownActivityIds(database: Database, found: InCourse): Promise<string[]> {
-  if (!(await hasAssignTo(database))) return [];
   const isOwn = await loadIsOwn(database, found);
   const assignees = await tablesOf<AssignTables>(database)
     .selectFrom("assignees")

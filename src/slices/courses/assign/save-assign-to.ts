@@ -5,13 +5,12 @@ import { gradeKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
-import { beingUpdated } from "#kernel/declare/has-migration.ts";
 import { studentIdsOf } from "../members/students.ts";
 import { datesOfAssignee, loadAssigned } from "./assigned.ts";
 import { requireAssignees, requireDates } from "./checks.ts";
 import { type AssignStep, loadProgress } from "./keep-work.ts";
 import type { AssignTo } from "./schema.ts";
-import { type AssignTables, hasAssignTo } from "./tables.ts";
+import type { AssignTables } from "./tables.ts";
 
 type Command = AssignStep & { readonly actor: Actor };
 
@@ -28,7 +27,6 @@ const isEveryone = ({ everyoneElse, assignees }: AssignTo) => everyoneElse && as
 
 /** Who an activity is for, as it was saved. */
 export async function assignToOf(database: Database, courseId: string, id: string): Promise<AssignTo> {
-  if (!(await hasAssignTo(database))) return everyone;
   const db = tablesOf<AssignTables>(database);
   const activity = await db
     .selectFrom("assigned_activities")
@@ -61,7 +59,6 @@ export async function saveAssignTo(
   const { courseId, id } = activity;
   const saved = await assignToOf(tx, courseId, id);
   if (isEveryone(saved) && isEveryone(given ?? saved)) return false;
-  if (!(await hasAssignTo(tx))) throw beingUpdated();
   const wanted = given === undefined ? saved : await requireAssignees(command, courseId, given, saved);
   await requireDates(tx, courseId, activity.dates ?? {}, wanted);
   const before = await loadAssigned(tx, [courseId]);
@@ -89,7 +86,6 @@ export async function splitByTime(
   given: AssignTo = everyone,
 ): Promise<{ readonly at: number | null; readonly assignTo: AssignTo }[]> {
   if (isEveryone(given)) return [{ at: null, assignTo: given }];
-  if (!(await hasAssignTo(command.tx))) throw beingUpdated();
   if (given.everyoneElse)
     throw invalidField("assignTo", "Choose either everyone, or some sections and students.");
   await requireAssignees(command, courseId, given, everyone);
@@ -132,7 +128,6 @@ export async function insertAssignTo(
 
 /** Call it when you delete an activity. */
 export async function dropAssignTo(tx: Database, id: string): Promise<void> {
-  if (!(await hasAssignTo(tx))) return;
   const db = tablesOf<AssignTables>(tx);
   await db.deleteFrom("assignees").where("activity_id", "=", id).execute();
   await db.deleteFrom("assigned_activities").where("id", "=", id).execute();
@@ -140,7 +135,6 @@ export async function dropAssignTo(tx: Database, id: string): Promise<void> {
 
 /** Moves the closing dates of all assignees. */
 export async function postponeClosing(tx: Database, id: string, addedMs: number): Promise<void> {
-  if (!(await hasAssignTo(tx))) return;
   await tablesOf<AssignTables>(tx)
     .updateTable("assignees")
     .set((each) => ({ closes_at: each("closes_at", "+", addedMs) }))

@@ -79,7 +79,7 @@ export const copyCourse = operation({
       course_id: course.id,
       asked_by: by,
       asked_at: now,
-      choices: JSON.stringify(await chosenOf(tx, slices, input.choices)),
+      choices: JSON.stringify(chosenOf(slices, input.choices)),
       shift_days: input.keepWeekdays ? wholeWeeks(input.shiftDays) : input.shiftDays,
       state: "waiting",
       done: 0,

@@ -3,7 +3,6 @@
 import { copyChoice, partsCopiedBy } from "#contributions/course-setup.ts";
 import type { Database } from "#engines/store/port.ts";
 import type { CopyNote, CourseDate, CoursePart } from "#kernel/declare/course-life.ts";
-import { migratedSlices } from "#kernel/declare/has-migration.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 
 /** One part of one slice, with the rows to copy. */
@@ -25,7 +24,7 @@ export async function planCopy(
     copyChoice.of(source.slices).filter(({ name }) => source.choices.includes(name)),
   );
   const planned: PlannedPart[] = [];
-  for (const { course } of await migratedSlices(db, source.slices))
+  for (const { course } of source.slices)
     for (const part of course?.parts ?? [])
       if (wanted.includes(part.choice))
         planned.push({ part, rows: await part.read({ db: db as never, courseId: source.courseId }) });

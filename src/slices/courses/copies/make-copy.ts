@@ -4,7 +4,6 @@ import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { batchesOf } from "#base/batches.ts";
 import { type CopyStep, copiedRowsPerStepMax } from "#kernel/declare/course-life.ts";
-import { migratedSlices } from "#kernel/declare/has-migration.ts";
 import { type JobRun, jobFor, lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { withTimeZone } from "../course/courses.ts";
@@ -95,8 +94,7 @@ async function copyOnce(run: Run, copy: CourseCopiesTable): Promise<number> {
 async function clearStaged(run: Run, copy: CourseCopiesTable): Promise<void> {
   // The number of the attempt can't tell: interrupted ones don't count.
   if (copy.state === "waiting") return;
-  const slices = await run.read((db) => migratedSlices(db, run.services.slices));
-  for (const { course } of slices.toReversed())
+  for (const { course } of run.services.slices.toReversed())
     while (course !== undefined && (await run.write((step) => course.purge(step as never, copy.course_id))))
       run.signal.throwIfAborted();
 }

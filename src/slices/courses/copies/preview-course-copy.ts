@@ -17,7 +17,7 @@ export const previewCourseCopy = operation({
   policy: copiesCourse,
   async handle({ input, db, slices }) {
     const { courseId, keepWeekdays } = input;
-    const choices = await chosenOf(db, slices, input.choices);
+    const choices = chosenOf(slices, input.choices);
     const shiftDays = keepWeekdays ? wholeWeeks(input.shiftDays) : input.shiftDays;
     const row = await db
       .selectFrom("courses")

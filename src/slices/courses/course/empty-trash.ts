@@ -47,12 +47,12 @@ export const emptyTrash = scheduleFor<CoursesTables>()({
       await write(({ tx }) => tx.deleteFrom("course_copies").where("id", "in", due.old).execute());
     if (due.stuck !== undefined) {
       const { id, course_id } = due.stuck;
-      if (!(await purgeStep({ read, write, services }, course_id)))
+      if (!(await purgeStep({ write, services }, course_id)))
         await write((step) => endCopy(step, id, "The copy wasn't finished within a day."));
       return true;
     }
     if (due.doomed === undefined) return due.old.length > 0;
-    await purgeStep({ read, write, services }, due.doomed.id);
+    await purgeStep({ write, services }, due.doomed.id);
     return true;
   },
 });

@@ -17,7 +17,7 @@ export const listFilledParts = operation({
   }),
   policy: belongsToCourse,
   async handle({ input, db, slices }) {
-    const parts = await gather(await courseParts.ready(db, slices), async (ask) =>
+    const parts = await gather(courseParts.of(slices), async (ask) =>
       Object.entries(await ask(db, input.courseId)).flatMap(([name, isFilled]) => (isFilled ? name : [])),
     );
     return { parts: [...new Set(parts)].sort() };

@@ -2,7 +2,6 @@
  * Permanently deletes a course in small steps, slice by slice. Starts with the last slice, because it refers to earlier
  * ones.
  */
-import { migratedSlices } from "#kernel/declare/has-migration.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import type { Steps } from "#kernel/declare/step.ts";
 import { courseDeleted } from "../events.ts";
@@ -10,15 +9,10 @@ import type { CoursesTables } from "../tables.ts";
 
 /** Does one step. Returns whether there is more to do. The course itself is deleted last. */
 export async function purgeStep(
-  {
-    read,
-    write,
-    services,
-  }: Pick<Steps<CoursesTables>, "read" | "write"> & { readonly services: Pick<Services, "slices"> },
+  { write, services }: Pick<Steps<CoursesTables>, "write"> & { readonly services: Pick<Services, "slices"> },
   courseId: string,
 ): Promise<boolean> {
-  const slices = await read((db) => migratedSlices(db, services.slices));
-  for (const { course } of slices.toReversed()) {
+  for (const { course } of services.slices.toReversed()) {
     if (course === undefined) continue;
     if (await write((step) => course.purge(step as never, courseId))) return true;
   }

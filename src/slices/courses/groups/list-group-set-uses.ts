@@ -33,7 +33,7 @@ export const listGroupSetUses = operation({
       .execute();
     const { id: groupSetId, course_id: courseId } = row;
     const set = { courseId, groupSetId, groupIds: groups.map(({ id }) => id) };
-    const items = await gather(await groupSetUses.ready(db, slices), async ({ kind, using }) =>
+    const items = await gather(groupSetUses.of(slices), async ({ kind, using }) =>
       (await using(db, set)).map(({ id, title }) => ({ kind, id, title })),
     );
     return { items };

@@ -5,8 +5,6 @@
 import type { Kysely } from "kysely";
 import { attachments } from "#kernel/attachments/attachments.ts";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
-import { images } from "../migrations/0010-images.ts";
 import type { CourseImagesTable, CoursesTables } from "../tables.ts";
 
 export const courseImages = attachments<CoursesTables, CourseImagesTable>({
@@ -15,14 +13,10 @@ export const courseImages = attachments<CoursesTables, CourseImagesTable>({
   holder: (row) => `course_images:${row.id}`,
 });
 
-/** False during an upgrade, until the table exists. */
-export const hasImages = (db: Kysely<CoursesTables>) => hasMigration(db, images.name);
-
 /** A copy choice whose texts can have images names "images" in its `needs`, and passes the texts through `relinked`. */
 export const imageRows = coursePartFor<CoursesTables>()({
   choice: "images",
-  read: async ({ db, courseId }) =>
-    (await hasImages(db)) ? courseImages.list(db, { course_id: courseId }) : [],
+  read: async ({ db, courseId }) => courseImages.list(db, { course_id: courseId }),
   idOf: (row) => row.id,
   async write(step, rows) {
     for (const row of rows)
@@ -35,7 +29,6 @@ export async function imageBytes(
   db: Kysely<CoursesTables>,
   courseIds: readonly string[],
 ): Promise<(readonly [string, number])[]> {
-  if (!(await hasImages(db))) return [];
   const sums = await db
     .selectFrom("course_images")
     .select(({ fn }) => ["course_id", fn.sum<number>("bytes").as("total")])

@@ -1,8 +1,6 @@
 /** Deletes someone's enrollments with their account. What they created for others stays, without their name. */
 import { personLifeFor } from "#kernel/declare/person-life.ts";
 import { eraseMemberImportRow } from "../imports/erase-line.ts";
-import { sections } from "../migrations/0013-sections.ts";
-import { assignTo } from "../migrations/0014-assign-to.ts";
 import { exportedSections } from "../sections/section-life.ts";
 import type { CoursesTables } from "../tables.ts";
 import { enrollmentsSection, groupsSection } from "./export-person.ts";
@@ -25,7 +23,6 @@ export const coursesPerson = personLifeFor<CoursesTables>()({
       key: ["section_id", "person_id"],
       theirs: ["person_id"],
       shown: { by: exportedSections.name },
-      addedBy: sections.name,
     },
     assigned_activities: "nobody",
     assignees: {
@@ -33,13 +30,11 @@ export const coursesPerson = personLifeFor<CoursesTables>()({
       theirs: ["assignee_id"],
       unique: [["activity_id", "assignee_id"]],
       shown: "Work assigned by name",
-      addedBy: assignTo.name,
     },
     kept_activities: {
       key: ["id"],
       theirs: ["student_id"],
       shown: "Work kept after changing sections",
-      addedBy: assignTo.name,
     },
     announcements: { key: ["id"], authored: ["posted_by", "updated_by"] },
     announcement_reads: {

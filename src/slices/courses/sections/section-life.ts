@@ -4,16 +4,13 @@ import { coursePartFor } from "#kernel/declare/course-life.ts";
 import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
 import { personSectionFor } from "#kernel/declare/person-life.ts";
 import type { CoursesTables } from "../tables.ts";
-import { hasSectionTables } from "./sections-of-people.ts";
 
 /** A copy has the sections without their people, so that the next roster fills them by name. */
 export const sectionRows = coursePartFor<CoursesTables>()({
   choice: "sections",
   rowsEach: 1,
   read: async ({ db, courseId }) =>
-    (await hasSectionTables(db))
-      ? db.selectFrom("sections").selectAll().where("course_id", "=", courseId).orderBy("id").execute()
-      : [],
+    db.selectFrom("sections").selectAll().where("course_id", "=", courseId).orderBy("id").execute(),
   idOf: (row) => row.id,
   async write({ tx, courseId, newIdOf }, rows) {
     for (const row of rows)
@@ -28,7 +25,6 @@ const peopleAtOnce = 100;
 
 /** Returns whether there is more. */
 export async function purgeSections(tx: Kysely<CoursesTables>, courseId: string): Promise<boolean> {
-  if (!(await hasSectionTables(tx))) return false;
   const some = tx
     .selectFrom("section_members")
     .select("person_id")
@@ -46,7 +42,6 @@ export const exportedSections = personSectionFor<CoursesTables>()({
   name: "sections",
   title: "Sections",
   async page({ db, personId }, { limit, offset }) {
-    if (!(await hasSectionTables(db))) return { rows: [] };
     const rows = await db
       .selectFrom("section_members")
       .innerJoin("sections", "sections.id", "section_members.section_id")

@@ -2,22 +2,16 @@
 
 import { type Expression, expressionBuilder, type SqlBool } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
 import { isLimited } from "../access/course-access.ts";
 import type { InCourse } from "../access/decide-in-course.ts";
-import { sections as migration } from "../migrations/0013-sections.ts";
 import type { CoursesTables } from "../tables.ts";
 import type { SectionName } from "./section-schema.ts";
 
 /** Puts "Lab 2" before "Lab 10". */
 const naturalOrder = new Intl.Collator("en", { numeric: true });
 
-/** False during the upgrade that adds sections. */
-export const hasSectionTables = (database: Database) => hasMigration(database, migration.name);
-
 /** The sections of a course, by name. */
 export async function sectionsOf(database: Database, courseId: string): Promise<SectionName[]> {
-  if (!(await hasSectionTables(database))) return [];
   const rows = await tablesOf<CoursesTables>(database)
     .selectFrom("sections")
     .select(["id as sectionId", "name"])
@@ -33,8 +27,7 @@ export async function sectionIdsByPerson(
   personIds?: readonly string[],
 ): Promise<ReadonlyMap<string, readonly string[]>> {
   const byPerson = new Map<string, string[]>();
-  if (courseIds.length === 0 || personIds?.length === 0 || !(await hasSectionTables(database)))
-    return byPerson;
+  if (courseIds.length === 0 || personIds?.length === 0) return byPerson;
   const all = tablesOf<CoursesTables>(database)
     .selectFrom("section_members")
     .select(["person_id", "section_id"])

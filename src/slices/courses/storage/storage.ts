@@ -4,7 +4,6 @@ import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { CourseBytes } from "#kernel/declare/course-life.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { migratedSlices } from "#kernel/declare/has-migration.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { type CourseStorage, courseBytesDefault } from "../schema.ts";
 import type { CoursesTables } from "../tables.ts";
@@ -30,7 +29,7 @@ export async function bytesOf(
 ): Promise<ReadonlyMap<string, CourseBytes>> {
   const sums = new Map(courseIds.map((id) => [id, { taught: 0, submitted: 0 }]));
   if (courseIds.length === 0) return sums;
-  for (const { course } of await migratedSlices(db, slices))
+  for (const { course } of slices)
     for (const [id, bytes] of (await course?.bytes(db as never, courseIds)) ?? []) {
       const before = sums.get(id) ?? { taught: 0, submitted: 0 };
       sums.set(id, {

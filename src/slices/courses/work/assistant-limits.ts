@@ -29,7 +29,7 @@ async function loadCompared(asking: Asking, courseId: string) {
     isForOtherSections: ownIds?.includes(work.activityId) === false,
   }));
   const settings = new Map<string, Settings>();
-  for (const [at, load] of (await instructorSettings.ready(database, slices)).entries())
+  for (const [at, load] of instructorSettings.of(slices).entries())
     for (const each of await load(asking, courseId, all)) settings.set(`${at} ${each.id}`, each);
   return { work: new Map(all.map((work) => [work.id, work])), settings };
 }

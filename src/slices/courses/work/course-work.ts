@@ -22,7 +22,7 @@ import { notAssignedTo } from "../assign/look-ups.ts";
 type School = { readonly database: Database; readonly slices: Contributors };
 
 async function hiddenIn({ database, slices }: School, courseId: string): Promise<string[]> {
-  return gather(await activityPlaces.ready(database, slices), ({ hidden }) => hidden(database, courseId));
+  return gather(activityPlaces.of(slices), ({ hidden }) => hidden(database, courseId));
 }
 
 /** Tells whether work is published, in no hidden module, and not among `hiddenIds`. */
@@ -48,7 +48,7 @@ export async function dueWorkOf({ database, slices }: School, question: PersonQu
   const { personId, courseIds } = question;
   if (courseIds.length === 0) return [];
   const assigned = await loadAssigned(database, courseIds, [personId]);
-  return gather(await dueWork.ready(database, slices), async ({ about, ofPerson, progress }) =>
+  return gather(dueWork.of(slices), async ({ about, ofPerson, progress }) =>
     (await ofPerson(database, question))
       .filter(({ id }) => assigned.isFor(id, personId))
       .map((work) => ({
@@ -62,7 +62,7 @@ export async function dueWorkOf({ database, slices }: School, question: PersonQu
 
 /** All work in a course, drafts included. */
 export async function workInCourse({ database, slices }: School, courseId: string): Promise<DeclaredWork[]> {
-  return gather(await gradedWork.ready(database, slices), async (source) =>
+  return gather(gradedWork.of(slices), async (source) =>
     (await source.inCourse(database, courseId)).map((work) => ({
       activityId: work.id,
       hasColumn: work.hundredthsMax > 0,

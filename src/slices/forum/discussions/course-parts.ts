@@ -4,7 +4,6 @@ import { copyChoice } from "#contributions/course-setup.ts";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
 import { threadFiles } from "../attachments/attachments.ts";
 import { isNotDeleted } from "../deleting/deleted-threads.ts";
-import { forum, hasForum } from "../migrations/0003-forum.ts";
 import { type Db, newThreadRow } from "../threads.ts";
 import { discuss } from "../thread.ts";
 import type { ForumTables } from "../tables.ts";
@@ -13,7 +12,7 @@ import { settingsRow } from "./settings.ts";
 const choice = "discussions";
 const part = coursePartFor<ForumTables>();
 
-export const discussionsChoice = copyChoice({ name: choice, isDefault: true, migration: forum.name });
+export const discussionsChoice = copyChoice({ name: choice, isDefault: true });
 
 const staffDiscussions = (db: Db, courseId: string) =>
   db
@@ -42,8 +41,7 @@ const settings = part({
 const discussions = part({
   choice,
   isItem: true,
-  read: async ({ db, courseId }) =>
-    (await hasForum(db)) ? staffDiscussions(db, courseId).selectAll().orderBy("id").execute() : [],
+  read: async ({ db, courseId }) => staffDiscussions(db, courseId).selectAll().orderBy("id").execute(),
   idOf: (row) => row.id,
   async write({ tx, courseId, by, now, newIdOf, newIdIfCopied, relinked }, rows) {
     for (const row of rows)
@@ -68,9 +66,7 @@ const discussions = part({
 const files = part({
   choice,
   read: async ({ db, courseId }) =>
-    (await hasForum(db))
-      ? threadFiles.list(db, { thread_id: staffDiscussions(db, courseId).select("id"), reply_id: null })
-      : [],
+    threadFiles.list(db, { thread_id: staffDiscussions(db, courseId).select("id"), reply_id: null }),
   idOf: (row) => row.id,
   async write(step, rows) {
     for (const row of rows)

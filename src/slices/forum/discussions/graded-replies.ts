@@ -5,7 +5,6 @@ import { tablesOf } from "#engines/store/port.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { submitText, type TextSubmitting } from "#slices/assignments/api.ts";
 import { changedBy, type InCourse, studies } from "#slices/courses/api.ts";
-import { hasForum } from "../migrations/0003-forum.ts";
 import { gradedAs } from "../policy.ts";
 import type { Db } from "../threads.ts";
 import { threadSubject } from "../subjects.ts";
@@ -44,7 +43,6 @@ export async function submitReplies(
 
 /** The files of a graded discussion's first post. */
 export const discussionFiles = taskFiles(async (database, { courseId, id }) => {
-  if (!(await hasForum(database))) return [];
   const rows = await tablesOf<ForumTables>(database)
     .selectFrom("threads")
     .innerJoin("thread_attachments", "thread_id", "threads.id")

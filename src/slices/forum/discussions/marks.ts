@@ -1,6 +1,5 @@
 /** Votes and follows: at most one row for each person and post. They are counted when read, so no total can drift. */
 import type { Step } from "#kernel/declare/step.ts";
-import { hasForum } from "../migrations/0003-forum.ts";
 import type { Db } from "../threads.ts";
 import type { MarksTable, ForumTables } from "../tables.ts";
 
@@ -28,7 +27,6 @@ export async function setMark(
 
 /** Whether the person follows the thread. */
 export async function isFollowing(db: Db, mark: Mark): Promise<boolean> {
-  if (!(await hasForum(db))) return false;
   const row = await db
     .selectFrom("forum_follows")
     .select("id")
@@ -49,7 +47,7 @@ export async function loadVotes(
   personId: string,
 ): Promise<(postId: string) => Votes> {
   const rows =
-    posts.length === 0 || !(await hasForum(db))
+    posts.length === 0
       ? []
       : await db
           .selectFrom("forum_votes")
@@ -75,7 +73,6 @@ export async function loadVotes(
 
 /** Deletes votes, follows and ballots of a post that is being deleted. Returns whether there may be more. */
 export async function dropMarks(tx: Db, courseId: string, postId: string): Promise<boolean> {
-  if (!(await hasForum(tx))) return false;
   for (const table of ["forum_votes", "forum_follows", "forum_ballots"] as const) {
     const rows = await tx
       .selectFrom(table)

@@ -1,13 +1,11 @@
 /** What instructors have chosen for the forum of a course. */
 import { invalidField } from "#kernel/declare/errors.ts";
-import { hasForum } from "../migrations/0003-forum.ts";
 import type { Db } from "../threads.ts";
 import type { Category, ForumSettings } from "../schema.ts";
 import type { ForumSettingsTable } from "../tables.ts";
 
 /** Undefined until someone changes a setting. */
 export async function settingsRow(db: Db, courseId: string): Promise<ForumSettingsTable | undefined> {
-  if (!(await hasForum(db))) return undefined;
   return db.selectFrom("forum_settings").selectAll().where("course_id", "=", courseId).executeTakeFirst();
 }
 

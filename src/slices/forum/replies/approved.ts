@@ -3,7 +3,6 @@
 import type { ApprovedAnswer } from "#contributions/approved-answers.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { isNotDeleted } from "../deleting/deleted-threads.ts";
-import { hasForum } from "../migrations/0003-forum.ts";
 import type { ForumTables } from "../tables.ts";
 
 /** The latest, so that one course can't fill the memory. */
@@ -19,9 +18,8 @@ export async function approvedForumAnswers(database: Database, courseId: string)
     .innerJoin("replies", "replies.thread_id", "threads.id")
     .select(["threads.id", "title", "threads.body as question", "asker_id"])
     .select(["replies.body as answer", "author_id", "author_role", "replies.kind", "endorsed_by"])
-    .$if(await hasForum(database), (select) =>
-      select.where("threads.kind", "is", null).where("hidden_at", "is", null),
-    )
+    .where("threads.kind", "is", null)
+    .where("hidden_at", "is", null)
     .where("course_id", "=", courseId)
     .where("visibility", "=", "class")
     .where("assignment_id", "is", null)

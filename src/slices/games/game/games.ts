@@ -2,11 +2,9 @@
 
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { Confirmation } from "#slices/question-bank/api.ts";
 import { gameCreated } from "../events.ts";
-import { confirmedWork } from "../migrations/0002-confirmed-work.ts";
 import { isItem } from "../rules/questions.ts";
 import { codeDigits, type GameSettings, gamesMax } from "../schema.ts";
 import type { FrozenQuestion } from "../stored-values.ts";
@@ -95,7 +93,7 @@ export async function insertGame(
   const { settings, questions } = game;
   const row: GamesTable = {
     ...game,
-    ...((await hasMigration(tx, confirmedWork.name)) && { confirmed_work: JSON.stringify(confirmedIds) }),
+    ...{ confirmed_work: JSON.stringify(confirmedIds) },
     id: newId(),
     pace: settings.pace,
     settings: JSON.stringify(settings),

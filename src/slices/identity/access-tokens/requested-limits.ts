@@ -36,7 +36,7 @@ async function seesCourse(
   slices: readonly Slice[],
   { id, actor, now }: Pick<Context, "actor" | "now"> & { readonly id: string },
 ): Promise<boolean> {
-  const see = (await actsOfKind(database, slices, "course")).find(({ act }) => act === "see");
+  const see = actsOfKind(slices, "course").find(({ act }) => act === "see");
   if (see === undefined) return false;
   const input = see.input({ id, personId: "" });
   return (await decideOperation(see.operation, { actor, input, database, now, slices })).allowed;

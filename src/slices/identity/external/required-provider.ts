@@ -21,7 +21,7 @@ export async function providerRequiredOf(
   person: Pick<Person, "email" | "roles">,
 ): Promise<string | null> {
   if (person.roles.includes("admin")) return null;
-  for (const providerFor of await requiredProvider.ready(tx, slices)) {
+  for (const providerFor of requiredProvider.of(slices)) {
     const name = await providerFor(tx, person.email);
     if (name !== null) return name;
   }

@@ -1,7 +1,6 @@
 import { z } from "zod";
 import type { PrepareContext } from "#kernel/declare/operation.ts";
 import { systemOnly } from "#kernel/declare/policy.ts";
-import { withExistingTables } from "#kernel/person/existing-tables.ts";
 import type { Read } from "#kernel/person/person-rows.ts";
 import { erasePrivateRows, findPrivateRows, privateRowsPerStep } from "#kernel/person/private-rows.ts";
 import { type IdentityTables, operation } from "../tables.ts";
@@ -31,7 +30,6 @@ export async function eraseAllPrivateData(
   { read, services }: Pick<PrepareContext<IdentityTables, unknown>, "read" | "services">,
   personId: string,
 ): Promise<void> {
-  const slices = await read((db) => withExistingTables(db, services.slices));
-  for await (const rows of findPrivateRows(read as Read, slices, personId))
+  for await (const rows of findPrivateRows(read as Read, services.slices, personId))
     await services.command(erasePrivateData, rows);
 }

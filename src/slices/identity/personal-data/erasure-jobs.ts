@@ -2,7 +2,6 @@
 
 import { z } from "zod";
 import { type JobRun, lanes } from "#kernel/declare/job.ts";
-import { withExistingTables } from "#kernel/person/existing-tables.ts";
 import { countPerson, type ErasedShare, erasePerson } from "#kernel/person/person-erasure.ts";
 import type { Read } from "#kernel/person/person-rows.ts";
 import { eraseTraces } from "#kernel/person/person-traces.ts";
@@ -27,7 +26,7 @@ export const countErasureJob = job({
   async run(run) {
     const row = await rowOf(run, "counting");
     if (row?.person_id == null) return {};
-    const shares = await countPerson(await partsOf(run, await gather(run, row)));
+    const shares = await countPerson(partsOf(run, await gather(run, row)));
     await run.write(({ tx }) =>
       tx
         .updateTable("person_erasures")
@@ -75,7 +74,7 @@ export const eraseEverywhereJob = job({
 async function eraseEverywhere(run: Run, row: PersonErasuresTable, knownAs: KnownAs): Promise<void> {
   const { personIds } = knownAs;
   const words = wordsWithin(knownAs);
-  const parts = await partsOf(run, knownAs);
+  const parts = partsOf(run, knownAs);
   for (let round = 1; round <= roundsMax; round++) {
     let found = 0;
     await erasePerson(parts, async (share) => {
@@ -161,8 +160,7 @@ async function gather(run: Run, row: PersonErasuresTable): Promise<KnownAs> {
       .where((each) => each("merged_into", "=", row.person_id).or("id", "=", row.person_id))
       .execute(),
   );
-  const slices = await read((db) => withExistingTables(db, services.slices));
-  return gatherKnownAs({ slices, steps: { read, write } as never, signal }, row, accounts);
+  return gatherKnownAs({ slices: services.slices, steps: { read, write } as never, signal }, row, accounts);
 }
 
 async function gatherForGood(run: Run, row: PersonErasuresTable): Promise<KnownAs> {
@@ -177,9 +175,9 @@ async function gatherForGood(run: Run, row: PersonErasuresTable): Promise<KnownA
   return knownAs;
 }
 
-async function partsOf({ services, read, write, signal }: Run, knownAs: KnownAs) {
+function partsOf({ services, read, write, signal }: Run, knownAs: KnownAs) {
   return {
-    slices: await read((db) => withExistingTables(db, services.slices)),
+    slices: services.slices,
     steps: { read, write } as never,
     personIds: knownAs.personIds,
     words: personWordsOf(knownAs),

@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { Archive } from "#kernel/files/archive.ts";
-import { withExistingTables } from "#kernel/person/existing-tables.ts";
 import { exportPerson } from "#kernel/person/person-export.ts";
 import { findPerson } from "../people/people.ts";
 import { beganExport } from "../people/person-policy.ts";
@@ -54,7 +53,7 @@ export const getPersonExport = operation({
     return {
       fileName: `${person?.name ?? "person"} ${day}.zip`,
       entries: await exportPerson(db, {
-        slices: await withExistingTables(db, slices),
+        slices,
         area: input.area,
         actor,
         personId: row.person_id,

@@ -8,7 +8,6 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { hourMs } from "#base/time-units.ts";
 import { lanes } from "#kernel/declare/job.ts";
-import { withExistingTables } from "#kernel/person/existing-tables.ts";
 import { type MergedShare, type MergeDependencies, mergePerson } from "#kernel/person/person-merge.ts";
 import { personMerged } from "../events.ts";
 import { type IdentityTables, job } from "../tables.ts";
@@ -29,7 +28,7 @@ export const mergePeopleJob = job({
     if (row === undefined || (row.state === "done") !== sweep) return {};
     const { from_id: from, into_id: into, asked_by: by } = row;
     const dependencies: MergeDependencies = {
-      slices: await read((db) => withExistingTables(db, services.slices)),
+      slices: services.slices,
       steps: { read, write } as unknown as MergeDependencies["steps"],
       merge: { from, into, by },
       signal,

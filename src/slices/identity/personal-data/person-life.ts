@@ -1,7 +1,6 @@
 /** Deletes everything that identifies a person or lets them in with their account. */
 import { personLifeFor } from "#kernel/declare/person-life.ts";
 import { eraseImportRow } from "../imports/erase-line.ts";
-import { externalIdentities } from "../migrations/0016-external-identities.ts";
 import type { IdentityTables } from "../tables.ts";
 import { mergeInIdentity } from "./merge-person.ts";
 
@@ -88,7 +87,6 @@ export const identityPerson = personLifeFor<IdentityTables>()({
       key: ["id"],
       theirs: ["person_id"],
       shown: "Linked accounts",
-      addedBy: externalIdentities.name,
     },
     person_exports: {
       key: ["id"],

@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { type AccountMerge, conflictsShownMax } from "#kernel/declare/person-life.ts";
 import { hasRole, personOf } from "#kernel/declare/policy.ts";
-import { withExistingTables } from "#kernel/person/existing-tables.ts";
 import { sharesOf } from "#kernel/person/person-merge.ts";
 import { sortedRoles } from "../people/people.ts";
 import { Person, roleField } from "../schema.ts";
@@ -61,8 +60,7 @@ export const previewMerge = operation({
     .meta({ id: "MergePreview" }),
   policy: hasRole("admin"),
   refusals: mergeRefusals,
-  async handle({ input, actor, db, slices: all }) {
-    const slices = await withExistingTables(db, all);
+  async handle({ input, actor, db, slices }) {
     const adminId = personOf(actor).personId;
     const { from, into } = await requireMergeable(db, { ...input, adminId });
     const merge: AccountMerge = { from: from.id, into: into.id, by: adminId };

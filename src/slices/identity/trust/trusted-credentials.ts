@@ -7,7 +7,6 @@ import { hash } from "node:crypto";
 import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
-import { beingUpdated } from "#kernel/declare/has-migration.ts";
 import type { Credential } from "../stored-values.ts";
 import type { IdentityTables } from "../tables.ts";
 
@@ -59,10 +58,7 @@ export async function recordCredential(
   );
   const isByOwner = proofs.length > 0;
   const replacesOthers = isByOwner && proofs.every((proof) => !("kind" in proof) && proof.id === "address");
-  if (row.trusted_credentials === undefined) {
-    if (!isFirst && !isByOwner) throw beingUpdated();
-  } else if (isFirst || replacesOthers)
-    await trustOnly(tx, personId, [credentialOf.address(row.email), credential]);
+  if (isFirst || replacesOthers) await trustOnly(tx, personId, [credentialOf.address(row.email), credential]);
   else await trustOnly(tx, personId, isByOwner ? [...trusted, credential] : trusted);
   return { replacesOthers };
 }

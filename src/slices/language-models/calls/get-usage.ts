@@ -2,7 +2,6 @@ import { z } from "zod";
 import { CourseName, courseNames } from "#slices/courses/api.ts";
 import { schoolDay } from "#slices/identity/api.ts";
 import { seesModels } from "../policy.ts";
-import { requireTables } from "../rules/rules.ts";
 import { million } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { monthOf } from "./usage.ts";
@@ -22,7 +21,6 @@ export const getUsage = operation({
   }),
   policy: seesModels,
   async handle({ db, now }) {
-    await requireTables(db);
     const usage = db.selectFrom("language_model_usage").selectAll().where("person_id", "is", null);
     const months = await usage.where("course_id", "is", null).orderBy("month", "desc").limit(12).execute();
     const top = await usage

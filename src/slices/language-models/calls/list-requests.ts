@@ -3,7 +3,7 @@ import { changedBy } from "#kernel/declare/actor.ts";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { CourseName, courseNames } from "#slices/courses/api.ts";
 import { seesModels } from "../policy.ts";
-import { requireTables, rulesOf } from "../rules/rules.ts";
+import { rulesOf } from "../rules/rules.ts";
 import { sentFields } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { isPrivateRequest, loadVisibility, startOfDay } from "./private-requests.ts";
@@ -28,7 +28,6 @@ export const listRequests = operation({
   ),
   policy: seesModels,
   async handle({ db, input, actor, now }) {
-    await requireTables(db);
     const { keepsText } = await rulesOf(db);
     const { items, nextCursor } = await pageById(
       db.selectFrom("language_model_requests").selectAll(),

@@ -2,7 +2,6 @@
 import type { ChatModel } from "#engines/chat/port.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Services } from "#kernel/declare/services.ts";
-import { hasTables } from "../rules/rules.ts";
 import { modelUnderTest } from "../servers/checks.ts";
 import { serverInUse } from "../servers/servers.ts";
 import type { LanguageModelsTables } from "../tables.ts";
@@ -14,7 +13,7 @@ export async function modelToTry(
   services: Pick<Services, "tokens" | "languageModels">,
 ): Promise<{ chat: ChatModel | null; can(ability: string): boolean }> {
   const db = tablesOf<LanguageModelsTables>(database);
-  const server = (await hasTables(db)) ? await serverInUse(db, services, "chat") : null;
+  const server = await serverInUse(db, services, "chat");
   if (server === null) return { chat: null, can: () => false };
   const results = await trialResults(db, modelKey(server));
   return {

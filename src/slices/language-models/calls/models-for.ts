@@ -12,7 +12,7 @@ import { logDisclosureOutside } from "#slices/consent/api.ts";
 import { everEnrolledQuery } from "#slices/courses/api.ts";
 import { displayNameOf, namesQuery, schoolDay } from "#slices/identity/api.ts";
 import { refusingAmong, refusingIn } from "../rules/purposes.ts";
-import { hasTables, rulesOf } from "../rules/rules.ts";
+import { rulesOf } from "../rules/rules.ts";
 import type { NoModelReason } from "../schema.ts";
 import {
   chatServerOf,
@@ -137,7 +137,7 @@ async function planFor(
   { services, now, isBatch }: Context,
   { personId, courseId, ability }: ModelUse,
 ) {
-  const chat = (await hasTables(db)) ? await serverInUse(db, services, "chat") : null;
+  const chat = await serverInUse(db, services, "chat");
   if (chat === null) return "not_set_up";
   const account = {
     person: personId,

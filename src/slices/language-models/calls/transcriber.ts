@@ -6,7 +6,7 @@ import { transcribe } from "#engines/transcription/transcribe.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import { schoolDay } from "#slices/identity/api.ts";
 import { consentOf } from "../rules/purposes.ts";
-import { covers, hasTables, rulesOf } from "../rules/rules.ts";
+import { covers, rulesOf } from "../rules/rules.ts";
 import { million } from "../schema.ts";
 import { savedServer, serverInUse } from "../servers/servers.ts";
 import type { LanguageModelsTables } from "../tables.ts";
@@ -20,7 +20,7 @@ export async function transcriptionOffer(
   personId: string,
 ): Promise<"school" | "hosted" | "not_set_up" | "refused"> {
   const db = tablesOf<LanguageModelsTables>(database);
-  const server = (await hasTables(db)) ? await savedServer(db, "transcription") : undefined;
+  const server = await savedServer(db, "transcription");
   if (server === undefined) return "not_set_up";
   const isHosted = server.is_hosted === 1;
   const consents = [(await rulesOf(db)).consent, await consentOf(db, personId)];

@@ -1,9 +1,7 @@
 /** The model files that the school has chosen, and which of them are in use. */
 import type { Kysely } from "kysely";
 import { minuteMs } from "#base/time-units.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
 import type { Step, Steps } from "#kernel/declare/step.ts";
-import { files } from "../migrations/0003-files.ts";
 import type { ModelKind } from "../schema.ts";
 import type { ModelFilesTable, LanguageModelsTables } from "../tables.ts";
 
@@ -14,7 +12,6 @@ export function placeFor<Place>(kind: ModelFilesTable["kind"], places: { node: P
 
 /** Empty during an upgrade from 0.2. */
 export async function allFiles(db: Kysely<LanguageModelsTables>): Promise<ModelFilesTable[]> {
-  if (!(await hasMigration(db, files.name))) return [];
   return db.selectFrom("language_model_files").selectAll().orderBy("id").execute();
 }
 
@@ -38,7 +35,6 @@ export function adapterId(modelId: string): string {
 
 /** For when the school chooses something else. The files stay, and downloads continue. */
 export async function stopUsingFiles(tx: Kysely<LanguageModelsTables>, kind: ModelKind): Promise<void> {
-  if (!(await hasMigration(tx, files.name))) return;
   await tx
     .updateTable("language_model_files")
     .set({ is_used: 0, is_next: 0 })

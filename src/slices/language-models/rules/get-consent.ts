@@ -3,7 +3,7 @@ import { personOf, signedIn } from "#kernel/declare/policy.ts";
 import { consentField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { consentOf } from "./purposes.ts";
-import { covers, requireTables, rulesOf } from "./rules.ts";
+import { covers, rulesOf } from "./rules.ts";
 
 /** People need to know where their questions go before they can choose. */
 export const getConsent = operation({
@@ -18,7 +18,6 @@ export const getConsent = operation({
   }),
   policy: signedIn,
   async handle({ db, actor }) {
-    await requireTables(db);
     const rules = await rulesOf(db);
     const rows = await db
       .selectFrom("language_model_servers")

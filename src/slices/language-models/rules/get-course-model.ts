@@ -7,7 +7,6 @@ import { noModelReasonField } from "../schema.ts";
 import { chatModelInUse, costOf } from "../servers/servers.ts";
 import { operation } from "../tables.ts";
 import { modelKey, trialResults, whyUnable } from "../trials/results.ts";
-import { requireTables } from "./rules.ts";
 
 /** Instructors learn what will happen before they start a job. Only the job finds out whether the server is up. */
 export const getCourseModel = operation({
@@ -29,7 +28,6 @@ export const getCourseModel = operation({
   policy: teachesCourse,
   prepare: async ({ defaultModel }) => defaultModel,
   async handle({ db, input, actor, now, facts: defaultModel }) {
-    await requireTables(db);
     const chat = await chatModelInUse(db, defaultModel);
     if (chat === null) return { name: null, host: null, reason: "not_set_up" as const };
     const charge = {

@@ -3,7 +3,7 @@ import { seesModels } from "../policy.ts";
 import { ModelRules, ModelServer } from "../schema.ts";
 import { shownServer } from "../servers/servers.ts";
 import { operation } from "../tables.ts";
-import { requireTables, rulesOf } from "./rules.ts";
+import { rulesOf } from "./rules.ts";
 
 /** Everything that admins can change, without keys. */
 export const getSettings = operation({
@@ -22,7 +22,6 @@ export const getSettings = operation({
   policy: seesModels,
   prepare: async ({ defaultModel }) => defaultModel,
   async handle({ db, facts: defaultModel }) {
-    await requireTables(db);
     const rows = await db.selectFrom("language_model_servers").selectAll().orderBy("kind").execute();
     return { servers: rows.map(shownServer), defaultModel, rules: await rulesOf(db) };
   },

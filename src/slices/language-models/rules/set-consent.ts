@@ -4,7 +4,6 @@ import { changeOwnConsent, choiceRefusals } from "#slices/consent/api.ts";
 import { consentField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { anyModels, hostedModels } from "./purposes.ts";
-import { requireTables } from "./rules.ts";
 
 /** Sets two purposes of `consent.setChoice`. People who refuse still get quotations from the course. */
 export const setConsent = operation({
@@ -17,7 +16,6 @@ export const setConsent = operation({
   refusals: choiceRefusals,
   async handle(context) {
     const { consent } = context.input;
-    await requireTables(context.tx);
     const { personId } = personOf(context.actor);
     await changeOwnConsent(context, anyModels, personId, consent !== "none");
     await changeOwnConsent(context, hostedModels, personId, consent === "any");

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { managesModels } from "../policy.ts";
 import { ModelRules, ruleFields } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { requireTables, rulesOf } from "./rules.ts";
+import { rulesOf } from "./rules.ts";
 
 /** Fields that are left out stay as they are, so two admins don't undo each other's changes. */
 export const updateRules = operation({
@@ -14,7 +14,6 @@ export const updateRules = operation({
   policy: managesModels,
   examples: [{ summary: "Nothing leaves the school", input: { consent: "school" } }],
   async handle({ tx, input }) {
-    await requireTables(tx);
     const changed = ModelRules.parse({ ...(await rulesOf(tx)), ...input });
     const rules = JSON.stringify(changed);
     await tx

@@ -3,10 +3,8 @@ import { unknownModel } from "#engines/embedder/built-in.ts";
 import { connectToServer } from "#engines/embedder/server.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
 import type { TokenSealer } from "#kernel/declare/services.ts";
 import { fileInUse } from "../files/files.ts";
-import { files } from "../migrations/0003-files.ts";
 import type { LanguageModelsTables } from "../tables.ts";
 import { openKey } from "./sealed-key.ts";
 import { type Server, savedServer } from "./servers.ts";
@@ -21,7 +19,6 @@ export async function chosenEmbedding(
   tokens: TokenSealer,
 ): Promise<EmbeddingChoice | null> {
   const db = tablesOf<LanguageModelsTables>(database);
-  if (!(await hasMigration(db, files.name))) return null;
   const server = await savedServer(db, "embedding");
   if (server !== undefined)
     return { url: server.url, model: server.name, key: openKey(tokens, server.url, server.sealed_key) };

@@ -2,7 +2,6 @@ import { z } from "zod";
 import { ModelFailure } from "#engines/chat/port.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { managesModels } from "../policy.ts";
-import { requireTables } from "../rules/rules.ts";
 import { ServerInput } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { enteredServer } from "./servers.ts";
@@ -27,7 +26,6 @@ export const listServerModels = operation({
   },
   policy: managesModels,
   async *handle({ input, read, services, signal }) {
-    await read(requireTables);
     const entered = ServerInput.parse({ ...input, kind: "chat", name: "any" });
     const server = await read((db) => enteredServer(db, services.tokens, entered));
     const models = await services.languageModels.listChatModels(server, signal).catch((error: unknown) => {

@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { stopUsingFiles } from "../files/files.ts";
 import { managesModels } from "../policy.ts";
-import { requireTables } from "../rules/rules.ts";
 import { serverKindField } from "../schema.ts";
 import { operation } from "../tables.ts";
 
@@ -14,7 +13,6 @@ export const removeServer = operation({
   output: z.object({}),
   policy: managesModels,
   async handle({ tx, input }) {
-    await requireTables(tx);
     await tx.deleteFrom("language_model_servers").where("kind", "=", input.kind).execute();
     if (input.kind === "chat" || input.kind === "embedding") await stopUsingFiles(tx, input.kind);
     return {};

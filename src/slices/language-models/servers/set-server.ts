@@ -1,6 +1,5 @@
 import { stopUsingFiles } from "../files/files.ts";
 import { managesModels } from "../policy.ts";
-import { requireTables } from "../rules/rules.ts";
 import { ModelServer, ServerInput } from "../schema.ts";
 import { type ModelServersTable, operation } from "../tables.ts";
 import { testIfNeeded } from "../trials/tests.ts";
@@ -23,7 +22,6 @@ export const setServer = operation({
     },
   ],
   async prepare({ input, read, random, services: { tokens } }): Promise<ModelServersTable> {
-    await read(requireTables);
     const entered = await read((db) => enteredServer(db, tokens, input));
     if (entered.kind === "embedding") await requireEmbeddings(entered);
     const { url, key, ...server } = entered;

@@ -5,7 +5,6 @@ import { transcribe } from "#engines/transcription/transcribe.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { managesModels } from "../policy.ts";
-import { requireTables } from "../rules/rules.ts";
 import { million, ServerInput } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { abilities, hasAbility, measureSpeed, modelUnderTest } from "./checks.ts";
@@ -41,7 +40,6 @@ export const testServer = operation({
   examples: [{ summary: "The chat model in use", input: {} }],
   async *handle({ input, read, services, signal, clock }) {
     const { languageModels: models, tokens } = services;
-    await read(requireTables);
     const server = await read((db) =>
       input.candidate === undefined
         ? serverInUse(db, services, "chat")

@@ -8,7 +8,6 @@ import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Steps } from "#kernel/declare/step.ts";
 import { chatModelInUse, chatServerOf, type Server } from "../servers/servers.ts";
 import type { LanguageModelsTables, ModelTestsTable } from "../tables.ts";
-import { hasTestTables } from "./results.ts";
 import { beginTest, forgetTest, latestTest, needsTest } from "./tests.ts";
 
 const pauseMsMax = hourMs;
@@ -18,7 +17,7 @@ export const keepTested = scheduleFor<LanguageModelsTables>()({
   everyMs: 30_000,
   async run({ read, write, now, services: { languageModels: models, slices } }) {
     const chat = await read((db) => chatModelInUse(db, models.defaultName));
-    if (chat === null || !(await read(hasTestTables))) return false;
+    if (chat === null) return false;
     const fingerprint = chatServerOf(chat) === null ? await models.host.fingerprint() : null;
     if (fingerprint !== null) await forgetIfChanged({ read, write }, chat, fingerprint);
     if (!(await read((db) => needsTest(db, chat, slices)))) return false;

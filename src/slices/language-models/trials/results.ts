@@ -1,7 +1,5 @@
 /** What a chat model has passed, and which trial is next. */
 import type { Kysely } from "kysely";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
-import { tests } from "../migrations/0002-tests.ts";
 import type { Server } from "../servers/servers.ts";
 import type { LanguageModelsTables, ModelTrialsTable } from "../tables.ts";
 import type { Trial } from "./trial.ts";
@@ -14,14 +12,8 @@ export function modelKey({ url, name, stored }: Pick<Server, "url" | "name" | "s
   return JSON.stringify(stored === undefined ? [url, name] : [stored.file, stored.adapter]);
 }
 
-/** False during an upgrade from 0.2. Until then, no model counts as tested. */
-export function hasTestTables(db: Kysely<LanguageModelsTables>): Promise<boolean> {
-  return hasMigration(db, tests.name);
-}
-
 /** The latest result of each trial. */
 export async function trialResults(db: Kysely<LanguageModelsTables>, model: string): Promise<Results> {
-  if (!(await hasTestTables(db))) return new Map();
   const rows = await db.selectFrom("language_model_trials").selectAll().where("model", "=", model).execute();
   return new Map(rows.map((row) => [row.ability, row]));
 }

@@ -5,7 +5,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import { covers, rulesOf } from "../rules/rules.ts";
 import { chatModelInUse, type Server } from "../servers/servers.ts";
 import type { LanguageModelsTables, ModelTestsTable } from "../tables.ts";
-import { hasTestTables, isPending, modelKey, trialResults } from "./results.ts";
+import { isPending, modelKey, trialResults } from "./results.ts";
 import { testJob } from "./test-job.ts";
 import { allTrials } from "./trial.ts";
 
@@ -28,7 +28,7 @@ export function latestTest(
 
 /** Whether the model has pending trials, and the school allows it. */
 export async function needsTest(db: Kysely<LanguageModelsTables>, chat: Server, slices: Contributors) {
-  if (!(await hasTestTables(db)) || !covers((await rulesOf(db)).consent, chat.isHosted)) return false;
+  if (!covers((await rulesOf(db)).consent, chat.isHosted)) return false;
   const results = await trialResults(db, modelKey(chat));
   return allTrials(slices).some((trial) => isPending(trial, results));
 }

@@ -7,7 +7,6 @@ import { dropAssignTo } from "#slices/courses/api.ts";
 import { classDeleted } from "../events.ts";
 import { classRoom } from "../live/room.ts";
 import { hostsClass } from "../policy.ts";
-import { hasRollCall } from "../roll-call/records.ts";
 import { classIdField } from "../schema.ts";
 import { type LiveClassesTables, job, operation } from "../tables.ts";
 import { requireNotLive } from "./classes.ts";
@@ -75,7 +74,7 @@ export async function dropSomeActivity(tx: Kysely<LiveClassesTables>, classId: s
     return true;
   }
   if (await dropSomePeople(tx, "live_class_attendance", classId)) return true;
-  return (await hasRollCall(tx)) && dropSomePeople(tx, "attendance_marks", classId);
+  return dropSomePeople(tx, "attendance_marks", classId);
 }
 
 async function dropSomePeople(

@@ -10,7 +10,6 @@ import { classRoom } from "../live/room.ts";
 import { syncMediaJob } from "../media/sync-media.ts";
 import { hostsClass } from "../policy.ts";
 import { type Ending, recordAbsencesJob } from "../roll-call/record-absences.ts";
-import { hasRollCall } from "../roll-call/records.ts";
 import { classDurationMsMax, classIdField, LiveClass } from "../schema.ts";
 import { type LiveClassesTables, type ClassRow, operation } from "../tables.ts";
 import { selectClasses, shownClass } from "./classes.ts";
@@ -80,7 +79,7 @@ async function end(
   if (row.chat_room_id !== null) await setRoomClosed(step, row.chat_room_id, true);
   await classRoom.reload(tx, row.id);
   await enqueue(syncMediaJob, { classId: row.id });
-  if (await hasRollCall(tx)) await enqueue(recordAbsencesJob, { classId: row.id, ...how });
+  await enqueue(recordAbsencesJob, { classId: row.id, ...how });
   emit(classEnded, { classId: row.id, courseId: row.course_id });
   return { ...row, ...columns };
 }

@@ -8,10 +8,9 @@ import type { ThingKind } from "#kernel/declare/things.ts";
 import { belongs, loadAccessByCourse } from "#slices/courses/api.ts";
 import { selectClasses } from "../class/classes.ts";
 import type { LiveClassesTables } from "../tables.ts";
-import { hasAttended, hasRollCall, loadRecords } from "./records.ts";
+import { hasAttended, loadRecords } from "./records.ts";
 
 async function columnsWith(database: Database, key: "id" | "course_id", values: readonly string[]) {
-  if (!(await hasRollCall(database))) return [];
   return tablesOf<LiveClassesTables>(database)
     .selectFrom("attendance_columns")
     .selectAll()

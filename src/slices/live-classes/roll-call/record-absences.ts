@@ -7,7 +7,7 @@ import { sectionIdsByPerson } from "#slices/courses/api.ts";
 import { classesByIds } from "../class/classes.ts";
 import { marksMax } from "../schema.ts";
 import { type LiveClassesTables, job } from "../tables.ts";
-import { hasAttended, hasRollCall, loadRoll, saveMarks } from "./records.ts";
+import { hasAttended, loadRoll, saveMarks } from "./records.ts";
 
 const Ending = z.object({
   classId: z.string(),
@@ -61,11 +61,10 @@ async function recordSome(
 
 /** Removes the absences of students that a class is no longer for. */
 export async function dropAbsences(
-  { tx, enqueue }: Step<LiveClassesTables>,
+  { enqueue }: Step<LiveClassesTables>,
   classId: string,
   studentIds: readonly string[],
 ): Promise<void> {
-  if (!(await hasRollCall(tx))) return;
   for (const batch of batchesOf(studentIds, marksMax))
     await enqueue(dropAbsencesJob, { classId, personIds: [...batch] });
 }

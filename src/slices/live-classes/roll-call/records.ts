@@ -2,17 +2,11 @@
 import type { Kysely } from "kysely";
 import { gradeKey } from "#contributions/grades.ts";
 import type { CourseAccess } from "#contributions/membership.ts";
-import type { Database } from "#engines/store/port.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
 import { loadAssigned, studentIdsOf, visibleStudents } from "#slices/courses/api.ts";
-import { rollCall } from "../migrations/0003-roll-call.ts";
 import type { AttendanceStatus } from "../schema.ts";
 import type { LiveClassesTables, ClassRow, MarkRow } from "../tables.ts";
 
 type Db = Kysely<LiveClassesTables>;
-
-/** False during the upgrade that adds its tables. */
-export const hasRollCall = (database: Database) => hasMigration(database, rollCall.name);
 
 /** Being late counts. */
 export const hasAttended = ({ status }: { readonly status: AttendanceStatus }) =>
@@ -38,7 +32,7 @@ export async function loadRecords(
     marks = marks.where("person_id", "in", personIds);
     joins = joins.where("person_id", "in", personIds);
   }
-  const marked = (await hasRollCall(db)) ? await marks.execute() : [];
+  const marked = await marks.execute();
   const records = new Map(marked.map((mark) => [gradeKey(mark.class_id, mark.person_id), mark]));
   for (const join of await joins.execute()) {
     const key = gradeKey(join.class_id, join.person_id);

@@ -43,7 +43,7 @@ export async function activitiesIn(
 ): Promise<z.output<typeof Activity>[]> {
   const columns = await workInGradebook({ ...viewing, slices }, courseId);
   const points = new Map(columns.map(({ id, hundredthsMax }) => [id, hundredthsMax / 100]));
-  return gather(await launchable.ready(viewing.database, slices), async ({ about, idsIn }) => {
+  return gather(launchable.of(slices), async ({ about, idsIn }) => {
     const ids = await idsIn(viewing, courseId);
     const seen = ids.length === 0 ? [] : [...(await about.seenBy(viewing, ids))];
     return seen.map(([id, { title }]) => ({

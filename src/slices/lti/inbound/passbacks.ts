@@ -4,10 +4,8 @@ import { gradebookFacts } from "#contributions/gradebook.ts";
 import { launchable } from "#contributions/launchable.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { EventType } from "#kernel/declare/event.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
-import { lti } from "../migrations/0001-lti.ts";
 import { claim, scope } from "../protocol/claims.ts";
 import type { LtiTables } from "../tables.ts";
 import { activityParameter, type Incoming } from "./launch-message.ts";
@@ -64,8 +62,6 @@ export const onGrades: ClusterSubscriber = {
       ({ gradeEvents }): readonly EventType[] => gradeEvents,
     ),
   async take({ database, event }) {
-    // During an upgrade, the tables may not exist yet. Then no platform is waiting for grades.
-    if (!(await hasMigration(database, lti.name))) return;
     const tx = tablesOf<LtiTables>(database);
     const named = tx
       .selectFrom("lti_passbacks")

@@ -137,7 +137,7 @@ async function changedScores({ read, services, now }: Run, passback: LtiPassback
       if (rows.length === 0) return undefined;
       const studentIds = rows.map((row) => row.person_id);
       const question = { courseId, columnId: activityId, studentIds, now, slices: services.slices };
-      const gradebooks = await gradebookFacts.ready(db, services.slices);
+      const gradebooks = gradebookFacts.of(services.slices);
       const grades = new Map(await gather(gradebooks, ({ shownGrades }) => shownGrades(db, question)));
       const roles = await rolesIn(db, courseId, studentIds);
       const people = await peopleByIds(db, studentIds);

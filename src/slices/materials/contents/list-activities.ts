@@ -29,7 +29,7 @@ export const listActivities = operation({
   policy: belongsToCourse,
   async handle({ input: { courseId }, found, actor, db, now, slices }) {
     const hidden = await hiddenActivities(db, [courseId]);
-    const items = await gather(await courseContents.ready(db, slices), async ({ about, inCourse }) => {
+    const items = await gather(courseContents.of(slices), async ({ about, inCourse }) => {
       const all = await inCourse(db, courseId);
       if (all.length === 0) return [];
       const ids = all.map(({ id }) => id);

@@ -36,7 +36,7 @@ export async function requireActivity(
     .where("course_id", "=", courseId)
     .executeTakeFirst();
   if (row !== undefined) return;
-  for (const { inCourse } of await courseContents.ready(tx, slices)) {
+  for (const { inCourse } of courseContents.of(slices)) {
     const found = (await inCourse(tx, courseId)).find((activity) => activity.id === id);
     if (found === undefined) continue;
     await queryFor(tx, { courseId, id, change: found.isDraft ? "drafted" : "published" }).execute();

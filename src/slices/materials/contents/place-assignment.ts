@@ -61,9 +61,7 @@ async function wouldShow(
   if (!(await hiddenActivities(tx, [courseId])).has(assignmentId)) return false;
   if (placed && (await hiddenModuleIds(tx, [courseId])).some((id) => id === moduleId)) return false;
   // Our own row follows the event log, so it may not know yet that the activity was just published.
-  const activities = await gather(await courseContents.ready(tx, slices), ({ inCourse }) =>
-    inCourse(tx, courseId),
-  );
+  const activities = await gather(courseContents.of(slices), ({ inCourse }) => inCourse(tx, courseId));
   return activities.some(({ id, isDraft }) => id === assignmentId && !isDraft);
 }
 

@@ -1,6 +1,5 @@
 /** Deletes what someone has read with their account. The materials they created belong to the course and stay. */
 import { personLifeFor } from "#kernel/declare/person-life.ts";
-import { transcripts } from "../migrations/0006-transcripts.ts";
 import type { MaterialsTables } from "../tables.ts";
 import { mergeInMaterials } from "./merge-person.ts";
 
@@ -21,7 +20,6 @@ export const materialsPerson = personLifeFor<MaterialsTables>()({
     material_transcripts: {
       key: ["material_id"],
       authored: ["created_by", "updated_by"],
-      addedBy: transcripts.name,
     },
     material_prerequisites: "nobody",
     material_groups: "nobody",

@@ -2,13 +2,11 @@
 import type { Kysely } from "kysely";
 import type { Cue } from "#engines/transcription/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
 import type { JobType } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { transcriptionOffer } from "#slices/language-models/api.ts";
 import { isRecording } from "../captions/captions.ts";
-import { transcripts } from "../migrations/0006-transcripts.ts";
 import type { MaterialsTable, MaterialsTables, TranscriptsTable } from "../tables.ts";
 import type { Transcript } from "./schema.ts";
 
@@ -19,11 +17,6 @@ export type TranscribeInput = { materialId: string; transcriptId: string; allows
 
 /** The job, by name, so that callers don't need to load it. */
 export const transcribeType: JobType<TranscribeInput> = { name: "materials.transcribeRecording" };
-
-/** False during an upgrade, until every voter has this version. */
-export function hasTranscripts(db: Db): Promise<boolean> {
-  return hasMigration(db, transcripts.name);
-}
 
 /** The transcript of the material's current file. */
 export function transcriptOf(db: Db, material: MaterialsTable): Promise<TranscriptsTable | undefined> {
@@ -60,7 +53,6 @@ export async function dropTranscript(tx: Db, materialId: string): Promise<void> 
 
 /** If these captions came from the transcript, it's a draft again. */
 export async function markUnpublished(tx: Db, materialId: string, captionId: string): Promise<void> {
-  if (!(await hasTranscripts(tx))) return;
   await tx
     .updateTable("material_transcripts")
     .set({ state: "draft" })
@@ -105,7 +97,7 @@ export async function beginTranscript(
 /** For a new file. Voices can't be redacted, so a recording only goes to a hosted server when someone asks for that. */
 export async function wantTranscript(step: Asking, material: MaterialsTable): Promise<void> {
   const { tx, actor } = step;
-  if (!isRecording(material.media_type) || !(await hasTranscripts(tx))) return;
+  if (!isRecording(material.media_type)) return;
   if ((await transcriptionOffer(tx, changedBy(actor))) === "school" && !(await transcriptOf(tx, material)))
     await beginTranscript(step, material, { language: "", terms: "", allowsHosted: false });
 }

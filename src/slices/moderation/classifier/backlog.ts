@@ -2,14 +2,12 @@
 import { tablesOf } from "#engines/store/port.ts";
 import { mutedPosts } from "#kernel/access/posting.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
 import { type ScheduleRun, scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
 import { roleOf } from "#slices/courses/api.ts";
 import { findCase, mutedPostKind, openCase, updateCase } from "../cases.ts";
 import { findContent, moderatedContent } from "../content.ts";
-import { backlogAuthors } from "../migrations/0002-backlog-authors.ts";
 import { type BacklogTable, caseTexts, type Db, type ModerationTables } from "../tables.ts";
 import { classifyPost, crisisIn, type Decision, type Flag, prepareClassifier } from "./classify-post.ts";
 
@@ -24,8 +22,6 @@ export const noteNewContent: ClusterSubscriber = {
   name: "moderation.noteNewContent",
   events: (slices) => moderatedContent.of(slices).flatMap(({ written }) => written.events),
   async take({ database, slices, event, inStep }) {
-    // What is written during the upgrade isn't classified.
-    if (!(await hasMigration(database, backlogAuthors.name))) return;
     for (const source of moderatedContent.of(slices)) {
       const { courseId = "", ids = [] } = source.written.read(event) ?? {};
       if (ids.length === 0) continue;

@@ -5,12 +5,10 @@
 
 import { minuteMs } from "#base/time-units.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { budgetOf } from "../budget.ts";
 import { kindNamed } from "../kinds.ts";
 import { afterQuiet } from "../mail-time.ts";
-import { push } from "../migrations/0002-push.ts";
 import { preferencesOfPeople } from "../preferences.ts";
 import { type NotificationsTables, schedule } from "../tables.ts";
 import { sendPushJob } from "./send-push.ts";
@@ -29,15 +27,13 @@ export const pushNotifications = schedule({
   everyMs: 5_000,
   async run({ read, write, now, services: { slices } }) {
     const due = await read(async (db) =>
-      (await hasMigration(db, push.name))
-        ? db
-            .selectFrom("waiting_pushes")
-            .select("person_id")
-            .where("due_at", "<=", now)
-            .orderBy("due_at")
-            .limit(waitingPerRun)
-            .execute()
-        : [],
+      db
+        .selectFrom("waiting_pushes")
+        .select("person_id")
+        .where("due_at", "<=", now)
+        .orderBy("due_at")
+        .limit(waitingPerRun)
+        .execute(),
     );
     for (const personId of new Set(due.map((row) => row.person_id)))
       await write((step) => pushTo(step, slices, personId));

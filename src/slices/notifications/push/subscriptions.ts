@@ -3,11 +3,9 @@
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { isLocked, privateDataLocked } from "#kernel/access/view.ts";
 import { isForWholePerson } from "#kernel/declare/actor.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
 import { allowIf, both, type Policy } from "#kernel/declare/policy.ts";
 import type { TokenSealer } from "#kernel/declare/services.ts";
 import { signedInThemselves } from "#slices/identity/api.ts";
-import { push } from "../migrations/0002-push.ts";
 import type { NotificationsTables } from "../tables.ts";
 
 /** A device gets all of a person's notifications, so its session must have all of their rights. */
@@ -32,7 +30,6 @@ export async function subscribersAmong(
   database: Database,
   personIds: readonly string[],
 ): Promise<ReadonlySet<string>> {
-  if (!(await hasMigration(database, push.name))) return new Set();
   const rows = await tablesOf<NotificationsTables>(database)
     .selectFrom("push_subscriptions")
     .select("person_id")

@@ -6,7 +6,6 @@ import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { materialSubject, type OutlinedMaterial } from "#slices/materials/api.ts";
 import { loadTopicFinder } from "#slices/skills/api.ts";
-import { hasGuideTables } from "../guide/decisions.ts";
 import type { Passage } from "../schema.ts";
 import type { PracticeExtractsTable, PracticeTables } from "../tables.ts";
 
@@ -39,7 +38,7 @@ export async function currentExtracts(
   db: Kysely<PracticeTables>,
   { courseId, materials, kind, ids }: ExtractQuery,
 ): Promise<Extract[]> {
-  if (materials.length === 0 || ids?.length === 0 || !(await hasGuideTables(db))) return [];
+  if (materials.length === 0 || ids?.length === 0) return [];
   const sources = await sourcesIn(db, courseId);
   const rows = await db
     .selectFrom("practice_extracts")

@@ -13,9 +13,9 @@ import type { Step } from "#kernel/declare/step.ts";
 import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
 import { updateWaitingJob } from "#kernel/jobs/job-queue.ts";
 import { listMaterialOutline, materialSubject } from "#slices/materials/api.ts";
-import { type IndexedPassage, passagesOfSources, StillReading } from "#slices/search/api.ts";
+import { type IndexedPassage, passagesOfSources } from "#slices/search/api.ts";
 import { skillsDerived } from "#slices/skills/api.ts";
-import { decisionsIn, hasGuideTables } from "../guide/decisions.ts";
+import { decisionsIn } from "../guide/decisions.ts";
 import { storeRule } from "../rules/rules.ts";
 import { job, type PracticeSourcesTable, type PracticeTables } from "../tables.ts";
 import { loadExclusionFinder } from "./exclusions.ts";
@@ -35,7 +35,6 @@ export const readMaterials = job({
   async run(run) {
     const { input, read, write, signal, services, progress } = run;
     const { courseId } = input;
-    if (!(await read(hasGuideTables))) throw new StillReading();
     const { materials, decisions, state } = await read((db) => basisOf(db, courseId));
     const sources = await read((db) => sourcesIn(db, courseId));
     const texts = new Map<string, IndexedPassage[]>();

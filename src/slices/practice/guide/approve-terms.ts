@@ -5,7 +5,7 @@ import { listMaterialOutline } from "#slices/materials/api.ts";
 import { currentExtracts, openExtracts } from "../extracts/extracts.ts";
 import { requestReading } from "../extracts/read-materials.ts";
 import { operation } from "../tables.ts";
-import { requireGuideTables, storeDecision } from "./decisions.ts";
+import { storeDecision } from "./decisions.ts";
 
 const termsAtOnce = 100;
 
@@ -21,7 +21,6 @@ export const approveTerms = operation({
   output: z.object({}),
   policy: teachesCourse,
   async handle({ input: { courseId, termIds }, tx, enqueue }) {
-    await requireGuideTables(tx);
     const materials = await listMaterialOutline(tx, courseId);
     const cards = await currentExtracts(tx, { courseId, materials, kind: "card", ids: termIds });
     if (cards.length < new Set(termIds).size)

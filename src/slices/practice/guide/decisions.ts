@@ -1,26 +1,14 @@
 /** What instructors have approved and written in the study guide. */
 import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { beingUpdated, hasMigration } from "#kernel/declare/has-migration.ts";
 import { guideReviews } from "#slices/question-bank/api.ts";
 import { courseSkills, loadTopicFinder } from "#slices/skills/api.ts";
 import { withDecisions } from "../extracts/make-extracts.ts";
-import { studyGuide } from "../migrations/0002-study-guide.ts";
 import { practiceRulesOf } from "../rules/rules.ts";
 import type { PracticeTables, PracticeTermsTable } from "../tables.ts";
 
-/** False during an upgrade, until they exist. */
-export const hasGuideTables = (database: Database): Promise<boolean> =>
-  hasMigration(database, studyGuide.name);
-
-/** Refuses during that upgrade. */
-export async function requireGuideTables(database: Database): Promise<void> {
-  if (!(await hasGuideTables(database))) throw beingUpdated();
-}
-
 /** All of a course, in a fixed order. */
 export async function decisionsIn(database: Database, courseId: string): Promise<PracticeTermsTable[]> {
-  if (!(await hasGuideTables(database))) return [];
   return tablesOf<PracticeTables>(database)
     .selectFrom("practice_terms")
     .selectAll()

@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { courseIdField, idField, teachesCourse } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
-import { requireGuideTables } from "./decisions.ts";
 
 /** Students can report it again. */
 export const dismissReports = operation({
@@ -12,7 +11,6 @@ export const dismissReports = operation({
   output: z.object({}),
   policy: teachesCourse,
   async handle({ input: { courseId, subjectId }, tx }) {
-    await requireGuideTables(tx);
     await tx
       .deleteFrom("practice_reports")
       .where("course_id", "=", courseId)

@@ -10,7 +10,6 @@ import { reachesStudents } from "../questions/catalog.ts";
 import { practiceRulesOf } from "../rules/rules.ts";
 import { operation, type PracticeTables } from "../tables.ts";
 import { chapterFields, GuideInput, loadChapter, shownTerm, termFields, topicFields } from "./chapters.ts";
-import { requireGuideTables } from "./decisions.ts";
 
 const samplesPerTopic = 2;
 const reportsMax = 50;
@@ -63,7 +62,6 @@ export const getGuideReview = operation({
   policy: teachesCourse,
   async handle({ input, db }) {
     const { courseId } = input;
-    await requireGuideTables(db);
     const rules = await practiceRulesOf(db, courseId);
     const materials = await listMaterialOutline(db, courseId);
     const cards = await currentExtracts(db, { courseId, materials, kind: "card" });

@@ -12,7 +12,7 @@ import { audienceOfCourse } from "#slices/courses/api.ts";
 import { openMaterials } from "#slices/materials/api.ts";
 import { keyTermSaved } from "../events.ts";
 import type { PracticeTables } from "../tables.ts";
-import { hasGuideTables, loadTermFilter } from "./decisions.ts";
+import { loadTermFilter } from "./decisions.ts";
 
 const kind = "key_term";
 
@@ -47,7 +47,6 @@ export const indexedTerms = searchable({
     });
   },
   async idsAfter(database, { after, limit, courseId }) {
-    if (!(await hasGuideTables(database))) return [];
     const last = keyOf(after);
     const rows = await writtenTerms(database)
       .select(["course_id", "id"])
@@ -86,7 +85,7 @@ function writtenTerms(database: Database) {
 }
 
 async function rowsOf(database: Database, sourceIds: readonly string[]) {
-  if (sourceIds.length === 0 || !(await hasGuideTables(database))) return [];
+  if (sourceIds.length === 0) return [];
   return writtenTerms(database)
     .selectAll()
     .where((row) => row.or(sourceIds.map((sourceId) => row.and(keyOf(sourceId)))))

@@ -6,7 +6,6 @@ import { loadCatalog } from "../questions/catalog.ts";
 import { loadRound, practicingOf } from "../rounds/rounds.ts";
 import { positionField, roundIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { requireGuideTables } from "./decisions.ts";
 
 /** More would say nothing new, and one command must be able to delete them all. */
 const reportersMax = 200;
@@ -29,7 +28,6 @@ export const reportProblem = operation({
   prepare: ({ read, services: { slices }, ...call }) =>
     read(async (db) => {
       const { courseId, cardId = "", roundId, position } = call.input;
-      await requireGuideTables(db);
       const practicing = practicingOf(db, { ...call, slices });
       const subjectId =
         roundId === undefined

@@ -12,7 +12,7 @@ import { termIdOf } from "../extracts/make-extracts.ts";
 import { requestReading, storeSource } from "../extracts/read-materials.ts";
 import { termsMax } from "../schema.ts";
 import { operation, type PracticeTables } from "../tables.ts";
-import { decisionsIn, requireGuideTables, storeDecision } from "./decisions.ts";
+import { decisionsIn, storeDecision } from "./decisions.ts";
 
 /** Its card changes immediately, and its question is made again a moment later. The wording outlives new versions of the file. */
 export const saveTerm = operation({
@@ -30,7 +30,6 @@ export const saveTerm = operation({
   policy: teachesCourse,
   refusals: { too_many_terms: "failed_precondition" },
   async handle({ input: { courseId, termId, skillId, term, definition }, tx, enqueue, emit }) {
-    await requireGuideTables(tx);
     const materials = await listMaterialOutline(tx, courseId);
     const cards = await currentExtracts(tx, { courseId, materials, kind: "card" });
     const card = cards.find(({ id }) => id === termId);

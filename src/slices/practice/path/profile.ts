@@ -3,10 +3,8 @@ import { dayMs, minuteMs } from "#base/time-units.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { seesPrivateRows } from "#kernel/access/view.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { cardMs } from "../flashcards/deck.ts";
-import { practice } from "../migrations/0001-practice.ts";
 import type { Practicing } from "../questions/catalog.ts";
 import type { Profile, Week } from "../schema.ts";
 import type { PracticeTables } from "../tables.ts";
@@ -24,7 +22,7 @@ export async function loadProfile(database: Database, personId: string): Promise
 
 /** The topics that a person said they're interested in, in their own words. None while their data is locked. */
 export async function interestsOf(database: Database, actor: Actor): Promise<string[]> {
-  if (!seesPrivateRows(actor) || !(await hasMigration(database, practice.name))) return [];
+  if (!seesPrivateRows(actor)) return [];
   return (await loadProfile(database, personOf(actor).personId))?.interests ?? [];
 }
 

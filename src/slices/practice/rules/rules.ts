@@ -1,7 +1,5 @@
 /** What instructors have pinned, allowed and excluded. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
-import { practice } from "../migrations/0001-practice.ts";
 import type { Rule } from "../schema.ts";
 import type { PracticeRulesTable, PracticeTables } from "../tables.ts";
 
@@ -11,7 +9,6 @@ export type PracticeRules = Readonly<Record<Rule, ReadonlySet<string>>>;
 /** The rules of a course. There are none during an upgrade, until the tables exist. */
 export async function practiceRulesOf(database: Database, courseId: string): Promise<PracticeRules> {
   const rules = { pinned: new Set<string>(), allowed: new Set<string>(), excluded: new Set<string>() };
-  if (!(await hasMigration(database, practice.name))) return rules;
   const rows = await tablesOf<PracticeTables>(database)
     .selectFrom("practice_rules")
     .select(["subject_id", "rule"])

@@ -4,7 +4,6 @@ import { serverText } from "#kernel/declare/server-text.ts";
 import { eventRetentionMs, readEvents } from "#kernel/events/event-log.ts";
 import { eventLogEnd } from "#kernel/events/event-log-ends.ts";
 import { seesPredictions } from "../policy.ts";
-import { requireTables } from "../registry/versions.ts";
 import { instantField } from "../schema.ts";
 import { operation, type PredictionsTables } from "../tables.ts";
 import { untrackedVersions } from "./track-runs.ts";
@@ -35,7 +34,6 @@ export const listDeliveries = operation({
   output: z.object({ deliveries: z.array(Delivery) }),
   policy: seesPredictions,
   async handle({ db }) {
-    await requireTables(db);
     return { deliveries: await deliveryStates(db) };
   },
 });

@@ -1,11 +1,9 @@
 /** Who allows research on their data, and what happens when they no longer do. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
 import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
 import { loadConsent, type Purpose } from "#slices/consent/api.ts";
 import { personErasureBegun, personMerged } from "#slices/identity/api.ts";
 import { consentChanged } from "../events.ts";
-import { predictions } from "../migrations/0001-predictions.ts";
 import type { ExportKind } from "../schema.ts";
 import type { PredictionsTables } from "../tables.ts";
 import { downloadableMs } from "./exports.ts";
@@ -58,7 +56,6 @@ export const onAccountEnded: ClusterSubscriber = {
   name: "predictions.onAccountEnded",
   events: [personErasureBegun, personMerged],
   async take({ database, event }) {
-    if (await hasMigration(database, predictions.name))
-      await stopExports({ tx: database, now: event.at }, { kinds: ["research"], madeSince: 0 });
+    await stopExports({ tx: database, now: event.at }, { kinds: ["research"], madeSince: 0 });
   },
 };

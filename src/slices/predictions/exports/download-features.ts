@@ -3,7 +3,6 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { isPerson } from "#kernel/declare/policy.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { seesPredictions } from "../policy.ts";
-import { requireTables } from "../registry/versions.ts";
 import { operation } from "../tables.ts";
 import { stateOfExport } from "./exports.ts";
 
@@ -27,7 +26,6 @@ export const downloadFeatures = operation({
   policy: seesPredictions,
   refusals: { no_file: "failed_precondition" },
   async handle({ db, input, actor, now }) {
-    await requireTables(db);
     const row = await db
       .selectFrom("feature_exports")
       .selectAll()

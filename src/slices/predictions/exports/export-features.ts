@@ -26,7 +26,7 @@ export const exportFeatures = operation({
   policy: seesPredictions,
   refusals: { too_many_exports: "failed_precondition" },
   async handle({ input, tx, slices, actor, now, newId, enqueue }) {
-    await requireModel(tx, slices, input.model);
+    requireModel(slices, input.model);
     const recent = await tx
       .selectFrom("feature_exports")
       .select("id")

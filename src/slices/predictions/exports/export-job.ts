@@ -26,7 +26,7 @@ export const exportJob = job({
         db.selectFrom("feature_exports").selectAll().where("id", "=", exportId).executeTakeFirstOrThrow(),
       );
     const row = await readRow();
-    const model = await read((db) => modelNamed(db, slices, row.model));
+    const model = modelNamed(slices, row.model);
     if (model === undefined) throw new FinalFailure("This release doesn't have this model.");
     const { examples, isSample } = await loadExamples(
       model,

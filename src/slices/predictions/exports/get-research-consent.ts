@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";
 import { hasConsent } from "#slices/consent/api.ts";
-import { requireTables } from "../registry/versions.ts";
 import { operation } from "../tables.ts";
 import { research } from "./consent.ts";
 
@@ -14,7 +13,6 @@ export const getResearchConsent = operation({
   output: z.object({ isGiven: z.boolean() }),
   policy: signedIn,
   async handle({ db, actor }) {
-    await requireTables(db);
     return { isGiven: await hasConsent(db, research, personOf(actor).personId) };
   },
 });

@@ -4,7 +4,6 @@ import { isPerson } from "#kernel/declare/policy.ts";
 import { jobField, jobProgress } from "#kernel/jobs/progress.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import { seesPredictions } from "../policy.ts";
-import { requireTables } from "../registry/versions.ts";
 import { exportKindField, groupSizeMin, instantField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { consentingAt } from "./consent.ts";
@@ -44,7 +43,6 @@ export const listFeatureExports = operation({
   output: z.object({ exports: z.array(FeatureExport), consentCount: z.int(), groupSizeMin: z.int() }),
   policy: seesPredictions,
   async handle({ db, actor, now }) {
-    await requireTables(db);
     const rows = await db
       .selectFrom("feature_exports")
       .selectAll()

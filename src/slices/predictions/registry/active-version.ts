@@ -1,8 +1,6 @@
 /** Decides which parameters a model uses: those of the approved version if this release can use them, or the shipped ones. */
 import type { JsonObject } from "#base/json.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
-import { predictions } from "../migrations/0001-predictions.ts";
 import type { PredictionsTables, PredictionVersionsTable } from "../tables.ts";
 import type { TrainableModel } from "../trainable-model.ts";
 
@@ -38,7 +36,6 @@ export async function activeVersion<Parameters extends JsonObject>(
   model: TrainableModel<Parameters>,
 ): Promise<ActiveVersion<Parameters>> {
   const shipped = { versionId: null, parameters: model.shipped };
-  if (!(await hasMigration(database, predictions.name))) return shipped;
   const active = tablesOf<PredictionsTables>(database)
     .selectFrom("prediction_versions")
     .where("model", "=", model.name)

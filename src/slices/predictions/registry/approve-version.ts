@@ -15,7 +15,7 @@ export const approveVersion = operation({
   refusals: { version_changed: "conflict", incompatible_version: "failed_precondition" },
   async handle(context) {
     const version = await requireVersion(context, context.input.versionId, "shadow");
-    await activate(context, await requireModel(context.tx, context.slices, version.model), version);
+    await activate(context, requireModel(context.slices, version.model), version);
     return {};
   },
 });

@@ -4,7 +4,6 @@ import { seesPredictions } from "../policy.ts";
 import { operation } from "../tables.ts";
 import { trainableModels } from "../trainable-model.ts";
 import { modelStatus, PredictionModel } from "./model-status.ts";
-import { requireTables } from "./versions.ts";
 
 /** The figures are from the daily check. */
 export const listPredictionModels = operation({
@@ -16,8 +15,7 @@ export const listPredictionModels = operation({
   output: z.object({ models: z.array(PredictionModel) }),
   policy: seesPredictions,
   async handle({ db, slices }) {
-    await requireTables(db);
-    const models = await trainableModels.ready(db, slices);
+    const models = trainableModels.of(slices);
     return { models: await gather(models, async (model) => [await modelStatus(db, model)]) };
   },
 });

@@ -21,8 +21,8 @@ export const rollBackModel = operation({
   policy: decidesOnVersions,
   refusals: { version_changed: "conflict", incompatible_version: "failed_precondition" },
   async handle(context) {
-    const { input, tx, slices } = context;
-    const model = await requireModel(tx, slices, input.model);
+    const { input, slices } = context;
+    const model = requireModel(slices, input.model);
     const version =
       input.versionId === undefined ? null : await requireVersion(context, input.versionId, "retired");
     if (version !== null && version.model !== model.name)

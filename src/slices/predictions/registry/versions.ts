@@ -1,12 +1,9 @@
 /** Finds models and versions for the operations, and switches between versions. */
-import type { Database } from "#engines/store/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { beingUpdated, hasMigration } from "#kernel/declare/has-migration.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { modelActivated } from "../events.ts";
-import { predictions } from "../migrations/0001-predictions.ts";
 import type { VersionStatus } from "../schema.ts";
 import type { PredictionsTables, PredictionVersionsTable } from "../tables.ts";
 import { type TrainableModel, trainableModels } from "../trainable-model.ts";
@@ -14,27 +11,13 @@ import { usableParameters } from "./active-version.ts";
 
 type Deciding = CommandContext<PredictionsTables, unknown, unknown>;
 
-/** Refuses during the upgrade that creates the tables. */
-export async function requireTables(database: Database): Promise<void> {
-  if (!(await hasMigration(database, predictions.name))) throw beingUpdated();
-}
-
-export async function modelNamed(
-  database: Database,
-  slices: Contributors,
-  name: string,
-): Promise<TrainableModel | undefined> {
-  return (await trainableModels.ready(database, slices)).find((model) => model.name === name);
+export function modelNamed(slices: Contributors, name: string): TrainableModel | undefined {
+  return trainableModels.of(slices).find((model) => model.name === name);
 }
 
 /** Refuses with `not_found`. */
-export async function requireModel(
-  database: Database,
-  slices: Contributors,
-  name: string,
-): Promise<TrainableModel> {
-  await requireTables(database);
-  const model = await modelNamed(database, slices, name);
+export function requireModel(slices: Contributors, name: string): TrainableModel {
+  const model = modelNamed(slices, name);
   if (model === undefined) throw new Refusal("not_found", "There is no such model.");
   return model;
 }
@@ -45,7 +28,6 @@ export async function requireVersion(
   versionId: string,
   status: VersionStatus,
 ): Promise<PredictionVersionsTable> {
-  await requireTables(tx);
   const row = await tx
     .selectFrom("prediction_versions")
     .selectAll()

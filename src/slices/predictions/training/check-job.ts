@@ -24,7 +24,7 @@ export const checkJob = job({
   attemptsMax: 3,
   inputSchema: z.object({ model: z.string(), isRequested: z.boolean() }),
   async run({ input, read, now, services: { slices, publicUrl }, signal, progress }) {
-    const model = await read((db) => modelNamed(db, slices, input.model));
+    const model = modelNamed(slices, input.model);
     if (model === undefined) throw new FinalFailure("This release doesn't have this model.");
     const { examples } = await loadExamples(
       model,
@@ -94,8 +94,8 @@ export async function queueCheck(
 export const checkDaily = schedule({
   name: "predictions.checkDaily",
   everyMs: hourMs,
-  async run({ read, write, now, services }) {
-    for (const { name } of await read((db) => trainableModels.ready(db, services.slices))) {
+  async run({ write, now, services }) {
+    for (const { name } of trainableModels.of(services.slices)) {
       await write(async (step) => {
         const recent = await step.tx
           .selectFrom("prediction_models")

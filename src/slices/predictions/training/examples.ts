@@ -65,7 +65,7 @@ export async function optedOutAmong(
   const optedOut = new Set<string>();
   for (const some of batchesOf(personIds, peoplePerQuery)) {
     const found = await read(async (database) =>
-      gather(await trainingOptOuts.ready(database, slices), (ask) => ask(database, some)),
+      gather(trainingOptOuts.of(slices), (ask) => ask(database, some)),
     );
     for (const id of found) optedOut.add(id);
   }

@@ -14,7 +14,7 @@ export const trainModel = operation({
   output: z.object({}),
   policy: seesPredictions,
   async handle(context) {
-    const model = await requireModel(context.tx, context.slices, context.input.model);
+    const model = requireModel(context.slices, context.input.model);
     await queueCheck(context, model.name, { isRequested: true });
     return {};
   },

@@ -42,7 +42,7 @@ export async function moduleOpenings(
 ): Promise<Map<string, Map<string, number>>> {
   const modules = new Map<string, Map<string, number>>();
   if (studentIds.length === 0) return modules;
-  for (const { inCourse, openToAll, uses } of await studyItems.ready(db, slices)) {
+  for (const { inCourse, openToAll, uses } of studyItems.of(slices)) {
     if (openToAll === undefined) continue;
     const items = await inCourse(db, courseId, now);
     const open = await openToAll(db, { courseId, ids: items.map(({ id }) => id), now });

@@ -88,7 +88,7 @@ async function factsOfStudents(sources: Sources, courseId: string, record: Grade
   const reading = await readingOfClass(sources, { courseId, studentIds, now });
   const excused = await excusedIn(sources, courseId);
   const work = await workOfClass(sources, { courseId, studentIds, excused, now });
-  const active = await gather(await lastActive.ready(db, slices), async (read) => [await read(db, courseId)]);
+  const active = await gather(lastActive.of(slices), async (read) => [await read(db, courseId)]);
   const facts = students.map(({ personId, since }) => {
     const read = reading.of(personId);
     const done = work.of(personId);

@@ -9,10 +9,9 @@ import type { ThingKind } from "#kernel/declare/things.ts";
 import { loadCourseAccess } from "#slices/courses/api.ts";
 import { messageSent } from "../events.ts";
 import type { ProgressTables } from "../tables.ts";
-import { contactedIn, deleteIntervention, hasInterventions, seesMessage } from "./interventions.ts";
+import { contactedIn, deleteIntervention, seesMessage } from "./interventions.ts";
 
 async function interventionsWith(database: Database, ids: readonly string[]) {
-  if (!(await hasInterventions(database))) return [];
   return tablesOf<ProgressTables>(database)
     .selectFrom("interventions")
     .select(["id", "action", "title", "course_id", "course_id as courseId"])
@@ -58,7 +57,6 @@ export const messageNotification = notification({
 /** A copy of a course has other students, so it gets no interventions. */
 export const progressLife = courseLifeFor<ProgressTables>()({
   async purge({ tx }, courseId) {
-    if (!(await hasInterventions(tx))) return false;
     const row = await tx
       .selectFrom("interventions")
       .select("id")

@@ -3,12 +3,10 @@ import type { Kysely } from "kysely";
 import type { CourseAccess } from "#contributions/membership.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
 import { belongs, courseRow, type InCourse, teaches, visibleStudents } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import type { ClassSituation } from "../dashboard/decisions.ts";
 import { subjectTitles } from "../dashboard/subjects.ts";
-import { interventions } from "../migrations/0002-interventions.ts";
 import type { Sources } from "../sources.ts";
 import type { InterventionsTable, ProgressTables } from "../tables.ts";
 import { followUpMs, type Intervention, namesShownMax } from "./schema.ts";
@@ -18,9 +16,6 @@ export const interventionRows = courseRow<ProgressTables>()({
   noun: "intervention",
   idField: "interventionId",
 });
-
-/** False during an upgrade, until the tables exist. */
-export const hasInterventions = (database: Database) => hasMigration(database, interventions.name);
 
 /** Who an intervention was for. Empty if it was for the whole class. */
 export async function contactedIn(database: Database, interventionId: string): Promise<string[]> {
@@ -57,7 +52,6 @@ export async function loadHandled(
   courseId: string,
   now: number,
 ): Promise<ClassSituation["isHandled"]> {
-  if (!(await hasInterventions(db))) return () => false;
   const rows = await db
     .selectFrom("interventions")
     .leftJoin("intervention_students", "intervention_id", "interventions.id")

@@ -16,7 +16,7 @@ type Looking = Omit<Asking, "actor">;
 /** All work in a course that asks questions of the bank, drafts included. */
 export async function loadItemUses({ database, slices, now }: Looking, courseId: string): Promise<ItemUse[]> {
   return gather(
-    await gradedWork.ready(database, slices),
+    gradedWork.of(slices),
     async ({ questions }) => (await questions?.(database, { courseId, now })) ?? [],
   );
 }

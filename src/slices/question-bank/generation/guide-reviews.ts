@@ -20,6 +20,6 @@ export async function loadGuideReview(
   slices: Contributors,
   courseId: string,
 ): Promise<GuideReview | undefined> {
-  const [load] = await guideReviews.ready(database, slices);
+  const [load] = guideReviews.of(slices);
   return load?.(database, courseId);
 }

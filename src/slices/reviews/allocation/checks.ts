@@ -1,7 +1,6 @@
 /** When rounds are allocated: at each deadline, and soon after anything changes who takes part. */
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Subscriber } from "#kernel/declare/subscriber.ts";
 import {
@@ -24,7 +23,6 @@ import {
   sectionsChanged,
 } from "#slices/courses/api.ts";
 import { reviewSubmitted } from "../events.ts";
-import { createReviews } from "../migrations/0001-reviews.ts";
 import { isRunning, roundsWith } from "../rounds/rounds.ts";
 import type { Db, ReviewsTables, RoundsTable } from "../tables.ts";
 import { allocateRound } from "./allocate-round.ts";
@@ -76,7 +74,7 @@ export const noteChanges: Subscriber = {
   events: triggers.flatMap(({ events }) => events),
   async take({ database, event, now }) {
     const which = triggers.map(({ read }) => read(event)).find((each) => each !== null);
-    if (which === undefined || !(await hasMigration(database, createReviews.name))) return;
+    if (which === undefined) return;
     const tx = tablesOf<ReviewsTables>(database);
     const rounds = await tx
       .selectFrom("review_rounds")

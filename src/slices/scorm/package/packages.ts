@@ -1,9 +1,7 @@
 /** Loads, adds and deletes the rows of packages, with their two files. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { beingUpdated, hasMigration } from "#kernel/declare/has-migration.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { grading } from "../migrations/0002-grading.ts";
 import type { Part } from "../schema.ts";
 import type { ScormPackagesTable, ScormTables } from "../tables.ts";
 
@@ -11,12 +9,6 @@ export const partsOf = (row: ScormPackagesTable) => JSON.parse(row.parts) as Par
 
 /** Students can set their own score, so points only count once the instructor says so. */
 export const isGraded = (row: ScormPackagesTable) => row.is_graded !== 0 && row.points_max_hundredths > 0;
-
-/** The change that lets a package count or not. Refuses during the upgrade that adds its column. */
-export async function gradedColumn(database: Database, counts: boolean) {
-  if (!(await hasMigration(database, grading.name))) throw beingUpdated();
-  return { is_graded: counts ? 1 : 0 } as const;
-}
 
 export const selectPackages = (database: Database) =>
   tablesOf<ScormTables>(database).selectFrom("scorm_packages").selectAll().orderBy("id");

@@ -11,7 +11,7 @@ import { packageDeleted, packageSaved } from "../events.ts";
 import { descriptionLengthMax, Part, packagesMax, partsMax, pointsMaxField, Standard } from "../schema.ts";
 import { packageSubject } from "../subjects.ts";
 import type { ScormTables } from "../tables.ts";
-import { dropPackage, gradedColumn, insertPackage, packagesIn, selectPackages } from "./packages.ts";
+import { dropPackage, insertPackage, packagesIn, selectPackages } from "./packages.ts";
 import type { Chunk } from "./read-process.ts";
 
 const program = new URL("./read-process.ts", import.meta.url);
@@ -62,7 +62,7 @@ export const portablePackages = portableKindFor<ScormTables>()({
       standard: settings.standard,
       parts: JSON.stringify(settings.parts),
       points_max_hundredths: Math.round(settings.pointsMax * 100),
-      ...(await gradedColumn(tx, false)),
+      is_graded: 0,
       published: item.isPublished ? 1 : 0,
       ...columnsOfFile(present(item.file, "a package without its file is refused")),
       index_sha256: settings.indexSha256,

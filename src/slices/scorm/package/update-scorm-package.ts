@@ -6,7 +6,6 @@ import { packageSaved } from "../events.ts";
 import { packageRows, teachesPackage } from "../policy.ts";
 import { descriptionLengthMax, packageIdField, pointsMaxField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { gradedColumn } from "./packages.ts";
 
 /** Missing fields stay as they are. Grades follow a change of the points. */
 export const updateScormPackage = operation({
@@ -40,7 +39,7 @@ export const updateScormPackage = operation({
       description: input.description ?? row.description,
       points_max_hundredths:
         input.pointsMax === undefined ? row.points_max_hundredths : Math.round(input.pointsMax * 100),
-      ...(counts !== null && (await gradedColumn(tx, counts))),
+      ...(counts !== null && { is_graded: counts ? 1 : 0 }),
       published: isPublished ? 1 : 0,
     });
     emit(packageSaved, { packageId: row.id, courseId, isPublished });

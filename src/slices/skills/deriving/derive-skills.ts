@@ -6,14 +6,7 @@ import { isLiveCourse } from "#slices/courses/api.ts";
 import { listMaterialOutline, openToAllStudents } from "#slices/materials/api.ts";
 import { passagesOfSources, StillReading } from "#slices/search/api.ts";
 import { skillsDerived } from "../events.ts";
-import {
-  courseSkills,
-  currentSkillIds,
-  hasTopicColumns,
-  materialEdition,
-  moduleTitles,
-  skillRows,
-} from "../map/skills.ts";
+import { courseSkills, currentSkillIds, materialEdition, moduleTitles, skillRows } from "../map/skills.ts";
 import { job, type SkillsTables } from "../tables.ts";
 import { requestUpdate, skillsLane } from "../updates/requests.ts";
 import { matchTasks } from "./match-tasks.ts";
@@ -82,7 +75,7 @@ export const deriveSkills = job({
 async function readMaterials(run: Run): Promise<ReadMaterial[] | null> {
   const { input, now } = run;
   const { courseId, position } = input;
-  if (run.services.textIndex.knownPosition < position || !(await run.read(hasTopicColumns))) return null;
+  if (run.services.textIndex.knownPosition < position) return null;
   const { outline, open } = await run.read(async (db) => {
     const listed = await listMaterialOutline(db, courseId);
     const materialIds = listed.map(({ materialId }) => materialId);

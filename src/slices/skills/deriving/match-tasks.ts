@@ -23,7 +23,7 @@ export async function courseCriteria(
   slices: Contributors,
   courseId: string,
 ): Promise<GradedCriterion[]> {
-  const sources = await learningEvidence.ready(database, slices);
+  const sources = learningEvidence.of(slices);
   return gather(sources, async ({ criteria }) => (await criteria?.inCourse(database, courseId)) ?? []);
 }
 
@@ -104,9 +104,7 @@ async function* taskPages(run: Run, skills: readonly DescribedSkill[]): AsyncGen
   }
   const { criteria, positions } = await run.read(async (db) => ({
     criteria: await courseCriteria(db, slices, courseId),
-    positions: new Map(
-      await gather(await activityPlaces.ready(db, slices), ({ positions }) => positions(db, courseId)),
-    ),
+    positions: new Map(await gather(activityPlaces.of(slices), ({ positions }) => positions(db, courseId))),
   }));
   for (let start = 0; start < criteria.length; start += tasksPerStep)
     yield criteria.slice(start, start + tasksPerStep).map(({ id, activityId, title, description }) => ({

@@ -5,7 +5,7 @@ import { materialIdsField, prerequisiteIdsField, SavedSkill, skillsMax, skillTit
 import { operation, type SkillsTable } from "../tables.ts";
 import { requestCourseUpdates } from "../updates/requests.ts";
 import { changedColumns, requireRoom } from "./skill-changes.ts";
-import { moduleTitles, requireSkillTables } from "./skills.ts";
+import { moduleTitles } from "./skills.ts";
 
 /** Questions that fit it better than their current skill move to it a moment later. */
 export const createSkill = operation({
@@ -25,7 +25,6 @@ export const createSkill = operation({
   async handle({ input, actor, tx, now, newId }) {
     const { courseId, title } = input;
     const moduleId = input.moduleId ?? "";
-    await requireSkillTables(tx);
     if (!(await moduleTitles(tx, courseId, { drafts: true })).has(moduleId))
       throw invalidField("moduleId", "This module isn't in the course.");
     await requireRoom(tx, courseId);

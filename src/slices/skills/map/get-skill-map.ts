@@ -5,7 +5,7 @@ import { SkillMaterial, SkillSummary } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { splitOrigin, splitPoints } from "./sections.ts";
 import { skillMaterials } from "./skill-materials.ts";
-import { courseSkills, moduleTitles, requireSkillTables, skillRows } from "./skills.ts";
+import { courseSkills, moduleTitles, skillRows } from "./skills.ts";
 
 const NamedChoice = z.object({ id: z.string(), title: z.string() }).meta({ id: "SkillMapChoice" });
 
@@ -33,7 +33,6 @@ export const getSkillMap = operation({
   }),
   policy: teachesCourse,
   async handle({ input: { courseId }, db }) {
-    await requireSkillTables(db);
     const rows = await skillRows(db, courseId);
     const versions = new Map(rows.map(({ id, version }) => [id, version]));
     const sections = new Map(rows.map((row) => [row.id, splitPoints(row)]));

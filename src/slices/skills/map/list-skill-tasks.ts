@@ -5,7 +5,7 @@ import { listedItems } from "#slices/question-bank/api.ts";
 import { courseCriteria } from "../deriving/match-tasks.ts";
 import { skillIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { courseSkills, requireSkillTables } from "./skills.ts";
+import { courseSkills } from "./skills.ts";
 
 const SkillTask = z
   .object({
@@ -28,7 +28,6 @@ export const listSkillTasks = operation({
   output: pageOf(SkillTask),
   policy: teachesCourse,
   async handle({ input: { courseId, skillId, cursor, limit }, db, slices }) {
-    await requireSkillTables(db);
     const [after = ""] = cursor === undefined ? [] : decodeCursor(cursor, ["text"]);
     const skillIds = (await courseSkills(db, courseId)).map((skill) => skill.skillId);
     const rows = await db

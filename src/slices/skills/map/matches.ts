@@ -1,7 +1,7 @@
 /** Which skill each question and criterion tests. A task tests at most one. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { SkillMatchesTable, SkillsTables } from "../tables.ts";
-import { currentSkillIds, hasSkillTables, skillRows } from "./skills.ts";
+import { currentSkillIds, skillRows } from "./skills.ts";
 
 /** The id of the skill by the id of the task. Tasks that fit no skill are left out. */
 export async function skillByTask(
@@ -9,7 +9,6 @@ export async function skillByTask(
   courseId: string,
   kind?: SkillMatchesTable["kind"],
 ): Promise<Map<string, string>> {
-  if (!(await hasSkillTables(database))) return new Map();
   const rows = await tablesOf<SkillsTables>(database)
     .selectFrom("skill_matches")
     .select(["task_id", "skill_id"])

@@ -1,12 +1,11 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
-import { beingUpdated } from "#kernel/declare/has-migration.ts";
 import { idField } from "#slices/courses/api.ts";
 import { editsSkill, skillRow } from "../policy.ts";
 import { SavedSkill, skillIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { requestCourseUpdates } from "../updates/requests.ts";
-import { hasTopicColumns, skillRows } from "./skills.ts";
+import { skillRows } from "./skills.ts";
 
 /** Both rows keep following their materials, so a merge outlives a new version of a file. Restoring the skill undoes it. */
 export const mergeSkill = operation({
@@ -17,7 +16,6 @@ export const mergeSkill = operation({
   output: SavedSkill,
   policy: editsSkill,
   async handle({ input: { intoId }, found: { row, courseId }, actor, tx, now }) {
-    if (!(await hasTopicColumns(tx))) throw beingUpdated();
     const into = (await skillRows(tx, courseId)).find(({ id }) => id === intoId);
     if (into?.removed_at !== null || into.id === row.id || into.module_id !== row.module_id)
       throw invalidField("intoId", "Choose another topic of the same module.");

@@ -6,7 +6,7 @@ import { courseCriteria } from "../deriving/match-tasks.ts";
 import { skillIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { requestUpdate, settlingMs } from "../updates/requests.ts";
-import { courseSkills, requireSkillTables } from "./skills.ts";
+import { courseSkills } from "./skills.ts";
 
 /** All answers to it move along, also past ones. */
 export const setTaskSkill = operation({
@@ -25,7 +25,6 @@ export const setTaskSkill = operation({
   output: z.object({}),
   policy: teachesCourse,
   async handle({ input: { courseId, taskId, skillId }, tx, now, slices }) {
-    await requireSkillTables(tx);
     const isQuestion = (await listedItems(tx, courseId, [taskId])).size > 0;
     if (!isQuestion && !(await courseCriteria(tx, slices, courseId)).some(({ id }) => id === taskId))
       throw new Refusal("not_found", "This question or criterion isn't in the course.");

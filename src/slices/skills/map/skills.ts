@@ -3,12 +3,9 @@
 import type { OwnReading } from "#contributions/reading.ts";
 import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { beingUpdated, hasMigration } from "#kernel/declare/has-migration.ts";
 import { editionOf } from "#kernel/declare/indexed-source.ts";
 import { outlineOf } from "#slices/courses/api.ts";
 import { listMaterialOutline, type OutlinedMaterial, readingOfStudent } from "#slices/materials/api.ts";
-import { skills as migration } from "../migrations/0001-skills.ts";
-import { topics } from "../migrations/0002-topics.ts";
 import type { EditableField, SkillSource } from "../stored-values.ts";
 import type { SkillsTable, SkillsTables } from "../tables.ts";
 
@@ -42,20 +39,8 @@ export const sourcesOf = (row: Pick<SkillsTable, "sources">) => JSON.parse(row.s
 export const prerequisitesOf = (row: Pick<SkillsTable, "prerequisites">) =>
   JSON.parse(row.prerequisites) as string[];
 
-/** False during an upgrade, until the tables exist. Older slices call this API, and must keep working. */
-export const hasSkillTables = (database: Database): Promise<boolean> =>
-  hasMigration(database, migration.name);
-
-/** The same for the columns that merging, splitting and deriving write. */
-export const hasTopicColumns = (database: Database): Promise<boolean> => hasMigration(database, topics.name);
-
-export async function requireSkillTables(database: Database): Promise<void> {
-  if (!(await hasSkillTables(database))) throw beingUpdated();
-}
-
 /** All rows of a course, including removed skills. */
 export const skillRows = oncePerSnapshot(async (database, courseId: string): Promise<SkillsTable[]> => {
-  if (!(await hasSkillTables(database))) return [];
   return tablesOf<SkillsTables>(database)
     .selectFrom("skills")
     .selectAll()

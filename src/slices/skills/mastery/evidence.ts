@@ -54,7 +54,7 @@ export async function shownEvidenceByCourse(
   const empty = (id: string): [string, ShownEvidence] => [id, { evidence: [], nextAt: Infinity }];
   const courses = new Map(courseIds.map((id) => [id, new Map(studentIds.map(empty))] as const));
   if (courseIds.length === 0 || studentIds.length === 0) return courses;
-  for (const source of await learningEvidence.ready(database, slices)) {
+  for (const source of learningEvidence.of(slices)) {
     if (onlyKinds?.includes(source.kind) === false) continue;
     const seen = new Set<string>();
     for (const { courseId, ...observation } of await source.ofStudents(database, { courseIds, studentIds })) {

@@ -105,7 +105,7 @@ async function linksOf(
   { slices, courseId, sessions }: { slices: Contributors; courseId: string; sessions: readonly Session[] },
 ): Promise<Map<string, { title: string; path: string }>> {
   const links = new Map<string, { title: string; path: string }>();
-  for (const { kind, about } of await learningEvidence.ready(viewing.database, slices)) {
+  for (const { kind, about } of learningEvidence.of(slices)) {
     const ids = sessions
       .filter((each) => each.kind === kind && each.subjectId !== "")
       .map((each) => each.subjectId);

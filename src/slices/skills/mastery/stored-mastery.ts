@@ -4,7 +4,7 @@ import { present } from "#base/assert.ts";
 import { minuteMs } from "#base/time-units.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { studentIdsOf } from "#slices/courses/api.ts";
-import { courseSkills, hasSkillTables, type Skill } from "../map/skills.ts";
+import { courseSkills, type Skill } from "../map/skills.ts";
 import { isRight } from "../model/counters.ts";
 import type { DayOfActivity, StoredSkill } from "../stored-values.ts";
 import type { SkillsTables } from "../tables.ts";
@@ -45,13 +45,11 @@ export async function classActivity(
 }
 
 async function storedColumn(database: Database, courseId: string, column: "skills" | "days") {
-  const rows = (await hasSkillTables(database))
-    ? await tablesOf<SkillsTables>(database)
-        .selectFrom("student_mastery")
-        .select(["person_id", column])
-        .where("course_id", "=", courseId)
-        .execute()
-    : [];
+  const rows = await tablesOf<SkillsTables>(database)
+    .selectFrom("student_mastery")
+    .select(["person_id", column])
+    .where("course_id", "=", courseId)
+    .execute();
   const stored = new Map(rows.map((row) => [row.person_id, row[column]]));
   return new Map([...(await studentIdsOf(database, courseId))].map((id) => [id, stored.get(id)]));
 }

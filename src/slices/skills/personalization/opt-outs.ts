@@ -8,7 +8,6 @@ import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { hasConsent, loadConsent, type Purpose } from "#slices/consent/api.ts";
 import { stopExports } from "#slices/predictions/api.ts";
-import { hasSkillTables } from "../map/skills.ts";
 import type { SkillsTables } from "../tables.ts";
 
 export const personalization: Purpose = {
@@ -16,7 +15,6 @@ export const personalization: Purpose = {
   mode: "opt_out",
   earlier: {
     async read(database, personId) {
-      if (!(await hasSkillTables(database))) return [];
       const all = tablesOf<SkillsTables>(database).selectFrom("personalization_opt_outs").selectAll();
       const rows = await (personId === null ? all : all.where("person_id", "=", personId)).execute();
       return rows.map((row) => ({ personId: row.person_id, isGiven: false, at: row.since_at }));

@@ -8,7 +8,6 @@ import { updateWaitingJob } from "#kernel/jobs/job-queue.ts";
 import { liveCourseIds } from "#slices/courses/api.ts";
 import { deriveSkills } from "../deriving/derive-skills.ts";
 import { masteryUpdated } from "../events.ts";
-import { hasTopicColumns } from "../map/skills.ts";
 import { studentsAtOnce } from "../mastery/class-answers.ts";
 import { calculateStudents, recomputeClass, saveStudents } from "../mastery/recompute.ts";
 import { type SkillsTables, type SkillUpdatesTable, schedule } from "../tables.ts";
@@ -86,7 +85,6 @@ export const findOlderCourses = schedule({
   everyMs: 60 * minuteMs,
   async run(run) {
     const older = await run.read(async (db) => {
-      if (!(await hasTopicColumns(db))) return [];
       const derived = db
         .selectFrom("skill_courses")
         .select("course_id")

@@ -1,7 +1,5 @@
 import { z } from "zod";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
 import { anyone } from "#kernel/declare/policy.ts";
-import { sso } from "../migrations/0001-sso.ts";
 import { operation } from "../tables.ts";
 import { allProviders } from "./providers.ts";
 
@@ -25,8 +23,7 @@ export const listSignInOptions = operation({
   underView: "open",
   examples: [{ summary: "See how to sign in", input: {} }],
   async handle({ db }) {
-    // People sign in during an upgrade too.
-    const providers = (await hasMigration(db, sso.name)) ? await allProviders(db) : [];
+    const providers = await allProviders(db);
     const items = providers
       .filter(({ isEnabled }) => isEnabled)
       .map(({ id, name, protocol }) => ({ providerId: id, name, asksPassword: protocol === "ldap" }));

@@ -109,7 +109,7 @@ export function bindTools(
       }),
     offerRound: (places) =>
       readAs(context, async (reading) => {
-        const [offer] = await practiceOffers.ready(reading.database, reading.slices);
+        const [offer] = practiceOffers.of(reading.slices);
         return offer?.(reading, { courseId, places }) ?? null;
       }),
     async schoolFacts(topic) {

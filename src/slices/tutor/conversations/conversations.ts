@@ -3,22 +3,15 @@
 import type { Kysely } from "kysely";
 import { dayMs, hourMs } from "#base/time-units.ts";
 import type { Database } from "#engines/store/port.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { retentionRuleFor } from "#slices/consent/api.ts";
-import { conversations } from "../migrations/0001-conversations.ts";
 import { conversationTexts, type TutorConversationsTable, type TutorTables } from "../tables.ts";
 import { tutorFiles } from "./attachments.ts";
 import type { Conversation } from "./schema.ts";
 
 /** Counted from the last question. */
 export const conversationKeptMs = 365 * dayMs;
-
-/** False during the upgrade that adds the tables. */
-export function keepsConversations(database: Database): Promise<boolean> {
-  return hasMigration(database, conversations.name);
-}
 
 /** The conversations for the API. */
 export async function conversationsOf(
@@ -66,7 +59,6 @@ export const forgetConversations = scheduleFor<TutorTables>()({
   name: "tutor.forgetConversations",
   everyMs: hourMs,
   async run(run) {
-    if (!(await run.read(keepsConversations))) return false;
     const findOld = (db: Kysely<TutorTables>) => askedBefore(db, run.now - conversationKeptMs, 1);
     if ((await run.read(findOld)).length === 0) return tutorFiles.dropUnsent(run);
     await run.write(async (step) => {

@@ -3,7 +3,7 @@ import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/pagin
 import { personOf } from "#kernel/declare/policy.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
-import { conversationsOf, keepsConversations } from "./conversations.ts";
+import { conversationsOf } from "./conversations.ts";
 import { asksTutor } from "./policy.ts";
 import { Conversation } from "./schema.ts";
 
@@ -17,7 +17,6 @@ export const listConversations = operation({
   policy: asksTutor,
   underView: "closed",
   async handle({ input: { courseId, limit, cursor }, actor, db }) {
-    if (!(await keepsConversations(db))) return { items: [], nextCursor: null };
     let select = db
       .selectFrom("tutor_conversations")
       .selectAll()

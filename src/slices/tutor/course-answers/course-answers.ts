@@ -6,7 +6,6 @@ import { tablesOf } from "#engines/store/port.ts";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { courseRow, idField, onlyStaff } from "#slices/courses/api.ts";
-import { hasTeachingTables } from "../rules/stored-rules.ts";
 import type { CourseAnswersTable, TutorTables } from "../tables.ts";
 
 export const answersPerCourseMax = 1_000;
@@ -51,7 +50,6 @@ export const answerRows = courseRow<TutorTables>()({
 export const editsCourseAnswer = answerRows.policy("teaches the answer's course", onlyStaff);
 
 export const approvedCourseAnswers = approvedAnswers(async (database, courseId) => {
-  if (!(await hasTeachingTables(database))) return [];
   const rows = await tablesOf<TutorTables>(database)
     .selectFrom("course_answers")
     .select(["question", "answer"])
@@ -62,7 +60,6 @@ export const approvedCourseAnswers = approvedAnswers(async (database, courseId) 
 });
 
 export const courseAnswerParts = courseParts(async (database, courseId) => {
-  if (!(await hasTeachingTables(database))) return { course_answers: false };
   const first = await tablesOf<TutorTables>(database)
     .selectFrom("course_answers")
     .select("id")
@@ -76,7 +73,6 @@ export const copiedAnswers = coursePartFor<TutorTables>()({
   choice: "tutor",
   isItem: true,
   async read({ db, courseId }) {
-    if (!(await hasTeachingTables(db))) return [];
     return db
       .selectFrom("course_answers")
       .selectAll()

@@ -11,7 +11,6 @@ import {
 import { audienceOfCourse, belongs, loadAccessByCourse } from "#slices/courses/api.ts";
 import { courseAnswerChanged } from "../events.ts";
 import { courseAnswerKind as kind } from "../pipeline/tools.ts";
-import { hasTeachingTables } from "../rules/stored-rules.ts";
 import type { TutorTables } from "../tables.ts";
 
 const answerIds = idsOf<TutorTables>()("course_answers");
@@ -37,8 +36,7 @@ export const indexedCourseAnswers = searchable({
       };
     });
   },
-  idsAfter: async (database, range) =>
-    (await hasTeachingTables(database)) ? answerIds(database, range) : [],
+  idsAfter: answerIds,
   async readable({ database, actor }, sourceIds) {
     const rows = await rowsOf(database, sourceIds);
     const courseIds = rows.map(({ course_id }) => course_id);
@@ -55,7 +53,6 @@ export const indexedCourseAnswers = searchable({
 });
 
 async function rowsOf(database: Database, ids: readonly string[]) {
-  if (!(await hasTeachingTables(database))) return [];
   return tablesOf<TutorTables>(database)
     .selectFrom("course_answers")
     .selectAll()

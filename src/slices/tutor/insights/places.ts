@@ -29,7 +29,7 @@ export async function placesOf(
   turns: readonly SharedTurn[],
 ): Promise<(turn: SharedTurn) => AskedPlace | null> {
   const things = new Map<string | null, { title: string; path: string }>();
-  for (const { kind, readable, path } of await searchable.ready(viewing.database, viewing.slices)) {
+  for (const { kind, readable, path } of searchable.of(viewing.slices)) {
     const ids = new Set(turns.flatMap((turn) => (turn.source_kind === kind ? (turn.source_id ?? []) : [])));
     if (ids.size === 0 || !sharedKinds.includes(kind)) continue;
     for (const [id, { title }] of await readable(viewing, [...ids]))
@@ -37,7 +37,7 @@ export async function placesOf(
   }
   const workIds = [...new Set(turns.flatMap(({ work_id }) => work_id ?? []))];
   if (workIds.length > 0)
-    for (const { about } of await gradedWork.ready(viewing.database, viewing.slices))
+    for (const { about } of gradedWork.of(viewing.slices))
       for (const [id, { title }] of await about.seenBy(viewing, workIds))
         things.set(id, { title, path: about.path({ courseId, id }) });
   return (turn) => {

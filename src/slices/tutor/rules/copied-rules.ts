@@ -1,12 +1,10 @@
 /** A copy of a course keeps its rules for the tutor. Modes go with their work. */
 import { coursePartFor } from "#kernel/declare/course-life.ts";
 import type { TutorTables } from "../tables.ts";
-import { hasTeachingTables } from "./stored-rules.ts";
 
 export const copiedRules = coursePartFor<TutorTables>()({
   choice: "tutor",
   async read({ db, courseId }) {
-    if (!(await hasTeachingTables(db))) return [];
     return db.selectFrom("tutor_course_rules").selectAll().where("course_id", "=", courseId).execute();
   },
   idOf: () => null,
@@ -22,7 +20,6 @@ export const copiedRules = coursePartFor<TutorTables>()({
 export const copiedModes = coursePartFor<TutorTables>()({
   choice: "work_modes",
   async read({ db, courseId }) {
-    if (!(await hasTeachingTables(db))) return [];
     return db
       .selectFrom("tutor_work_modes")
       .selectAll()

@@ -3,7 +3,7 @@ import { pathField, subjectKindField } from "#contributions/subject.ts";
 import { belongsToCourse, courseIdField, workSeenBy } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import { WorkMode } from "./schema.ts";
-import { courseRulesRow, hasTeachingTables, modesIn, schoolRow } from "./stored-rules.ts";
+import { courseRulesRow, modesIn, schoolRow } from "./stored-rules.ts";
 
 /** Students can read this too, so that closed-book work doesn't surprise them. */
 export const listWorkModes = operation({
@@ -25,7 +25,6 @@ export const listWorkModes = operation({
   }),
   policy: belongsToCourse,
   async handle({ input: { courseId }, actor, db, now, slices }) {
-    if (!(await hasTeachingTables(db))) return { enabled: false, items: [] };
     const rules = [await schoolRow(db), await courseRulesRow(db, courseId)];
     const modeOf = await modesIn(db, courseId);
     const seen = await workSeenBy({ database: db, actor, now, slices }, courseId);

@@ -3,8 +3,6 @@
 import type { DeclaredWork } from "#contributions/grades.ts";
 import { instructorSettings } from "#contributions/work-limits.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
-import { teaching } from "../migrations/0002-teaching.ts";
 import { defaultSwitches, type StageSwitches, SwitchName } from "../pipeline/stage-names.ts";
 import type { TutorCourseRulesTable, TutorSchoolRulesTable, TutorTables } from "../tables.ts";
 import type { CourseRules, SchoolRules, StageSetting, StageSwitch, WorkMode } from "./schema.ts";
@@ -17,9 +15,6 @@ const schoolDefaults: TutorSchoolRulesTable = {
   names_shown_at: null,
   support_contact: "",
 };
-
-/** False during the upgrade that adds the tutor. */
-export const hasTeachingTables = (database: Database) => hasMigration(database, teaching.name);
 
 export async function schoolRow(database: Database): Promise<TutorSchoolRulesTable> {
   const row = await tablesOf<TutorTables>(database)

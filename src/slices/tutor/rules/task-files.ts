@@ -19,7 +19,7 @@ export async function withTaskFiles(context: ToolContext, options: AnswerOptions
   if (options.distress?.distress) return options;
   const { courseId } = context.input;
   const files = await context.read(async (db) => {
-    const lists = await taskFiles.ready(db, context.services.slices);
+    const lists = taskFiles.of(context.services.slices);
     return gather(restrictedWork(options), async ({ id }) =>
       (await gather(lists, (list) => list(db, { courseId, id }))).map((file) => ({ ...file, workId: id })),
     );

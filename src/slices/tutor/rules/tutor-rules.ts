@@ -10,10 +10,10 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { workOpenTo } from "#slices/courses/api.ts";
 import { languageOf, timeZonesOf } from "#slices/identity/api.ts";
-import { defaultSwitches, type StageSwitches } from "../pipeline/stage-names.ts";
+import type { StageSwitches } from "../pipeline/stage-names.ts";
 import type { TutorTables } from "../tables.ts";
 import type { WorkMode } from "./schema.ts";
-import { courseRulesRow, hasTeachingTables, modesIn, schoolRow, switchesOf } from "./stored-rules.ts";
+import { courseRulesRow, modesIn, schoolRow, switchesOf } from "./stored-rules.ts";
 
 export const rulesRefusals = {
   tutor_off: "failed_precondition",
@@ -44,10 +44,6 @@ export interface OpenWork {
 /** The rules of the school, of the course and of the work that the person has open. */
 export async function tutorRules(asking: Asking, courseId: string): Promise<TutorRules> {
   const { database } = asking;
-  if (!(await hasTeachingTables(database))) {
-    const closed = refusal("tutor_off", "The tutor will be ready once your school's upgrade is complete.");
-    return { closed, switches: defaultSwitches, supportContact: "", showsNames: false, openWork: [] };
-  }
   const school = await schoolRow(database);
   const course = await courseRulesRow(database, courseId);
   const modeOf = await modesIn(database, courseId);
@@ -89,8 +85,7 @@ export async function rulesForMessage(
   { distress }: DistressCheck,
 ): Promise<TutorRules> {
   const rules = await tutorRules(asking, courseId);
-  const isExempt = distress !== null && (await hasTeachingTables(asking.database));
-  return isExempt ? { ...rules, closed: null } : rules;
+  return distress === null ? rules : { ...rules, closed: null };
 }
 
 /** The same rules, if the tutor can answer the message now. Otherwise refuses. */
@@ -106,7 +101,6 @@ export async function requireTutor(
 
 /** The courses in which the person has closed-book work open. Most have none at all, which two queries show. */
 export async function closedBooksAmong(asking: Asking, courseIds: readonly string[]): Promise<ClosedBook[]> {
-  if (!(await hasTeachingTables(asking.database))) return [];
   const chosen = await tablesOf<TutorTables>(asking.database)
     .selectFrom("tutor_work_modes")
     .select("course_id as courseId")
@@ -116,7 +110,7 @@ export async function closedBooksAmong(asking: Asking, courseIds: readonly strin
     .orderBy("course_id")
     .execute();
   const withExams = await gather(
-    await gradedWork.ready(asking.database, asking.slices),
+    gradedWork.of(asking.slices),
     async ({ coursesWithExams }) => (await coursesWithExams?.(asking, courseIds)) ?? [],
   );
   return gather([...new Set([...chosen.map(({ courseId }) => courseId), ...withExams])], async (courseId) => {
