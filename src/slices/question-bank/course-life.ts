@@ -12,7 +12,7 @@ const part = coursePartFor<QuestionBankTables>();
 
 /** Archived items stay archived. They're copied because a quiz may still ask them. */
 const items = part({
-  choice: "question-bank",
+  choice: "question_bank",
   isItem: true,
   // Only two rows, but they can be large.
   rowsEach: 16,
@@ -37,7 +37,7 @@ const items = part({
 });
 
 const images = part({
-  choice: "question-bank",
+  choice: "question_bank",
   read: ({ db, courseId }) => itemImages.list(db, { course_id: courseId, expires_at: null }),
   idOf: () => null,
   async write(step, rows) {

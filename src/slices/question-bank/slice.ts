@@ -88,7 +88,7 @@ export const questionBankSlice = {
   course: questionBankLife,
   person: questionBankPerson,
   contributes: [
-    copyChoice({ name: "question-bank", isDefault: true }),
+    copyChoice({ name: "question_bank", isDefault: true }),
     draftsReady,
     questionsTrial,
     portableQuestions,
