@@ -67,7 +67,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   rosters: ["identity", "courses"],
   webhooks: ["identity", "courses", "consent"],
   surveys: ["identity", "courses"],
-  scorm: ["courses", "materials", "question-bank"],
+  scorm: ["courses", "materials"],
   "course-import": ["identity", "courses", "materials", "grades", "question-bank"],
   websites: ["courses"],
   access: ["identity", "courses"],
@@ -288,6 +288,8 @@ test("only engines name a driver, and only transports and app a protocol's libra
     "@node-saml/node-saml": ["src/engines/sign-in/"],
     "xml-encryption": ["src/engines/sign-in/"],
     ldapts: ["src/engines/sign-in/"],
+    "@xmldom/xmldom": ["src/engines/xml/", "src/engines/sign-in/", "src/engines/documents/metadata/"],
+    linkedom: ["src/engines/crawler/"],
     commander: ["src/api/cli/", "src/app/"],
   };
   const wrong = imports.filter(({ from, to }) => {

@@ -4,7 +4,7 @@ import { buffer } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import { pack } from "tar-stream";
 import { ZipFile } from "yazl";
-import { escaped } from "#slices/question-bank/formats/markup/tags.ts";
+import { escaped } from "#engines/xml/tags.ts";
 
 export type Files = Readonly<Record<string, string | Buffer>>;
 

@@ -131,10 +131,7 @@ async function addChunk(db: SharedDatabase, chunk: UploadChunksTable, expiresAt:
     .where("upload_id", "=", id)
     .executeTakeFirstOrThrow();
   if (Number(count) >= chunksMax)
-    throw new BlobError(
-      "too_large",
-      `An upload can have ${chunksMax} dependencies. Send the rest in one request.`,
-    );
+    throw new BlobError("too_large", `An upload can have ${chunksMax} parts. Send the rest in one request.`);
   await db.insertInto("upload_chunks").values(chunk).execute();
   await db
     .updateTable("uploads")

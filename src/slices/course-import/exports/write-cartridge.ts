@@ -3,15 +3,8 @@
 import type { PortableItem, PortableKindName } from "#contributions/portable.ts";
 import { type ArchiveEntry, textEntry } from "#kernel/files/archive.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
-import {
-  type Content,
-  escaped,
-  fieldTags,
-  htmlWriter,
-  imageIdOf,
-  tag,
-  xmlDeclaration,
-} from "#slices/question-bank/formats/api.ts";
+import { type Content, escaped, fieldTags, tag, xmlDeclaration } from "#engines/xml/tags.ts";
+import { htmlWriter, imageIdOf } from "#slices/question-bank/formats/api.ts";
 import { type OwnItem, ownItemsPath, ownPrefix } from "../formats/cartridge/own-format.ts";
 import { keyOfId, linkPattern, linkTo } from "../formats/found-item.ts";
 import { writeBank } from "./write-quiz.ts";

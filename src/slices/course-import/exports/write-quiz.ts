@@ -1,16 +1,9 @@
 /** Writes quizzes and the question bank as QTI 1.2. Types of questions that it lacks are only in Lyceum's own file. */
 import { z } from "zod";
 import type { PortableItem } from "#contributions/portable.ts";
-import {
-  type Content,
-  escaped,
-  fieldTags,
-  NewItem,
-  tag,
-  Unconvertible,
-  writers,
-  xmlDeclaration,
-} from "#slices/question-bank/formats/api.ts";
+import { type Content, escaped, fieldTags, tag, xmlDeclaration } from "#engines/xml/tags.ts";
+import { NewItem, writers } from "#slices/question-bank/formats/api.ts";
+import { Unconvertible } from "#engines/xml/unconvertible.ts";
 import { fileBase, type Writing } from "./writing.ts";
 
 const Pool = z.object({

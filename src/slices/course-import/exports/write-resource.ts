@@ -1,6 +1,6 @@
 /** Writes the file that describes each kind of item in a cartridge. */
 import type { PortableItem, PortableKindName } from "#contributions/portable.ts";
-import { escaped, fieldTags, tag, xmlDeclaration } from "#slices/question-bank/formats/api.ts";
+import { escaped, fieldTags, tag, xmlDeclaration } from "#engines/xml/tags.ts";
 import { writeQuiz } from "./write-quiz.ts";
 import { fileBase, type Writing } from "./writing.ts";
 

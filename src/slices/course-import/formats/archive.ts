@@ -6,11 +6,11 @@ import { createHash } from "node:crypto";
 import { createReadStream, fstatSync, readSync } from "node:fs";
 import { pipeline } from "node:stream";
 import { createGunzip } from "node:zlib";
-import { imageDimensionsFromData } from "image-dimensions";
 import { extract } from "tar-stream";
 import yauzl from "yauzl";
 import { namedEntries } from "#engines/zip-entries.ts";
-import { imageBytesMax, imageKinds, Unconvertible } from "#slices/question-bank/formats/api.ts";
+import { imageBytesMax, sizeOfImage } from "#slices/question-bank/formats/api.ts";
+import { Unconvertible } from "#engines/xml/unconvertible.ts";
 
 export interface ArchiveEntry {
   readonly path: string;
@@ -130,7 +130,5 @@ async function scanned({ path, bytes, open }: ArchiveEntry, roomForDocument: num
 
 /** Whether these bytes are an image that can be shown, and its size. */
 export function describeFile(content: Buffer): Pick<PackedFile, "image"> {
-  const found = content.length <= imageBytesMax ? imageDimensionsFromData(content) : undefined;
-  const isShown = found !== undefined && imageKinds.some((kind) => kind === found.type);
-  return { image: isShown ? { width: found.width, height: found.height } : null };
+  return { image: content.length <= imageBytesMax ? sizeOfImage(content) : null };
 }

@@ -2,17 +2,15 @@
 import { hash } from "node:crypto";
 import {
   categoryLengthMax,
-  decode,
-  excerpt,
   fingerprintOf,
   type Images,
   imageIdOf,
   imageIdsIn,
-  parseXml,
   type ReadItem,
-  Unconvertible,
-  type Xml,
 } from "#slices/question-bank/formats/api.ts";
+import { decode } from "#engines/xml/decode.ts";
+import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
+import { parseXml, type Xml } from "#engines/xml/xml.ts";
 import { itemImagesMax, packageItemsMax } from "../schema.ts";
 import { describeFile, type PackedFile } from "./archive.ts";
 import { type FoundItem, linkPattern } from "./found-item.ts";

@@ -13,8 +13,8 @@ import {
   isEmbedded,
   named,
 } from "#engines/html/tree.ts";
+import { excerpt } from "#engines/xml/unconvertible.ts";
 import {
-  excerpt,
   fromHtml,
   isToolLaunch,
   Reading,

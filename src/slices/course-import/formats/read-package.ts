@@ -1,5 +1,5 @@
 /** Reads a course package in two passes: first its structure and texts, then the files that its items use. */
-import { excerpt, Unconvertible } from "#slices/question-bank/formats/api.ts";
+import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
 import type { CourseFormat } from "../schema.ts";
 import { entriesOf, type PackedFile, scanArchive } from "./archive.ts";
 import { readCartridge } from "./cartridge/read-cartridge.ts";

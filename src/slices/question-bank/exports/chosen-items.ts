@@ -5,7 +5,8 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import { courseIdField, courseName } from "#slices/courses/api.ts";
 import { itemsInPool, itemVersions } from "../bank/look-ups.ts";
-import { fileItemsMax, Unconvertible } from "../formats/format.ts";
+import { fileItemsMax } from "../formats/format.ts";
+import { Unconvertible } from "#engines/xml/unconvertible.ts";
 import { ItemPool, type StoredItem } from "../schema.ts";
 import type { QuestionBankTables } from "../tables.ts";
 

@@ -2,7 +2,7 @@
 
 import { tidyNumber } from "../item/formula.ts";
 import type { AcceptedNumber, AcceptedText } from "../item/parts.ts";
-import { Unconvertible } from "./format.ts";
+import { Unconvertible } from "#engines/xml/unconvertible.ts";
 import { hasTooManyDigits, numberOf } from "./reading.ts";
 
 type TextRule = Pick<AcceptedText, "text" | "match">;

@@ -5,17 +5,14 @@
 
 export { imageIdOf, imageIdsIn } from "../item/image-ids.ts";
 export { fingerprintOf } from "../item/part-ids.ts";
-export { categoryDepthMax, categoryLengthMax, imageBytesMax, imageKinds, NewItem } from "../schema.ts";
-export { excerpt, Unconvertible } from "./format.ts";
+export { categoryDepthMax, categoryLengthMax, imageBytesMax, NewItem } from "../schema.ts";
+export { sizeOfImage } from "./image-size.ts";
 export { fromHtml, fromPlain, looksLikeHtml, plainFromHtml } from "./markup/from-html.ts";
 export { isToolLaunch, sourceOf, webAddressOf } from "./markup/players.ts";
-export { type Content, escaped, fieldTags, tag, xmlDeclaration } from "./markup/tags.ts";
 export { htmlWriter } from "./markup/to-html.ts";
-export { parseXml, Xml } from "./markup/xml.ts";
 export { readMoodleXml } from "./moodle/read-xml.ts";
 export { readV1Item } from "./qti/read-v1.ts";
 export { fieldOf } from "./qti/v1-material.ts";
-export { decode } from "./read-file.ts";
 export { type ReadItem, readItem } from "./read-item.ts";
 export { type Images, Reading } from "./reading.ts";
 export { writers } from "./write-file.ts";

@@ -4,7 +4,7 @@ import { csvText } from "#kernel/csv/csv-text.ts";
 import { type ItemContent, ItemType } from "../item/content.ts";
 import { NewItem } from "../schema.ts";
 import { boundsOf, centered, numberRuleOf, textRuleOf, typedAnswers } from "./answers.ts";
-import { excerpt, Unconvertible } from "./format.ts";
+import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
 import { imagePattern, outsideCode } from "./markup/markdown.ts";
 import { readCloze, writeCloze } from "./moodle/cloze.ts";
 import { categoryOf, pathOf } from "./moodle/text.ts";

@@ -15,14 +15,3 @@ export type ItemFidelity = z.output<typeof ItemFidelity>;
 
 /** Questions in one file, imported or exported. */
 export const fileItemsMax = 5_000;
-
-/** A question or a whole file that can't be converted. The message is for the instructor. */
-export class Unconvertible extends Error {
-  override readonly name = "Unconvertible";
-}
-
-/** The start of a text, on one line. */
-export function excerpt(text: string, lengthMax = 60): string {
-  const line = text.replaceAll(/[\s\p{Cc}]+/gu, " ").trim();
-  return (line.length > lengthMax ? `${line.slice(0, lengthMax - 1)}…` : line).toWellFormed();
-}

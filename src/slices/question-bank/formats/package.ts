@@ -2,11 +2,11 @@
 import { hash } from "node:crypto";
 import { posix } from "node:path";
 import { unescape as percentDecoded } from "node:querystring";
-import { imageDimensionsFromData } from "image-dimensions";
 import { openParts, TooMuchInside } from "#engines/documents/documents/parts.ts";
 import { imageIdOf } from "../item/image-ids.ts";
-import { imageBytesMax, imageKinds } from "../schema.ts";
-import { Unconvertible } from "./format.ts";
+import { imageBytesMax } from "../schema.ts";
+import { sizeOfImage } from "./image-size.ts";
+import { Unconvertible } from "#engines/xml/unconvertible.ts";
 import type { Images } from "./reading.ts";
 
 const unpackedBytesMax = 200 * 1024 ** 2;
@@ -75,13 +75,12 @@ export function packageOf(files: ReadonlyMap<string, Buffer>) {
       const bytes = typeof source === "string" ? find(from, source) : source;
       if (bytes === undefined) return "isn't in the file";
       if (bytes.length > imageBytesMax) return `is larger than ${imageBytesMax / 1024 ** 2} MB`;
-      const size = imageDimensionsFromData(bytes);
-      if (size === undefined || !imageKinds.some((kind) => kind === size.type))
-        return "isn't a PNG, JPEG, GIF or WebP image";
+      const size = sizeOfImage(bytes);
+      if (size === null) return "isn't a PNG, JPEG, GIF or WebP image";
       const id = imageIdOf(hash("sha256", bytes));
       if (!images.has(id) && images.size >= imagesMax) return `is beyond the limit of ${imagesMax} images`;
       images.set(id, bytes);
-      return { id, width: size.width, height: size.height };
+      return { id, ...size };
     };
 
   return {

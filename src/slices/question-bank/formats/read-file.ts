@@ -1,9 +1,9 @@
 /** Reads a file of questions. Its content decides the format, never its name. */
 
-import { isUtf8 } from "node:buffer";
-import { decodeText } from "#base/text-kinds.ts";
-import { excerpt, fileItemsMax, type ItemFormat, Unconvertible } from "./format.ts";
-import { parseXml, type Xml } from "./markup/xml.ts";
+import { decode } from "#engines/xml/decode.ts";
+import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
+import { fileItemsMax, type ItemFormat } from "./format.ts";
+import { parseXml, type Xml } from "#engines/xml/xml.ts";
 import { readMoodleXml } from "./moodle/read-xml.ts";
 import { isManifest, packageOf, unzip } from "./package.ts";
 import { type Filing, readMetadata } from "./qti/metadata.ts";
@@ -35,7 +35,7 @@ export async function readFile(bytes: Buffer): Promise<ReadFile> {
   let format: ItemFormat | undefined;
   for (const [name, content] of files.documents()) {
     try {
-      const { text, doubt } = decode(content);
+      const { text, doubt } = decode(content, formatsHint);
       if (isManifest(name)) {
         for (const entry of filingsIn(parseXml(text), (address) => files.nameOf(name, address), ignore))
           filings.set(...entry);
@@ -127,36 +127,6 @@ function* filingsIn(
     if (metadata?.unread((part) => /^(source|qtiMetadata)$/.test(part)).length)
       ignore("other metadata in the manifest");
   }
-}
-
-/** The text, and what to tell the instructor if its encoding is a guess. */
-export function decode(bytes: Buffer): { text: string; doubt?: string } {
-  const start = bytes.toString("latin1", 0, 200);
-  const declared = /^\s*<\?xml[^>]*encoding\s*=\s*["'](?!utf)([\w-]+)/i.exec(start)?.[1];
-  const withoutMark = /^([^\0]\0){3}/.test(start)
-    ? "utf-16le"
-    : /^(\0[^\0]){3}/.test(start)
-      ? "utf-16be"
-      : undefined;
-  // Valid UTF-8 is never an accident, whatever the file declares.
-  const encoding = withoutMark ?? (isUtf8(bytes) ? undefined : declared);
-  let text: string;
-  try {
-    text =
-      encoding === undefined
-        ? decodeText(bytes)
-        : new TextDecoder(encoding).decode(bytes).replaceAll(/\r\n?/g, "\n");
-  } catch {
-    throw new Unconvertible(`The encoding ${encoding} is unknown. Save the file as UTF-8.`);
-  }
-  if (text.includes("\0")) throw new Unconvertible(`This isn't a text file. ${formatsHint}`);
-  // Readers use these noncharacters as placeholders.
-  text = text.replaceAll(/[\uFDD0-\uFDEF]/g, "\uFFFD");
-  if (encoding !== undefined || isUtf8(bytes) || /^(\xff\xfe|\xfe\xff)/.test(start)) return { text };
-  return {
-    text,
-    doubt: "The file isn't in UTF-8, so it's read as Western European. Check the special characters.",
-  };
 }
 
 function withDoubt(read: ReadItem, doubt: string | undefined): ReadItem {

@@ -5,7 +5,8 @@ import { ItemContent, type ItemContentInput, tidied } from "../item/content.ts";
 import { problemsOf } from "../item/problems.ts";
 import { itemWarnings } from "../item/warnings.ts";
 import { itemTitleLengthMax, NewItem, type NewItemInput } from "../schema.ts";
-import { excerpt, type ItemFidelity, Unconvertible } from "./format.ts";
+import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
+import type { ItemFidelity } from "./format.ts";
 import { withShortOptions } from "./markup/short-texts.ts";
 import { type Images, Reading, sumOf } from "./reading.ts";
 

@@ -6,7 +6,7 @@ import type { NewItem } from "../schema.ts";
 import { csvFile, writeCsv } from "./csv.ts";
 import type { ItemFormat } from "./format.ts";
 import { withMarkdownOptions } from "./markup/short-texts.ts";
-import { fieldTags, tag, xmlDeclaration } from "./markup/tags.ts";
+import { fieldTags, tag, xmlDeclaration } from "#engines/xml/tags.ts";
 import { writeAiken } from "./moodle/aiken.ts";
 import { writeGift } from "./moodle/write-gift.ts";
 import { moodleXmlFile, writeMoodleXml } from "./moodle/write-xml.ts";

@@ -4,7 +4,7 @@ import { calculate } from "../item/formula.ts";
 import type { ItemOption } from "../item/parts.ts";
 import { variantOf } from "../item/variant.ts";
 import { numberText } from "../item/whole-numbers.ts";
-import { Unconvertible } from "./format.ts";
+import { Unconvertible } from "#engines/xml/unconvertible.ts";
 
 /** An image in an export. Without `base64`, it's only named. */
 export type ExportedImages = (imageId: string) => { readonly fileName: string; readonly base64?: string };

@@ -1,5 +1,5 @@
 /** What an item of a manifest tells its part through the data model: SCORM 1.2 RTE §3.4.4, and SCORM 2004 RTE §4.2. */
-import type { Xml } from "#slices/question-bank/formats/api.ts";
+import type { Xml } from "#engines/xml/xml.ts";
 import type { Part, Standard } from "../schema.ts";
 
 type Settings = Omit<Part, "title" | "address" | "isSco">;

@@ -1,5 +1,6 @@
 /** Finds the parts of a package in its manifest: SCORM 1.2 Content Aggregation Model §2.3, and SCORM 2004 CAM §3.4. */
-import { excerpt, parseXml, Unconvertible, type Xml } from "#slices/question-bank/formats/api.ts";
+import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
+import { parseXml, type Xml } from "#engines/xml/xml.ts";
 import { type Part, partsMax, type Standard } from "../schema.ts";
 import { settingsOf, tokenOf } from "./item-settings.ts";
 

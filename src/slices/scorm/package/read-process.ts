@@ -7,7 +7,8 @@ import { givenFileDescriptor } from "#base/workers/process.ts";
 import { serveChunks } from "#engines/documents/far-side.ts";
 import { namedEntries } from "#engines/zip-entries.ts";
 import type { PackageIndex } from "#kernel/files/served-package.ts";
-import { decode, Unconvertible } from "#slices/question-bank/formats/api.ts";
+import { decode } from "#engines/xml/decode.ts";
+import { Unconvertible } from "#engines/xml/unconvertible.ts";
 import { type Manifest, readManifest } from "./read-manifest.ts";
 
 export type Chunk = { readonly reason: string } | (Manifest & { readonly index: string });

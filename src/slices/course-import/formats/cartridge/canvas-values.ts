@@ -1,5 +1,5 @@
 /** Values as Canvas writes them in its own files. */
-import type { Xml } from "#slices/question-bank/formats/api.ts";
+import type { Xml } from "#engines/xml/xml.ts";
 
 /** Milliseconds UTC, or null. Canvas writes UTC, but doesn't always say so. */
 export function canvasTime(settings: Xml | undefined, name: string): number | null {

@@ -1,7 +1,7 @@
 /** The manifest of a Common Cartridge, and what the addresses in its texts mean: https://www.imsglobal.org/cc/ccv1p3/imscc_Implementation-v1p3.html */
 import { posix } from "node:path";
 import { unescape as percentDecoded } from "node:querystring";
-import type { Xml } from "#slices/question-bank/formats/api.ts";
+import type { Xml } from "#engines/xml/xml.ts";
 import type { PackedFile } from "../archive.ts";
 import { documentXml, type FoundCourse, keyFrom, newItem } from "../found-course.ts";
 import type { Addresses } from "../page-text.ts";

@@ -1,5 +1,6 @@
 /** Reads Common Cartridge 1.0 to 1.3. A Canvas export is a cartridge with more settings, in files of its own. */
-import { Unconvertible, type Xml } from "#slices/question-bank/formats/api.ts";
+import { Unconvertible } from "#engines/xml/unconvertible.ts";
+import type { Xml } from "#engines/xml/xml.ts";
 import type { CourseFormat } from "../../schema.ts";
 import type { PackedFile } from "../archive.ts";
 import { type FoundCourse, newItem, setLink } from "../found-course.ts";

@@ -1,5 +1,5 @@
 /** Reads Canvas's assignment groups, which are grade categories here, and its rubrics. */
-import type { Xml } from "#slices/question-bank/formats/api.ts";
+import type { Xml } from "#engines/xml/xml.ts";
 import { plainFromHtml } from "#slices/question-bank/formats/api.ts";
 import { newItem } from "../found-course.ts";
 import type { FoundItem } from "../found-item.ts";

@@ -1,7 +1,9 @@
 /** Reads each type of resource in a cartridge. */
 import { posix } from "node:path";
 import type { JsonObject } from "#base/json.ts";
-import { escaped, Unconvertible, type Xml } from "#slices/question-bank/formats/api.ts";
+import { escaped } from "#engines/xml/tags.ts";
+import { Unconvertible } from "#engines/xml/unconvertible.ts";
+import type { Xml } from "#engines/xml/xml.ts";
 import { documentText, documentXml, markRestricted, setLink } from "../found-course.ts";
 import type { FoundItem } from "../found-item.ts";
 import { addHtml, headOf } from "../page-text.ts";

@@ -1,7 +1,9 @@
 /** The files of a Moodle backup, and what the addresses in its texts mean: https://docs.moodle.org/dev/Backup_2.0 */
 import { unescape as percentDecoded } from "node:querystring";
 import { marked } from "marked";
-import { escaped, parseXml, plainFromHtml, type Xml } from "#slices/question-bank/formats/api.ts";
+import { escaped } from "#engines/xml/tags.ts";
+import { parseXml, type Xml } from "#engines/xml/xml.ts";
+import { plainFromHtml } from "#slices/question-bank/formats/api.ts";
 import type { PackedFile } from "../archive.ts";
 import { documentText, type FoundCourse, keyFrom, newItem } from "../found-course.ts";
 import type { FoundItem } from "../found-item.ts";

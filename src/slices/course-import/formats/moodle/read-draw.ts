@@ -1,6 +1,6 @@
 /** Reads what a random question of a Moodle quiz is drawn from. How that is written changed in Moodle 3.5, 4.0 and 4.3. */
 import { z } from "zod";
-import type { Xml } from "#slices/question-bank/formats/api.ts";
+import type { Xml } from "#engines/xml/xml.ts";
 import type { QuestionBank } from "./read-questions.ts";
 
 /** A pool in Lyceum's terms: the questions in or below a category that have all of the tags. */

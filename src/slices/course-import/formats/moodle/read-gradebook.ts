@@ -2,7 +2,7 @@
  * Reads the categories of a Moodle gradebook. Moodle nests them, and each can combine its parts in its own way. Lyceum
  * has one level of categories, and adds up the points in each: https://docs.moodle.org/en/Grade_aggregation
  */
-import type { Xml } from "#slices/question-bank/formats/api.ts";
+import type { Xml } from "#engines/xml/xml.ts";
 import { plainFromHtml } from "#slices/question-bank/formats/api.ts";
 import { newItem } from "../found-course.ts";
 import type { FoundItem } from "../found-item.ts";

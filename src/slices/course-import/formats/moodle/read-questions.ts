@@ -2,17 +2,9 @@
  * Reads the questions of a Moodle backup. A backup has them as the rows of Moodle's tables. We rewrite each as Moodle
  * XML, which the question bank's reader understands.
  */
-import {
-  type Content,
-  categoryDepthMax,
-  escaped,
-  fieldTags,
-  parseXml,
-  plainFromHtml,
-  readMoodleXml,
-  tag,
-  type Xml,
-} from "#slices/question-bank/formats/api.ts";
+import { type Content, escaped, fieldTags, tag } from "#engines/xml/tags.ts";
+import { categoryDepthMax, plainFromHtml, readMoodleXml } from "#slices/question-bank/formats/api.ts";
+import { parseXml, type Xml } from "#engines/xml/xml.ts";
 import { type Backup, textFormats } from "./backup.ts";
 
 /** How quizzes find their questions. All maps are by Moodle's ids. */

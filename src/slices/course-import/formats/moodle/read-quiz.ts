@@ -1,5 +1,5 @@
 /** Reads a quiz in a Moodle backup. How it names its questions changed in Moodle 2.7, 3.5 and 4.0. */
-import type { Xml } from "#slices/question-bank/formats/api.ts";
+import type { Xml } from "#engines/xml/xml.ts";
 import type { FoundItem } from "../found-item.ts";
 import { type FoundSlot, roundPoints, setSlots } from "../quiz-slots.ts";
 import { moodleTime } from "./backup.ts";

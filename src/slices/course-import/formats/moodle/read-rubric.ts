@@ -1,5 +1,5 @@
 /** Reads the rubric of a Moodle assignment. The assignments slice fits it to its rules. */
-import type { Xml } from "#slices/question-bank/formats/api.ts";
+import type { Xml } from "#engines/xml/xml.ts";
 import { plainFromHtml } from "#slices/question-bank/formats/api.ts";
 import type { FoundItem } from "../found-item.ts";
 

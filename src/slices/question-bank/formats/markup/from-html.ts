@@ -20,12 +20,12 @@ import {
 } from "#engines/html/tree.ts";
 import { inFont } from "#engines/documents/passages/formatting.ts";
 import { legibleInAnyColor } from "#engines/documents/visible/legibility.ts";
-import { excerpt, Unconvertible } from "../format.ts";
+import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
 import type { Reading } from "../reading.ts";
 import { turndown } from "./libraries.ts";
 import { escapeMarkdown, texOf } from "./markdown.ts";
 import { isToolLaunch, sourceOf, webAddressOf } from "./players.ts";
-import { depthMax, escaped, tag } from "./tags.ts";
+import { depthMax, escaped, tag } from "#engines/xml/tags.ts";
 import { htmlWriter } from "./to-html.ts";
 
 const converted = /^(p|div|h[1-6]|strong|em|s|code|ul|li|blockquote|label|small|big|bdi|nobr|wbr|html|body)$/;

@@ -4,7 +4,7 @@
  */
 import { markdownToShortText, parseShortText, type ShortTextPart } from "#base/short-text.ts";
 import type { ItemContent } from "../../item/content.ts";
-import { excerpt } from "../format.ts";
+import { excerpt } from "#engines/xml/unconvertible.ts";
 import type { Reading } from "../reading.ts";
 import { escapeMarkdown, outsideCode } from "./markdown.ts";
 import { htmlWriter } from "./to-html.ts";

@@ -2,7 +2,7 @@
 import { Marked, Renderer } from "marked";
 import { markdownRules } from "#base/markdown-rules.ts";
 import { mathJaxOf, ownTexPattern, type Tex, texOf } from "./markdown.ts";
-import { escaped, tag } from "./tags.ts";
+import { escaped, tag } from "#engines/xml/tags.ts";
 
 const formula = new RegExp(`^(?:${ownTexPattern.source})`);
 

@@ -4,7 +4,7 @@ import type { z } from "zod";
 import type { ItemContent } from "../../item/content.ts";
 import type { ItemGap } from "../../item/parts.ts";
 import { centered, numberRuleOf, textRuleOf, typedAnswers } from "../answers.ts";
-import { excerpt, Unconvertible } from "../format.ts";
+import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
 import { numberOf, percentOf, type Reading, shareOf } from "../reading.ts";
 import { withGaps } from "../writing.ts";
 

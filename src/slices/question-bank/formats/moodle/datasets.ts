@@ -3,8 +3,8 @@ import type { z } from "zod";
 import type { ItemContent } from "../../item/content.ts";
 import type { ItemParameter } from "../../item/parts.ts";
 import { valuesOf } from "../../item/variant.ts";
-import { escaped, fieldTags, tag } from "../markup/tags.ts";
-import type { Xml } from "../markup/xml.ts";
+import { escaped, fieldTags, tag } from "#engines/xml/tags.ts";
+import type { Xml } from "#engines/xml/xml.ts";
 import { numberOf, type Reading } from "../reading.ts";
 
 /** Moodle's own limit. */

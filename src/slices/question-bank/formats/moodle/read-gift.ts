@@ -1,5 +1,5 @@
 /** Reads GIFT as Moodle does: https://docs.moodle.org/en/GIFT_format */
-import { excerpt, Unconvertible } from "../format.ts";
+import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
 import { type Draft, type Key, type ReadItem, readItem, type Source } from "../read-item.ts";
 import { notAQuestion, type Reading } from "../reading.ts";
 import { readCloze } from "./cloze.ts";

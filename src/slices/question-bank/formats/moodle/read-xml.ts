@@ -1,9 +1,9 @@
 /** Reads what all questions in Moodle XML have: https://docs.moodle.org/en/Moodle_XML_format */
 
 import { unescape as percentDecoded } from "node:querystring";
-import { excerpt, Unconvertible } from "../format.ts";
+import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
 import { plainFromHtml } from "../markup/from-html.ts";
-import type { IsHarmless, Xml } from "../markup/xml.ts";
+import type { IsHarmless, Xml } from "#engines/xml/xml.ts";
 import { type Draft, type ReadItem, readItem, type Source } from "../read-item.ts";
 import { notAQuestion, numberOf, type Reading, sumOf } from "../reading.ts";
 import { readDatasets } from "./datasets.ts";

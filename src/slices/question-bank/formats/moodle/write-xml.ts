@@ -6,7 +6,7 @@ import { tidyNumber } from "../../item/formula.ts";
 import type { NewItem } from "../../schema.ts";
 import { centered, typedAnswers } from "../answers.ts";
 import { unescapeMarkdown } from "../markup/markdown.ts";
-import { type Attributes, type Content, escaped, fieldTags, tag, xmlDeclaration } from "../markup/tags.ts";
+import { type Attributes, type Content, escaped, fieldTags, tag, xmlDeclaration } from "#engines/xml/tags.ts";
 import { percentOf } from "../reading.ts";
 import { type ExportedImages, fixed, noSuchType, pairsOf, summedOptions, withGaps } from "../writing.ts";
 import { writeCloze } from "./cloze.ts";

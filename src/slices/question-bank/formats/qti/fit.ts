@@ -6,7 +6,7 @@ import { fieldsOfType, type ItemContent } from "../../item/content.ts";
 import { partsMax } from "../../item/parts.ts";
 import { score } from "../../item/score.ts";
 import { variantOf } from "../../item/variant.ts";
-import { excerpt, Unconvertible } from "../format.ts";
+import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
 import { type Reading, shareOf } from "../reading.ts";
 import {
   type Answer,

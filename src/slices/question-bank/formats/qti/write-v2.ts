@@ -8,7 +8,7 @@ import type { NewItem } from "../../schema.ts";
 import { answersThatMatch, centered } from "../answers.ts";
 import { temml } from "../markup/libraries.ts";
 import { mathJaxOf, type Tex } from "../markup/markdown.ts";
-import { type Attributes, type Content, escaped, tag, xmlDeclaration } from "../markup/tags.ts";
+import { type Attributes, type Content, escaped, tag, xmlDeclaration } from "#engines/xml/tags.ts";
 import { htmlWriter } from "../markup/to-html.ts";
 import { sumOf, withoutExponent } from "../reading.ts";
 import { type ExportedImages, fixed, withGaps } from "../writing.ts";
