@@ -1,4 +1,4 @@
-/** From an outline to files. `npm run prove -- decks` adds the schemas, LibreOffice and 500 slides. */
+/** From an outline to files. `npm run prove -- slides` adds the schemas, LibreOffice and 500 slides. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";

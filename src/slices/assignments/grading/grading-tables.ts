@@ -26,7 +26,7 @@ export interface AssignmentGradingTable {
   assignment_id: string;
   course_id: string;
   workflow: "single" | "double_blind" | "second_reads_first";
-  /** Days after a release in which students may regrade request. Null if they can't. */
+  /** Days after a release in which students may request a regrade. Null if they can't. */
   regrade_request_days: number | null;
   /** The key for pseudonyms. Null if names were never hidden. */
   pseudonym_key: string | null;
@@ -116,7 +116,7 @@ export interface RegradeRequestsTable {
   opened_at: number;
   answered_by: string | null;
   answered_at: number | null;
-  /** Whether the student may regrade request again against the same release. */
+  /** Whether the student may request a regrade again for the same release. */
   reopened: 0 | 1;
   version: number;
   updated_by: string;

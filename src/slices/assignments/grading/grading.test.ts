@@ -435,7 +435,7 @@ eachCourse("grading", [materialsSlice, assignmentsSlice], (built) => {
     assert.deepEqual([last.kind, last.total, last.done, last.isFinished], ["hide", 1, 1, true]);
   });
 
-  test("a student regrade requests once a release, within its days; the answer says what came of it", async () => {
+  test("a student can request a regrade once per release, within its days; the answer says what came of it", async () => {
     const { test: kernel } = built();
     const assignment = await buildAssignment(built());
     const { assignmentId } = assignment;

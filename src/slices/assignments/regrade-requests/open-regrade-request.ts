@@ -16,7 +16,7 @@ import {
   mayRequestRegrade,
 } from "./regrade-request.ts";
 
-/** Opens a regrade request against your own released grade: once per release, within the allowed days. */
+/** Opens a regrade request for your own released grade: once per release, within the allowed days. */
 export const openRegradeRequest = operation({
   name: "assignments.openRegradeRequest",
   summary: "Requests a regrade of your submission.",

@@ -14,7 +14,7 @@ export type MayRequestRegrade =
   | { readonly may: true; readonly until: number }
   | { readonly may: false; readonly why: "not_released" | "not_offered" | "over" | "open" | "answered" };
 
-/** Whether the student may regrade request now: once per release, within the days after it, unless someone reopened it. */
+/** Whether the student may request a regrade now: once per release, within the days after it, unless someone reopened it. */
 export function mayRequestRegrade({
   releasedAt,
   regradeRequestDays,
@@ -23,7 +23,7 @@ export function mayRequestRegrade({
 }: {
   readonly releasedAt: number | null;
   readonly regradeRequestDays: number | null;
-  /** The latest regrade request against this grade. */
+  /** The latest regrade request for this grade. */
   readonly earlier: Pick<RegradeRequestsTable, "released_at" | "state" | "reopened"> | null;
   readonly now: number;
 }): MayRequestRegrade {
@@ -50,7 +50,7 @@ export function regradeRequestRefused(why: keyof typeof sentences): Refusal {
   return new Refusal(`regrade_request_${why}`, sentences[why], { kind: "failed_precondition" });
 }
 
-/** The latest regrade request against a grade, or null. */
+/** The latest regrade request for a grade, or null. */
 export async function latestRegradeRequest(
   db: Kysely<AssignmentsTables>,
   { submissionId, studentId }: { readonly submissionId: string; readonly studentId: string },

@@ -11,7 +11,7 @@ import { RegradeRequest } from "../grading/grading-schema.ts";
 import { operation } from "../tables.ts";
 import { regradeRequestsForGraders } from "./regrade-request.ts";
 
-/** Lets a student regrade request again against the same release, even after the deadline. */
+/** Lets a student request a regrade again for the same release, even after the deadline. */
 export const reopenRegradeRequest = operation({
   name: "assignments.reopenRegradeRequest",
   summary: "Lets a student request another regrade after an answer.",

@@ -125,7 +125,7 @@ async function mySubmissionOf(
   };
 }
 
-/** The student's regrade requests, and how long they can still regrade request. */
+/** The student's regrade requests, and how long they can still request a regrade. */
 async function myRegradeRequests(
   db: Kysely<AssignmentsTables>,
   facts: {
