@@ -326,6 +326,11 @@ test("threads and child processes of the server are started in one place", () =>
   assert.deepEqual(wrong, [], "Use createThread or startProcess from base/workers.");
 });
 
+test("schemas get their descriptions in one way", () => {
+  const wrong = sources.filter((file) => /\.describe\(/.test(readFileSync(join(root, file), "utf8")));
+  assert.deepEqual(wrong, [], "Use .meta({ description }), which also takes an id and examples.");
+});
+
 test("numbers are read by one function, not by the browser in its own language", () => {
   const wrong = filesUnder("web/src").filter((file) =>
     readFileSync(join(root, file), "utf8").includes('type="number"'),

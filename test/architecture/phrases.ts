@@ -41,4 +41,16 @@ export const phrases: readonly Phrase[] = [
   { find: /\bwithout a word\b/i, write: "silently" },
   { find: /\bcomes? of (it|this|them)\b/i, write: "result" },
   { find: /\be-mails?\b/i, write: "email" },
+  { find: /\bdoors?\b/i, write: "transport" },
+];
+
+/** Words in identifiers. The patterns leave ordinary English alone, because tests quote course content. */
+export const oldNames: readonly Phrase[] = [
+  { find: /\BDoor|\bdoors?[A-Z]/, write: "transport" },
+  { find: /[hH]and(s|ed|ing)?(In|_in)(?![a-z])/, write: "submit" },
+  { find: /marker(Id|_id)|markKey|StudentMark\b/, write: "grader, grade" },
+  { find: /\BPiece|\bpieces?[A-Z_]/, write: "chunk" },
+  { find: /\BTame|\btame[A-Z]/, write: "sanitize, safe" },
+  { find: /\BSight|\bsight[A-Z]/, write: "view, visibility" },
+  { find: /QuizSection/, write: "part" },
 ];

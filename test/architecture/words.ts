@@ -1,7 +1,7 @@
 /** Where people read English: the texts of the app, of the server and of the documents, and the comments of the code. */
 import { globSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { type Phrase, phrases } from "./phrases.ts";
+import { oldNames, type Phrase, phrases } from "./phrases.ts";
 
 const root = resolve(import.meta.dirname, "../..");
 
@@ -54,26 +54,37 @@ export function documentTexts(): Text[] {
 
 /** The comments of the code, line by line. */
 function comments(): Text[] {
-  return filesOf("{src,web/src,web/test,test,nemesis,sim,bench,eval}/**/*.{ts,tsx}")
-    .filter(({ file }) => file !== "test/architecture/phrases.ts")
-    .flatMap(({ file, source }) =>
-      source.split("\n").flatMap((line, at) => {
-        const text = /^\s*(?:\/\/|\/\*\*?|\*)(.*)/.exec(line)?.[1];
-        return text === undefined
-          ? []
-          : [{ place: `${file}:${at + 1}`, text: text.replaceAll(/`[^`]*`/g, "…") }];
-      }),
-    );
+  return codeFiles().flatMap(({ file, source }) =>
+    source.split("\n").flatMap((line, at) => {
+      const text = /^\s*(?:\/\/|\/\*\*?|\*)(.*)/.exec(line)?.[1];
+      return text === undefined
+        ? []
+        : [{ place: `${file}:${at + 1}`, text: text.replaceAll(/`[^`]*`/g, "…") }];
+    }),
+  );
 }
 
 /** The phrases that are in `texts`, each as a line that says what to write instead. */
 export function phrasesIn(texts: readonly Text[], isApp: boolean): string[] {
   const wanted = phrases.filter((phrase: Phrase) => isApp || phrase.only !== "app");
-  return texts.flatMap(({ place, text }) =>
-    wanted.flatMap(({ find, write }) => {
-      const found = find.exec(text);
-      return found === null ? [] : [`${place}: "${found[0]}" → ${write}`];
-    }),
+  return texts.flatMap((text) => matches(wanted, text));
+}
+
+/** The names in the code that have a word we have replaced, each as a line that says what to write instead. */
+export function oldNamesInCode(): string[] {
+  return codeFiles().flatMap(({ file, source }) => matches(oldNames, { place: file, text: source }));
+}
+
+function matches(wanted: readonly Phrase[], { place, text }: Text): string[] {
+  return wanted.flatMap(({ find, write }) => {
+    const found = find.exec(text);
+    return found === null ? [] : [`${place}: "${found[0]}" → ${write}`];
+  });
+}
+
+function codeFiles() {
+  return filesOf("{src,web/src,web/test,test,nemesis,sim,bench,eval}/**/*.{ts,tsx}").filter(
+    ({ file }) => file !== "test/architecture/phrases.ts",
   );
 }
 

@@ -16,7 +16,7 @@ test("only the server's own texts in an output are translated", () => {
   const Line = z.object({
     title: z.string(),
     notes: z.array(serverText),
-    reason: serverText.describe("Why.").nullable(),
+    reason: serverText.meta({ description: "Why." }).nullable(),
   });
   const output = {
     items: [

@@ -13,7 +13,7 @@ const marks = new Set([
 ]);
 /** Those whose texts are for programmers, logs or chat models. */
 const notForPeople =
-  /^(?:summary|description|describe|meta|examples|staysOpen|withinSections|closedBookPart|tool|shown|never|assert|present|log|sql|counter|histogram|gauge|(?!invalid)\w+Field|(?:Type|Range|Syntax)?Error)$/;
+  /^(?:summary|description|meta|examples|staysOpen|withinSections|closedBookPart|tool|shown|never|assert|present|log|sql|counter|histogram|gauge|(?!invalid)\w+Field|(?:Type|Range|Syntax)?Error)$/;
 
 const sentenceStart = /^(?:\*\*|[“"])?(?:\p{Lu}|\{\{)/u;
 const sentenceEnd = /(?:[.?!:](?:\*\*|”)?|[.:] \{\{\w+\}\})$|\p{L}\. /u;
@@ -73,7 +73,7 @@ function isMarked(owners: readonly string[]): boolean {
 function childrenOf(node: Node): Node[] {
   const fields = node as unknown as Readonly<Record<string, Node | readonly (Node | null)[] | null>>;
   const children = (visitorKeys[node.type] ?? []).flatMap((key) => fields[key] ?? []);
-  // In `z.string().min(1, "For people.").describe("For programmers.")`, only the last argument is left out.
+  // In `z.string().min(1, "For people.").meta({ description: "For programmers." })`, only the last argument is left out.
   const isNote =
     node.type === "CallExpression" &&
     node.callee.type === "MemberExpression" &&

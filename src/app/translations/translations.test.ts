@@ -10,7 +10,7 @@ test("sentences and marked texts are collected, but not what is written for prog
   const code = `
     operation({
       summary: "Adds a term.",
-      input: z.string().min(1, "Enter a name.").describe("The name of the term."),
+      input: z.string().min(1, "Enter a name.").meta({ description: "The name of the term." }),
       handle() {
         assert(row, "The row exists.");
         db.select("course_id as courseId");

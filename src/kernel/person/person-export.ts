@@ -78,8 +78,8 @@ export async function exportPerson(
   }
   const courses = courseNames(taken);
   const byFolder = Map.groupBy(taken, ({ section }) => section.folder);
-  for (const [folder, dependencies] of byFolder)
-    entries.text(`${folder}/overview.md`, overviewOf(folder, dependencies, courses));
+  for (const [folder, parts] of byFolder)
+    entries.text(`${folder}/overview.md`, overviewOf(folder, parts, courses));
   const summary = summaryOf({ taken, personName, schoolName, now });
   return entries.withFirst([
     ["overview.md", summary],

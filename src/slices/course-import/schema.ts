@@ -51,25 +51,27 @@ export const CourseImport = z
     courseId: z.string(),
     fileName: z.string(),
     format: CourseFormat.nullable(),
-    title: z.string().describe("The title of the course in the package."),
+    title: z.string().meta({ description: "The title of the course in the package." }),
     state: z.enum(importStates).meta({ id: "CourseImportState" }),
-    problem: serverText.nullable().describe("Why the package couldn't be read, or the import stopped."),
-    ignoredColumns: z.array(z.string()).describe("What belongs to no item and isn't imported."),
+    problem: serverText
+      .nullable()
+      .meta({ description: "Why the package couldn't be read, or the import stopped." }),
+    ignoredColumns: z.array(z.string()).meta({ description: "What belongs to no item and isn't imported." }),
     total: z.int(),
     exact: z.int(),
     degraded: z.int(),
     refused: z.int(),
-    present: z.int().describe("How many the course already has, from an earlier import."),
+    present: z.int().meta({ description: "How many the course already has, from an earlier import." }),
     kinds: z
       .array(z.object({ kind: ContentKind, count: z.int() }).meta({ id: "CourseImportKindCount" }))
-      .describe("What applying it adds."),
-    hasStudents: z.boolean().describe("Whether anyone would be notified of what is published."),
+      .meta({ description: "What applying it adds." }),
+    hasStudents: z.boolean().meta({ description: "Whether anyone would be notified of what is published." }),
     added: z.int(),
     skipped: z.int(),
-    undo: UndoState.nullable().describe("Null unless someone has undone it."),
-    kept: z.int().describe("How many items stayed when it was undone."),
-    madeAt: z.int().describe("Milliseconds UTC."),
-    endedAt: z.int().nullable().describe("Milliseconds UTC."),
+    undo: UndoState.nullable().meta({ description: "Null unless someone has undone it." }),
+    kept: z.int().meta({ description: "How many items stayed when it was undone." }),
+    madeAt: z.int().meta({ description: "Milliseconds UTC." }),
+    endedAt: z.int().nullable().meta({ description: "Milliseconds UTC." }),
     job: jobField,
   })
   .meta({ id: "CourseImport" });
@@ -80,12 +82,12 @@ export const CourseImportLine = z
     position: z.int(),
     kind: ContentKind,
     title: z.string(),
-    place: z.string().describe("Its module, or the category of a question."),
+    place: z.string().meta({ description: "Its module, or the category of a question." }),
     outcome: Fidelity,
     notes: z.array(serverText),
     status: LineStatus,
-    reason: serverText.nullable().describe("Why it wasn't added, or was kept."),
-    path: z.string().nullable().describe("Its page in the web app, while the course has it."),
+    reason: serverText.nullable().meta({ description: "Why it wasn't added, or was kept." }),
+    path: z.string().nullable().meta({ description: "Its page in the web app, while the course has it." }),
   })
   .meta({ id: "CourseImportLine" });
 export type CourseImportLine = z.output<typeof CourseImportLine>;

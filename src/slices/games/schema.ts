@@ -42,19 +42,29 @@ export const GameSettings = z
       .max(300)
       .nullable()
       .default(20)
-      .describe("For each question, and twice that for typing and ordering. Null for no limit."),
+      .meta({ description: "For each question, and twice that for typing and ordering. Null for no limit." }),
     countdownSeconds: z
       .int()
       .min(0)
       .max(30)
       .default(4)
-      .describe("To read a question before its options appear."),
-    teamCount: z.int().min(0).max(teamsMax).default(0).describe("0 if everyone plays for themselves."),
+      .meta({ description: "To read a question before its options appear." }),
+    teamCount: z
+      .int()
+      .min(0)
+      .max(teamsMax)
+      .default(0)
+      .meta({ description: "0 if everyone plays for themselves." }),
     allowsGuests: z
       .boolean()
       .default(true)
-      .describe("Whether people outside the course can join with the code."),
-    simulatedPlayers: z.int().min(0).max(simulatedPlayersMax).default(0).describe("For trying a game alone."),
+      .meta({ description: "Whether people outside the course can join with the code." }),
+    simulatedPlayers: z
+      .int()
+      .min(0)
+      .max(simulatedPlayersMax)
+      .default(0)
+      .meta({ description: "For trying a game alone." }),
   })
   .meta({ id: "GameSettings" });
 export type GameSettings = z.output<typeof GameSettings>;
@@ -63,11 +73,15 @@ export const GamePoll = z
   .strictObject({
     type: z.enum(["poll", "word_cloud"]),
     text: lineField(300, "The question."),
-    options: z.array(lineField(100, "An option.")).max(optionsMax).default([]).describe("For a poll."),
+    options: z
+      .array(lineField(100, "An option."))
+      .max(optionsMax)
+      .default([])
+      .meta({ description: "For a poll." }),
     isFirst: z
       .boolean()
       .default(false)
-      .describe("Whether it comes before the other questions, or after them."),
+      .meta({ description: "Whether it comes before the other questions, or after them." }),
   })
   .meta({ id: "GamePoll", description: "A question without a correct answer." });
 export type GamePoll = z.output<typeof GamePoll>;
@@ -80,24 +94,27 @@ export const ListedGame = z
     title: z.string(),
     settings: GameSettings,
     questionCount: z.int(),
-    scoredCount: z.int().describe("How many of the questions have a correct answer."),
-    code: z.string().nullable().describe("For joining a live game. Null for homework, and once it's over."),
-    hasStarted: z.boolean().describe("Whether a live game has left its lobby."),
+    scoredCount: z.int().meta({ description: "How many of the questions have a correct answer." }),
+    code: z
+      .string()
+      .nullable()
+      .meta({ description: "For joining a live game. Null for homework, and once it's over." }),
+    hasStarted: z.boolean().meta({ description: "Whether a live game has left its lobby." }),
     isOver: z.boolean(),
-    isGraded: z.boolean().describe("Whether it has a column in the gradebook."),
-    isPractice: z.boolean().describe("Whether it repeats what was missed in another game."),
-    closesAt: z.int().nullable().describe("When homework is due, in milliseconds UTC."),
-    createdAt: z.int().describe("Milliseconds UTC."),
+    isGraded: z.boolean().meta({ description: "Whether it has a column in the gradebook." }),
+    isPractice: z.boolean().meta({ description: "Whether it repeats what was missed in another game." }),
+    closesAt: z.int().nullable().meta({ description: "When homework is due, in milliseconds UTC." }),
+    createdAt: z.int().meta({ description: "Milliseconds UTC." }),
     version: z.int(),
     canHost: z.boolean(),
     own: z
       .object({
         points: z.int(),
-        correct: z.number().describe("With partial credit."),
+        correct: z.number().meta({ description: "With partial credit." }),
         isFinished: z.boolean(),
       })
       .nullable()
-      .describe("How you did. Null if you haven't played, and until a live game is over."),
+      .meta({ description: "How you did. Null if you haven't played, and until a live game is over." }),
   })
   .meta({ id: "ListedGame" });
 export type ListedGame = z.output<typeof ListedGame>;

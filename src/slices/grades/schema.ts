@@ -126,7 +126,7 @@ export const GradeCell = z
     isUnassigned: z
       .boolean()
       .optional()
-      .describe("True if the work is for other students, and has no grade."),
+      .meta({ description: "True if the work is for other students, and has no grade." }),
     fate: CellFate,
     version: z
       .int()

@@ -33,7 +33,10 @@ const coordinateMax = 100_000;
 
 export const classIdField = idField("the class");
 export const titleField = lineField(200, "The title, such as Lecture 3.");
-export const descriptionField = z.string().max(4_000).describe("What the class is about, in plain text.");
+export const descriptionField = z
+  .string()
+  .max(4_000)
+  .meta({ description: "What the class is about, in plain text." });
 export const meetingUrlField = z
   .string()
   .trim()
@@ -42,11 +45,13 @@ export const meetingUrlField = z
     (text) => text === "" || (/^https:\/\/[^\s\p{Cc}]+$/u.test(text) && URL.canParse(text)),
     "Copy the whole address, starting with https://.",
   )
-  .describe("A meeting in another program, instead of the built-in video. Empty if there is none.");
+  .meta({
+    description: "A meeting in another program, instead of the built-in video. Empty if there is none.",
+  });
 
 export const inRoomField = z
   .boolean()
-  .describe("Whether it meets in a room, with a roll call, instead of online.");
+  .meta({ description: "Whether it meets in a room, with a roll call, instead of online." });
 
 export const AttendanceStatus = z
   .enum(["present", "late", "absent", "excused"])
@@ -62,11 +67,13 @@ export const LiveClass = z
     courseId: z.string(),
     title: z.string(),
     description: z.string(),
-    meetingUrl: z.string().describe("Empty if there is none."),
+    meetingUrl: z.string().meta({ description: "Empty if there is none." }),
     isInRoom: inRoomField,
-    startsAt: z.int().describe("As scheduled, in milliseconds UTC."),
-    endsAt: z.int().describe("As scheduled, in milliseconds UTC."),
-    state: z.enum(["scheduled", "live", "ended"]).describe("It stays scheduled until a host starts it."),
+    startsAt: z.int().meta({ description: "As scheduled, in milliseconds UTC." }),
+    endsAt: z.int().meta({ description: "As scheduled, in milliseconds UTC." }),
+    state: z
+      .enum(["scheduled", "live", "ended"])
+      .meta({ description: "It stays scheduled until a host starts it." }),
     version: z.int(),
   })
   .meta({ id: "LiveClass" });
@@ -102,15 +109,19 @@ const pathField = z
 export const BoardShape = z
   .strictObject({
     id: shapeIdField,
-    color: colorField.describe("As in CSS, with or without alpha."),
-    size: z.number().min(0).max(1_000).describe("The width of a line or the size of text. 0 fills the path."),
-    path: pathField.optional().describe("As in SVG."),
+    color: colorField.meta({ description: "As in CSS, with or without alpha." }),
+    size: z
+      .number()
+      .min(0)
+      .max(1_000)
+      .meta({ description: "The width of a line or the size of text. 0 fills the path." }),
+    path: pathField.optional().meta({ description: "As in SVG." }),
     text: z.string().min(1).max(1_000).optional(),
     matrix: z
       .array(z.number().min(-coordinateMax).max(coordinateMax))
       .max(6)
       .default([])
-      .describe("Where text is: six numbers, as in SVG."),
+      .meta({ description: "Where text is: six numbers, as in SVG." }),
   })
   .refine(
     ({ path, text, matrix }) =>

@@ -31,12 +31,16 @@ export const getOverview = operation({
   input: z.strictObject({ courseId: courseIdField }),
   output: z
     .object({
-      skills: z.array(PracticeSkill).describe("Those with practice questions, in the order of the outline."),
+      skills: z
+        .array(PracticeSkill)
+        .meta({ description: "Those with practice questions, in the order of the outline." }),
       nextRound: z.object({ questions: z.int(), skillTitles: z.array(z.string()) }),
-      mistakes: MistakesPlan.nullable().describe("Null if no mistake in a quiz or game waits for practice."),
+      mistakes: MistakesPlan.nullable().meta({
+        description: "Null if no mistake in a quiz or game waits for practice.",
+      }),
       offersPlacement: z.boolean(),
       cards: z.object({ total: z.int(), due: z.int(), unseen: z.int() }),
-      week: Week.nullable().describe("In all your courses. Null in a view as someone else."),
+      week: Week.nullable().meta({ description: "In all your courses. Null in a view as someone else." }),
     })
     .meta({ id: "PracticeOverview" }),
   policy: practicesInCourse,

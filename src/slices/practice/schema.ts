@@ -16,9 +16,13 @@ export const interestsMax = 8;
 
 export const isAutomaticField = z
   .boolean()
-  .describe("Whether it was made from the materials, and no instructor has reviewed it.");
+  .meta({ description: "Whether it was made from the materials, and no instructor has reviewed it." });
 export const roundIdField = idField("the round");
-export const positionField = z.int().min(0).max(100).describe("Of the question in the round, from 0.");
+export const positionField = z
+  .int()
+  .min(0)
+  .max(100)
+  .meta({ description: "Of the question in the round, from 0." });
 
 export const RoundKind = z.enum(["practice", "placement", "test_out"]).meta({
   id: "PracticeRoundKind",
@@ -28,8 +32,8 @@ export type RoundKind = z.output<typeof RoundKind>;
 
 export const Passage = z
   .object({
-    title: z.string().describe("Of the material."),
-    quote: z.string().describe("Plain text. Empty if only the place is known."),
+    title: z.string().meta({ description: "Of the material." }),
+    quote: z.string().meta({ description: "Plain text. Empty if only the place is known." }),
     path: pathField,
   })
   .meta({ id: "PracticePassage", description: "A place in the course's materials." });
@@ -37,10 +41,10 @@ export type Passage = z.output<typeof Passage>;
 
 export const AnswerResult = z
   .object({
-    response: ItemResponse.nullable().describe("Null if you didn't know."),
+    response: ItemResponse.nullable().meta({ description: "Null if you didn't know." }),
     score: ItemScore,
     solution: ItemSolution,
-    images: z.array(ItemImage).describe("Of the feedback."),
+    images: z.array(ItemImage).meta({ description: "Of the feedback." }),
   })
   .meta({ id: "PracticeResult" });
 export type AnswerResult = z.output<typeof AnswerResult>;
@@ -48,12 +52,12 @@ export type AnswerResult = z.output<typeof AnswerResult>;
 export const RoundQuestion = z
   .object({
     position: z.int(),
-    skillTitle: z.string().describe("Empty if it belongs to no skill."),
+    skillTitle: z.string().meta({ description: "Empty if it belongs to no skill." }),
     reason: z.enum(questionReasons).meta({ id: "PracticeReason", description: "Why it's asked." }),
     isAutomatic: isAutomaticField,
     item: ShownItem,
     images: z.array(ItemImage),
-    result: AnswerResult.nullable().describe("Null until it's answered."),
+    result: AnswerResult.nullable().meta({ description: "Null until it's answered." }),
   })
   .meta({ id: "PracticeQuestion" });
 
@@ -86,7 +90,7 @@ export const Profile = z
       .max(1_200)
       .nullable()
       .default(null)
-      .describe("For practice and flashcards."),
+      .meta({ description: "For practice and flashcards." }),
   })
   .meta({ id: "LearnerProfile" });
 export type Profile = z.output<typeof Profile>;

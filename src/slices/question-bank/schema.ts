@@ -23,17 +23,17 @@ export type Difficulty = z.output<typeof Difficulty>;
 export const categoryField = z
   .array(lineField(categoryLengthMax, "A name."))
   .max(categoryDepthMax)
-  .describe("The path of the category, from the top.");
+  .meta({ description: "The path of the category, from the top." });
 export const tagsField = z.array(lineField(tagLengthMax, "A tag. Case doesn't matter.")).max(tagsMax);
 export const titleField = z
   .string()
   .max(itemTitleLengthMax)
-  .describe("Only for instructors. If empty, the start of the text is used.");
+  .meta({ description: "Only for instructors. If empty, the start of the text is used." });
 export const pointsField = z
   .number()
   .min(0)
   .max(1_000)
-  .describe("What it's worth when it's added to a quiz.");
+  .meta({ description: "What it's worth when it's added to a quiz." });
 
 export const NewItem = z
   .strictObject({
@@ -65,21 +65,23 @@ export const ListedItem = z
   .object({
     itemId: z.string(),
     courseId: z.string(),
-    version: z.int().describe("Goes up when the content changes."),
+    version: z.int().meta({ description: "Goes up when the content changes." }),
     type: ItemType,
     title: z.string(),
-    excerpt: z.string().describe("The start of the text."),
+    excerpt: z.string().meta({ description: "The start of the text." }),
     category: z.array(z.string()),
     tags: z.array(z.string()),
     difficulty: Difficulty,
     points: z.number(),
     isArchived: z.boolean(),
-    updatedAt: z.int().describe("Milliseconds UTC."),
+    updatedAt: z.int().meta({ description: "Milliseconds UTC." }),
   })
   .meta({ id: "ListedItem" });
 export type ListedItem = z.output<typeof ListedItem>;
 
-export const warningsField = z.array(z.string()).describe("Probable mistakes that don't prevent saving.");
+export const warningsField = z
+  .array(z.string())
+  .meta({ description: "Probable mistakes that don't prevent saving." });
 
 export const StoredItem = ListedItem.extend({ content: ItemContent, warnings: warningsField }).meta({
   id: "StoredItem",

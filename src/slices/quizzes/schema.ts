@@ -14,9 +14,9 @@ export type Correction = z.output<typeof Correction>;
 
 export const publishedField = z.boolean().meta({ description: "Whether students can see the quiz." });
 
-export const warningsField = z
-  .array(z.string())
-  .describe("Probable mistakes in the questions. They don't keep the quiz from being published.");
+export const warningsField = z.array(z.string()).meta({
+  description: "Probable mistakes in the questions. They don't keep the quiz from being published.",
+});
 
 /** What commands that change a quiz return. */
 export const SavedQuiz = z

@@ -18,8 +18,12 @@ export const partField = z
   .min(0)
   .max(partsMax - 1)
   .default(0)
-  .describe("The position of the part, from 0.");
-export const pointsMaxField = z.number().min(0).max(10_000).describe("What a full score is worth.");
+  .meta({ description: "The position of the part, from 0." });
+export const pointsMaxField = z
+  .number()
+  .min(0)
+  .max(10_000)
+  .meta({ description: "What a full score is worth." });
 
 export const Standard = z.enum(["scorm_12", "scorm_2004"]).meta({ id: "ScormStandard" });
 export type Standard = z.output<typeof Standard>;
@@ -30,7 +34,7 @@ export const ScormValue = z
       .string()
       .max(120)
       .regex(/^(cmi|adl\.data)(\.\w+)+$/)
-      .describe("An element of SCORM's data model, such as cmi.suspend_data."),
+      .meta({ description: "An element of SCORM's data model, such as cmi.suspend_data." }),
     value: z.string().max(valueLengthMax),
   })
   .meta({ id: "ScormValue" });
@@ -63,26 +67,27 @@ export const ScormPackage = z
     packageId: z.string(),
     courseId: z.string(),
     title: z.string(),
-    description: z.string().describe("In Markdown."),
+    description: z.string().meta({ description: "In Markdown." }),
     standard: Standard,
     pointsMax: z.number(),
-    isGraded: z.boolean().describe("Whether its points count in the gradebook."),
+    isGraded: z.boolean().meta({ description: "Whether its points count in the gradebook." }),
     published: z.boolean(),
     version: z.int(),
-    mayTeach: z.boolean().describe("Whether the caller can change it. Their progress isn't saved."),
+    mayTeach: z
+      .boolean()
+      .meta({ description: "Whether the caller can change it. Their progress isn't saved." }),
     parts: z.array(
       z
         .object({
           title: z.string(),
-          status: Status.describe("The caller's own."),
-          percent: z.number().nullable().describe("The caller's best score, from 0 to 100."),
+          status: Status.meta({ description: "The caller's own." }),
+          percent: z.number().nullable().meta({ description: "The caller's best score, from 0 to 100." }),
         })
         .meta({ id: "ScormPart" }),
     ),
-    points: z
-      .number()
-      .nullable()
-      .describe("The caller's result, which is a grade if `isGraded`. Null until all parts are finished."),
+    points: z.number().nullable().meta({
+      description: "The caller's result, which is a grade if `isGraded`. Null until all parts are finished.",
+    }),
   })
   .meta({ id: "ScormPackage" });
 export type ScormPackage = z.output<typeof ScormPackage>;

@@ -34,9 +34,10 @@ export const answerSurvey = operation({
         }),
       )
       .max(questionsMax)
-      .describe(
-        "For each question: the texts of the chosen options, or the written answer. No values skips it.",
-      ),
+      .meta({
+        description:
+          "For each question: the texts of the chosen options, or the written answer. No values skips it.",
+      }),
   }),
   output: z.object({}),
   policy: answersSurvey,

@@ -13,7 +13,7 @@ export const createSurvey = operation({
   input: z.strictObject({
     courseId: courseIdField,
     title: titleField,
-    isAnonymous: z.boolean().describe("This can't be changed later."),
+    isAnonymous: z.boolean().meta({ description: "This can't be changed later." }),
   }),
   output: Survey,
   policy: teachesCourse,

@@ -12,12 +12,11 @@ const QuestionResult = z
   .object({
     type: QuestionType,
     text: z.string(),
-    answerCount: z.int().describe("How many students didn't skip it."),
-    values: z
-      .array(z.object({ value: z.string(), count: z.int(), names: z.array(z.string()) }))
-      .describe(
+    answerCount: z.int().meta({ description: "How many students didn't skip it." }),
+    values: z.array(z.object({ value: z.string(), count: z.int(), names: z.array(z.string()) })).meta({
+      description:
         "The options in their order, or the written answers sorted by text. Without names if it's anonymous.",
-      ),
+    }),
   })
   .meta({ id: "SurveyQuestionResult" });
 
@@ -35,7 +34,7 @@ export const getSurveyResults = operation({
   input: z.strictObject({ surveyId: surveyIdField }),
   output: z.object({
     questions: z.array(QuestionResult),
-    isFinal: z.boolean().describe("Whether they can never change."),
+    isFinal: z.boolean().meta({ description: "Whether they can never change." }),
   }),
   policy: runsSurvey,
   refusals: { results_sealed: "failed_precondition" },

@@ -15,15 +15,16 @@ export const getSurvey = operation({
   input: z.strictObject({ surveyId: surveyIdField }),
   output: Survey.extend({
     description: z.string(),
-    isStudent: z.boolean().describe("Whether you take the course."),
-    timeZone: z.string().describe("The course's."),
-    questions: z.array(SurveyQuestion).describe("Students only get them while it's open."),
+    isStudent: z.boolean().meta({ description: "Whether you take the course." }),
+    timeZone: z.string().meta({ description: "The course's." }),
+    questions: z.array(SurveyQuestion).meta({ description: "Students only get them while it's open." }),
     progress: z
       .object({ answerCount: z.int(), results: z.enum(["shown", "sealed", "not_enough"]) })
       .nullable()
-      .describe(
-        "Only for staff of the whole course. Anonymous results are sealed until the survey has ended.",
-      ),
+      .meta({
+        description:
+          "Only for staff of the whole course. Anonymous results are sealed until the survey has ended.",
+      }),
   }),
   policy: seesSurvey,
   recheckMs: ({ opensAt, closesAt }, now) => msUntilNext([opensAt, closesAt], now),

@@ -26,7 +26,11 @@ export const SurveyQuestion = z
   .strictObject({
     type: QuestionType,
     text: lineField(500, "The question."),
-    options: z.array(lineField(200, "An option.")).max(optionsMax).default([]).describe("Empty for `text`."),
+    options: z
+      .array(lineField(200, "An option."))
+      .max(optionsMax)
+      .default([])
+      .meta({ description: "Empty for `text`." }),
   })
   .refine(
     ({ type, options }) =>
@@ -53,14 +57,14 @@ export const Survey = z
     courseId: z.string(),
     title: z.string(),
     isAnonymous: z.boolean(),
-    points: z.number().describe("For taking part. With 0, it isn't in the gradebook."),
-    opensAt: z.int().nullable().describe("For you, in milliseconds UTC."),
-    closesAt: z.int().nullable().describe("For you, in milliseconds UTC."),
+    points: z.number().meta({ description: "For taking part. With 0, it isn't in the gradebook." }),
+    opensAt: z.int().nullable().meta({ description: "For you, in milliseconds UTC." }),
+    closesAt: z.int().nullable().meta({ description: "For you, in milliseconds UTC." }),
     assignedDates: assignedDatesField,
     state: z
       .enum(["draft", "upcoming", "open", "closed", "ended"])
-      .describe("Its date closes it. Staff end it."),
-    hasAnswered: z.boolean().describe("Whether you have."),
+      .meta({ description: "Its date closes it. Staff end it." }),
+    hasAnswered: z.boolean().meta({ description: "Whether you have." }),
     version: z.int(),
   })
   .meta({ id: "Survey" });

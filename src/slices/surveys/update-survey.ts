@@ -18,9 +18,15 @@ export const updateSurvey = operation({
     surveyId: surveyIdField,
     version: versionField("the survey"),
     title: titleField.optional(),
-    description: z.string().max(4_000).optional().describe("In plain text."),
-    questions: questionsField.optional().describe("Only until the first response."),
-    points: z.number().min(0).max(1_000).multipleOf(0.01).optional().describe("For taking part."),
+    description: z.string().max(4_000).optional().meta({ description: "In plain text." }),
+    questions: questionsField.optional().meta({ description: "Only until the first response." }),
+    points: z
+      .number()
+      .min(0)
+      .max(1_000)
+      .multipleOf(0.01)
+      .optional()
+      .meta({ description: "For taking part." }),
     opensAt: instantField("start", "When it opens.").nullable().optional(),
     closesAt: instantField("end", "When it closes.").nullable().optional(),
     assignTo: AssignTo.optional(),
@@ -28,7 +34,7 @@ export const updateSurvey = operation({
     isEnded: z
       .boolean()
       .optional()
-      .describe("Ending an anonymous survey with five or more responses is final."),
+      .meta({ description: "Ending an anonymous survey with five or more responses is final." }),
   }),
   output: Survey,
   policy: runsSurvey,

@@ -38,7 +38,7 @@ export const createAssignment = operation({
       .array(attachmentIdField)
       .max(attachmentsMax)
       .default([])
-      .describe("Files that you added with `addUnsentAttachment`."),
+      .meta({ description: "Files that you added with `addUnsentAttachment`." }),
     moduleId: z.string().max(64).optional().meta({
       description:
         "Adds it to the end of this module. Empty to list it in the contents, outside all modules.",

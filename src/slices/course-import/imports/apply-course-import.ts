@@ -16,8 +16,11 @@ export const applyCourseImport = operation({
     asDrafts: z
       .boolean()
       .default(false)
-      .describe("Publishes nothing. Otherwise, what was published in the original is."),
-    withoutDates: z.boolean().default(false).describe("Leaves out the dates of assignments and quizzes."),
+      .meta({ description: "Publishes nothing. Otherwise, what was published in the original is." }),
+    withoutDates: z
+      .boolean()
+      .default(false)
+      .meta({ description: "Leaves out the dates of assignments and quizzes." }),
   }),
   output: CourseImport,
   policy: teachesImport,

@@ -13,7 +13,10 @@ export const listCourseImportLines = operation({
   input: z.strictObject({
     importId: importIdField,
     outcome: Fidelity.optional(),
-    questions: z.boolean().optional().describe("True lists only quiz questions, and false everything else."),
+    questions: z
+      .boolean()
+      .optional()
+      .meta({ description: "True lists only quiz questions, and false everything else." }),
     ...pageFields,
   }),
   output: pageOf(CourseImportLine),

@@ -7,13 +7,16 @@ import { assigneeNames, loadIsOwn } from "./checks.ts";
 import { assignToOf } from "./save-assign-to.ts";
 import { AssignedDates, assigneeKindField } from "./schema.ts";
 
-const dateField = z.int().nullable().describe("Milliseconds UTC. Null where the activity's date applies.");
+const dateField = z
+  .int()
+  .nullable()
+  .meta({ description: "Milliseconds UTC. Null where the activity's date applies." });
 
 const NamedAssignee = z
   .object({
     kind: assigneeKindField,
     id: z.string(),
-    name: z.string().nullable().describe("Null for a section that was deleted."),
+    name: z.string().nullable().meta({ description: "Null for a section that was deleted." }),
     opensAt: dateField,
     dueAt: dateField,
     closesAt: dateField,
@@ -31,7 +34,7 @@ export const getAssignTo = operation({
     withMainDates: z
       .boolean()
       .default(false)
-      .describe("Also returns the activity's own dates, if it's work."),
+      .meta({ description: "Also returns the activity's own dates, if it's work." }),
   }),
   output: z.object({
     everyoneElse: z.boolean(),

@@ -20,20 +20,19 @@ export const AssignTo = z
   .strictObject({
     everyoneElse: z
       .boolean()
-      .describe("Whether it's also for all other students, with the activity's dates."),
+      .meta({ description: "Whether it's also for all other students, with the activity's dates." }),
     assignees: z.array(Assignee).max(assigneesMax).default([]),
   })
   .meta({ id: "AssignTo", description: "Who it's for. New activities are for everyone by default." });
 export type AssignTo = z.output<typeof AssignTo>;
 
-const dateField = z.int().nullable().describe("Milliseconds UTC.");
+const dateField = z.int().nullable().meta({ description: "Milliseconds UTC." });
 
 export const AssignedDates = z
   .object({ opensAt: dateField, dueAt: dateField, closesAt: dateField })
   .meta({ id: "AssignedDates" });
 
-export const assignedDatesField = z
-  .array(AssignedDates)
-  .describe(
+export const assignedDatesField = z.array(AssignedDates).meta({
+  description:
     "In reads by people who teach: the distinct dates of the sections and students that it's for. Empty without assignees.",
-  );
+});

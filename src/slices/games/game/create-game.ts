@@ -18,12 +18,18 @@ import {
 } from "./source.ts";
 
 const Input = GameSource.extend({
-  title: titleField.optional().describe("By default, that of the quiz or the earlier game."),
+  title: titleField.optional().meta({ description: "By default, that of the quiz or the earlier game." }),
   polls: z.array(GamePoll).max(20).default([]),
   settings: GameSettings.prefault({}),
   closesAt: instantField("end", "When homework is due.").nullable().default(null),
-  isGraded: z.boolean().default(false).describe("Adds a column to the gradebook. Speed doesn't count there."),
-  revealsExam: z.boolean().default(false).describe("Confirms that it may reveal answers to a graded quiz."),
+  isGraded: z
+    .boolean()
+    .default(false)
+    .meta({ description: "Adds a column to the gradebook. Speed doesn't count there." }),
+  revealsExam: z
+    .boolean()
+    .default(false)
+    .meta({ description: "Confirms that it may reveal answers to a graded quiz." }),
 });
 
 /** The questions are frozen as they are now. Types that don't suit a game, such as essays, are left out. */

@@ -12,8 +12,8 @@ import { frozenQuestions, gameById, settingsOf } from "./games.ts";
 
 const Input = z.strictObject({
   gameId: gameIdField,
-  imageId: z.string().max(40).describe("From `![description](image:ID)` in a question."),
-  code: z.string().max(20).optional().describe("The game's code, for guests."),
+  imageId: z.string().max(40).meta({ description: "From `![description](image:ID)` in a question." }),
+  code: z.string().max(20).optional().meta({ description: "The game's code, for guests." }),
 });
 
 const seesImages: Policy<z.output<typeof Input>, { readonly row: GamesTable }> = {

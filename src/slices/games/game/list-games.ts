@@ -11,7 +11,7 @@ export const listGames = operation({
   summary: "Lists the games of one course, or of all your courses, newest first.",
   kind: "read",
   input: z.strictObject({ courseId: courseIdField.optional() }),
-  output: z.object({ games: z.array(ListedGame).describe(`At most ${gamesMax}.`) }),
+  output: z.object({ games: z.array(ListedGame).meta({ description: `At most ${gamesMax}.` }) }),
   policy: optionalCoursePolicy(onlyParticipants),
   async handle({ input, actor, db, now }) {
     const courseIds =

@@ -10,11 +10,17 @@ export const previewGame = operation({
   kind: "read",
   input: GameSource,
   output: z.object({
-    title: z.string().nullable().describe("Of the quiz or the earlier game."),
+    title: z.string().nullable().meta({ description: "Of the quiz or the earlier game." }),
     questionCount: z.int(),
-    skipped: z.array(z.string()).describe("The titles of questions that a game can't ask, such as essays."),
-    examsInProgress: z.array(z.string()).describe("Graded quizzes in which students are answering them now."),
-    upcomingExams: z.array(z.string()).describe("Graded quizzes with these questions that are still open."),
+    skipped: z
+      .array(z.string())
+      .meta({ description: "The titles of questions that a game can't ask, such as essays." }),
+    examsInProgress: z
+      .array(z.string())
+      .meta({ description: "Graded quizzes in which students are answering them now." }),
+    upcomingExams: z
+      .array(z.string())
+      .meta({ description: "Graded quizzes with these questions that are still open." }),
   }),
   policy: teachesCourse,
   refusals: sourceRefusals,

@@ -25,8 +25,12 @@ type Bytes = (count: number) => Uint8Array;
 export const GameSource = z.strictObject({
   courseId: courseIdField,
   quizId: idField("a quiz to play").optional(),
-  itemIds: z.array(itemIdField).max(questionsMax).default([]).describe("Or questions of the bank, in order."),
-  replayOf: gameIdField.optional().describe("Or an earlier game, to play its questions again."),
+  itemIds: z
+    .array(itemIdField)
+    .max(questionsMax)
+    .default([])
+    .meta({ description: "Or questions of the bank, in order." }),
+  replayOf: gameIdField.optional().meta({ description: "Or an earlier game, to play its questions again." }),
 });
 type GameSource = z.output<typeof GameSource>;
 

@@ -17,7 +17,7 @@ export const updateGame = operation({
     gameId: gameIdField,
     version: versionField("the game"),
     title: titleField.optional(),
-    isGraded: z.boolean().optional().describe("Whether it has a column in the gradebook."),
+    isGraded: z.boolean().optional().meta({ description: "Whether it has a column in the gradebook." }),
     closesAt: instantField("end", "When homework is due.").nullable().optional(),
   }),
   output: z.object({ version: z.int() }),

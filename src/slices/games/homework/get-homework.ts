@@ -23,10 +23,10 @@ export const getHomework = operation({
   output: z.object({
     courseId: z.string(),
     stage: GameStage,
-    player: GamePlayer.nullable().describe("Null until you have started."),
+    player: GamePlayer.nullable().meta({ description: "Null until you have started." }),
     suggestedName: z.string(),
     canPlayAgain: z.boolean(),
-    now: z.int().describe("The server's clock, in milliseconds UTC."),
+    now: z.int().meta({ description: "The server's clock, in milliseconds UTC." }),
   }),
   clockFields: ["now"],
   policy: playsHomework,

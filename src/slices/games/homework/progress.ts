@@ -19,7 +19,10 @@ type Db = Kysely<GamesTables>;
 /** Homework has no socket whose delay could be measured, so everyone gets this much. */
 export const delayMs = 500;
 
-export const numberField = z.int().min(1).describe("The number of the current question, from 1.");
+export const numberField = z
+  .int()
+  .min(1)
+  .meta({ description: "The number of the current question, from 1." });
 
 export interface Progress {
   readonly player: GamePlayersTable;

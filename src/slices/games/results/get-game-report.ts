@@ -18,8 +18,13 @@ const ReportedQuestion = z
     number: z.int(),
     question: GameQuestion,
     reveal: GameReveal,
-    meanMs: z.int().nullable().describe("How long an answer took on average. Null without answers."),
-    isMissed: z.boolean().describe("Whether at least half of the answers weren't fully correct."),
+    meanMs: z
+      .int()
+      .nullable()
+      .meta({ description: "How long an answer took on average. Null without answers." }),
+    isMissed: z
+      .boolean()
+      .meta({ description: "Whether at least half of the answers weren't fully correct." }),
   })
   .meta({ id: "GameReportQuestion" });
 
@@ -27,15 +32,15 @@ const ReportedPlayer = z
   .object({
     playerId: z.string(),
     place: z.int(),
-    name: z.string().describe("In the game."),
+    name: z.string().meta({ description: "In the game." }),
     kind: z.enum(["member", "guest", "simulated"]),
-    accountName: z.string().nullable().describe("Null for guests and simulated players."),
+    accountName: z.string().nullable().meta({ description: "Null for guests and simulated players." }),
     team: z.int().nullable(),
     points: z.int(),
-    correct: z.number().describe("With partial credit."),
+    correct: z.number().meta({ description: "With partial credit." }),
     outcomes: z
       .array(z.enum(["correct", "partial", "wrong", "voted", "unanswered"]))
-      .describe("For each question, in order."),
+      .meta({ description: "For each question, in order." }),
   })
   .meta({ id: "GameReportPlayer" });
 
@@ -48,7 +53,7 @@ export const getGameReport = operation({
   input: z.strictObject({ gameId: gameIdField }),
   output: z.object({
     questions: z.array(ReportedQuestion),
-    players: z.array(ReportedPlayer).describe("Best first."),
+    players: z.array(ReportedPlayer).meta({ description: "Best first." }),
     teams: z.array(TeamStanding),
   }),
   policy: hostsGame,

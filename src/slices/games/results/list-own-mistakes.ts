@@ -10,9 +10,9 @@ import { showsResults } from "./results.ts";
 
 const OwnMistake = z
   .object({
-    answerId: z.string().describe("As in `practice.listMistakes`."),
-    number: z.int().describe("Of the question, from 1."),
-    text: z.string().describe("The question, in Markdown."),
+    answerId: z.string().meta({ description: "As in `practice.listMistakes`." }),
+    number: z.int().meta({ description: "Of the question, from 1." }),
+    text: z.string().meta({ description: "The question, in Markdown." }),
   })
   .meta({ id: "OwnGameMistake" });
 
@@ -23,7 +23,7 @@ export const listOwnMistakes = operation({
   kind: "read",
   underView: "closed",
   input: z.strictObject({ gameId: gameIdField }),
-  output: z.object({ items: z.array(OwnMistake).describe("Empty until a live game is over.") }),
+  output: z.object({ items: z.array(OwnMistake).meta({ description: "Empty until a live game is over." }) }),
   policy: seesGame,
   async handle({ found: { row: game }, actor, db }) {
     if (!showsResults(game)) return { items: [] };

@@ -23,9 +23,9 @@ export const practiceMissed = operation({
     revealsExam: z
       .boolean()
       .default(false)
-      .describe("For instructors: it may reveal answers to a graded quiz."),
+      .meta({ description: "For instructors: it may reveal answers to a graded quiz." }),
   }),
-  output: z.object({ gameId: z.string().describe("Of the practice game.") }),
+  output: z.object({ gameId: z.string().meta({ description: "Of the practice game." }) }),
   policy: gameRows.policy(
     "teaches the game's course, or studies in it once the game is over",
     ({ row, access }, { now }) =>

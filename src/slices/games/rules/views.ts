@@ -15,9 +15,11 @@ export const playableTypes = [
 export const GameQuestion = z
   .object({
     type: z.enum([...playableTypes, "poll", "word_cloud"]),
-    text: z.string().describe("Markdown."),
-    options: z.array(z.object({ id: z.string(), text: z.string() })).describe("Empty during the countdown."),
-    unit: z.string().describe("The unit that is assumed if none is typed."),
+    text: z.string().meta({ description: "Markdown." }),
+    options: z
+      .array(z.object({ id: z.string(), text: z.string() }))
+      .meta({ description: "Empty during the countdown." }),
+    unit: z.string().meta({ description: "The unit that is assumed if none is typed." }),
     needsUnit: z.boolean(),
   })
   .meta({ id: "GameQuestion", description: "A question without its key." });
@@ -29,8 +31,12 @@ export const GameAnswer = z
       .array(z.string().max(40))
       .max(optionsMax)
       .default([])
-      .describe("The chosen options, or all options in order."),
-    text: z.string().max(typedLengthMax).default("").describe("A short text, a number or a word."),
+      .meta({ description: "The chosen options, or all options in order." }),
+    text: z
+      .string()
+      .max(typedLengthMax)
+      .default("")
+      .meta({ description: "A short text, a number or a word." }),
   })
   .meta({ id: "GameAnswer" });
 export type GameAnswer = z.output<typeof GameAnswer>;
@@ -38,31 +44,30 @@ export type GameAnswer = z.output<typeof GameAnswer>;
 export const GameDistribution = z
   .object({
     answered: z.int(),
-    correct: z.int().describe("How many answers were fully correct."),
-    counts: z
-      .array(z.object({ value: z.string(), count: z.int(), isCorrect: z.boolean() }))
-      .describe(
+    correct: z.int().meta({ description: "How many answers were fully correct." }),
+    counts: z.array(z.object({ value: z.string(), count: z.int(), isCorrect: z.boolean() })).meta({
+      description:
         "For each option, how many chose it or put it in its place. Or the most common typed answers.",
-      ),
+    }),
   })
   .meta({ id: "GameDistribution" });
 export type GameDistribution = z.output<typeof GameDistribution>;
 
 export const GameReveal = z
   .object({
-    solution: GameAnswer.nullable().describe("Null for polls and word clouds."),
-    explanation: z.string().describe("Markdown."),
-    distribution: GameDistribution.nullable().describe("Null in homework."),
+    solution: GameAnswer.nullable().meta({ description: "Null for polls and word clouds." }),
+    explanation: z.string().meta({ description: "Markdown." }),
+    distribution: GameDistribution.nullable().meta({ description: "Null in homework." }),
   })
   .meta({ id: "GameReveal" });
 export type GameReveal = z.output<typeof GameReveal>;
 
 export const GameStanding = z
   .object({
-    place: z.int().describe("From 1. Equal points share a place."),
+    place: z.int().meta({ description: "From 1. Equal points share a place." }),
     name: z.string(),
     points: z.int(),
-    gained: z.int().describe("Points from the last question."),
+    gained: z.int().meta({ description: "Points from the last question." }),
     streak: z.int(),
     team: z.int().nullable(),
   })
@@ -73,7 +78,7 @@ export const TeamStanding = z
   .object({
     place: z.int(),
     team: z.int(),
-    points: z.int().describe("The mean of its players."),
+    points: z.int().meta({ description: "The mean of its players." }),
     size: z.int(),
   })
   .meta({ id: "TeamStanding" });
@@ -83,17 +88,19 @@ export const GameStage = z
   .object({
     phase: z.enum(["lobby", "countdown", "question", "reveal", "leaderboard", "podium"]),
     title: z.string(),
-    number: z.int().describe("Of the current question, from 1. 0 in the lobby."),
+    number: z.int().meta({ description: "Of the current question, from 1. 0 in the lobby." }),
     questionCount: z.int(),
     teamCount: z.int(),
-    startedAt: z.int().describe("When this phase began, in milliseconds UTC on the server's clock."),
+    startedAt: z
+      .int()
+      .meta({ description: "When this phase began, in milliseconds UTC on the server's clock." }),
     endsAt: z
       .int()
       .nullable()
-      .describe("When its time is up, without accommodations. Null if it has no limit."),
+      .meta({ description: "When its time is up, without accommodations. Null if it has no limit." }),
     question: GameQuestion.nullable(),
     reveal: GameReveal.nullable(),
-    top: z.array(GameStanding).describe("The first ten, on the leaderboard and the podium."),
+    top: z.array(GameStanding).meta({ description: "The first ten, on the leaderboard and the podium." }),
     teams: z.array(TeamStanding),
   })
   .meta({ id: "GameStage", description: "What everyone in a game sees." });
@@ -101,10 +108,10 @@ export type GameStage = z.output<typeof GameStage>;
 
 export const GameOutcome = z
   .object({
-    fraction: z.number().describe("The share of the credit, from 0 to 1."),
-    points: z.int().describe("Including the bonus."),
-    bonus: z.int().describe("For the streak."),
-    feedback: z.string().describe("Markdown, for this answer."),
+    fraction: z.number().meta({ description: "The share of the credit, from 0 to 1." }),
+    points: z.int().meta({ description: "Including the bonus." }),
+    bonus: z.int().meta({ description: "For the streak." }),
+    feedback: z.string().meta({ description: "Markdown, for this answer." }),
   })
   .meta({ id: "GameOutcome" });
 export type GameOutcome = z.output<typeof GameOutcome>;
@@ -113,14 +120,18 @@ export const GamePlayer = z
   .object({
     name: z.string(),
     team: z.int().nullable(),
-    timeFactor: z.number().describe("1.5 is time and a half."),
-    points: z.int().describe("Without a question that is still open."),
-    streak: z.int().describe("Correct answers in a row."),
+    timeFactor: z.number().meta({ description: "1.5 is time and a half." }),
+    points: z.int().meta({ description: "Without a question that is still open." }),
+    streak: z.int().meta({ description: "Correct answers in a row." }),
     place: z.int().nullable(),
     playerCount: z.int(),
-    behind: z.int().describe("How many points the next better place has more. 0 in first place."),
-    answer: GameAnswer.nullable().describe("To the current question."),
-    outcome: GameOutcome.nullable().describe("Only at the reveal. Null without an answer, and for polls."),
+    behind: z
+      .int()
+      .meta({ description: "How many points the next better place has more. 0 in first place." }),
+    answer: GameAnswer.nullable().meta({ description: "To the current question." }),
+    outcome: GameOutcome.nullable().meta({
+      description: "Only at the reveal. Null without an answer, and for polls.",
+    }),
   })
   .meta({ id: "GamePlayer", description: "What only one player sees." });
 export type GamePlayer = z.output<typeof GamePlayer>;

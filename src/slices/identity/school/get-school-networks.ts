@@ -11,7 +11,7 @@ export const getSchoolNetworks = operation({
   input: z.strictObject({}),
   output: z.object({
     networks: z.array(z.string()),
-    address: z.string().nullable().describe("Your IP address, as Lyceum sees it."),
+    address: z.string().nullable().meta({ description: "Your IP address, as Lyceum sees it." }),
     isInside: z.boolean(),
   }),
   policy: hasRole("admin"),

@@ -16,7 +16,7 @@ export const setSchoolNetworks = operation({
     networks: z
       .array(z.string().max(100))
       .max(networksMax)
-      .describe("IPv4 or IPv6 addresses and CIDR ranges."),
+      .meta({ description: "IPv4 or IPv6 addresses and CIDR ranges." }),
   }),
   output: z.object({}),
   policy: hasRole("admin"),

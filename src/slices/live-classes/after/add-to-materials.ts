@@ -33,11 +33,16 @@ export const addToMaterials = operation({
   input: z.strictObject({
     classId: classIdField,
     moduleId: moduleIdField.default(null),
-    published: z.boolean().default(false).describe("Whether students can see the page immediately."),
+    published: z
+      .boolean()
+      .default(false)
+      .meta({ description: "Whether students can see the page immediately." }),
     includesChat: z.boolean().default(true),
-    recordingId: materialIdField.optional().describe("A material of the course with the recording."),
+    recordingId: materialIdField
+      .optional()
+      .meta({ description: "A material of the course with the recording." }),
   }),
-  output: z.object({ materialId: z.string().describe("The page.") }),
+  output: z.object({ materialId: z.string().meta({ description: "The page." }) }),
   policy: hostsClass,
   refusals: { ...addingRefusals, class_is_live: "failed_precondition" },
   async prepare({ input, found: { row }, read }) {

@@ -12,12 +12,17 @@ const Attendance = z
   .object({
     personId: z.string(),
     name: z.string(),
-    status: AttendanceStatus.nullable().describe(
-      "Null if nothing is recorded. The class then doesn't count for them.",
-    ),
-    joinedAt: z.int().nullable().describe("In milliseconds UTC. Null unless they joined online."),
-    minutes: z.int().describe("How long they were in the class, rounded up. It can be up to a minute short."),
-    isRemoved: z.boolean().describe("Whether a host has removed them."),
+    status: AttendanceStatus.nullable().meta({
+      description: "Null if nothing is recorded. The class then doesn't count for them.",
+    }),
+    joinedAt: z
+      .int()
+      .nullable()
+      .meta({ description: "In milliseconds UTC. Null unless they joined online." }),
+    minutes: z
+      .int()
+      .meta({ description: "How long they were in the class, rounded up. It can be up to a minute short." }),
+    isRemoved: z.boolean().meta({ description: "Whether a host has removed them." }),
   })
   .meta({ id: "ClassAttendance" });
 
@@ -29,7 +34,7 @@ export const listAttendance = operation({
   priority: "low",
   input: z.strictObject({ classId: classIdField, ...pageFields }),
   output: pageOf(Attendance).extend({
-    attendedCount: z.int().describe("All students who were present or late."),
+    attendedCount: z.int().meta({ description: "All students who were present or late." }),
   }),
   policy: hostsClass,
   async handle({ input, found, db }) {

@@ -37,13 +37,18 @@ export const createClass = operation({
     isInRoom: inRoomField.default(false),
     startsAt: instantField("start", "The start."),
     endsAt: instantField("end", "The end."),
-    weeks: z.int().min(1).max(weeksMax).default(1).describe("The number of weeks, including the first."),
+    weeks: z
+      .int()
+      .min(1)
+      .max(weeksMax)
+      .default(1)
+      .meta({ description: "The number of weeks, including the first." }),
     assignTo: AssignTo.optional(),
   }),
   output: z.object({
     items: z
       .array(LiveClass)
-      .describe("If there are very many, only the earliest. The rest follow in a moment."),
+      .meta({ description: "If there are very many, only the earliest. The rest follow in a moment." }),
   }),
   policy: teachesCourse,
   refusals: { too_many_classes: "failed_precondition" },

@@ -18,12 +18,14 @@ export const getClass = operation({
   input: z.strictObject({ classId: classIdField }),
   output: LiveClass.extend({
     canHost: z.boolean(),
-    hasVideo: z.boolean().describe("Whether it uses the built-in audio and video."),
-    hasSchoolNetworks: z.boolean().describe("Whether checking in can be limited to the school's networks."),
-    chatRoomId: z.string().nullable().describe("Null until it's first started."),
+    hasVideo: z.boolean().meta({ description: "Whether it uses the built-in audio and video." }),
+    hasSchoolNetworks: z
+      .boolean()
+      .meta({ description: "Whether checking in can be limited to the school's networks." }),
+    chatRoomId: z.string().nullable().meta({ description: "Null until it's first started." }),
     slides: z.object({ fileName: z.string(), bytes: z.int(), sha256: z.string() }).nullable(),
-    notes: MaterialLink.nullable().describe("Null unless you can open them."),
-    recording: MaterialLink.nullable().describe("Null unless you can open it."),
+    notes: MaterialLink.nullable().meta({ description: "Null unless you can open them." }),
+    recording: MaterialLink.nullable().meta({ description: "Null unless you can open it." }),
   }),
   policy: seesClass,
   async handle({ found, actor, db, now, hasMediaServer }) {

@@ -12,7 +12,9 @@ export const getBoard = operation({
   input: z.strictObject({ classId: classIdField }),
   output: z.object({
     revision: z.int(),
-    shapesJson: z.string().describe("A list of shapes, from back to front, as in the room's events."),
+    shapesJson: z
+      .string()
+      .meta({ description: "A list of shapes, from back to front, as in the room's events." }),
   }),
   policy: followsClass,
   // A node that is behind could miss a change whose event the page has missed too.

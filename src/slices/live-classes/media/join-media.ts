@@ -19,11 +19,11 @@ export const joinMedia = operation({
   priority: "high",
   input: z.strictObject({ classId: classIdField }),
   output: z.object({
-    url: z.string().describe("The address of the LiveKit server."),
+    url: z.string().meta({ description: "The address of the LiveKit server." }),
     room: z.string(),
     personId: z.string(),
     name: z.string(),
-    sources: z.array(z.enum(["microphone", "camera", "screen"])).describe("What you may send."),
+    sources: z.array(z.enum(["microphone", "camera", "screen"])).meta({ description: "What you may send." }),
     token: z.string(),
   }),
   // LiveKit renews the token for as long as the connection lasts.

@@ -10,7 +10,7 @@ export const getAttendanceGrading = operation({
   kind: "read",
   input: z.strictObject({ courseId: courseIdField }),
   output: z.object({
-    title: z.string().nullable().describe("Null if it never had a column."),
+    title: z.string().nullable().meta({ description: "Null if it never had a column." }),
     points: z.int(),
   }),
   policy: teachesCourse,

@@ -13,7 +13,10 @@ export const getCheckInCode = operation({
   priority: "high",
   input: z.strictObject({ classId: classIdField }),
   output: z.object({
-    code: z.string().nullable().describe("It changes every 10 seconds. Null unless students can check in."),
+    code: z
+      .string()
+      .nullable()
+      .meta({ description: "It changes every 10 seconds. Null unless students can check in." }),
     attendedCount: z.int(),
   }),
   policy: hostsClass,

@@ -14,7 +14,7 @@ export const getMyAttendance = operation({
   priority: "high",
   input: z.strictObject({ classId: classIdField }),
   output: z.object({
-    status: AttendanceStatus.nullable().describe("Null if nothing is recorded."),
+    status: AttendanceStatus.nullable().meta({ description: "Null if nothing is recorded." }),
     canCheckIn: z.boolean(),
   }),
   policy: attendsClass,

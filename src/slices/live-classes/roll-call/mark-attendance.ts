@@ -14,13 +14,15 @@ export const markAttendance = operation({
   input: z.strictObject({
     classId: classIdField,
     personIds: z.array(idField("a student")).min(1).max(marksMax),
-    status: AttendanceStatus.nullable().describe("Null removes their marks."),
+    status: AttendanceStatus.nullable().meta({ description: "Null removes their marks." }),
     onlyUnmarked: z
       .boolean()
       .default(false)
-      .describe("Skips students with a record, such as one who has just checked in."),
+      .meta({ description: "Skips students with a record, such as one who has just checked in." }),
   }),
-  output: z.object({ personIds: z.array(z.string()).describe("The students who weren't skipped.") }),
+  output: z.object({
+    personIds: z.array(z.string()).meta({ description: "The students who weren't skipped." }),
+  }),
   policy: hostsClass,
   async handle({ input, found: { row, access }, actor, tx }) {
     const { status, onlyUnmarked } = input;

@@ -11,7 +11,11 @@ export const setAttendanceGrading = operation({
   input: z.strictObject({
     courseId: courseIdField,
     title: lineField(200, "The title of the column."),
-    points: z.int().min(0).max(1_000).describe("For attending every class. 0 removes the column."),
+    points: z
+      .int()
+      .min(0)
+      .max(1_000)
+      .meta({ description: "For attending every class. 0 removes the column." }),
   }),
   output: z.object({}),
   policy: managesCourse,

@@ -14,7 +14,10 @@ export const startCheckIn = operation({
   priority: "high",
   input: z.strictObject({
     classId: classIdField,
-    isNetworkOnly: z.boolean().default(false).describe("Whether they must be on the school's networks."),
+    isNetworkOnly: z
+      .boolean()
+      .default(false)
+      .meta({ description: "Whether they must be on the school's networks." }),
   }),
   output: LiveClass,
   policy: hostsClass,

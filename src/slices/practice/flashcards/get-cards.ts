@@ -14,11 +14,13 @@ const Flashcard = z
   .object({
     cardId: z.string(),
     term: z.string(),
-    meaning: z.string().describe("Markdown."),
+    meaning: z.string().meta({ description: "Markdown." }),
     passage: Passage,
     isAutomatic: isAutomaticField,
     isNew: z.boolean(),
-    intervals: z.array(z.object({ rating: CardRating, days: z.int() })).describe("When it comes back."),
+    intervals: z
+      .array(z.object({ rating: CardRating, days: z.int() }))
+      .meta({ description: "When it comes back." }),
   })
   .meta({ id: "Flashcard" });
 
@@ -30,7 +32,10 @@ export const getCards = operation({
   input: z.strictObject({ courseId: courseIdField }),
   output: z.object({
     cards: z.array(Flashcard),
-    nextDueAt: z.int().nullable().describe("Of the cards that aren't due yet, in milliseconds UTC."),
+    nextDueAt: z
+      .int()
+      .nullable()
+      .meta({ description: "Of the cards that aren't due yet, in milliseconds UTC." }),
   }),
   policy: practicesInCourse,
   prepare: loadScheduler,

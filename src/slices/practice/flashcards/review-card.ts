@@ -20,7 +20,7 @@ export const reviewCard = operation({
   summary: "Says how well you remembered a flashcard, which decides when it comes back.",
   kind: "command",
   input: z.strictObject({ courseId: courseIdField, cardId: idField("the flashcard"), rating: CardRating }),
-  output: z.object({ dueAt: z.int().describe("Milliseconds UTC.") }),
+  output: z.object({ dueAt: z.int().meta({ description: "Milliseconds UTC." }) }),
   policy: practicesInCourse,
   async prepare({ read, services: { slices }, ...call }) {
     const [card] = await read(async (db) => {

@@ -12,27 +12,29 @@ import type { PracticeTables } from "../tables.ts";
 
 export const GuideInput = z.strictObject({
   courseId: courseIdField,
-  moduleId: z.string().max(64).optional().describe("Default: the first of `modules`."),
+  moduleId: z.string().max(64).optional().meta({ description: "Default: the first of `modules`." }),
 });
 
 export const chapterFields = {
   modules: z
     .array(z.object({ moduleId: z.string(), title: z.string() }).meta({ id: "GuideModule" }))
-    .describe("Those with topics or terms. The general contents have an empty id and title."),
-  moduleId: z.string().describe("The one that the topics are from."),
+    .meta({ description: "Those with topics or terms. The general contents have an empty id and title." }),
+  moduleId: z.string().meta({ description: "The one that the topics are from." }),
 };
 
 export const topicFields = {
-  skillId: z.string().describe("Empty for the terms that belong to no topic, and so is the title."),
+  skillId: z
+    .string()
+    .meta({ description: "Empty for the terms that belong to no topic, and so is the title." }),
   title: z.string(),
   path: pathField.nullable(),
-  objectives: z.array(z.string()).describe("Markdown."),
+  objectives: z.array(z.string()).meta({ description: "Markdown." }),
 };
 
 export const termFields = {
   termId: z.string(),
   term: z.string(),
-  definition: z.string().describe("Markdown."),
+  definition: z.string().meta({ description: "Markdown." }),
   path: pathField,
   status: TermStatus,
 };

@@ -19,9 +19,11 @@ const ReviewedTerm = z.object({ ...termFields, isDropped: z.boolean() }).meta({ 
 const SampleQuestion = z
   .object({
     questionId: z.string(),
-    text: z.string().describe("Markdown."),
+    text: z.string().meta({ description: "Markdown." }),
     key: z.string(),
-    wrong: z.array(z.string()).describe("Empty if the answer is typed. They vary from round to round."),
+    wrong: z
+      .array(z.string())
+      .meta({ description: "Empty if the answer is typed. They vary from round to round." }),
   })
   .meta({ id: "SampleQuestion" });
 
@@ -29,7 +31,7 @@ const ReviewedTopic = z
   .object({
     ...topicFields,
     terms: z.array(ReviewedTerm),
-    questions: z.int().describe("How many are made from its terms."),
+    questions: z.int().meta({ description: "How many are made from its terms." }),
     samples: z.array(SampleQuestion),
   })
   .meta({ id: "ReviewedTopic" });
@@ -38,12 +40,12 @@ const Report = z
   .object({
     subjectId: z.string(),
     students: z.int(),
-    question: z.string().nullable().describe("How it starts. Null for a flashcard."),
+    question: z.string().nullable().meta({ description: "How it starts. Null for a flashcard." }),
     term: z
       .object(termFields)
       .meta({ id: "ReportedTerm" })
       .nullable()
-      .describe("Null for a question of the bank."),
+      .meta({ description: "Null for a question of the bank." }),
   })
   .meta({ id: "PracticeReport" });
 
@@ -57,7 +59,7 @@ export const getGuideReview = operation({
   output: z.object({
     ...chapterFields,
     topics: z.array(ReviewedTopic),
-    reports: z.array(Report).describe("Of the whole course, the most reported first."),
+    reports: z.array(Report).meta({ description: "Of the whole course, the most reported first." }),
   }),
   policy: teachesCourse,
   async handle({ input, db }) {

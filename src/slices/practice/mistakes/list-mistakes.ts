@@ -15,10 +15,10 @@ const HelpWithMistake = z
     answerId: z.string(),
     readingPath: pathField
       .nullable()
-      .describe("Where its skill is taught. Null if you can open no such material."),
+      .meta({ description: "Where its skill is taught. Null if you can open no such material." }),
     practicePath: pathField
       .nullable()
-      .describe("Starts a round on its skill. Null if that has no practice questions."),
+      .meta({ description: "Starts a round on its skill. Null if that has no practice questions." }),
   })
   .meta({ id: "HelpWithMistake" });
 
@@ -30,7 +30,9 @@ export const listMistakes = operation({
   underView: "closed",
   input: z.strictObject({ courseId: courseIdField, subjectId: idField("the quiz or game") }),
   output: z.object({
-    items: z.array(HelpWithMistake).describe("The latest first. Only answers that you may review."),
+    items: z
+      .array(HelpWithMistake)
+      .meta({ description: "The latest first. Only answers that you may review." }),
   }),
   policy: practicesInCourse,
   async handle(context) {

@@ -19,9 +19,9 @@ const studentsAtOnce = 100;
 const MissedQuestion = z
   .object({
     itemId: z.string(),
-    excerpt: z.string().describe("The start of its text."),
-    answered: z.int().describe("The number of students who have answered it."),
-    missed: z.int().describe("The number of students whose first answer wasn't fully correct."),
+    excerpt: z.string().meta({ description: "The start of its text." }),
+    answered: z.int().meta({ description: "The number of students who have answered it." }),
+    missed: z.int().meta({ description: "The number of students whose first answer wasn't fully correct." }),
   })
   .meta({ id: "MostMissedQuestion" });
 
@@ -32,7 +32,9 @@ export const listMostMissed = operation({
   kind: "read",
   cost: "heavy",
   input: z.strictObject({ courseId: courseIdField, sectionId: sectionFilterField }),
-  output: z.object({ items: z.array(MissedQuestion).describe(`Up to ${listedMax}, the most missed first.`) }),
+  output: z.object({
+    items: z.array(MissedQuestion).meta({ description: `Up to ${listedMax}, the most missed first.` }),
+  }),
   policy: teachesCourse,
   async handle({ input: { courseId, sectionId }, found, db, slices, now }) {
     const ids = onlyAmong(await studentIdsOf(db, courseId), await visibleStudents(db, found, sectionId));

@@ -28,9 +28,11 @@ export const getNextStep = operation({
   input: z.strictObject({ courseId: courseIdField.optional() }),
   output: z
     .object({
-      step: NextStep.nullable().describe("Null if there is nothing to suggest."),
+      step: NextStep.nullable().meta({ description: "Null if there is nothing to suggest." }),
       courseTitle: z.string(),
-      isLogged: z.boolean().describe("False until `recordSuggestion` has been told today that it was shown."),
+      isLogged: z
+        .boolean()
+        .meta({ description: "False until `recordSuggestion` has been told today that it was shown." }),
       offersOnboarding: z.boolean(),
       week: Week,
       isWeekDone: z.boolean(),

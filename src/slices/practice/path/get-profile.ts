@@ -10,7 +10,9 @@ export const getProfile = operation({
   kind: "read",
   underView: "closed",
   input: z.strictObject({}),
-  output: z.object({ profile: Profile.nullable().describe("Null until you've set or skipped them.") }),
+  output: z.object({
+    profile: Profile.nullable().meta({ description: "Null until you've set or skipped them." }),
+  }),
   policy: signedIn,
   handle: async ({ db, actor }) => ({ profile: await loadProfile(db, personOf(actor).personId) }),
 });

@@ -31,11 +31,11 @@ export const NextStep = z
     stepId: z.string(),
     courseId: z.string(),
     kind: z.enum(["work", "reading", "practice", "placement", "cards"]).meta({ id: "NextStepKind" }),
-    title: z.string().describe("Of the work, material or skill. Empty for other kinds."),
+    title: z.string().meta({ description: "Of the work, material or skill. Empty for other kinds." }),
     reason: StepReason,
-    skillTitle: z.string().describe("For `read_first`: the skill that it prepares for."),
-    dueAt: z.int().nullable().describe("For `due_soon`, in milliseconds UTC."),
-    minutes: z.int().nullable().describe("About how long it takes. Null if that isn't known."),
+    skillTitle: z.string().meta({ description: "For `read_first`: the skill that it prepares for." }),
+    dueAt: z.int().nullable().meta({ description: "For `due_soon`, in milliseconds UTC." }),
+    minutes: z.int().nullable().meta({ description: "About how long it takes. Null if that isn't known." }),
     path: pathField,
   })
   .meta({ id: "SuggestedStep" });

@@ -20,9 +20,9 @@ export const recordSuggestion = operation({
     stepId: z
       .string()
       .regex(/^[a-z]{1,20}(?::[\w-]{1,64})?$/, "Use the id from getNextStep.")
-      .describe("From `getNextStep`."),
+      .meta({ description: "From `getNextStep`." }),
     reason: StepReason,
-    outcome: StepOutcome.describe("`shown` also undoes `postponed`."),
+    outcome: StepOutcome.meta({ description: "`shown` also undoes `postponed`." }),
   }),
   output: z.object({}),
   policy: practicesInCourse,

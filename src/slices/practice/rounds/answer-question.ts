@@ -23,7 +23,7 @@ export const answerQuestion = operation({
     courseId: courseIdField,
     roundId: roundIdField,
     position: positionField,
-    response: ItemResponse.nullable().default(null).describe("Null if you don't know."),
+    response: ItemResponse.nullable().default(null).meta({ description: "Null if you don't know." }),
   }),
   output: AnswerResult,
   policy: practicesInCourse,

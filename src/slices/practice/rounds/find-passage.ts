@@ -28,7 +28,9 @@ export const findPassage = operation({
   kind: "read",
   underView: "closed",
   input: z.strictObject({ courseId: courseIdField, roundId: roundIdField, position: positionField }),
-  output: z.object({ passage: Passage.nullable().describe("Null if the materials have nothing close.") }),
+  output: z.object({
+    passage: Passage.nullable().meta({ description: "Null if the materials have nothing close." }),
+  }),
   policy: practicesInCourse,
   refusals: keyRefusals,
   async prepare(context) {

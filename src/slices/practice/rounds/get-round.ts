@@ -15,9 +15,9 @@ const RoundSkill = z
     asked: z.int(),
     correct: z.int(),
     isMastered: z.boolean(),
-    isOnTrack: z
-      .boolean()
-      .describe("Whether practice moves on. To master it, you must also get it right in a later sitting."),
+    isOnTrack: z.boolean().meta({
+      description: "Whether practice moves on. To master it, you must also get it right in a later sitting.",
+    }),
   })
   .meta({ id: "PracticeRoundSkill", description: "Second tries don't count." });
 
@@ -30,9 +30,9 @@ export const getRound = operation({
   output: z
     .object({
       kind: RoundKind,
-      skillId: z.string().nullable().describe("The skill that you chose, or null."),
+      skillId: z.string().nullable().meta({ description: "The skill that you chose, or null." }),
       questions: z.array(RoundQuestion),
-      skills: z.array(RoundSkill).describe("Empty until all questions are answered."),
+      skills: z.array(RoundSkill).meta({ description: "Empty until all questions are answered." }),
     })
     .meta({ id: "PracticeRound" }),
   policy: practicesInCourse,

@@ -16,9 +16,11 @@ const Subject = z
   .object({
     subjectId: z.string(),
     title: z.string(),
-    detail: z.string().describe("Its module or material, or the quiz or game that decides about it."),
+    detail: z
+      .string()
+      .meta({ description: "Its module or material, or the quiz or game that decides about it." }),
     rule: Rule.nullable(),
-    availability: Availability.nullable().describe("Only for questions of the bank."),
+    availability: Availability.nullable().meta({ description: "Only for questions of the bank." }),
   })
   .meta({ id: "PracticeSubject" });
 type Listed = Pick<z.output<typeof Subject>, "subjectId" | "title" | "detail">;

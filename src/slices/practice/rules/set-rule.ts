@@ -20,7 +20,7 @@ export const setRule = operation({
     courseId: courseIdField,
     kind: RuleKind,
     subjectIds: z.array(idField("a skill, material, question or extract")).min(1).max(subjectsMax),
-    rule: Rule.nullable().default(null).describe("Null goes back to the default."),
+    rule: Rule.nullable().default(null).meta({ description: "Null goes back to the default." }),
   }),
   output: z.object({}),
   policy: teachesCourse,

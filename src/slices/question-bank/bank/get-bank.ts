@@ -17,7 +17,7 @@ export const getBank = operation({
     categories: z.array(
       z.object({
         path: z.array(z.string()),
-        count: z.int().describe("Including the categories below, without archived questions."),
+        count: z.int().meta({ description: "Including the categories below, without archived questions." }),
       }),
     ),
     tags: z.array(z.string()),

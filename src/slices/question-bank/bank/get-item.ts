@@ -13,7 +13,7 @@ export const getItem = operation({
   returns: "blobs",
   input: z.strictObject({
     itemId: itemIdField,
-    version: z.int().min(1).optional().describe("Default: the newest."),
+    version: z.int().min(1).optional().meta({ description: "Default: the newest." }),
   }),
   output: z.object({ item: StoredItem, images: z.array(ItemImage) }),
   policy: editsItem,

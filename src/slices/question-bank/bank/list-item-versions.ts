@@ -13,7 +13,11 @@ export const listItemVersions = operation({
   kind: "read",
   input: z.strictObject({ itemId: itemIdField, ...pageFields }),
   output: pageOf(
-    z.object({ version: z.int(), createdBy: PersonName, createdAt: z.int().describe("Milliseconds UTC.") }),
+    z.object({
+      version: z.int(),
+      createdBy: PersonName,
+      createdAt: z.int().meta({ description: "Milliseconds UTC." }),
+    }),
   ),
   policy: editsItem,
   async handle({ input, found: { row }, db }) {

@@ -19,7 +19,11 @@ export const listItems = operation({
   input: z.strictObject({
     courseId: courseIdField,
     ...ItemPool.shape,
-    search: z.string().max(100).default("").describe("Words in the title, text, answers or tags."),
+    search: z
+      .string()
+      .max(100)
+      .default("")
+      .meta({ description: "Words in the title, text, answers or tags." }),
     isArchived: z.boolean().default(false),
     ...pageFields,
   }),

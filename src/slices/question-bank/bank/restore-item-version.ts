@@ -14,7 +14,7 @@ export const restoreItemVersion = operation({
   input: z.strictObject({
     itemId: itemIdField,
     version: versionField("the question"),
-    fromVersion: z.int().min(1).describe("The version to restore."),
+    fromVersion: z.int().min(1).meta({ description: "The version to restore." }),
   }),
   output: StoredItem,
   policy: editsItem,

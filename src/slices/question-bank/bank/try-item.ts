@@ -26,7 +26,7 @@ export const tryItem = operation({
   input: z.strictObject({
     courseId: courseIdField,
     content: ItemContent,
-    seed: z.int().min(0).default(1).describe("Chooses the variant."),
+    seed: z.int().min(0).default(1).meta({ description: "Chooses the variant." }),
     response: ItemResponse.optional(),
   }),
   chunks: {
@@ -40,7 +40,7 @@ export const tryItem = operation({
         samples: z.array(SampleVariant),
         warnings: warningsField,
       })
-      .describe("Only if there are no problems."),
+      .meta({ description: "Only if there are no problems." }),
   },
   policy: editsBank,
   async *handle({ input }) {

@@ -13,10 +13,9 @@ import type { QuestionBankTables } from "../tables.ts";
 type Db = Kysely<QuestionBankTables>;
 
 export const choiceFields = { courseId: courseIdField, ...ItemPool.shape };
-export const skipRefusedField = z
-  .boolean()
-  .default(false)
-  .describe("Leaves out the questions that the format can't hold, instead of refusing the export.");
+export const skipRefusedField = z.boolean().default(false).meta({
+  description: "Leaves out the questions that the format can't hold, instead of refusing the export.",
+});
 export const exportRefusals = {
   no_items: "failed_precondition",
   export_too_large: "failed_precondition",

@@ -17,7 +17,7 @@ export const generateItems = operation({
   input: z.strictObject({
     courseId: courseIdField,
     materialIds: materialIdsField.min(1, "Choose at least one material."),
-    count: z.int().min(1).max(countMax).default(10).describe("How many questions."),
+    count: z.int().min(1).max(countMax).default(10).meta({ description: "How many questions." }),
     topic: lineField(
       categoryLengthMax,
       'Only a part of the materials, such as "loops" or "pages 12-30".',
@@ -25,7 +25,7 @@ export const generateItems = operation({
     usesModel: z
       .boolean()
       .default(true)
-      .describe("False for gap texts and definitions, even if there is a chat model."),
+      .meta({ description: "False for gap texts and definitions, even if there is a chat model." }),
   }),
   output: z.object({ generationId: z.string() }),
   policy: editsBank,

@@ -10,9 +10,9 @@ const ListedGeneration = z
     generationId: z.string(),
     title: z.string(),
     isRunning: z.boolean(),
-    waiting: z.int().describe("Drafts to review."),
+    waiting: z.int().meta({ description: "Drafts to review." }),
     accepted: z.int(),
-    updatedAt: z.int().describe("Milliseconds UTC."),
+    updatedAt: z.int().meta({ description: "Milliseconds UTC." }),
   })
   .meta({ id: "ListedItemGeneration" });
 

@@ -20,12 +20,11 @@ export const reviewDraft = operation({
   kind: "command",
   input: z.strictObject({
     draftId: idField("the draft"),
-    decision: z
-      .enum(["accept", "reject", "replace", "undo"])
-      .describe(
+    decision: z.enum(["accept", "reject", "replace", "undo"]).meta({
+      description:
         "`replace` rejects it and generates another. `undo` archives the question if it was accepted.",
-      ),
-    item: NewItem.optional().describe("Your edited question, to accept instead."),
+    }),
+    item: NewItem.optional().meta({ description: "Your edited question, to accept instead." }),
   }),
   output: ItemDraft.pick({ state: true, itemId: true }),
   policy: reviewsDraft,

@@ -22,12 +22,12 @@ export type DraftState = z.output<typeof DraftState>;
 
 export const DraftSource = z
   .object({
-    title: z.string().describe("The title of the material."),
+    title: z.string().meta({ description: "The title of the material." }),
     heading: z.string(),
-    place: z.string().describe("Such as page=3. Can be empty."),
+    place: z.string().meta({ description: "Such as page=3. Can be empty." }),
     path: pathField,
-    markdown: z.string().describe("The passage, as it was when the question was written."),
-    quote: z.string().describe("The words that support the key."),
+    markdown: z.string().meta({ description: "The passage, as it was when the question was written." }),
+    quote: z.string().meta({ description: "The words that support the key." }),
   })
   .meta({ id: "ItemDraftSource" });
 export type DraftSource = z.output<typeof DraftSource>;
@@ -38,8 +38,11 @@ export const ItemDraft = z
     state: DraftState,
     item: NewItem,
     source: DraftSource,
-    model: z.string().nullable().describe("The chat model that wrote it. Null if it was made from the text."),
-    itemId: z.string().nullable().describe("Its id in the question bank, once it's accepted."),
+    model: z
+      .string()
+      .nullable()
+      .meta({ description: "The chat model that wrote it. Null if it was made from the text." }),
+    itemId: z.string().nullable().meta({ description: "Its id in the question bank, once it's accepted." }),
   })
   .meta({ id: "ItemDraft" });
 
@@ -50,12 +53,12 @@ export const ItemGeneration = z
     title: z.string(),
     materialIds: z.array(z.string()),
     topic: z.string(),
-    wanted: z.int().describe("How many drafts were asked for, with replacements."),
+    wanted: z.int().meta({ description: "How many drafts were asked for, with replacements." }),
     drafts: z.array(ItemDraft),
     images: z.array(ItemImage),
     dropped: z
       .array(z.object({ flaw: z.enum(flaws).meta({ id: "ItemDraftFlaw" }), count: z.int() }))
-      .describe("The chat model's questions that failed a check."),
+      .meta({ description: "The chat model's questions that failed a check." }),
     noModelReason: noModelReasonField.nullable(),
     job: jobField,
   })

@@ -13,8 +13,13 @@ export const applyItemImport = operation({
   kind: "command",
   input: z.strictObject({
     importId: importIdField,
-    category: categoryField.default([]).describe("For questions that have no category in the file."),
-    addDuplicates: z.boolean().default(false).describe("Also adds questions that the bank already has."),
+    category: categoryField
+      .default([])
+      .meta({ description: "For questions that have no category in the file." }),
+    addDuplicates: z
+      .boolean()
+      .default(false)
+      .meta({ description: "Also adds questions that the bank already has." }),
   }),
   output: ItemImport,
   policy: editsBankOfImport,

@@ -20,19 +20,19 @@ export const ItemImport = z
     fileName: z.string(),
     format: ItemFormat.nullable(),
     state: z.enum(importStates).meta({ id: "ItemImportState" }),
-    problem: serverText.nullable().describe("Why the file couldn't be read."),
+    problem: serverText.nullable().meta({ description: "Why the file couldn't be read." }),
     ignoredColumns: z
       .array(z.string())
-      .describe("What belongs to no question and isn't imported, such as quiz settings."),
+      .meta({ description: "What belongs to no question and isn't imported, such as quiz settings." }),
     total: z.int(),
     exact: z.int(),
     degraded: z.int(),
     refused: z.int(),
-    duplicates: z.int().describe("How many are already in the bank, or earlier in the file."),
+    duplicates: z.int().meta({ description: "How many are already in the bank, or earlier in the file." }),
     added: z.int(),
     skipped: z.int(),
-    madeAt: z.int().describe("Milliseconds UTC."),
-    endedAt: z.int().nullable().describe("Milliseconds UTC."),
+    madeAt: z.int().meta({ description: "Milliseconds UTC." }),
+    endedAt: z.int().nullable().meta({ description: "Milliseconds UTC." }),
     job: jobField,
   })
   .meta({ id: "ItemImport" });
@@ -41,14 +41,16 @@ export type ItemImport = z.output<typeof ItemImport>;
 export const ItemImportLine = z
   .object({
     position: z.int(),
-    place: z.string().describe("Where it is in the file."),
+    place: z.string().meta({ description: "Where it is in the file." }),
     title: z.string(),
     outcome: ItemFidelity,
     notes: z.array(serverText),
     isDuplicate: z.boolean(),
-    skipped: serverText.nullable().describe("Why it wasn't added."),
-    item: NewItem.nullable().describe("What will be added. Null if it's refused or already added."),
-    itemId: z.string().nullable().describe("The new question in the bank."),
+    skipped: serverText.nullable().meta({ description: "Why it wasn't added." }),
+    item: NewItem.nullable().meta({
+      description: "What will be added. Null if it's refused or already added.",
+    }),
+    itemId: z.string().nullable().meta({ description: "The new question in the bank." }),
   })
   .meta({ id: "ItemImportLine" });
 export type ItemImportLine = z.output<typeof ItemImportLine>;

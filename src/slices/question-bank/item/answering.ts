@@ -11,10 +11,12 @@ export const ShownItem = z
   .object({
     type: ItemType,
     text: z.string(),
-    options: z.array(ShownOption).describe("For a hotspot, the labels of its regions, if it offers a list."),
+    options: z
+      .array(ShownOption)
+      .meta({ description: "For a hotspot, the labels of its regions, if it offers a list." }),
     prompts: z.array(ShownOption),
     gaps: z.array(z.object({ id: z.string(), kind: GapKind, options: z.array(ShownOption) })),
-    unit: z.string().describe("The unit that is assumed if none is typed."),
+    unit: z.string().meta({ description: "The unit that is assumed if none is typed." }),
     needsUnit: z.boolean(),
     image: z.object({ imageId: z.string(), alt: z.string() }).nullable(),
     template: z.string(),
@@ -30,15 +32,15 @@ const id = z.string().max(40);
 
 export const ItemResponse = z
   .strictObject({
-    optionIds: listOf(id).describe("The chosen options or region, or all options in order."),
+    optionIds: listOf(id).meta({ description: "The chosen options or region, or all options in order." }),
     text: z
       .string()
       .max(essayLengthMax)
       .default("")
-      .describe("A short text, a number with its unit, or an essay."),
-    parts: listOf(z.strictObject({ id, value: z.string().max(typedLengthMax) })).describe(
-      "For each prompt or gap, the id of an option or what was typed.",
-    ),
+      .meta({ description: "A short text, a number with its unit, or an essay." }),
+    parts: listOf(z.strictObject({ id, value: z.string().max(typedLengthMax) })).meta({
+      description: "For each prompt or gap, the id of an option or what was typed.",
+    }),
     point: ImagePoint.optional(),
     fileIds: listOf(id, responseFilesMax),
   })
@@ -50,11 +52,11 @@ export const ItemScore = z
     fraction: z
       .number()
       .nullable()
-      .describe("The share of the points, from -1 to 1. Null if a person has to grade it."),
+      .meta({ description: "The share of the points, from -1 to 1. Null if a person has to grade it." }),
     parts: z
       .array(z.object({ id: z.string(), fraction: z.number(), feedback: z.string() }))
-      .describe("For each chosen or ordered option, prompt or gap: 1 if it's correct."),
-    feedback: z.string().describe("For this answer. The general feedback is in the solution."),
+      .meta({ description: "For each chosen or ordered option, prompt or gap: 1 if it's correct." }),
+    feedback: z.string().meta({ description: "For this answer. The general feedback is in the solution." }),
   })
   .meta({ id: "ItemScore" });
 export type ItemScore = z.output<typeof ItemScore>;
@@ -62,7 +64,7 @@ export type ItemScore = z.output<typeof ItemScore>;
 export const ItemSolution = z
   .object({
     response: ItemResponse,
-    regions: z.array(ItemRegion).describe("The correct regions of a hotspot."),
+    regions: z.array(ItemRegion).meta({ description: "The correct regions of a hotspot." }),
     feedback: z.string(),
   })
   .meta({ id: "ItemSolution", description: "A correct answer, or the model answer." });

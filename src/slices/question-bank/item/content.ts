@@ -38,43 +38,44 @@ const short = z.string().max(partTextLengthMax);
 export const ItemContent = z
   .strictObject({
     type: ItemType,
-    text: long.describe(
-      "Markdown, with ![description](image:ID), gaps as [[1]], and parameters as {{a}} or {{=a*b}}.",
-    ),
-    feedback: long.default("").describe("For everyone, whatever they answered."),
+    text: long.meta({
+      description:
+        "Markdown, with ![description](image:ID), gaps as [[1]], and parameters as {{a}} or {{=a*b}}.",
+    }),
+    feedback: long.default("").meta({ description: "For everyone, whatever they answered." }),
     feedbackIfCorrect: short.default(""),
     feedbackIfPartial: short.default(""),
     feedbackIfWrong: short.default(""),
-    hints: listOf(short, 10).describe("One after each wrong try."),
+    hints: listOf(short, 10).meta({ description: "One after each wrong try." }),
     parameters: listOf(ItemParameter, 20),
     ...keyFields,
-    scoring: z
-      .enum(["partial", "all_or_nothing", "position"])
-      .default("partial")
-      .describe(
+    scoring: z.enum(["partial", "all_or_nothing", "position"]).default("partial").meta({
+      description:
         "In an ordering, `partial` counts the longest run in order, and `position` the exact places.",
-      ),
+    }),
     units: listOf(ItemUnit, 20),
     unitPenalty: z
       .number()
       .min(0)
       .max(1)
       .default(0)
-      .describe("The share lost without a unit. 0 makes it optional."),
+      .meta({ description: "The share lost without a unit. 0 makes it optional." }),
     prompts: listOf(ItemPrompt),
     gaps: listOf(ItemGap),
-    image: short.default("").describe("The image to point at, as ![description](image:ID)."),
-    regions: listOf(ItemRegion).describe("Where they overlap, the first counts."),
+    image: short.default("").meta({ description: "The image to point at, as ![description](image:ID)." }),
+    regions: listOf(ItemRegion).meta({ description: "Where they overlap, the first counts." }),
     modelAnswer: long.default(""),
-    graderNotes: long.default("").describe("Never shown to students."),
-    rubric: listOf(CriterionInput, criteriaMax).describe("Its best levels together earn full points."),
-    template: long.default("").describe("The text that an essay starts with."),
+    graderNotes: long.default("").meta({ description: "Never shown to students." }),
+    rubric: listOf(CriterionInput, criteriaMax).meta({
+      description: "Its best levels together earn full points.",
+    }),
+    template: long.default("").meta({ description: "The text that an essay starts with." }),
     wordsMin: z.int().min(0).max(10_000).default(0),
-    wordsMax: z.int().min(0).max(10_000).default(0).describe("0 for no limit."),
+    wordsMax: z.int().min(0).max(10_000).default(0).meta({ description: "0 for no limit." }),
     filesMax: z.int().min(1).max(responseFilesMax).default(1),
-    extensions: listOf(z.string().regex(/^[a-z0-9]{1,12}$/, "Write it like pdf or docx."), 30).describe(
-      "Empty for any file.",
-    ),
+    extensions: listOf(z.string().regex(/^[a-z0-9]{1,12}$/, "Write it like pdf or docx."), 30).meta({
+      description: "Empty for any file.",
+    }),
   })
   .meta({ id: "ItemContent" });
 export type ItemContent = z.output<typeof ItemContent>;

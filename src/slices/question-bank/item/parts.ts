@@ -10,19 +10,19 @@ export const typedLengthMax = 500;
 export const partIdField = z
   .string()
   .regex(/^[\w-]{1,40}$/, "Use up to 40 letters, digits and dashes.")
-  .describe(
-    "Stays the same in all versions. Name a new part as you like: it gets a random id when it's saved.",
-  );
-const shortText = z
-  .string()
-  .max(partTextLengthMax)
-  .describe("Shown as typed, except for `code`, $math$, images, and words in *italics* or **bold**.");
+  .meta({
+    description:
+      "Stays the same in all versions. Name a new part as you like: it gets a random id when it's saved.",
+  });
+const shortText = z.string().max(partTextLengthMax).meta({
+  description: "Shown as typed, except for `code`, $math$, images, and words in *italics* or **bold**.",
+});
 const feedback = z
   .string()
   .max(partTextLengthMax)
   .default("")
-  .describe("Markdown, for students who give this answer.");
-const credit = z.number().min(-1).max(1).describe("The share of the points, from -1 to 1.");
+  .meta({ description: "Markdown, for students who give this answer." });
+const credit = z.number().min(-1).max(1).meta({ description: "The share of the points, from -1 to 1." });
 const formula = z.string().max(500);
 
 /** A list that is empty by default. */
@@ -42,12 +42,10 @@ export type ItemPrompt = z.output<typeof ItemPrompt>;
 export const AcceptedText = z
   .strictObject({
     text: z.string().max(typedLengthMax),
-    match: z
-      .enum(["exact", "wildcard", "pattern"])
-      .default("exact")
-      .describe(
+    match: z.enum(["exact", "wildcard", "pattern"]).default("exact").meta({
+      description:
         "In a wildcard, * is any text and \\* is a star. A pattern (RE2) must match the whole answer.",
-      ),
+    }),
     credit: credit.default(1),
     feedback,
   })
@@ -56,16 +54,16 @@ export type AcceptedText = z.output<typeof AcceptedText>;
 
 export const AcceptedNumber = z
   .strictObject({
-    value: formula.default("").describe("A number, or a formula such as sqrt(a^2 + b^2)."),
-    match: z
-      .enum(["absolute", "relative", "range", "digits", "any"])
-      .default("absolute")
-      .describe("Within the tolerance, from `value` to `upTo`, equal in significant digits, or any number."),
+    value: formula.default("").meta({ description: "A number, or a formula such as sqrt(a^2 + b^2)." }),
+    match: z.enum(["absolute", "relative", "range", "digits", "any"]).default("absolute").meta({
+      description:
+        "Within the tolerance, from `value` to `upTo`, equal in significant digits, or any number.",
+    }),
     tolerance: z
       .number()
       .min(0)
       .default(0)
-      .describe("An amount, a percentage if relative, or a count of digits."),
+      .meta({ description: "An amount, a percentage if relative, or a count of digits." }),
     upTo: formula.default(""),
     credit: credit.default(1),
     feedback,
@@ -76,26 +74,41 @@ export type AcceptedNumber = z.output<typeof AcceptedNumber>;
 export const ItemUnit = z
   .strictObject({
     name: z.string().max(40),
-    multiplier: z.number().positive().default(1).describe("100 for cm, if the accepted numbers are in m."),
+    multiplier: z
+      .number()
+      .positive()
+      .default(1)
+      .meta({ description: "100 for cm, if the accepted numbers are in m." }),
   })
   .meta({ id: "ItemUnit" });
 export type ItemUnit = z.output<typeof ItemUnit>;
 
 /** The key of a whole item or of one gap. */
 export const keyFields = {
-  options: listOf(ItemOption).describe("To choose from, to match with, or in the correct order."),
-  answers: listOf(AcceptedText).describe("For typed text. The first that matches counts."),
+  options: listOf(ItemOption).meta({
+    description: "To choose from, to match with, or in the correct order.",
+  }),
+  answers: listOf(AcceptedText).meta({ description: "For typed text. The first that matches counts." }),
   isCaseSensitive: z.boolean().default(false),
-  typos: z.int().min(0).max(2).default(0).describe("Typos to forgive, but none in numbers or short words."),
-  numbers: listOf(AcceptedNumber, 20).describe("For a typed number. The first that matches counts."),
-  shuffle: z.boolean().default(true).describe("Whether a quiz may shuffle the options."),
+  typos: z
+    .int()
+    .min(0)
+    .max(2)
+    .default(0)
+    .meta({ description: "Typos to forgive, but none in numbers or short words." }),
+  numbers: listOf(AcceptedNumber, 20).meta({
+    description: "For a typed number. The first that matches counts.",
+  }),
+  shuffle: z.boolean().default(true).meta({ description: "Whether a quiz may shuffle the options." }),
 };
 
 export const GapKind = z.enum(["text", "number", "dropdown"]).meta({ id: "GapKind" });
 
 export const ItemGap = z
   .strictObject({
-    id: partIdField.describe("The gap 1 is where the text says [[1]]. Students can see this id."),
+    id: partIdField.meta({
+      description: "The gap 1 is where the text says [[1]]. Students can see this id.",
+    }),
     kind: GapKind,
     weight: z.number().positive().max(1_000).default(1),
     ...keyFields,
@@ -112,12 +125,14 @@ export const ItemRegion = z
   .strictObject({
     id: partIdField,
     shape: z.enum(["rectangle", "ellipse", "polygon"]),
-    points: listOf(ImagePoint).describe("A polygon's corners, or two opposite corners of the shape's box."),
+    points: listOf(ImagePoint).meta({
+      description: "A polygon's corners, or two opposite corners of the shape's box.",
+    }),
     label: z
       .string()
       .max(200)
       .default("")
-      .describe("For students who choose from a list instead of pointing."),
+      .meta({ description: "For students who choose from a list instead of pointing." }),
     credit: credit.default(1),
     feedback,
   })
@@ -130,12 +145,12 @@ export const ItemParameter = z
     kind: z
       .enum(["range", "list", "column", "formula"])
       .default("range")
-      .describe("Lists are drawn separately. All columns take their value from the same row."),
+      .meta({ description: "Lists are drawn separately. All columns take their value from the same row." }),
     min: z.number().default(1),
     max: z.number().default(10),
     step: z.number().positive().default(1),
     values: listOf(z.number(), 200),
-    formula: formula.default("").describe("Can use the parameters before it."),
+    formula: formula.default("").meta({ description: "Can use the parameters before it." }),
   })
   .meta({ id: "ItemParameter" });
 export type ItemParameter = z.output<typeof ItemParameter>;

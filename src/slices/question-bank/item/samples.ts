@@ -16,7 +16,9 @@ export const SampleVariant = z
     seed: z.int(),
     values: z.array(z.object({ name: z.string(), value: z.string() })),
     answer: z.string(),
-    hasClash: z.boolean().describe("Two options are the same, or a listed mistake gives the correct answer."),
+    hasClash: z
+      .boolean()
+      .meta({ description: "Two options are the same, or a listed mistake gives the correct answer." }),
   })
   .meta({ id: "SampleVariant" });
 

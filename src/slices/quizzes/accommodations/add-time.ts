@@ -29,9 +29,9 @@ export const addTime = operation({
       .int()
       .min(0)
       .max(minutesMax)
-      .describe("0 only reopens attempts, for example after an accommodation."),
+      .meta({ description: "0 only reopens attempts, for example after an accommodation." }),
   }),
-  output: z.object({ reopened: z.int().describe("How many attempts will reopen in a moment.") }),
+  output: z.object({ reopened: z.int().meta({ description: "How many attempts will reopen in a moment." }) }),
   policy: teachesQuiz,
   async handle({ input: { quizId, minutes }, found, actor, tx, now, emit, enqueue }) {
     const { row, courseId } = found;

@@ -13,7 +13,7 @@ const Accommodation = z
   .object({
     accommodationId: z.string(),
     name: z.string(),
-    warnings: z.array(serverText).describe("What has no effect on the quiz that you named."),
+    warnings: z.array(serverText).meta({ description: "What has no effect on the quiz that you named." }),
     ...accommodationFields,
   })
   .meta({ id: "QuizAccommodation" });

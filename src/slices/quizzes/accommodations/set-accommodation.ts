@@ -24,7 +24,7 @@ export const setAccommodation = operation({
   input: Input,
   output: z.object({
     accommodationId: z.string(),
-    warnings: z.array(serverText).describe("Where it has no effect."),
+    warnings: z.array(serverText).meta({ description: "Where it has no effect." }),
   }),
   policy: teachesCourse,
   async handle({ input, found, actor, tx, now, newId, emit }) {

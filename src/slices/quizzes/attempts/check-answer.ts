@@ -20,10 +20,9 @@ export const checkAnswer = operation({
   input: z.strictObject({
     ...heldFields,
     position: positionField,
-    sequence: z
-      .int()
-      .optional()
-      .describe("Of the answer to check, so that a late request can't use a try on a newer one."),
+    sequence: z.int().optional().meta({
+      description: "Of the answer to check, so that a late request can't use a try on a newer one.",
+    }),
   }),
   output: AnswerResult,
   policy: ownsAttempt,

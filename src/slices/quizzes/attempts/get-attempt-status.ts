@@ -16,8 +16,8 @@ export const getAttemptStatus = operation({
   output: z.object({
     title: z.string(),
     state: z.enum(attemptStates).meta({ id: "AttemptState" }),
-    needsPassword: z.boolean().describe("Whether moving it here takes the quiz's password."),
-    isMonitored: z.boolean().describe("Whether the people who teach see if you're online."),
+    needsPassword: z.boolean().meta({ description: "Whether moving it here takes the quiz's password." }),
+    isMonitored: z.boolean().meta({ description: "Whether the people who teach see if you're online." }),
     rules: QuizRules,
     endsAt: endsAtField,
     now: nowField,

@@ -20,10 +20,10 @@ export const getMyAttempts = operation({
   input: z.strictObject({ quizId: quizIdField }),
   output: z.object({
     attempts: z.array(AttemptSummary),
-    obstacle: Obstacle.nullable().describe("Why you can't start another, or null."),
-    unmet: ExamRequirement.nullable().describe(
-      "What you need before you can start or continue here, or null.",
-    ),
+    obstacle: Obstacle.nullable().meta({ description: "Why you can't start another, or null." }),
+    unmet: ExamRequirement.nullable().meta({
+      description: "What you need before you can start or continue here, or null.",
+    }),
     needsPassword: z.boolean(),
     rules: QuizRules,
     now: nowField,

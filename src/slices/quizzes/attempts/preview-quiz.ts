@@ -17,7 +17,7 @@ export const previewQuiz = operation({
   returns: "blobs",
   input: z.strictObject({
     quizId: quizIdField,
-    seed: z.int().min(0).default(1).describe("The same number gives the same questions."),
+    seed: z.int().min(0).default(1).meta({ description: "The same number gives the same questions." }),
   }),
   output: z.object({ title: z.string(), questions: z.array(Question), images: z.array(ItemImage) }),
   policy: teachesQuiz,

@@ -21,8 +21,11 @@ const ReviewedQuestion = AnsweredQuestion.extend({
   answerId: z.string(),
   correction: Correction.nullable(),
   comment: z.string(),
-  levels: z.array(ChosenLevel).describe("What the grader chose in the rubric."),
-  gradedBy: z.string().nullable().describe("The name of the person who decided. Null if the key did."),
+  levels: z.array(ChosenLevel).meta({ description: "What the grader chose in the rubric." }),
+  gradedBy: z
+    .string()
+    .nullable()
+    .meta({ description: "The name of the person who decided. Null if the key did." }),
 }).meta({ id: "ReviewedQuestion" });
 
 /** An attempt with as much as the quiz's review rules allow. People who teach see everything. */
@@ -38,27 +41,28 @@ export const reviewAttempt = operation({
     scoring: Scoring,
     questionCount: z.int(),
     answeredCount: z.int(),
-    canContinue: z.boolean().describe("Whether it's yours and has time left, as after it was reopened."),
-    isTimeUp: z.boolean().describe("Whether its time is up, and it's about to be submitted."),
+    canContinue: z
+      .boolean()
+      .meta({ description: "Whether it's yours and has time left, as after it was reopened." }),
+    isTimeUp: z.boolean().meta({ description: "Whether its time is up, and it's about to be submitted." }),
     showsSolutions: z.boolean(),
     hiddenUntil: z
       .enum(["close", "release", "open_attempt", "never"])
       .meta({ id: "ReviewHiddenUntil" })
       .nullable()
-      .describe(
-        "What your answers wait for, or the solutions if you see your answers. Null if nothing is hidden.",
-      ),
+      .meta({
+        description:
+          "What your answers wait for, or the solutions if you see your answers. Null if nothing is hidden.",
+      }),
     closesAt: z
       .int()
       .nullable()
-      .describe("When the quiz closes, without anyone's extension. Milliseconds UTC."),
-    unscaled: z
-      .object({ points: z.number(), pointsMax: z.number() })
-      .nullable()
-      .describe(
+      .meta({ description: "When the quiz closes, without anyone's extension. Milliseconds UTC." }),
+    unscaled: z.object({ points: z.number(), pointsMax: z.number() }).nullable().meta({
+      description:
         "The points before they were scaled to the quiz's total. Null unless questions were dropped.",
-      ),
-    questions: z.array(ReviewedQuestion).describe("Empty while you can't review them."),
+    }),
+    questions: z.array(ReviewedQuestion).meta({ description: "Empty while you can't review them." }),
     images: z.array(ItemImage),
   }),
   policy: seesAttempt,

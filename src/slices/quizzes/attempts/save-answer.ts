@@ -44,14 +44,17 @@ export const saveAnswer = operation({
       .int()
       .min(1)
       .max(2 ** 48)
-      .describe("Higher for each change of this answer, so that a late retry can't replace a newer one."),
-    response: ItemResponse.nullable().describe(
-      "The whole answer, also if only the flag changes. Null clears it, and over gRPC so does leaving it out.",
-    ),
+      .meta({
+        description: "Higher for each change of this answer, so that a late retry can't replace a newer one.",
+      }),
+    response: ItemResponse.nullable().meta({
+      description:
+        "The whole answer, also if only the flag changes. Null clears it, and over gRPC so does leaving it out.",
+    }),
     certainty: certaintyField.default(null),
-    isFlagged: z.boolean().default(false).describe("A reminder to come back to it."),
+    isFlagged: z.boolean().default(false).meta({ description: "A reminder to come back to it." }),
   }),
-  output: z.object({ savedAt: z.int().describe("Milliseconds UTC.") }),
+  output: z.object({ savedAt: z.int().meta({ description: "Milliseconds UTC." }) }),
   policy: ownsAttempt,
   refusals: { ...heldRefusals, answer_outdated: "conflict", answer_checked: "failed_precondition" },
   async handle(context) {

@@ -8,28 +8,31 @@ import { passwordLengthMax, QuizSettings } from "../quiz/settings-schema.ts";
 export const answerFileBytesMax = 100 * 1024 ** 2;
 
 export const attemptIdField = idField("the attempt");
-export const positionField = z.int().min(0).describe("The question's place in the attempt, from 0.");
+export const positionField = z
+  .int()
+  .min(0)
+  .meta({ description: "The question's place in the attempt, from 0." });
 export const tabField = z
   .string()
   .max(40)
   .default("")
-  .describe("Any name that tells the tabs of one session apart. Programs can leave it out.");
+  .meta({ description: "Any name that tells the tabs of one session apart. Programs can leave it out." });
 export const passwordField = z
   .string()
   .max(passwordLengthMax)
   .default("")
-  .describe("The quiz's password, if it has one.");
+  .meta({ description: "The quiz's password, if it has one." });
 export const certaintyField = z
   .int()
   .min(1)
   .max(3)
   .nullable()
-  .describe("How sure you are, from 1 to 3. Null counts as 1.");
-export const nowField = z.int().describe("The server's time, in milliseconds UTC.");
+  .meta({ description: "How sure you are, from 1 to 3. Null counts as 1." });
+export const nowField = z.int().meta({ description: "The server's time, in milliseconds UTC." });
 export const endsAtField = z
   .int()
   .nullable()
-  .describe("When the time is up, in milliseconds UTC. Null for never.");
+  .meta({ description: "When the time is up, in milliseconds UTC. Null for never." });
 
 /** Names an attempt and the tab that works on it. */
 export const heldFields = { attemptId: attemptIdField, tab: tabField };
@@ -49,13 +52,15 @@ export const AnswerFile = z
 
 export const AnswerResult = z
   .object({
-    response: ItemResponse.nullable().describe("The answer that was scored."),
-    score: ItemScore.nullable().describe("By the key. Null if nothing was answered."),
-    points: z.number().nullable().describe("Null until a person has graded it."),
+    response: ItemResponse.nullable().meta({ description: "The answer that was scored." }),
+    score: ItemScore.nullable().meta({ description: "By the key. Null if nothing was answered." }),
+    points: z.number().nullable().meta({ description: "Null until a person has graded it." }),
     triesUsed: z.int(),
-    triesLeft: z.int().describe("At 0, the answer can't be changed."),
+    triesLeft: z.int().meta({ description: "At 0, the answer can't be changed." }),
     hint: z.string(),
-    solution: ItemSolution.nullable().describe("Null unless the quiz shows correct answers now."),
+    solution: ItemSolution.nullable().meta({
+      description: "Null unless the quiz shows correct answers now.",
+    }),
   })
   .meta({ id: "QuizAnswerResult" });
 export type AnswerResult = z.output<typeof AnswerResult>;
@@ -66,7 +71,7 @@ export const Question = z
     part: z
       .object({ title: z.string(), instructions: z.string() })
       .nullable()
-      .describe("The part that starts with this question."),
+      .meta({ description: "The part that starts with this question." }),
     item: ShownItem,
     isGradedByHand: z.boolean(),
     pointsMax: z.number(),
@@ -78,10 +83,10 @@ export const AnsweredQuestion = Question.extend({
   response: ItemResponse.nullable(),
   certainty: certaintyField,
   isFlagged: z.boolean(),
-  sequence: z.int().describe("The next change needs a higher one."),
-  savedAt: z.int().nullable().describe("Milliseconds UTC."),
+  sequence: z.int().meta({ description: "The next change needs a higher one." }),
+  savedAt: z.int().nullable().meta({ description: "Milliseconds UTC." }),
   files: z.array(AnswerFile),
-  result: AnswerResult.nullable().describe("Null until it's checked or submitted."),
+  result: AnswerResult.nullable().meta({ description: "Null until it's checked or submitted." }),
 }).meta({ id: "AnsweredQuestion" });
 export type AnsweredQuestion = z.output<typeof AnsweredQuestion>;
 
@@ -89,11 +94,14 @@ export const AttemptSummary = z
   .object({
     attemptId: attemptIdField,
     number: z.int(),
-    startedAt: z.int().describe("Milliseconds UTC."),
-    submittedAt: z.int().nullable().describe("Milliseconds UTC. Null while it's open."),
+    startedAt: z.int().meta({ description: "Milliseconds UTC." }),
+    submittedAt: z.int().nullable().meta({ description: "Milliseconds UTC. Null while it's open." }),
     ranOutOfTime: z.boolean(),
     showsGrade: z.boolean(),
-    points: z.number().nullable().describe("Null while the grade is hidden, or waits for a person."),
+    points: z
+      .number()
+      .nullable()
+      .meta({ description: "Null while the grade is hidden, or waits for a person." }),
     pointsMax: z.number(),
   })
   .meta({ id: "AttemptSummary" });

@@ -13,7 +13,7 @@ export const submitAttempt = operation({
   priority: "high",
   queue: "attempts",
   input: z.strictObject(heldFields),
-  output: z.object({ submittedAt: z.int().describe("Milliseconds UTC.") }),
+  output: z.object({ submittedAt: z.int().meta({ description: "Milliseconds UTC." }) }),
   policy: ownsAttempt,
   refusals: { attempt_elsewhere: heldRefusals.attempt_elsewhere },
   async handle(context) {

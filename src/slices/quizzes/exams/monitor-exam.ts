@@ -20,7 +20,10 @@ const MonitoredStudent = z
     studentId: z.string(),
     name: z.string(),
     state: z.enum(["not_started", "started", "time_up", "submitted"]).meta({ id: "MonitoredState" }),
-    endsAt: z.int().nullable().describe("When the time of their latest attempt is up. Milliseconds UTC."),
+    endsAt: z
+      .int()
+      .nullable()
+      .meta({ description: "When the time of their latest attempt is up. Milliseconds UTC." }),
     extraMinutes: z.int(),
   })
   .meta({ id: "MonitoredStudent" });
@@ -35,11 +38,11 @@ export const monitorExam = operation({
   input: z.strictObject({ quizId: quizIdField, sectionId: sectionFilterField }),
   output: z.object({
     students: z.array(MonitoredStudent),
-    hasMore: z.boolean().describe(`Whether there are more than ${studentsMax}.`),
+    hasMore: z.boolean().meta({ description: `Whether there are more than ${studentsMax}.` }),
     quitPassword: z
       .string()
       .nullable()
-      .describe("Quits Safe Exam Browser. Null if the quiz doesn't require it."),
+      .meta({ description: "Quits Safe Exam Browser. Null if the quiz doesn't require it." }),
     now: nowField,
   }),
   clockFields: ["now"],

@@ -20,7 +20,7 @@ const Quiz = QuizSummary.extend({
   opensInMs: z.int().nullable().meta({ description: "Null once it has opened." }),
   isMonitored: z
     .boolean()
-    .describe("Whether it's an exam, for which the people who teach see who is online."),
+    .meta({ description: "Whether it's an exam, for which the people who teach see who is online." }),
   timeZone: z.string(),
   version: z.int(),
 }).meta({ id: "Quiz" });

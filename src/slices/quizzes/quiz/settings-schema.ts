@@ -37,8 +37,10 @@ export const QuizSettings = z
     attemptsMax: z.int().min(1).max(attemptsMax).nullable().meta({ description: "Null for unlimited." }),
     gradeMethod: GradeMethod,
     password: lineField(passwordLengthMax, "What students enter to start. Null for none.").nullable(),
-    requiresExamBrowser: z.boolean().describe("Whether students must use Safe Exam Browser."),
-    requiresSchoolNetwork: z.boolean().describe("Whether students must be on one of the school's networks."),
+    requiresExamBrowser: z.boolean().meta({ description: "Whether students must use Safe Exam Browser." }),
+    requiresSchoolNetwork: z
+      .boolean()
+      .meta({ description: "Whether students must be on one of the school's networks." }),
     shuffleOptions: z.boolean().meta({ description: "Whether each attempt has its own order of options." }),
     feedback: FeedbackMode,
     triesMax: z.int().min(2).max(10).meta({ description: "With `interactive`: the tries per question." }),

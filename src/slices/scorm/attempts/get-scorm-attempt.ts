@@ -13,12 +13,14 @@ export const getScormAttempt = operation({
   kind: "read",
   input: z.strictObject({ packageId: packageIdField, part: partField }),
   output: z.object({
-    address: z.string().describe("Its first page, relative to the address from `openScormPackage`."),
+    address: z
+      .string()
+      .meta({ description: "Its first page, relative to the address from `openScormPackage`." }),
     launchData: z.string(),
-    passingScore: z.number().nullable().describe("From -1 to 1."),
+    passingScore: z.number().nullable().meta({ description: "From -1 to 1." }),
     values: z.array(ScormValue),
-    given: z.array(ScormValue).describe("What else the manifest sets, such as a time limit."),
-    status: Status.describe("Of the try that these values belong to."),
+    given: z.array(ScormValue).meta({ description: "What else the manifest sets, such as a time limit." }),
+    status: Status.meta({ description: "Of the try that these values belong to." }),
   }),
   policy: opensPackage,
   async handle({ input, found: { row }, db, actor }) {

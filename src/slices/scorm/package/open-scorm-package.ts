@@ -14,7 +14,7 @@ export const openScormPackage = operation({
   output: z.object({
     archiveSha256: z.string(),
     indexSha256: z.string(),
-    path: z.string().describe("Add the path of a file to it."),
+    path: z.string().meta({ description: "Add the path of a file to it." }),
   }),
   policy: notByToken(opensPackage),
   handle: async ({ found: { row } }) => ({ archiveSha256: row.sha256, indexSha256: row.index_sha256 }),

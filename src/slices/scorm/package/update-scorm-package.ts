@@ -16,15 +16,13 @@ export const updateScormPackage = operation({
     packageId: packageIdField,
     version: versionField("the package"),
     title: lineField(200, "The title of the package.").optional(),
-    description: z.string().max(descriptionLengthMax).optional().describe("In Markdown."),
+    description: z.string().max(descriptionLengthMax).optional().meta({ description: "In Markdown." }),
     pointsMax: pointsMaxField.optional(),
-    isGraded: z
-      .boolean()
-      .optional()
-      .describe(
+    isGraded: z.boolean().optional().meta({
+      description:
         "Whether its points count in the gradebook, although students can set their own score. Default: yes, if you set `pointsMax`.",
-      ),
-    published: z.boolean().optional().describe("Whether students can open it."),
+    }),
+    published: z.boolean().optional().meta({ description: "Whether students can open it." }),
   }),
   output: z.object({ version: z.int() }),
   policy: teachesPackage,

@@ -13,7 +13,7 @@ const MappedSkill = SkillSummary.extend({
   version: z.int(),
   isInHiddenModule: z.boolean(),
   materials: z.array(SkillMaterial),
-  sections: z.array(NamedChoice).describe("Where it can be split."),
+  sections: z.array(NamedChoice).meta({ description: "Where it can be split." }),
   questions: z.int().meta({ description: "How many questions of the bank test it." }),
 }).meta({ id: "MappedSkill" });
 

@@ -17,7 +17,7 @@ export const splitSkill = operation({
   kind: "command",
   input: z.strictObject({
     skillId: skillIdField,
-    sectionId: z.string().max(400).describe("One of the skill's `sections` in the skill map."),
+    sectionId: z.string().max(400).meta({ description: "One of the skill's `sections` in the skill map." }),
   }),
   output: SavedSkill,
   policy: editsSkill,
