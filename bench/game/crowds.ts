@@ -72,12 +72,12 @@ export function recount(cards: readonly Scorecard[], { players }: Report) {
   const stored = new Map(players.map((player) => [player.name, player]));
   const counts = { acknowledged: 0, lost: 0, doubled: Math.max(0, players.length - cards.length) };
   for (const { name, answers, points: shown } of cards) {
-    const { marks = [], points = 0 } = stored.get(name) ?? {};
+    const { outcomes = [], points = 0 } = stored.get(name) ?? {};
     const given = Object.entries(answers);
     const missing = given.filter(
-      ([number, isCorrect]) => marks[Number(number) - 1] !== (isCorrect ? "correct" : "wrong"),
+      ([number, isCorrect]) => outcomes[Number(number) - 1] !== (isCorrect ? "correct" : "wrong"),
     );
-    const extra = marks.filter((mark, index) => mark !== "unanswered" && !(index + 1 in answers));
+    const extra = outcomes.filter((outcome, index) => outcome !== "unanswered" && !(index + 1 in answers));
     const correct = given.filter(([, isCorrect]) => isCorrect).length;
     const totals = [points, shown].map((total) => total / pointsPerAnswer);
     counts.acknowledged += given.length;

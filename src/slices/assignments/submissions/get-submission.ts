@@ -93,7 +93,7 @@ export const getSubmission = operation({
       .where("submission_id", "=", row.id)
       .execute();
     const regradeRequests = await db
-      .selectFrom("regradeRequests")
+      .selectFrom("regrade_requests")
       .selectAll()
       .where("submission_id", "=", row.id)
       .orderBy("id", "desc")

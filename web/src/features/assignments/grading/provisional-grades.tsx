@@ -7,14 +7,14 @@ import { text } from "../../../ui/text.ts";
 import "../../../shared/grading/grading-messages.ts";
 
 export function ProvisionalGrades({ found }: { readonly found: SubmissionToGrade }) {
-  const { byKey, gradesGiven, grading } = found;
+  const { provisionalGrades, gradesGiven, grading } = found;
   if (grading.workflow === "single") return null;
-  const [one, other] = byKey;
+  const [one, other] = provisionalGrades;
   return (
     <Notice title={text("grading.twoGraders")}>
       <p>{text("grading.twoGradersHint")}</p>
       <p>{text("grading.gradesGiven", { count: gradesGiven })}</p>
-      {byKey.map((provisional) => (
+      {provisionalGrades.map((provisional) => (
         <div key={provisional.place} className="grade-theirs stack-tight">
           <p className="row row-apart">
             <span>
